@@ -2,6 +2,8 @@
 PYTHON3 := $(shell command -v /usr/bin/python3 || command -v python3)
 RUN     := PATH="$(CURDIR)/.venv/bin:$$PATH" PYTHONPATH=collections
 SCENARIO ?= default
+# Images for CI often set it. .venv is installed without compiled code, so each start of Ansible would compile all of it again.
+unexport PYTHONDONTWRITEBYTECODE
 
 .PHONY: help demo demo-down test test-nightly test-fast lint sanity unit meta integration arm64 molecule resilience tools lab docs reference module release certify lock bundle execution-environment venv
 
