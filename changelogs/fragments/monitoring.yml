@@ -12,4 +12,5 @@ bugfixes:
   - After a change of the master secret, MinIO refused Prometheus and the backups.
   - Prometheus could not read its certificate if another role had closed ``/etc/minio``.
   - An authority's file with notes in other letters than ASCII raised an alert.
+  - Grafana restarted in every run if ``ansible_managed`` contained a date.
   - The name of a receiver may have a slash.

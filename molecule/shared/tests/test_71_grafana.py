@@ -36,6 +36,14 @@ def test_grafana_reads_its_dashboards_and_asks_prometheus():
 
 
 @pytest.mark.nightly
+def test_a_date_in_ansible_managed_does_not_restart_it(tmp_path):
+    dated = tmp_path / "dated.yml"
+    dated.write_text("all: {vars: {ansible_managed: 'Written at {{ now() }}'}}")
+    run = play("monitoring", *GRAFANA, "-i", str(dated))
+    assert (run.status, run.changed()) == (0, []), run.text[-3000:]
+
+
+@pytest.mark.nightly
 def test_a_grafana_that_somebody_else_installed_is_left_alone():
     mark = "/etc/grafana/minio_admin_password"
     ssh(MONITOR, "mv", mark, "/root/")

@@ -14,6 +14,8 @@
     apply:
       environment: "{{ __minio_proxy }}"
   vars:
+    # The first line of its grafana.ini. With a date in it, every run would restart Grafana.
+    ansible_managed: "{{ __minio_managed }}"
     # Whole: what is given here outranks what that role makes of it and of its defaults.
     grafana_ini: "{{ grafana_ini_default | combine(__minio_grafana_ini, minio_grafana_settings, recursive=true) }}"
     # That role looks for dashboards on the controller, in a directory that must exist. Here are none; ours are on the host.
