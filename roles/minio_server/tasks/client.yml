@@ -1,6 +1,6 @@
 ---
 - name: client | Check which release is there
-  ansible.builtin.include_tasks: look.yml
+  ansible.builtin.include_tasks: facts.yml
   when: __minio_server_seen is not defined
 
 - name: client | Copy the release to nodes without it

@@ -11,4 +11,4 @@
     files: "{{ __minio_server_drive_files }}"
 
 - name: drives | Give them to a server that runs
-  ansible.builtin.import_tasks: give.yml
+  ansible.builtin.import_tasks: give_drives.yml

@@ -21,4 +21,4 @@
   when: not ansible_check_mode
 
 - name: format | Check the drives again
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: facts.yml

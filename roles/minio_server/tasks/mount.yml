@@ -1,6 +1,6 @@
 ---
 - name: mount | Check the drives
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: facts.yml
   vars:
     __minio_server_known: "{{ __minio_server_read | default({}) }}"
 
@@ -34,5 +34,5 @@
     label: "{{ __minio_server_drive.path }}"
 
 - name: mount | Check the mounted drives
-  ansible.builtin.include_tasks: look.yml
+  ansible.builtin.include_tasks: facts.yml
   when: __minio_server_judged.drives | rejectattr('mounted') | length > 0

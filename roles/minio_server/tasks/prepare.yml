@@ -17,4 +17,4 @@
   register: __minio_server_kept
 
 - name: prepare | Give new drives to a server that runs
-  ansible.builtin.import_tasks: give.yml
+  ansible.builtin.import_tasks: give_drives.yml

@@ -1,5 +1,5 @@
 ---
-- name: give | Give new drives to a server that runs
+- name: give_drives | Give new drives to a server that runs
   # A server that is started gets them from its unit.
   ansible.builtin.command:
     argv: "{{ ['/usr/bin/python3', __minio_server_drives_program, 'now', minio_server_user, minio_server_group] + __minio_server_paths }}"
