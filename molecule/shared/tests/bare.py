@@ -9,14 +9,14 @@ def test_check_mode_runs_to_its_end_foresees_the_cluster_and_changes_nothing():
     run = play("site", "--check", "--diff")
     assert run.status == 0, run.text[-3000:]
     predicted = run.changed()
-    for task in (
-        "Show which binary would be copied",
-        "Write the environment file",
-        "Write the unit",
-        "Render the configuration",
-        "Reconcile the manifest",
-    ):
+    for task in ("Show which binary would be copied", "Reconcile the manifest"):
         assert any(name.endswith(task) for name in predicted), task
+    assert {
+        path
+        for task in run.tasks
+        for result in task["hosts"].values()
+        for path in result.get("paths", [])
+    } >= {"/etc/default/minio", "/etc/systemd/system/minio.service", "/etc/nginx/nginx.conf"}
     for path in (
         "/etc/default/minio",
         "/opt/minio",
