@@ -13,6 +13,7 @@ The n-th drive of a host is a sparse file behind a loop device and appears insid
 "groups" are further inventory groups of a host, for those that not every lab has.
 "patience" multiplies every limit of time, for hosts that are emulated.
 "internal": true gives them no way out.
+"dns": false keeps containers from finding each other by name, as on a network without a DNS of its own.
 "machines": true makes virtual machines instead of containers (machines.py).
 Everything a lab makes is under build/lab/NAME or carries the label oracle1.lab=NAME; `down` removes exactly that.
 Needs root, a Docker engine and mmdebstrap (see bootstrap.py). Standard library only.
@@ -318,6 +319,9 @@ class Lab:
             f"{names}:/etc/hosts",
             *SYSTEMD,
         ]
+        if not self.definition.get("dns", True):
+            # Docker always answers for the names of its containers, so they ask for other names.
+            argv += ["--dns-search=invalid", "--dns-option=ndots:1", "--dns-option=no-tld-query"]
         for letter, device in zip("bcdefghijklmnop", devices):
             argv += ["--device", f"{device}:/dev/vd{letter}"]
         for outside, inside in spec.get("publish", {}).items():

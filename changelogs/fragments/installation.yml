@@ -11,6 +11,7 @@ bugfixes:
     and their settings were lost. ``destroy.yml`` restores what was there, and removes only what this collection has installed.
   - The playbook ``destroy.yml`` deleted data in ``/var/lib/minio`` without being asked to.
   - The first run did not end on hosts with ufw.
+  - The first run failed without a DNS if SSH reached the nodes by a name, although ``minio_server_manage_hosts_file`` was set.
   - The first run failed on new hosts without lists of packages, on hosts that were installing their own updates, on Debian with SELinux, and where
     ``mc`` was installed already.
   - The playbooks work with hosts that speak another language than English, have several versions of Python, have a proxy in ``/etc/environment``, or

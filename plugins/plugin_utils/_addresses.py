@@ -7,12 +7,15 @@ from __future__ import annotations
 
 import ipaddress
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from . import _vpn
+
+# An address, as opposed to a name.
+_ADDRESS = re.compile(r"[0-9.]+$|.*:")
 
 
 def peer_address(variables: Mapping[str, Any], outside: bool = False) -> str:
@@ -29,9 +32,41 @@ def peer_address(variables: Mapping[str, Any], outside: bool = False) -> str:
     host = str(variables.get("ansible_host") or "")
     return (
         host
-        if re.match(r"[0-9.]+$|.*:", host) and not re.match(r"127\.|::1$", host)
+        if _ADDRESS.match(host) and not re.match(r"127\.|::1$", host)
         else str(variables["inventory_hostname"])
     )
+
+
+def host_addresses(
+    hosts: Iterable[str],
+    hostvars: Mapping[str, Mapping[str, Any]],
+    answers: Iterable[Mapping[str, Any]],
+    written: Container[str] = (),
+) -> dict[str, list[str]]:
+    """The addresses from which each host connects to the others; none where they are unknown.
+
+    `answers`: what one host's resolver has said, as `peers` of the module host_facts.
+    `written`: hosts whose default address /etc/hosts gets, or will get later in this run.
+    """
+    resolved = {answer["name"]: answer["addresses"] for answer in answers}
+    found = {}
+    for host in hosts:
+        variables = hostvars[host]
+        outside, inside = peer_address(variables, True), peer_address(variables)
+        addresses = [outside] if _ADDRESS.match(outside) else list(resolved.get(outside, []))
+        if host in written and not _ADDRESS.match(outside):
+            facts = variables.get("ansible_facts") or {}
+            addresses += [default["address"] for default in _defaults(facts)[:1]]
+        if addresses and inside != outside:
+            addresses.append(inside)
+        found[host] = list(dict.fromkeys(addresses))
+    return found
+
+
+def _defaults(facts: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+    """What the facts say about the host's default addresses, IPv4 first."""
+    found = [facts.get("default_ipv4") or {}, facts.get("default_ipv6") or {}]
+    return [default for default in found if default.get("address")]
 
 
 def entry_address(variables: Mapping[str, Any]) -> str:
@@ -46,11 +81,10 @@ def entry_address(variables: Mapping[str, Any]) -> str:
 
 def own_networks(facts: Mapping[str, Any]) -> list[str]:
     """The networks of the host's default addresses, such as 198.51.100.0/24."""
-    defaults = [facts.get("default_ipv4") or {}, facts.get("default_ipv6") or {}]
     return [
         str(ipaddress.ip_network(f"{default['address']}/{default['prefix']}", strict=False))
-        for default in defaults
-        if default.get("address") and default.get("prefix")
+        for default in _defaults(facts)
+        if default.get("prefix")
     ]
 
 

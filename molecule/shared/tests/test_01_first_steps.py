@@ -207,6 +207,8 @@ def changed(output: str) -> list[str]:
 
 def test_the_steps_of_the_readme_end_with_a_verified_cluster(first):
     clone, environment, install, *lock, preflight, site, verify = STEPS
+    # The README asks for addresses only, and for no DNS.
+    assert ssh(NODES[0], "getent", "hosts", NODES[1]).returncode == 2
     first.get_collection(clone)
     first.type(environment)
     first.type(install)

@@ -28,6 +28,7 @@ from jinja2 import Undefined, UndefinedError
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
 from .. import _prometheus as prometheus
+from .. import _tables as tables
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 # Where Ansible reaches a host.
@@ -261,12 +262,9 @@ def defaults() -> Data:
     return found
 
 
-@functools.cache
 def former() -> Data:
     """What has become of variables that earlier releases had."""
-    text = (ROLES / SHARED / "files" / "former.yml").read_text(encoding="utf-8")
-    found: Data = yaml_load(text)
-    return found
+    return tables.table("former.yml")
 
 
 @functools.cache

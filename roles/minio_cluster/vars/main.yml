@@ -14,6 +14,8 @@ __minio_nodes: "{{ minio_server_pools | map(attribute='hosts') | flatten | uniqu
 __minio_is_server: "{{ inventory_hostname in groups['minio_server'] | default([]) }}"
 __minio_is_balancer: "{{ inventory_hostname in __minio_balancers }}"
 __minio_is_monitor: "{{ inventory_hostname in __minio_monitors }}"
+# Whether the role minio_server writes the names of the nodes into /etc/hosts.
+__minio_names_are_written: "{{ minio_server_manage_hosts_file | default(minio_vpn | bool) | bool }}"
 # Erasure sets, parity and quorum, as oracle1.minio.topology plans them.
 __minio_topology: >-
   {{ minio_server_pools | oracle1.minio.topology(scheme=__minio_scheme, port=minio_server_api_port | int, parity=minio_server_parity,
@@ -53,7 +55,7 @@ __minio_api:
   proxy_command: "{{ minio_api_proxy_command }}"
 # Variables of release 0.1.0 that have no effect any more, in words.
 __minio_refused: >-
-  {%- for entry in (lookup('ansible.builtin.file', role_path ~ '/../minio_cluster/files/former.yml') | from_yaml).refused -%}
+  {%- for entry in ('former.yml' | oracle1.minio.table).refused -%}
   {%- for name in query('ansible.builtin.varnames', '^(' ~ entry.names | join('|') ~ ')$') -%}
   {{ name }} has no effect since release 1.0.0; remove it: {{ entry.fix }}.
   {%- endfor -%}
@@ -125,8 +127,8 @@ __minio_architecture: >-
 # On nodes: releases side by side, one directory each, for going back.
 __minio_server_install_dir: /opt/minio
 
-# The catalogue of releases is read only where it is needed.
-__minio_releases: "{{ lookup('ansible.builtin.file', role_path ~ '/../minio_cluster/files/releases.yml') | from_yaml }}"
+# The catalogue of releases, from files/.
+__minio_releases: "{{ 'releases.yml' | oracle1.minio.table }}"
 __minio_release_entries: "{{ __minio_releases.catalogue + minio_release_extra }}"
 # The same with the builds that have corrections, and the one that the nodes get.
 __minio_release_builds: >-

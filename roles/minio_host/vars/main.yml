@@ -22,17 +22,10 @@ __minio_node_ports: >-
 __minio_admin_ports: >-
   {{ (([minio_lb_console_port] if __minio_is_balancer else []) + ([minio_server_console_port] if __minio_is_server and not __minio_balancers else [])
   + ([minio_prometheus_port, minio_prometheus_alertmanager_port, minio_grafana_port] if __minio_is_monitor else [])) | map('int') | list }}
-# By host, in a list: its address, or what this host's resolver says; and the one in the VPN.
-__minio_firewall_addresses: >-
-  {%- set found = {} -%}
-  {%- for host in __minio_hosts -%}
-  {%- set address = hostvars[host] | oracle1.minio.peer_address(true) -%}
-  {%- set inside = [hostvars[host] | oracle1.minio.peer_address] if minio_vpn | bool else [] -%}
-  {%- set _ = found.update({host: __minio_firewall_names.get(address, [address]) + inside}) -%}
-  {%- endfor -%}
-  {{ found }}
-__minio_firewall_names: "{{ __minio_host_state.facts.peers | items2dict(key_name='name', value_name='addresses') }}"
-__minio_firewall_unknown: "{{ __minio_firewall_names | dict2items | rejectattr('value') | map(attribute='key') | list }}"
+# Nodes whose names the role minio_server writes into /etc/hosts, after the firewall is up.
+__minio_firewall_written: "{{ groups['minio_server'] | default([]) if __minio_names_are_written else [] }}"
+__minio_firewall_addresses: "{{ __minio_hosts | oracle1.minio.host_addresses(hostvars, __minio_host_state.facts.peers, __minio_firewall_written) }}"
+__minio_firewall_unknown: "{{ __minio_firewall_addresses | dict2items | rejectattr('value') | map(attribute='key') | list }}"
 __minio_peers: "{{ __minio_firewall_addresses.values() | flatten + ([minio_lb_address] if minio_lb_address else []) }}"
 __minio_firewall_text: "{{ lookup('oracle1.minio.template', 'firewall.nft.j2') }}"
 __minio_firewall_service: "{{ lookup('oracle1.minio.template', 'firewall.service.j2') }}"

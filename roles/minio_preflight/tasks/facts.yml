@@ -22,7 +22,7 @@
   oracle1.minio.host_facts:
     drives: "{{ minio_server_drives if __minio_is_server else [] }}"
     ports: "{{ __minio_preflight_needed_ports }}"
-    peers: "{{ __minio_preflight_variables.plan.pools | map(attribute='hosts') | flatten if __minio_is_server else [] }}"
+    peers: "{{ __minio_nodes if __minio_is_server else [] }}"
     certs_dir: "{{ minio_tls_dir }}"
     # Those that the controller asks directly.
     admin_networks: "{{ __minio_admin_addresses if inventory_hostname in __minio_entry_hosts and not minio_api_proxy_command else [] }}"

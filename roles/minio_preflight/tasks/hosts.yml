@@ -1,4 +1,9 @@
 ---
+- name: hosts | Compare the hosts with the plan
+  ansible.builtin.set_fact:
+    __minio_preflight_result: "{{ __minio_preflight_compared }}"
+  run_once: true # noqa: run-once[task] judged over all hosts at once
+
 - name: hosts | Show the plan
   ansible.builtin.debug:
     msg: "{{ __minio_preflight_lines if awx_job_id is defined else __minio_preflight_lines | join('\n') }}"

@@ -1,6 +1,6 @@
 ---
-# Ansible evaluates this name before it starts processes for tasks. They all inherit the filters that it loads here, and save a tenth of their time.
-- name: "inventory | Count the nodes: {{ groups['minio_server'] | default([]) | length }}"
+# Ansible evaluates this name before it starts processes for tasks. They all inherit what the filter loads.
+- name: "inventory | Count the nodes: {{ groups['minio_server'] | default([]) | length | oracle1.minio.preload }}"
   ansible.builtin.assert:
     that: groups['minio_server'] | default([]) | length > 0
     quiet: true

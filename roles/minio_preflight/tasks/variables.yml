@@ -7,7 +7,7 @@
       cluster_name: "{{ minio_cluster_name }}"
       tls_source: "{{ minio_tls_source }}"
       drives: "{{ minio_server_drives | default([], true) }}"
-      manage_hosts_file: "{{ __minio_preflight_names_are_written }}"
+      manage_hosts_file: "{{ __minio_names_are_written }}"
 
 - name: variables | Collect what each host is told
   ansible.builtin.set_fact:

@@ -1,7 +1,4 @@
 ---
-# The role minio_server does it.
-__minio_preflight_names_are_written: "{{ minio_server_manage_hosts_file | default(minio_vpn | bool) | bool }}"
-
 __minio_preflight_sudo: >-
   sudo did not ask for the password as Ansible expects. Ubuntu 25.10 and later have another sudo, which ansible-core before 2.21 does not
   understand: set ansible_become_exe to sudo.ws for such hosts. On a busy host, a longer timeout in ansible.cfg helps
@@ -37,14 +34,14 @@ __minio_preflight_found: >-
   {{ __minio_preflight_variables.problems
   + (dict(__minio_preflight_parts | zip(query('ansible.builtin.vars', *__minio_preflight_parts)))
   | combine(__minio_manifest_file) | oracle1.minio.manifest_problems) }}
-__minio_preflight_result: >-
+__minio_preflight_compared: >-
   {{ __minio_preflight_all_hosts
   | oracle1.minio.preflight(__minio_preflight_all_inputs, groups, __minio_preflight_variables.plan, __minio_preflight_options) }}
-__minio_preflight_certified: "{{ lookup('ansible.builtin.file', role_path ~ '/../minio_cluster/files/certified.yml') | from_yaml }}"
+__minio_preflight_certified: "{{ 'certified.yml' | oracle1.minio.table }}"
 __minio_preflight_untried: >-
   {{ [] if minio_release in __minio_preflight_certified else
   ['nobody has tried this collection with ' ~ minio_release ~ '; `make certify RELEASE=' ~ minio_release ~ '` in a clone does'] }}
-__minio_preflight_places: "{{ groups | oracle1.minio.preflight_addresses(hostvars, minio_lb_address, __minio_preflight_names_are_written) }}"
+__minio_preflight_places: "{{ groups | oracle1.minio.preflight_addresses(hostvars, minio_lb_address, __minio_names_are_written) }}"
 __minio_preflight_unfit: "{{ __minio_preflight_result.problems + __minio_preflight_places.problems + __minio_preflight_ca_problems }}"
 __minio_preflight_notes: >-
   {{ (__minio_preflight_variables.warnings + __minio_preflight_result.warnings + __minio_preflight_places.warnings + __minio_preflight_untried)
@@ -78,7 +75,7 @@ __minio_preflight_options:
   drive_size_tolerance: 5
   clock_skew: "{{ minio_preflight_clock_skew | float }}"
   firewall: "{{ minio_firewall }}"
-  manage_hosts_file: "{{ __minio_preflight_names_are_written }}"
+  manage_hosts_file: "{{ __minio_names_are_written }}"
   # What the run is about to do, said by the playbooks that do it: append or remove a pool, replace drives (host:path).
   pools_change: "{{ __minio_preflight_pools_change | default('') }}"
   replaced_drives: "{{ __minio_preflight_replaced_drives | default([]) }}"

@@ -18,6 +18,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node import firewal
 from ansible_collections.oracle1.minio.plugins.plugin_utils._addresses import (
     by_family,
     client_addresses,
+    host_addresses,
+    peer_address,
 )
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -94,6 +96,29 @@ def test_networks_of_containers_are_no_addresses_for_clients():
     }
     assert client_addresses(facts) == ["192.0.2.11", "198.51.100.11"]
     assert client_addresses({}) == []
+
+
+@pytest.mark.parametrize(
+    ("reached", "resolved", "written", "expected"),
+    [
+        pytest.param("192.0.2.11", [], True, ["192.0.2.11"], id="an address needs no DNS"),
+        pytest.param("alias", ["192.0.2.11"], False, ["192.0.2.11"], id="a name in the DNS"),
+        pytest.param("alias", [], True, ["198.51.100.11"], id="before /etc/hosts is written"),
+        pytest.param("alias", ["198.51.100.11"], True, ["198.51.100.11"], id="and afterwards"),
+        pytest.param("alias", [], False, [], id="a name that nothing knows"),
+    ],
+)
+@pytest.mark.parametrize("vpn", [False, True])
+def test_the_addresses_that_are_let_in(reached, resolved, written, expected, vpn):
+    host = {
+        "inventory_hostname": "minio1",
+        "ansible_host": reached,
+        "minio_vpn": vpn,
+        "ansible_facts": {"default_ipv4": {"address": "198.51.100.11"}, "default_ipv6": {}},
+    }
+    answers = [{"name": "minio1", "addresses": resolved}]
+    found = host_addresses(["minio1"], {"minio1": host}, answers, ["minio1"] if written else [])
+    assert found == {"minio1": expected + ([peer_address(host)] if vpn and expected else [])}
 
 
 def test_networks_are_sorted_by_family_and_joined():
