@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The releases that tests install, by the names that the nodes give them."""
+"""The releases that tests install, of MinIO and of this collection."""
 
 from __future__ import annotations
 
+import subprocess
 import sys
 from collections.abc import Sequence
 from pathlib import Path
@@ -18,9 +19,9 @@ sys.path.insert(0, str(ROOT / "collections"))
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _releases  # noqa: E402
 
 ROLE = ROOT / "roles/minio_cluster"
-DEFAULT: str = yaml.safe_load((ROLE / "defaults/main.yml").read_text(encoding="utf-8"))[
-    "minio_release"
-]
+DEFAULTS = yaml.safe_load((ROLE / "defaults/main.yml").read_text(encoding="utf-8"))
+DEFAULT: str = DEFAULTS["minio_release"]
+CLIENT: str = DEFAULTS["minio_release_client"]
 
 
 def builds(release: str = DEFAULT, corrections: Sequence[str] = ("all",)) -> dict[str, Any]:
@@ -34,3 +35,9 @@ def builds(release: str = DEFAULT, corrections: Sequence[str] = ("all",)) -> dic
 
 def installed(release: str = DEFAULT, corrections: Sequence[str] = ("all",)) -> str:
     return builds(release, corrections)["release"]
+
+
+def check_out(commit: str, folder: Path) -> None:
+    """Write the collection as it was at a commit into a folder that exists."""
+    archive = subprocess.run(["git", "archive", commit], cwd=ROOT, check=True, capture_output=True)
+    subprocess.run(["tar", "-x", "-C", str(folder)], input=archive.stdout, check=True)

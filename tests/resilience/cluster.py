@@ -36,7 +36,7 @@ SETTLE = 17
 class Cluster:
     """A lab by its name, what its playbooks are run with, and a directory for what they leave.
 
-    `rate` is requests per second of the clients.
+    `rate` is requests per second of the clients. `checkout` has the playbooks.
     """
 
     lab: str
@@ -45,6 +45,7 @@ class Cluster:
     state: Path
     nodes: tuple[str, ...] = ("minio1", "minio2", "minio3")
     rate: float = 60
+    checkout: Path = ROOT
 
     # -- hosts ----------------------------------------------------------------------------------
 
@@ -302,7 +303,7 @@ class Cluster:
     def command(self, playbook: str, *arguments: str) -> list[str]:
         return [
             str(Path(sys.executable).with_name("ansible-playbook")),
-            str(ROOT / "playbooks" / f"{playbook}.yml"),
+            str(self.checkout / "playbooks" / f"{playbook}.yml"),
             *(
                 word
                 for inventory in (
@@ -321,16 +322,16 @@ class Cluster:
         }
         return {
             **kept,
-            "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
+            "ANSIBLE_CONFIG": str(self.checkout / "ansible.cfg"),
             "MOLECULE_EPHEMERAL_DIRECTORY": str(self.state),
-            "PYTHONPATH": f"{ROOT / 'collections'}",
+            "PYTHONPATH": f"{self.checkout / 'collections'}",
         }
 
     def play(self, playbook: str, *arguments: str) -> None:
         """Run a playbook of the collection to its green end."""
         done = subprocess.run(
             self.command(playbook, *arguments),
-            cwd=ROOT,
+            cwd=self.checkout,
             env=self.environment(),
             text=True,
             check=False,

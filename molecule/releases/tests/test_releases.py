@@ -17,6 +17,7 @@ import yaml
 from conftest import INVENTORIES, LAB, ROOT, Run, play, ssh
 
 sys.path.insert(0, str(ROOT))
+from tests.releases import check_out  # noqa: E402
 from tests.resilience.load import Load  # noqa: E402
 
 # Version -> commit or tag. A later release is one line more.
@@ -45,10 +46,7 @@ class Cluster:
 
     def __init__(self, version: str, folder: Path) -> None:
         self.version, self.checkout = version, folder
-        archive = subprocess.run(
-            ["git", "archive", RELEASES[version]], cwd=ROOT, check=True, capture_output=True
-        ).stdout
-        subprocess.run(["tar", "-x", "-C", str(folder)], input=archive, check=True)
+        check_out(RELEASES[version], folder)
         self.inventory = folder / "inventories" / "prod"
         vault = self.inventory / "group_vars" / "all" / "vault.yml"
         vault.write_text(re.sub(r"(\w+): CHANGE_ME\w*", self._secret, vault.read_text()))
