@@ -46,7 +46,7 @@ def test_the_tests_of_hosts_name_tasks_that_exist() -> None:
     titles = {task.name for task in repository.tasks()}
     named = [
         (path, title)
-        for path in repository.under("molecule/shared/tests/", suffix=".py")
+        for path in repository.under("molecule/", suffix=".py")
         for title in re.findall(r'"([a-z_]+ \| [^"]+)"', repository.text(path))
     ]
     assert named

@@ -15,7 +15,7 @@ from tests.resilience.cluster import Cluster  # noqa: E402
 from tests.resilience.rows import NEW, OLD, ROWS  # noqa: E402
 from tests.resilience.runner import run  # noqa: E402
 
-# Rows that no other test does: a restart and an upgrade to its end are in test_80_rolling.py, a damaged file in test_85_care.py.
+# Rows that no other test does: the scenario operations has a restart, an upgrade to its end and a damaged file.
 SHORT = ["kill", "wipe"]
 # A third of the requests: what they leave is read twice and healed afterwards.
 LAB = Cluster(

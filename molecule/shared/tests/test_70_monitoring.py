@@ -1,4 +1,4 @@
-"""The monitoring of a living cluster: what it may and what it sees. Its alerts: test_72_alerts.py."""
+"""The monitoring of a living cluster: what it may and what it sees. Its alerts: the scenario tls."""
 
 from __future__ import annotations
 

@@ -26,7 +26,7 @@ import urllib3
 from botocore.config import Config
 from botocore.exceptions import ClientError
 
-ROOT = Path(__file__).resolve().parents[3]
+ROOT = Path(__file__).resolve().parents[1]
 SCENARIO = os.environ.get("MOLECULE_SCENARIO_NAME", "default")
 STATE = Path(
     os.environ.get(
@@ -56,48 +56,30 @@ API, CONSOLE = 9001, 9011
 # One connection for all commands to a host: a new one costs more than most of them.
 SHARED = f"-o ControlMaster=auto -o ControlPath={tempfile.gettempdir()}/oracle1-%C -o ServerAliveInterval=5"
 DOMAIN = "s3.oracle1.test"
-# What takes long has a scenario of its own.
-OWN = {
-    "operations": {
-        "test_50_interrupted.py",
-        "test_80_rolling.py",
-        "test_85_care.py",
-        "test_87_credentials.py",
-        "test_88_sign_on.py",
-    },
-    "tls": {"test_72_alerts.py", "test_87_authorities.py"},
-    "adopt": {"test_90_adopt.py"},
-    "offline": {"test_95_offline.py"},
+VARIABLES = (ROOT / "molecule" / SCENARIO / "vars.yml").read_text()
+# Whether a shared test applies to this scenario. Those that are not named do.
+APPLIES = {
+    # One scenario begins as the README says, and without corrections; the others converge by molecule.
+    "test_01_first_steps.py": SCENARIO == "default",
+    "test_04_rules.py": SCENARIO == "default",
+    "test_37_awx.py": SCENARIO == "default",
+    "test_25_address.py": "minio_lb_address" in VARIABLES,
+    "test_26_vpn.py": "minio_vpn" in VARIABLES,
+    "test_36_ansible_versions.py": SCENARIO in ("default", "debian13"),
+    # What neither the distribution nor the network changes is tested on `default`.
+    "test_35_operations.py": SCENARIO != "debian13",
+    "test_82_power.py": SCENARIO != "debian13",
+    "test_70_monitoring.py": bool(MONITOR),
+    "test_71_grafana.py": bool(MONITOR),
 }
 # Emulated hosts are for what their architecture could break, not for what takes many runs; a machine of their own kind does all.
 EMULATED = {"test_10_hosts.py", "test_20_s3.py", "test_40_faults.py"}
-EVERY = {path.name for path in Path(__file__).parent.glob("test_*.py")}
-collect_ignore = sorted(EVERY - OWN[SCENARIO] if SCENARIO in OWN else set().union(*OWN.values()))
-if {"arm64": "aarch64", "amd64": "x86_64"}.get(
-    PLAN.get("arch"), platform.machine()
-) != platform.machine():
-    collect_ignore = sorted(EVERY - EMULATED)
-# What neither the distribution nor the network changes is tested on `default`.
-collect_ignore += ["test_35_operations.py", "test_82_power.py"] if SCENARIO == "debian13" else []
-# A lab without a monitoring host has no monitoring to test.
-collect_ignore += [] if MONITOR else ["test_70_monitoring.py", "test_71_grafana.py"]
-# One scenario begins as the README says, and without corrections; the others converge by molecule.
-collect_ignore += (
-    []
-    if SCENARIO == "default"
-    else ["test_01_first_steps.py", "test_04_rules.py", "test_37_awx.py"]
-)
-collect_ignore += [] if SCENARIO in ("default", "debian13") else ["test_36_ansible_versions.py"]
-collect_ignore += (
-    []
-    if "minio_vpn" in (ROOT / "molecule" / SCENARIO / "vars.yml").read_text()
-    else ["test_26_vpn.py"]
-)
-collect_ignore += (
-    []
-    if "minio_lb_address" in (ROOT / "molecule" / SCENARIO / "vars.yml").read_text()
-    else ["test_25_address.py"]
-)
+NATIVE = {"arm64": "aarch64", "amd64": "x86_64"}.get(PLAN.get("arch")) in (None, platform.machine())
+collect_ignore = [
+    str(path)
+    for path in (ROOT / "molecule/shared/tests").glob("test_*.py")
+    if not (APPLIES.get(path.name, True) if NATIVE else path.name in EMULATED)
+]
 
 sys.path.insert(0, str(ROOT))
 from tests.credentials import MASTER as MASTER  # noqa: E402

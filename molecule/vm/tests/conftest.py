@@ -1,1 +1,0 @@
-../../topology/tests/conftest.py
