@@ -30,6 +30,7 @@ FILTERS = {
     "drive_replacement": "plugin_utils._topology.replacement.judge_drive",
     "entry_address": "plugin_utils._addresses.entry_address",
     "host_addresses": "plugin_utils._addresses.host_addresses",
+    "host_certificates": "plugin_utils._authority.host_certificates",
     "lb_layout": "plugin_utils._lb_layout.layout",
     "lb_up_to": "plugin_utils._lb_layout.up_to",
     "manifest": "plugin_utils._manifest.merged",
@@ -48,6 +49,7 @@ FILTERS = {
     "preflight_variables": "plugin_utils._preflight.variables.judge",
     "preload": "plugin_utils._preload.preload",
     "prometheus": "plugin_utils._prometheus.config",
+    "refused_variables": "plugin_utils._preflight.options.refused_variables",
     "release_builds": "plugin_utils._releases.builds",
     "release_rules": "plugin_utils._releases.rules",
     "server_drives": "module_utils._node.drives.judge",
@@ -60,6 +62,7 @@ FILTERS = {
     "upgrade": "plugin_utils._releases.upgrade",
     "upgrades": "plugin_utils._releases.upgrades",
     "url": "plugin_utils._addresses.url",
+    "vpn_hosts": "plugin_utils._addresses.vpn_hosts",
     "wireguard": "plugin_utils._vpn.config",
 }
 

@@ -63,6 +63,29 @@ def host_addresses(
     return found
 
 
+def vpn_hosts(
+    hosts: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]], secrets: Iterable[str]
+) -> list[dict[str, str]]:
+    """The hosts as the filter wireguard takes them, each with one of the secrets.
+
+    An endpoint must be an address, because names of nodes lead into the VPN. ValueError for a host
+    whose address is unknown.
+    """
+    found = []
+    for host, secret in zip(hosts, secrets):
+        variables = hostvars[host]
+        inside, outside = peer_address(variables), peer_address(variables, True)
+        if not _ADDRESS.match(outside):
+            defaults = _defaults(variables.get("ansible_facts") or {})
+            if not defaults:
+                raise ValueError(
+                    f"minio_vpn needs an address of {host}: set its variable minio_address"
+                )
+            outside = defaults[0]["address"]
+        found.append({"name": host, "address": inside, "endpoint": outside, "secret": secret})
+    return found
+
+
 def _defaults(facts: Mapping[str, Any]) -> list[Mapping[str, Any]]:
     """What the facts say about the host's default addresses, IPv4 first."""
     found = [facts.get("default_ipv4") or {}, facts.get("default_ipv6") or {}]

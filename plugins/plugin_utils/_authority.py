@@ -12,7 +12,7 @@ from __future__ import annotations
 import datetime as dt
 import functools
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Callable
 
@@ -158,6 +158,19 @@ class Host:
     trusted: frozenset[int]
     issuer: int | None
     foreign: tuple[str, ...]
+
+
+def host_certificates(
+    hosts: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]]
+) -> dict[str, Any]:
+    """The certificates of each host as this run has last read them, if it has."""
+    found = {}
+    for host in hosts:
+        variables = hostvars[host]
+        seen = variables.get("__minio_host_state", variables.get("__minio_preflight_host")) or {}
+        if "facts" in seen:
+            found[host] = seen["facts"]["certificates"]
+    return found
 
 
 def plan(

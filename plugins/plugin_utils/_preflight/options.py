@@ -587,6 +587,17 @@ def _judge_names(found: Data, problems: list[str], warnings: list[str]) -> None:
             )
 
 
+def refused_variables(names: Sequence[str]) -> str:
+    """What playbooks without preflight say about variables of release 0.1.0, if any."""
+    given = set(names)
+    return " ".join(
+        f"{name} has no effect since release 1.0.0; remove it: {entry['fix']}."
+        for entry in former()["refused"]
+        for name in entry["names"]
+        if name in given
+    )
+
+
 def _judge_former(given: Data, problems: list[str], warnings: list[str]) -> None:
     """Variables of release 0.1.0."""
     table = former()

@@ -34,13 +34,7 @@ __minio_ca: >-
   {{ __minio_tls_authority.bundle if minio_tls_source == 'private_ca'
   else lookup('ansible.builtin.file', minio_tls_ca_file | expanduser | realpath, rstrip=false) if __minio_tls and minio_tls_ca_file else '' }}
 # The files of every host that this run or preflight has read. They say which generations of the CA are trusted, and which one signs.
-__minio_tls_hosts: >-
-  {%- set found = {} -%}
-  {%- for host in __minio_hosts -%}
-  {%- set seen = hostvars[host].__minio_host_state | default(hostvars[host].__minio_preflight_host | default({})) -%}
-  {%- if seen.facts is defined -%}{%- set _ = found.update({host: seen.facts.certificates}) -%}{%- endif -%}
-  {%- endfor -%}
-  {{ found }}
+__minio_tls_hosts: "{{ __minio_hosts | oracle1.minio.host_certificates(hostvars) }}"
 # rotate_ca.yml sets the phase.
 __minio_tls_authority: "{{ lookup('oracle1.minio.authority', hosts=__minio_tls_hosts, phase=__minio_tls_phase | default('keep')) }}"
 
@@ -54,12 +48,7 @@ __minio_api:
   ca_content: "{{ __minio_ca and __minio_ca ~ '\n' ~ minio_tls_extra_authorities | default('') }}"
   proxy_command: "{{ minio_api_proxy_command }}"
 # Variables of release 0.1.0 that have no effect any more, in words.
-__minio_refused: >-
-  {%- for entry in ('former.yml' | oracle1.minio.table).refused -%}
-  {%- for name in query('ansible.builtin.varnames', '^(' ~ entry.names | join('|') ~ ')$') -%}
-  {{ name }} has no effect since release 1.0.0; remove it: {{ entry.fix }}.
-  {%- endfor -%}
-  {%- endfor -%}
+__minio_refused: "{{ query('ansible.builtin.varnames', '^minio_') | oracle1.minio.refused_variables }}"
 # The same for modules on the nodes. They know root themselves, with the password that the live process still has.
 __minio_administrator: >-
   {{ {} if minio_api_access_key == minio_server_root_user else {'access_key': minio_api_access_key, 'secret_key': minio_api_secret_key} }}

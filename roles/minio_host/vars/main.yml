@@ -49,18 +49,10 @@ __minio_firewall_files:
       ExecReload=-/usr/bin/systemctl --no-block try-reload-or-restart {{ __minio_firewall_unit }}
       ExecStopPost=-/usr/bin/systemctl --no-block try-reload-or-restart {{ __minio_firewall_unit }}
 
-# The VPN between the hosts. An endpoint must be an address: names of nodes lead into the VPN.
+# The VPN between the hosts.
 __minio_vpn_name: minio
-__minio_vpn_hosts: >-
-  {%- set found = [] -%}
-  {%- for host in __minio_hosts -%}
-  {%- set address = hostvars[host] | oracle1.minio.peer_address(true) -%}
-  {%- set facts = hostvars[host].ansible_facts | default({}) -%}
-  {%- set _ = found.append({'name': host, 'address': hostvars[host] | oracle1.minio.peer_address, 'secret': lookup('oracle1.minio.secret', 'vpn:' ~ host),
-      'endpoint': address if address is match('[0-9.]+$|.*:') else (facts.default_ipv4.address | default(facts.default_ipv6.address))
-      | mandatory('minio_vpn needs an address of ' ~ host ~ ': set its variable minio_address')}) -%}
-  {%- endfor -%}
-  {{ found }}
+__minio_vpn_secrets: "{{ query('oracle1.minio.secret', *__minio_hosts | map('regex_replace', '^', 'vpn:')) }}"
+__minio_vpn_hosts: "{{ __minio_hosts | oracle1.minio.vpn_hosts(hostvars, __minio_vpn_secrets) }}"
 
 # What `make bundle` has fetched, on each host.
 __minio_packages_folder: /var/cache/oracle1-minio

@@ -157,3 +157,17 @@ def test_an_inventory_that_is_behind_is_refused() -> None:
     assert (
         "set minio_tls_ca_generation: 2 (it is 1)" in plan(1, {"a": host((2,), 2)})["problems"][0]
     )
+
+
+def test_the_last_look_at_a_host_counts_and_hosts_without_one_do_not():
+    early, late = ({"facts": {"certificates": {"ca": ca(generation)}}} for generation in (1, 2))
+    hostvars = {
+        "minio1": {"__minio_preflight_host": early, "__minio_host_state": late},
+        "minio2": {"__minio_preflight_host": early},
+        "minio3": {"__minio_preflight_host": {"unreachable": True}},
+        "minio4": {},
+    }
+    assert authority.host_certificates(hostvars, hostvars) == {
+        "minio1": {"ca": ca(2)},
+        "minio2": {"ca": ca(1)},
+    }

@@ -7,7 +7,10 @@ import ipaddress
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _vpn
-from ansible_collections.oracle1.minio.plugins.plugin_utils._addresses import peer_address
+from ansible_collections.oracle1.minio.plugins.plugin_utils._addresses import (
+    peer_address,
+    vpn_hosts,
+)
 
 HOSTS = [
     {
@@ -52,3 +55,19 @@ def test_hosts_reach_each_other_through_it_when_it_is_on(switch, inside) -> None
     variables = {"inventory_hostname": "minio1", "minio_address": "192.0.2.11", "minio_vpn": switch}
     assert peer_address(variables) == (HOSTS[0]["address"] if inside else "192.0.2.11")
     assert peer_address(variables, outside=True) == "192.0.2.11"
+
+
+def test_an_endpoint_is_an_address_from_the_inventory_or_the_facts() -> None:
+    told = {
+        "minio1": {"ansible_host": "192.0.2.11"},
+        "minio2": {"ansible_facts": {"default_ipv6": {"address": "2001:db8::12"}}},
+        "minio3": {"ansible_host": "203.0.113.13", "minio_address": "192.0.2.13"},
+        "minio4": {},
+    }
+    hostvars = {
+        name: {**told[name], "inventory_hostname": name, "minio_vpn": True} for name in told
+    }
+    names = [host["name"] for host in HOSTS]
+    assert vpn_hosts(names, hostvars, [f"secret of {name}" for name in names]) == HOSTS
+    with pytest.raises(ValueError, match="address of minio4: set its variable minio_address"):
+        vpn_hosts(["minio4"], hostvars, ["secret"])
