@@ -36,7 +36,7 @@ integration arm64: tools
 molecule: tools  ## One scenario: make molecule SCENARIO=default
 	@$(RUN) python tests/run.py molecule-$(SCENARIO)
 
-resilience: lab  ## What clients notice of faults and maintenance: docs/resilience.md (hours; goes on where it was ended)
+resilience: lab  ## What clients notice of faults and maintenance: docs/resilience.md (hours; continues where it stopped)
 	@$(RUN) python lab/lab.py up resilience tests/resilience/lab.json
 	@export $(RUN); python -m tests.resilience --lab resilience --converge --repeat 5 --resume; failed=$$?; \
 	python lab/lab.py down resilience; TOPOLOGY_REPORT=docs/resilience.json molecule test -s topology || failed=1; \

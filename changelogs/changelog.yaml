@@ -117,7 +117,7 @@ releases:
       - description: Manage a service account (access key) of a user.
         name: service_account
         namespace: ''
-      - description: Link whole clusters as sites that hold the same.
+      - description: Link whole clusters as sites with the same content.
         name: site_replication
         namespace: ''
       - description: Manage a remote tier.

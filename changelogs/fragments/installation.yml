@@ -22,7 +22,7 @@ bugfixes:
   - Commands no longer warn about DSA, nor about the Python of each host.
   - credentials.yml - applications of other accounts can read the file with the certificate authority.
   - credentials.yml - shows the accounts of ``minio_configure_manifest_file``, too.
-  - The lines in ``/etc/hosts`` are found again after somebody has edited the file, and what others wrote between them stays.
+  - The lines in ``/etc/hosts`` are found again after the file was edited by hand, and what others wrote between them stays.
   - Variables of ``minio_server_settings`` for a target with small letters in its name are accepted, and preflight finds values that systemd would
     change.
   - The nodes may have ports below 1024, as a cluster that you take over may have them.

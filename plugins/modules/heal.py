@@ -14,8 +14,8 @@ description:
   - What could not be restored, because it was locked for example, is tried again twice, five
     seconds later each time, unless that is more than a thousand, or with O(dry_run). Each try looks
     at everything once more.
-  - A heal of the same objects that runs already is ended first, because nobody can tell whether
-    somebody still waits for it. It fails there, and says why.
+  - A heal of the same objects that runs already is ended first, because it may have been
+    abandoned. A task that still waits for that heal fails, and says why.
   - Drives that were replaced are healed by the servers themselves, without this module.
     O(action=status) shows that.
 author:

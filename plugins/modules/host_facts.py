@@ -223,7 +223,7 @@ facts:
     programs:
       description: Programs that others may have, too, by the names of their units. Each with
         C(ours), C(before), whether its package or data was there before it became ours, and
-        C(used), the files by which one sees that somebody else uses it.
+        C(used), the files that show that other software uses it.
       type: dict
     silent:
       description: Those of O(reached) that say neither yes nor no to a connection, as behind a

@@ -38,7 +38,7 @@ options:
     description:
       - Whether S3 requests wait instead of going to any node, and the end of those under way is
         awaited, at most ten seconds.
-      - They wait until this module is called with V(false), or for 45 seconds; then all go on. The
+      - They wait until this module is called with V(false), or for 45 seconds; then all pass. The
         admin API and metrics do not wait.
     type: bool
     default: false

@@ -36,7 +36,7 @@ options:
       - The first are keys with C(..) as a part, such as C(../other/key). On servers without
         corrections, a bulk delete reaches other buckets by them (SN-2026-020).
       - The second is C(s3:ReplicateObject), unless the policy allows it by its name. Other clusters
-        need it to replicate to this one, and whoever has it can replace locked versions.
+        need it to replicate to this one, and it also allows replacing locked versions.
       - True by default if O(policy) is given. The result does not show these denials.
     type: bool
 extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resource]

@@ -70,7 +70,7 @@ options:
         binary that the running process does not have is first tried in a throw-away server of its
         own, on loopback, as the user of the unit, with that many temporary drives.
       - The module fails with the server's words, before anything is touched, when that server
-        exits, is not ready within O(timeout), or goes on without a setting.
+        exits, is not ready within O(timeout), or ignores a setting.
       - Settings that reach outside or write elsewhere take no effect there (etcd, notification,
         logging, audit, identity providers and plugins, external key management, volume list,
         addresses, log files); they are not tried.

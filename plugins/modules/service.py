@@ -12,8 +12,8 @@ description:
   - Asks the cluster to restart all its servers at once, and waits until every one that was online
     answers again with a newer start. Clients see an interruption of a few seconds; use
     M(oracle1.minio.server_restart) on the nodes to restart them one after the other.
-  - Freezes S3 requests, which then wait without an answer, and takes that back. The admin API goes
-    on.
+  - Freezes S3 requests, which then wait without an answer, and takes that back. The admin API
+    keeps working.
   - Stopping is not offered, because nothing could start the servers again through their API.
 author:
   - The oracle1.minio maintainers (@oracle1)
@@ -23,7 +23,7 @@ options:
       - V(restart) restarts all servers, in every run.
       - V(freeze) and V(unfreeze) change nothing when S3 requests are already frozen, or answered.
       - The server counts freezes, so one that was frozen twice needs to be unfrozen twice.
-        V(unfreeze) goes on until requests are answered. A restart unfreezes as well.
+        V(unfreeze) repeats until requests are answered. A restart unfreezes as well.
     type: str
     choices: [restart, freeze, unfreeze]
     required: true

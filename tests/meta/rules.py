@@ -7,7 +7,7 @@ import ipaddress
 import itertools
 import re
 import sys
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from pathlib import PurePosixPath
 from typing import Any
 
@@ -48,6 +48,12 @@ EXAMPLE_NETWORKS = [
 
 # Where this repository is hosted, for links that also work on Ansible Galaxy.
 HOSTED = r"https://github\.com/oracle1/oracle1\.minio/blob/main|https://raw\.githubusercontent\.com/oracle1/oracle1\.minio/main"
+PLAINER_IN_THE_MANUAL = {
+    r"go(es)?\s+on": "continue",
+    r"stands?\s+still": "stop or wait",
+    r"holds?\s+the\s+same": "have the same content",
+    "(somebody|whoever)": "who it is",
+}
 PLAINER = {
     "anew": "again",
     "mend(?:s|ed|ing)?": "repair",
@@ -243,11 +249,11 @@ def template_faults(text: str) -> list[str]:
     )
 
 
-def stiff_words(text: str) -> list[str]:
+def stiff_words(text: str, plainer: Mapping[str, str] = PLAINER) -> list[str]:
     """Words that read like a translation."""
     return [
         f"{found[0]}: say {better}"
-        for word, better in PLAINER.items()
+        for word, better in plainer.items()
         for found in re.finditer(rf"\b{word}\b", text, re.IGNORECASE)
     ]
 

@@ -47,6 +47,11 @@ def test_words_are_plain() -> None:
     )
 
 
+def test_the_manual_does_not_read_like_a_translation() -> None:
+    pages = [path for path in TEXTS if path.endswith(".md") or path.startswith("inventories/")]
+    agree(faults(pages, partial(rules.stiff_words, plainer=rules.PLAINER_IN_THE_MANUAL)))
+
+
 def test_links_lead_somewhere() -> None:
     known = repository.files()
     agree(

@@ -46,7 +46,7 @@ minio_server_heal_timeout: 3600
 # Seconds a node may take to serve.
 minio_server_serve_timeout: 300
 
-# Whether to go on although a node is down or missing from the play. Write quorum is still asked for before each restart.
+# Whether to continue although a node is down or missing from the play. Write quorum is still asked for before each restart.
 minio_server_allow_down: false
 
 # Whether restart.yml and upgrade.yml may restart all nodes at once, where it cannot be done one after the other.

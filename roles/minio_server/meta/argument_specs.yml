@@ -96,7 +96,7 @@ argument_specs:
         default: 300
       minio_server_allow_down:
         description:
-          - Go on although a node is down or missing from the play.
+          - Continue although a node is down or missing from the play.
           - Write quorum is asked for before each restart all the same.
         type: bool
         default: false

@@ -22,5 +22,5 @@ minio_server_networks: [198.18.1.1]
 # A free address of the lab's own network.
 minio_lb_address: 198.18.1.10
 
-# Where Grafana's packages cannot be had, the demo says so and goes on.
+# Where Grafana's packages cannot be had, the demo says so and continues.
 minio_grafana_required: false

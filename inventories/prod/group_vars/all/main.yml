@@ -75,7 +75,7 @@ minio_server_settings: {}
 #   - name: operators
 #     email: {to: ops@example.com, from: minio@example.com, smarthost: "mail.example.com:587", username: minio, password: "{{ vault_smtp_password }}"}
 
-# Grafana comes from its makers' packages; false goes on without where they cannot be reached.
+# Grafana comes from its makers' packages; false skips it if they cannot be reached.
 # minio_grafana_required: true
 
 # --- Backups of identities and settings (docs/backup.md) -------------------------------------------------------------

@@ -13,7 +13,7 @@ minio_configure_manifest:
       access: public-objects
       tags: {service: documents, visibility: public}
       # Let documents expire after a year, and move them to a remote tier after 30 days. The tier must exist; expiry deletes
-      # for good, so both are off until somebody decides.
+      # for good, so both are off until you decide.
       # lifecycle_authoritative: true
       # lifecycle:
       #   - id: expire-after-a-year
