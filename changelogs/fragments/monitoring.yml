@@ -13,4 +13,5 @@ bugfixes:
   - Prometheus could not read its certificate if another role had closed ``/etc/minio``.
   - An authority's file with notes in other letters than ASCII raised an alert.
   - Grafana restarted in every run if ``ansible_managed`` contained a date.
+  - While a node was down, the alert ``MinioFullSoon`` and the dashboards took its missing space for growth.
   - The name of a receiver may have a slash.

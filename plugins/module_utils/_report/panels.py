@@ -143,10 +143,12 @@ FREE, TOTAL = (
     "minio_cluster_capacity_usable_free_bytes@cluster",
     "minio_cluster_capacity_usable_total_bytes@cluster",
 )
+# Forecasts follow this share, because the free bytes also drop while a node is down.
+LEFT = f"({FREE} / {TOTAL})"
 # Less than an hour of history foresees nothing.
 DAYS = (
-    f"(clamp_max({FREE} / clamp_min(-deriv({FREE}[6h]), 1) / 86400, 3650) and {FREE} offset 1h) "
-    f"or {FREE} * 0 + 3650"
+    f"(clamp_max({LEFT} / clamp_min(-deriv({LEFT}[6h:]), 1e-15) / 86400, 3650) "
+    f"and {FREE} offset 1h) or {FREE} * 0 + 3650"
 )
 ERRORS = (
     "(sum(rate(minio_s3_requests_5xx_errors_total@node[rate])) or vector(0)) / "
@@ -371,7 +373,7 @@ CAPACITY = Board(
                 "bytes",
                 {
                     "free": f"max({FREE})",
-                    "in 7 days, by the last day": f"clamp_min(max(predict_linear({FREE}[1d], 7 * 86400)), 0)",
+                    "in 7 days, by the last day": f"clamp_min(max(predict_linear({LEFT}[1d:], 7 * 86400) * {TOTAL}), 0)",
                     "usable": f"max({TOTAL})",
                 },
                 says="The second line shows what is left in a week, if the cluster grows as it "

@@ -407,8 +407,7 @@ def test_every_alert_has_a_case() -> None:
     assert set(CASES) == set(ALERTS)
 
 
-@pytest.mark.parametrize("name", sorted(CASES))
-def test_it_is_quiet_waits_fires_and_resolves(name, tmp_path):
+def check(name, told, tmp_path):
     # Without the other alerts, which promtool would work out, too, at every step. What an alert says is judged below.
     groups = [
         {
@@ -422,7 +421,7 @@ def test_it_is_quiet_waits_fires_and_resolves(name, tmp_path):
         for group in DOCUMENT["groups"]
     ]
     (tmp_path / "rules.yml").write_text(json.dumps({"groups": groups}))
-    (tmp_path / "test.yml").write_text(json.dumps(story(name)))
+    (tmp_path / "test.yml").write_text(json.dumps(told))
     done = subprocess.run(
         ["promtool", "test", "rules", "test.yml"],
         cwd=tmp_path,
@@ -431,6 +430,24 @@ def test_it_is_quiet_waits_fires_and_resolves(name, tmp_path):
         check=False,
     )
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("name", sorted(CASES))
+def test_it_is_quiet_waits_fires_and_resolves(name, tmp_path):
+    check(name, story(name), tmp_path)
+
+
+def test_a_node_that_is_down_does_not_look_like_a_cluster_that_fills(tmp_path):
+    """Without one node of three, the server reports half of the usable space, free and in all."""
+    told = story("MinioFullSoon")
+    told["tests"][0] |= {
+        "input_series": [
+            {"series": FREE, "values": "400+0x144 200+0x18"},
+            {"series": TOTAL, "values": "1000+0x144 500+0x18"},
+        ],
+        "alert_rule_test": [{"eval_time": "27h", "alertname": "MinioFullSoon", "exp_alerts": []}],
+    }
+    check("MinioFullSoon", told, tmp_path)
 
 
 @pytest.mark.parametrize("name", sorted(ALERTS))
