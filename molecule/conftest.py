@@ -7,6 +7,7 @@ import hashlib
 import json
 import os
 import platform
+import shlex
 import signal
 import socket
 import subprocess
@@ -171,7 +172,7 @@ def ssh(host: str, *argv: str, stdin: str = "") -> subprocess.CompletedProcess[s
             *SHARED.split(),
             f"root@{spec['ansible_host']}",
             "--",
-            *(f"'{word}'" for word in argv),
+            shlex.join(map(str, argv)),
         ],
         text=True,
         capture_output=True,

@@ -94,7 +94,7 @@ class Cluster:
             "import glob, json, zipfile; print(json.dumps({name: zipfile.ZipFile(path).read(name).decode()"
             ' for path in glob.glob("*.zip") for name in zipfile.ZipFile(path).namelist()}))\''
         )
-        done = ssh("minio1", "sh", "-c", script.replace("'", "'\\''"))
+        done = ssh("minio1", "sh", "-c", script)
         assert done.returncode == 0, done.stdout + done.stderr
         found = {"config": self.mc("admin", "config", "export", "oracle1")}
         for name, text in json.loads(done.stdout).items():

@@ -241,6 +241,11 @@ def test_full_drives_a_certificate_near_its_end_and_an_unreachable_node_are_told
         ssh(BALANCER, "rm", "-f", certificate)
         for node in NODES:
             ssh(node, "rm", "-f", f"{DRIVE}/.ballast")
+    # Each node keeps its figures for a minute, so the alert may end and come back.
+    full = "max_over_time(minio:cluster:used_ratio[30s]) > 0.8"
+    eventually(
+        "the drives stay full", lambda: not prometheus.ask("query", query=full)["result"], 180
+    )
 
 
 def test_two_stopped_nodes_of_three_are_a_lost_quorum(prometheus, receiver):
