@@ -134,13 +134,14 @@ def main() -> None:
     module = ROOT / f"plugins/modules/{kind}.py"
     if not re.fullmatch(r"[a-z]+(_[a-z]+)*", kind) or resource.exists() or module.exists():
         sys.exit(f"NAME is {kind!r}. Use a new name of small letters: make module NAME=quota")
-    version = re.search(r"^version: (.*)$", (ROOT / "galaxy.yml").read_text(), re.MULTILINE)
+    # galaxy.yml has the last release, and a new module comes with the next.
+    ((major, minor),) = re.findall(r"(?m)^version: (\d+)\.(\d+)", (ROOT / "galaxy.yml").read_text())
     names = {
         "kind": kind,
         "name": kind.title().replace("_", ""),
         "constant": kind.upper(),
         "header": HEADER,
-        "version": version[1] if version else "",
+        "version": f"{major}.{int(minor) + 1}.0",
     }
     resource.write_text(HEADER + RESOURCE.format(**names))
     module.write_text(MODULE.format(**names))
