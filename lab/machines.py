@@ -184,7 +184,8 @@ class Machines(Lab):
             "-initrd",
             f"{image}/initrd",
             "-append",
-            f"root=/dev/vda rw console={CONSOLE[self.arch]} mitigations=off {masked} {security}",
+            # On a busy machine the kernel would distrust its fast clock, and take one that is slow to emulate.
+            f"root=/dev/vda rw console={CONSOLE[self.arch]} mitigations=off tsc=reliable {masked} {security}",
             *disks,
             "-netdev",
             f"tap,id=lan,ifname={tap},script=no,downscript=no",
