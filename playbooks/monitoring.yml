@@ -10,8 +10,13 @@
     - name: Open the ports, and install certificates
       ansible.builtin.include_role:
         name: oracle1.minio.minio_tls
-      when: __minio_host_state is not defined
-      tags: [monitoring, grafana]
+        apply:
+          tags: [always]
+      when:
+        - __minio_host_state is not defined
+        - ansible_run_tags | intersect(['all', 'tagged', 'monitoring', 'grafana']) | length > 0
+      # Also with --skip-tags grafana.
+      tags: [always]
 
 - name: Install monitoring
   hosts: "{{ 'minio_monitoring:minio_server:minio_lb' if groups['minio_monitoring'] | default([]) else 'minio_monitoring' }}"

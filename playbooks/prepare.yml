@@ -6,9 +6,13 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
+  vars:
+    # A new port of any service must reach the firewall. The services' own tags here would let --skip-tags of one take certificates from all.
+    __minio_prepares: "{{ ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0 }}"
   roles:
     - role: oracle1.minio.minio_host
-      # A new port of any service must reach the firewall.
+      when: __minio_prepares
       tags: [always]
     - role: oracle1.minio.minio_tls
-      tags: [tls, server, lb, watchdog, monitoring, grafana]
+      when: __minio_prepares
+      tags: [tls, always]

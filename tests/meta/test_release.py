@@ -168,6 +168,13 @@ def test_site_lists_its_tasks(elsewhere: Path) -> None:
         )
 
 
+def test_ports_and_certificates_come_first_whatever_is_left_out(elsewhere: Path) -> None:
+    part = "--tags=lb", "--skip-tags=server,watchdog,monitoring,grafana"
+    done = playbook(elsewhere, "--list-tasks", *part, "oracle1.minio.site")
+    first = [done.stdout.index(f"minio_{role} : ") for role in ("host", "tls", "lb")]
+    assert first == sorted(first)
+
+
 @pytest.mark.parametrize("name", ["oracle1.minio.preflight", "oracle1.minio.site"])
 def test_placeholders_are_refused_before_a_host_is_touched(elsewhere: Path, name: str) -> None:
     """The shipped inventory names no real host: an attempt to reach one would be reported as unreachable."""

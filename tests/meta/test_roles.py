@@ -154,22 +154,6 @@ def test_hosts_go_through_a_play_in_step() -> None:
     agree(free)
 
 
-def test_with_any_tag_the_firewall_learns_of_new_ports_first() -> None:
-    """`site.yml --tags lb` with another port would leave it closed, or open to everybody."""
-    (play,) = repository.load("playbooks/prepare.yml")
-    first, second = play["roles"]
-    assert (first["role"], first["tags"]) == (f"{repository.COLLECTION}.minio_host", ["always"])
-    needed = {
-        tag
-        for path in ("playbooks/deploy.yml", "playbooks/monitoring.yml")
-        for play in repository.load(path)
-        for role in play.get("roles", [])
-        for tag in role["tags"]
-    }
-    # Whatever is deployed may need a certificate.
-    assert needed <= set(second["tags"])
-
-
 def test_the_root_playbook_only_imports() -> None:
     assert [item["ansible.builtin.import_playbook"] for item in repository.load("site.yml")] == [
         "playbooks/site.yml"

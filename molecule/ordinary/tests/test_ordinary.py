@@ -26,6 +26,11 @@ def test_what_is_in_the_way_is_named_before_anything_changes(tmp_path):
         assert words in refused.text, refused.text[-3000:]
 
 
+def test_the_tag_preflight_changes_nothing():
+    done = run("site", "--tags", "preflight")
+    assert (done.status, done.changed()) == (0, []), done.text[-3000:]
+
+
 def test_packages_certificates_and_firewalls_find_their_place():
     done = run("site", "--tags", "tls")
     assert done.status == 0, done.text[-5000:]

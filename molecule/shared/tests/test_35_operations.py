@@ -51,11 +51,12 @@ def test_a_server_that_somebody_disabled_starts_at_boot_again():
     [
         ("--limit", NODES[0]),
         *(("--tags", tag) for tag in ("tls", "server", "client", "lb", "watchdog")),
+        *(("--tags", tag) for tag in ("configure", "monitoring", "verify")),
     ],
     ids=" ".join,
 )
 def test_a_part_of_a_run_ends_well_and_changes_nothing(part):
-    run = play("deploy", *part)
+    run = play("site", *part)
     assert run.status == 0 and run.changed() == [], run.text[-3000:]
 
 
