@@ -260,6 +260,8 @@ def stiff_words(text: str, plainer: Mapping[str, str] = PLAINER) -> list[str]:
 
 def broken_links(path: str, text: str, known: Collection[str]) -> list[str]:
     """Links of a Markdown file into this repository that lead nowhere, by a relative path or by the address where it is hosted."""
+    # The changelog has a backslash before every mark, which Markdown drops.
+    text = re.sub(r"\\([:._-])", r"\1", text)
     found = [
         f"{address} is not the address of this repository"
         for address in re.findall(r"github\.com/oracle1/(?!oracle1\.minio\b)[\w.-]+", text)
