@@ -14,7 +14,8 @@
           tags: [always]
       when:
         - __minio_host_state is not defined
-        - ansible_run_tags | intersect(['all', 'tagged', 'monitoring', 'grafana']) | length > 0
+        # As in prepare.yml.
+        - ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0
       # Also with --skip-tags grafana.
       tags: [always]
 

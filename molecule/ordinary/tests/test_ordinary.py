@@ -38,6 +38,14 @@ def test_packages_certificates_and_firewalls_find_their_place():
     assert "oracle1-minio" in ssh("minio2", "firewall-cmd", "--list-services").stdout
 
 
+def test_the_monitoring_gets_its_certificate_by_the_tag_tls():
+    certificate = "/etc/minio/certs/public.crt"
+    assert ssh("minio3", "rm", certificate).returncode == 0
+    done = run("monitoring", "--tags", "tls")
+    assert done.status == 0, done.text[-3000:]
+    assert ssh("minio3", "test", "-s", certificate).returncode == 0
+
+
 @pytest.mark.nightly
 def test_the_cluster_serves_beside_what_was_there():
     done = run("site")
