@@ -64,9 +64,7 @@ PLAINER = {
 }
 FORBIDDEN = {
     "unfinished work": re.compile(r"\b(?:TODO|FIXME|XXX|HACK)\b"),
-    "path of somebody's machine": re.compile(
-        r"(?<![\w.$}{-])/(?:work/(?:main|shared)|tmp/gobuild)"
-    ),
+    "path of somebody's machine": re.compile(r"(?<![\w.$}{-])/(?:work|Users)/\w+"),
 }
 DATE = re.compile(
     r"ansible_date_time|template_run_date|strftime|\bnow\(|\bpipe['\"], *['\"]date|\.date_time\b"

@@ -48,7 +48,7 @@ FORBIDDEN: list[tuple[Callable[[Any], list[str]], Any]] = [
     (rules.real_addresses, "dns 8.8.8.8"),
     (rules.real_addresses, "from 8.8.8.0/24"),
     (rules.forbidden_words, "# TO" + "DO: later"),
-    (rules.forbidden_words, "see /work" + "/main/x"),
+    (rules.forbidden_words, "see /Users" + "/name/x"),
     (rules.template_faults, "a = 1"),
     (rules.template_faults, "# {{ __minio_managed }} {{ ansible_facts.date_time.iso8601 }}"),
     (rules.template_faults, "# {{ __minio_managed }} {{ now() }}"),
@@ -109,7 +109,7 @@ ALLOWED: list[tuple[Callable[[Any], list[str]], Any]] = [
         "192.0.2.1 198.51.100.7:9000 127.0.0.1 0.0.0.0 255.255.255.0 10.0.0.0/8",
     ),
     (rules.real_addresses, "1.3.6.1.5.5.7.3.1 and v1.2.3.4beta and 999.1.1.1"),
-    (rules.forbidden_words, "on another drive, lab/work/main.yml"),
+    (rules.forbidden_words, "on another drive, lab/Users/list.yml"),
     (rules.template_faults, "{{ __minio_managed | comment }}"),
     (
         links,
