@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import datetime
 import io
+import time
 
 import pytest
 import requests
@@ -66,10 +67,13 @@ def test_all_of_s3_passes(cluster, s3):
 def test_attempts_to_sign_on_are_limited(cluster):
     """Nobody tries passwords of a directory faster than one a second."""
     question = f"{cluster.endpoint}/?Action=AssumeRoleWithLDAPIdentity&Version=2011-06-15&LDAPUsername=somebody&LDAPPassword=wrong"
+    began = time.monotonic()
     said = [
         requests.post(question, verify=cluster.ca, timeout=20).status_code for _attempt in range(60)
     ]
-    assert said[0] != said[-1] == 503
+    # A burst of 30 may follow the first. Then one more passes each second, which may be the last.
+    assert said[0] == 400 and set(said) == {400, 503}
+    assert said.count(400) <= 32 + time.monotonic() - began
 
 
 # Where Debian has them; minio1 has the balancer's certificate authority, and mc and two SDKs are tried elsewhere.
