@@ -9,13 +9,12 @@
   tasks:
     - name: Open the ports, and install certificates
       ansible.builtin.include_role:
-        name: oracle1.minio.minio_tls
+        name: "{{ 'oracle1.minio.minio_host' if 'tls' in ansible_skip_tags else 'oracle1.minio.minio_tls' }}"
         apply:
           tags: [always]
       when:
         - __minio_host_state is not defined
-        # As in prepare.yml.
-        - ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0
+        - ansible_run_tags | intersect(['all', 'tagged', 'tls', 'monitoring', 'grafana']) | length > 0
       # Also with --skip-tags grafana.
       tags: [always]
 

@@ -26,8 +26,8 @@ def test_what_is_in_the_way_is_named_before_anything_changes(tmp_path):
         assert words in refused.text, refused.text[-3000:]
 
 
-def test_the_tag_preflight_changes_nothing():
-    done = run("site", "--tags", "preflight")
+def test_the_tag_preflight_and_those_of_other_playbooks_change_nothing():
+    done = run("site", "--tags", "preflight,website")
     assert (done.status, done.changed()) == (0, []), done.text[-3000:]
 
 
@@ -41,6 +41,8 @@ def test_packages_certificates_and_firewalls_find_their_place():
 def test_the_monitoring_gets_its_certificate_by_the_tag_tls():
     certificate = "/etc/minio/certs/public.crt"
     assert ssh("minio3", "rm", certificate).returncode == 0
+    done = run("monitoring", "--skip-tags", "tls,monitoring")
+    assert (done.status, done.changed()) == (0, []), done.text[-3000:]
     done = run("monitoring", "--tags", "tls")
     assert done.status == 0, done.text[-3000:]
     assert ssh("minio3", "test", "-s", certificate).returncode == 0
