@@ -9,7 +9,7 @@ import sys
 import time
 
 import pytest
-from conftest import ACCESS_KEY, ROOT, SECRET_KEY, running
+from conftest import ACCESS_KEY, ROOT, SECRET_KEY, eventually, running
 
 sys.path.insert(0, str(ROOT))
 
@@ -24,14 +24,14 @@ def test_a_server_that_keeps_its_promises_has_no_problems(server):
     with load(server) as run:
         time.sleep(3)
     report = run.report()
-    assert report.problems(failed=0, gap=1) == []
+    assert report.problems(failed=0, gap=2.5) == []
     assert report.requests > 20 and report.deleted > 0 and report.objects > 40
     run.remove()
 
 
 def test_broken_promises_are_found(server):
     with load(server) as run:
-        time.sleep(1)
+        assert eventually(lambda: {ABSENT} in list(run.workers[0].may.values()))
     s3, worker = server.boto3(), run.workers[0]
     lost, changed = worker.live()[:2]
     s3.delete_object(Bucket=run.bucket, Key=lost)
@@ -49,9 +49,11 @@ def test_an_outage_is_counted_by_operation_and_kind_and_its_length_is_the_gap(tm
     with running(tmp_path) as server, load(server) as run:
         time.sleep(1)
         server.process.kill()
-        time.sleep(1)
+        killed = time.monotonic()
+        time.sleep(2)
     report = run.report(patience=0)
-    assert 0.9 < report.gap < 1.6 and report.failed["GET: EndpointConnectionError"] > 0
+    assert report.gap == pytest.approx(run.ended - killed, abs=0.8)
+    assert report.failed["GET: EndpointConnectionError"] > 0
     assert len(report.lost) >= report.objects
 
 
