@@ -9,7 +9,7 @@
   tasks:
     - name: Open the ports, and install certificates
       ansible.builtin.include_role:
-        name: "{{ 'oracle1.minio.minio_host' if 'tls' in ansible_skip_tags else 'oracle1.minio.minio_tls' }}"
+        name: oracle1.minio.{{ 'minio_host' if 'tls' in ansible_skip_tags else 'minio_tls' }}
         apply:
           tags: [always]
       when:
