@@ -29,6 +29,7 @@ FILTERS = {
     "drive_content": "plugin_utils._topology.replacement.judge_content",
     "drive_replacement": "plugin_utils._topology.replacement.judge_drive",
     "entry_address": "plugin_utils._addresses.entry_address",
+    "files_in": "plugin_utils._host.files_in",
     "host_addresses": "plugin_utils._addresses.host_addresses",
     "host_certificates": "plugin_utils._authority.host_certificates",
     "lb_layout": "plugin_utils._lb_layout.layout",

@@ -18,4 +18,4 @@
     users: "{{ [__minio_grafana_account] if minio_grafana_install | bool and __minio_tls else [] }}"
     owner: root
     group: "{{ minio_grafana_group }}"
-    files: "{{ __minio_grafana_files }}"
+    files: "{{ __minio_grafana_files | flatten }}"

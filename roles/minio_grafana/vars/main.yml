@@ -27,20 +27,19 @@ __minio_grafana_sources: "{{ minio_grafana_provisioning_dir }}/datasources/minio
 __minio_grafana_provider: "{{ minio_grafana_provisioning_dir }}/dashboards/minio.yml"
 
 # Modes are those that the package gives to everything below /etc/grafana when it is installed or upgraded.
-__minio_grafana_files: >-
-  {%- set found = [{'path': minio_grafana_dashboards_dir, 'state': 'directory'}] -%}
-  {%- for path in [__minio_grafana_sources, __minio_grafana_provider] if minio_grafana_install | bool -%}
-  {%- set _ = found.append({'path': path | dirname, 'state': 'directory'}) -%}
-  {%- endfor -%}
-  {%- for path in query('ansible.builtin.fileglob', role_path ~ '/files/dashboards/*.json') | sort -%}
-  {%- set _ = found.append({'path': minio_grafana_dashboards_dir ~ '/' ~ path | basename, 'mode': '0640',
-  'content': lookup('ansible.builtin.file', path, rstrip=false) | string}) -%}
-  {%- endfor -%}
-  {{ found + [
-    {'path': __minio_grafana_provider, 'content': lookup('oracle1.minio.template', 'provider.yml.j2'), 'mode': '0640'},
-    {'path': __minio_grafana_sources, 'secret': lookup('oracle1.minio.template', 'source.yml.j2'), 'mode': '0640'}]
-  + ([{'path': __minio_grafana_password_file, 'secret': minio_grafana_admin_password | string, 'mode': '0640'}]
-  if minio_grafana_install | bool else []) }}
+__minio_grafana_own_files:
+  - {path: "{{ __minio_grafana_sources | dirname }}", state: directory}
+  - {path: "{{ __minio_grafana_provider | dirname }}", state: directory}
+  - {path: "{{ __minio_grafana_password_file }}", secret: "{{ minio_grafana_admin_password | string }}", mode: "0640"}
+__minio_grafana_files:
+  - {path: "{{ minio_grafana_dashboards_dir }}", state: directory}
+  - "{{ __minio_grafana_own_files if minio_grafana_install | bool else [] }}"
+  - "{{ __minio_grafana_dashboards | oracle1.minio.files_in(minio_grafana_dashboards_dir, 'content', '0640') }}"
+  - {path: "{{ __minio_grafana_provider }}", content: "{{ lookup('oracle1.minio.template', 'provider.yml.j2') }}", mode: "0640"}
+  - {path: "{{ __minio_grafana_sources }}", secret: "{{ lookup('oracle1.minio.template', 'source.yml.j2') }}", mode: "0640"}
+__minio_grafana_dashboards: >-
+  {%- set paths = query('ansible.builtin.fileglob', role_path ~ '/files/dashboards/*.json') | sort -%}
+  {{ dict(paths | map('basename') | zip(query('ansible.builtin.file', *paths, rstrip=false))) }}
 __minio_grafana_account:
   name: grafana
   group: "{{ minio_grafana_group }}"
@@ -57,7 +56,7 @@ __minio_grafana_units:
 __minio_grafana_health: >-
   {%- set server = __minio_grafana_ini.server | combine(minio_grafana_settings.server | default({})) -%}
   {%- set address = server.http_addr if server.http_addr not in ['', '0.0.0.0', '::'] else '127.0.0.1' -%}
-  {{ server.protocol }}://{{ '[' ~ address ~ ']' if ':' in address else address }}:{{ server.http_port }}/api/health
+  {{ address | oracle1.minio.url(server.protocol, server.http_port) }}/api/health
 
 # Grafana reads $__file{} itself, so the password passes through no task of the other role.
 __minio_grafana_ini:

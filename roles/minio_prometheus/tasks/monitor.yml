@@ -8,7 +8,7 @@
     users: "{{ [{'name': 'prometheus', 'groups': [__minio_tls_group]}] if __minio_tls else [] }}"
     owner: root
     group: prometheus
-    files: "{{ __minio_prometheus_secret_files }}"
+    files: "{{ __minio_prometheus_secret_files | flatten }}"
   module_defaults:
     ansible.builtin.apt:
       install_recommends: false

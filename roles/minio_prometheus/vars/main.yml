@@ -221,14 +221,14 @@ __minio_prometheus_host_files:
   - {path: /etc/systemd/system/prometheus-node-exporter.service.d, state: directory}
   - path: /etc/systemd/system/prometheus-node-exporter.service.d/oracle1_minio.conf
     content: "{{ lookup('oracle1.minio.template', 'drop-in.conf.j2', template_vars={'service': __minio_prometheus_exporter_service}) }}"
-__minio_prometheus_secret_files: >-
-  {%- set found = [{'path': __minio_prometheus_secrets_dir, 'state': 'directory', 'mode': '0750'}] -%}
-  {%- for name, value in __minio_prometheus_secret_contents.items() -%}
-  {%- set _ = found.append({'path': __minio_prometheus_secrets_dir ~ '/' ~ name, 'secret': value | string, 'mode': '0640'}) -%}
-  {%- endfor -%}
-  {{ found + [{'path': __minio_prometheus_web_file, 'secret': lookup('oracle1.minio.template', 'web.yml.j2'), 'mode': '0640',
-  'validate': __minio_prometheus_bin ~ '/promtool check web-config %s'}]
-  + ([__minio_prometheus_alertmanager_file] if __minio_prometheus_secrets_inside else []) }}
+__minio_prometheus_secret_files:
+  - {path: "{{ __minio_prometheus_secrets_dir }}", state: directory, mode: "0750"}
+  - "{{ __minio_prometheus_secret_contents | oracle1.minio.files_in(__minio_prometheus_secrets_dir, 'secret', '0640') }}"
+  - path: "{{ __minio_prometheus_web_file }}"
+    secret: "{{ lookup('oracle1.minio.template', 'web.yml.j2') }}"
+    mode: "0640"
+    validate: "{{ __minio_prometheus_bin }}/promtool check web-config %s"
+  - "{{ __minio_prometheus_alertmanager_file if __minio_prometheus_secrets_inside else [] }}"
 # promtool looks for the rules and the secrets that the configuration names, so it comes after them.
 __minio_prometheus_monitor_files: >-
   {{ __minio_prometheus_configuration + ([] if __minio_prometheus_secrets_inside else [__minio_prometheus_alertmanager_file]) }}
@@ -292,11 +292,8 @@ __minio_prometheus_removed: >-
 __minio_prometheus_limits: "{{ __minio_prometheus_usual_limits | combine(__minio_prometheus_former_limits, minio_prometheus_limits) }}"
 # Each had a variable of its own in release 0.1.0.
 __minio_prometheus_former_limits: >-
-  {%- set found = {} -%}
-  {%- for name, usual in __minio_prometheus_usual_limits.items() -%}
-  {%- set _ = found.update({name: lookup('ansible.builtin.vars', 'minio_prometheus_' ~ name, default=usual)}) -%}
-  {%- endfor -%}
-  {{ found }}
+  {%- set variables = __minio_prometheus_usual_limits | map('regex_replace', '^', 'minio_prometheus_') -%}
+  {{ dict(__minio_prometheus_usual_limits | zip(query('ansible.builtin.vars', *variables, default='')) | rejectattr('1', 'eq', '')) }}
 __minio_prometheus_usual_limits:
   capacity_warning_percent: 80
   capacity_critical_percent: 90
