@@ -100,16 +100,21 @@ def rules(
     release: str,
     nodes: Iterable[str],
     hosts: Mapping[str, Mapping[str, Any]],
+    asked: Iterable[Mapping[str, Any]] = (),
 ) -> list[Mapping[str, Any]]:
     """The load balancer's rules that the release needs, or one that a node has.
 
-    An unknown one needs all, and so does a node that this run has not looked at.
+    An unknown one needs all, and so does a node that does not answer.
+    `asked`: where the link to the binary leads on nodes that preflight has not seen.
     """
     entries, releases = parse(catalogue), {release}
+    links = {answer["__minio_lb_node"]: answer.get("stdout", "") for answer in asked}
     for node in nodes:
-        looked = hosts[node].get("__minio_preflight_host") or {}
-        state = hosts[node].get("__minio_server_state") or looked.get("facts") or {}
-        releases.add(state.get("release") or "")
+        looked = (hosts[node].get("__minio_preflight_host") or {}).get("facts") or {}
+        # A task that was skipped has a result, too, but without a release.
+        state = hosts[node].get("__minio_server_state") or {}
+        linked = Path(links.get(node, "")).parent.name
+        releases.add(state.get("release") or looked.get("release") or linked)
     found = [entries.get(("server", name)) for name in releases]
     if None in found:
         return list(known)

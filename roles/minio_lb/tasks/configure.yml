@@ -1,4 +1,22 @@
 ---
+# As with --limit. A node whose release is unknown needs all rules, which refuse some honest requests.
+- name: configure | Read the release of nodes that preflight has not seen
+  # Status 1: it has none yet.
+  ansible.builtin.command:
+    argv: [readlink, /usr/local/bin/minio]
+  vars:
+    ansible_become: false
+  delegate_to: "{{ __minio_lb_node }}"
+  loop: "{{ __minio_lb_unseen }}"
+  loop_control:
+    loop_var: __minio_lb_node
+    label: "{{ __minio_lb_node }}"
+  register: __minio_lb_asked
+  changed_when: false
+  failed_when: __minio_lb_asked.rc | default(1) not in [0, 1]
+  ignore_unreachable: true
+  check_mode: false
+
 # Asks the running processes instead of this run's changes: a run that was interrupted before its handlers is finished here.
 - name: configure | Keep packages, files and units of the load balancer
   oracle1.minio.host:

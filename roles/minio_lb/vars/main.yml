@@ -54,7 +54,9 @@ __minio_lb_layout: >-
 # Those that the release of the nodes needs, or the one that they are about to get.
 __minio_lb_rules: >-
   {{ lookup('ansible.builtin.file', role_path ~ '/files/rules.yml') | from_yaml
-  | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_nodes, hostvars) }}
+  | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_nodes, hostvars, __minio_lb_asked.results | default([])) }}
+__minio_lb_unseen: >-
+  {{ __minio_nodes | map('extract', hostvars) | rejectattr('__minio_preflight_host.facts', 'defined') | map(attribute='inventory_hostname') }}
 # Under which a bucket's name is part of the host's.
 __minio_lb_domains: "{{ minio_server_settings.MINIO_DOMAIN | default('') | split(',') | select | list }}"
 # The roles ask the balancer on 127.0.0.1, whatever clients use.

@@ -192,3 +192,12 @@ def test_the_load_balancer_has_the_rules_that_a_node_needs(role, nodes, needed):
     }
     found = releases.rules(known, built["entries"], built["release"], hosts, hosts)
     assert len(found) == needed
+
+    asked = [
+        {"__minio_lb_node": name, "stdout": f"/opt/minio/{facts[node]['release']}/minio"}
+        if node in facts
+        else {"__minio_lb_node": name, "unreachable": True}
+        for name, node in zip(hosts, nodes)
+    ]
+    outside = dict.fromkeys(hosts, {"__minio_server_state": {"skipped": True}})
+    assert releases.rules(known, built["entries"], built["release"], hosts, outside, asked) == found
