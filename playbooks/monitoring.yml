@@ -7,16 +7,22 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Open the ports, and install certificates
-      ansible.builtin.include_role:
-        name: oracle1.minio.{{ 'minio_host' if 'tls' in ansible_skip_tags else 'minio_tls' }}
-        apply:
-          tags: [always]
-      when:
-        - __minio_host_state is not defined
-        - ansible_run_tags | intersect(['all', 'tagged', 'tls', 'monitoring', 'grafana']) | length > 0
+    - name: Prepare the host
+      when: ansible_run_tags | intersect(['all', 'tagged', 'tls', 'monitoring', 'grafana']) | length > 0
       # Also with --skip-tags grafana.
       tags: [always]
+      block:
+        # A deploy.yml that was skipped has defined the variable, too. So rotate_ca.yml alone decides about certificates.
+        - name: Open the ports, and install certificates
+          ansible.builtin.include_role:
+            name: oracle1.minio.minio_tls
+          when: __minio_host_state is not defined
+          tags: [tls]
+
+        - name: Read the host, and open the ports
+          ansible.builtin.include_role:
+            name: oracle1.minio.minio_host
+          when: __minio_host_state.facts is not defined
 
 - name: Install monitoring
   hosts: "{{ 'minio_monitoring:minio_server:minio_lb' if groups['minio_monitoring'] | default([]) else 'minio_monitoring' }}"

@@ -1,7 +1,7 @@
 ---
 - name: client | Check which release is there
   ansible.builtin.include_tasks: facts.yml
-  when: __minio_server_seen is not defined
+  when: __minio_server_seen.facts is not defined
 
 - name: client | Copy the release to nodes without it
   ansible.builtin.include_tasks: client_copy.yml

@@ -6,7 +6,7 @@
 - name: Prepare the host, unless that was done
   ansible.builtin.include_role:
     name: oracle1.minio.minio_host
-  when: __minio_host_state is not defined
+  when: __minio_host_state.facts is not defined
 
 - name: Install the certificate
   ansible.builtin.include_tasks: install.yml
