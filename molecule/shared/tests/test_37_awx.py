@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from conftest import LAB, MASTER, NODES, ROOT, SCENARIO, command, environment
+from conftest import LAB, MASTER, NODES, ROOT, SCENARIO, command, environment, ssh
 from test_01_first_steps import published
 
 TEMPLATES = {
@@ -189,15 +189,8 @@ def test_the_job(runner, tmp_path, name):
     else:
         assert done.returncode == 0, done.stdout[-4000:] + done.stderr[-2000:]
     if name in KEPT:
-        # Where AWX does not delete it.
-        subprocess.run(
-            [
-                "docker",
-                "exec",
-                f"molecule-{SCENARIO}-{NODES[0]}",
-                "sh",
-                "-c",
-                f"test -s /var/lib/oracle1-minio/reports/{KEPT[name]}",
-            ],
-            check=True,
-        )
+        # Where neither AWX nor destroy.yml deletes it.
+        reports = "/var/lib/oracle1-minio/reports"
+        assert ssh(NODES[0], "sh", "-c", f"test -s {reports}/{KEPT[name]}").returncode == 0
+        for host in LAB:
+            ssh(host, "rm", "-rf", reports)
