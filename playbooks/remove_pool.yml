@@ -36,8 +36,11 @@
   strategy: linear
   gather_facts: false
   become: true
-  roles:
-    - role: oracle1.minio.minio_lb
+  tasks:
+    - name: Write the new list of nodes, and leave drained ones drained
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_lb
+        tasks_from: configure
 
 - name: Remove the pool from all nodes
   hosts: minio_server

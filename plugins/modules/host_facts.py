@@ -302,6 +302,10 @@ facts:
     release:
       description: The release of MinIO that this node has. Null where there is none.
       type: str
+    running_release:
+      description: The release that its server was started from. Null where none runs.
+      type: str
+      version_added: 1.1.0
     certificates:
       description: Content of O(certs_dir). Texts are empty where there is no file.
       type: dict
@@ -359,7 +363,11 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node import (
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._node import host as host_module
 from ansible_collections.oracle1.minio.plugins.module_utils._node.environment import parse_systemd
-from ansible_collections.oracle1.minio.plugins.module_utils._node.process import release_of
+from ansible_collections.oracle1.minio.plugins.module_utils._node.process import (
+    release_of,
+    running_release,
+    show,
+)
 
 DRIVE = {
     "path": {"type": "path", "required": True},
@@ -414,6 +422,9 @@ def main() -> None:
             host_module.read_text(ENVIRONMENT), host_module.read_text(CONFIGURATION)
         ),
         "release": release_of(BINARY),
+        "running_release": (
+            running_release(show("minio.service").pid) if os.path.islink(BINARY) else None
+        ),
         "refused_client": host_module.outside(
             host_module.ssh_client() if module.params["admin_networks"] else "",
             module.params["admin_networks"],

@@ -105,16 +105,21 @@ def rules(
     """The load balancer's rules that the release needs, or one that a node has.
 
     An unknown one needs all, and so does a node that does not answer.
-    `asked`: where the link to the binary leads on nodes that preflight has not seen.
+    `asked`: results with the paths of the binaries on nodes that preflight has not seen.
     """
     entries, releases = parse(catalogue), {release}
-    links = {answer["__minio_lb_node"]: answer.get("stdout", "") for answer in asked}
+    links = {answer["__minio_lb_node"]: answer.get("stdout_lines") for answer in asked}
     for node in nodes:
-        looked = (hosts[node].get("__minio_preflight_host") or {}).get("facts") or {}
-        # A task that was skipped has a result, too, but without a release.
+        # Only the server's role leaves a release here, and it ends when the node runs that one.
         state = hosts[node].get("__minio_server_state") or {}
-        linked = Path(links.get(node, "")).parent.name
-        releases.add(state.get("release") or looked.get("release") or linked)
+        facts = (hosts[node].get("__minio_preflight_host") or {}).get("facts") or {}
+        if state.get("release"):
+            releases.add(state["release"])
+        elif facts.get("release"):
+            # They differ after an upgrade that was interrupted.
+            releases |= {facts["release"], facts.get("running_release") or facts["release"]}
+        else:
+            releases |= {Path(link).parent.name for link in links.get(node) or [""]}
     found = [entries.get(("server", name)) for name in releases]
     if None in found:
         return list(known)

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import dataclasses
 import sys
+import time
 from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime
 
 import pytest
 from conftest import NODES, ROOT, SCENARIO, STATE, interrupt, play, wait_until
@@ -42,6 +44,7 @@ def test_no_client_notices_an_upgrade(request):
     wanted = ["-e", f"minio_release={NEW}"]
     # More would take a processor from the playbook. `make resilience` has more.
     with LAB.load(rate=15) as load:
+        began = time.time()
         if "not nightly" not in request.config.option.markexpr:
             interrupt(
                 "upgrade",
@@ -52,7 +55,24 @@ def test_no_client_notices_an_upgrade(request):
         last = play("upgrade", *wanted)
     assert last.status == 0, last.text[-3000:]
     assert releases() == [NEW] * 3
-    problems = load.report().problems()
+    # A load balancer keeps its rules, and nodes that wait stay drained, until the rounds are over.
+    changed = last.changed()
+    assert not any("Drain the nodes" in name for name in changed)
+    rounds = max(number for number, name in enumerate(changed) if "minio_server :" in name)
+    assert not any("Reload nginx" in name for name in changed[:rounds])
+    # The reload closes idle connections, which a client may be about to use.
+    reloads = [
+        datetime.fromisoformat(task["task"]["duration"]["start"]).timestamp() - began
+        for task in last.tasks
+        if task["task"]["name"].endswith("Reload nginx")
+    ]
+    report = load.report()
+    closed = sum(
+        failure.kind in ("SSLError", "ConnectionClosedError")
+        and any(failure.at > at - 1 for at in reloads)
+        for failure in report.failures
+    )
+    problems = report.problems(failed=min(closed, len(load.workers)))
     # They tell whether a load balancer ended, or lost the shared address.
     journals = (
         [

@@ -1,11 +1,9 @@
 ---
 # As with --limit. A node whose release is unknown needs all rules, which refuse some honest requests.
 - name: configure | Read the release of nodes that preflight has not seen
-  # Status 1: it has none yet.
+  # The one that is selected, and the one that runs. Status 1: one of them is not there.
   ansible.builtin.command:
-    argv: [readlink, /usr/local/bin/minio]
-  vars:
-    ansible_become: false
+    argv: [sh, -c, 'readlink /usr/local/bin/minio "/proc/$(systemctl show --value --property MainPID minio)/exe"']
   delegate_to: "{{ __minio_lb_node }}"
   loop: "{{ __minio_lb_unseen }}"
   loop_control:
@@ -34,8 +32,3 @@
 
 - name: configure | Reload nginx now if necessary
   ansible.builtin.meta: flush_handlers
-
-- name: configure | Drain the nodes that the inventory names
-  oracle1.minio.lb_drain:
-    nodes: "{{ minio_lb_drained }}"
-    settings: "{{ __minio_lb_settings_file }}"

@@ -177,13 +177,15 @@ def test_an_upgrade_names_the_policies_that_will_mean_less(role, statement, said
         ([True, True], 0),
         ([True, False], 2),
         ([True, None], 2),
+        ([True, "selected"], 2),
     ],
-    ids=["all are corrected", "one is not yet", "nobody has looked at one"],
+    ids=["all are corrected", "one is not yet", "nobody has looked at one", "one is not restarted"],
 )
 def test_the_load_balancer_has_the_rules_that_a_node_needs(role, nodes, needed):
     known = [{"name": "a", "closes": ["SN-2026-020"]}, {"name": "b", "closes": ["SN-2026-015"]}]
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     facts = {True: {"release": built["release"]}, False: {"release": DEFAULT}}
+    facts["selected"] = {"release": built["release"], "running_release": DEFAULT}
     hosts = {
         f"minio{number}": {"__minio_preflight_host": {"facts": facts[node]}}
         if node in facts
@@ -194,7 +196,7 @@ def test_the_load_balancer_has_the_rules_that_a_node_needs(role, nodes, needed):
     assert len(found) == needed
 
     asked = [
-        {"__minio_lb_node": name, "stdout": f"/opt/minio/{facts[node]['release']}/minio"}
+        {"__minio_lb_node": name, "stdout_lines": [f"/{one}/minio" for one in facts[node].values()]}
         if node in facts
         else {"__minio_lb_node": name, "unreachable": True}
         for name, node in zip(hosts, nodes)
