@@ -8,7 +8,8 @@
   any_errors_fatal: true
   tasks:
     - name: Prepare the host
-      when: ansible_run_tags | intersect(['all', 'tagged', 'tls', 'monitoring', 'grafana']) | length > 0
+      # As in prepare.yml.
+      when: ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0
       # Also with --skip-tags grafana.
       tags: [always]
       block:

@@ -8,9 +8,8 @@
   any_errors_fatal: true
   vars:
     # A new port of any service must reach the firewall. The services' own tags here would let --skip-tags of one take certificates from all.
-    __minio_prepares: >-
-      {{ ansible_run_tags | intersect(['all', 'tagged', 'tls', 'server', 'client', 'lb', 'watchdog', 'monitoring', 'grafana',
-                                       'minio_server_service', 'minio_watchdog_install']) | length > 0 }}
+    # An unknown tag counts, because a playbook that imports ours may have given it to all services.
+    __minio_prepares: "{{ ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0 }}"
   roles:
     - role: oracle1.minio.minio_host
       when: __minio_prepares

@@ -26,8 +26,8 @@ def test_what_is_in_the_way_is_named_before_anything_changes(tmp_path):
         assert words in refused.text, refused.text[-3000:]
 
 
-def test_the_tag_preflight_and_those_of_other_playbooks_change_nothing():
-    done = run("site", "--tags", "preflight,website")
+def test_the_tag_preflight_changes_nothing():
+    done = run("site", "--tags", "preflight")
     assert (done.status, done.changed()) == (0, []), done.text[-3000:]
 
 
