@@ -26,14 +26,44 @@ from ansible_collections.oracle1.minio.plugins.module_utils._resources.strict im
 CORRECTIONS = Path(__file__).parents[2] / "roles/minio_cluster/files/corrections"
 
 
+def _sets(release: str) -> dict[str, list[str]]:
+    """The names of the patches that earlier versions of the collection had, by version."""
+    return {
+        path.stem: [
+            line
+            for line in path.read_text(encoding="utf-8").splitlines()
+            if line and not line.startswith("#")
+        ]
+        for path in sorted((CORRECTIONS / release).glob("*.set"))
+    }
+
+
+def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> list[Path]:
+    """The patch files, and those of the collection that they need, directly or not."""
+    found = list(dict.fromkeys(chosen))
+    # The loop also visits what it appends.
+    for path in found:
+        for name in corrections.read(path).needs:
+            if any(other.stem == name for other in found):
+                continue
+            if name not in own:
+                raise ReleaseError(
+                    f"{path.name} needs the patch '{name}', which the collection does not have for "
+                    "this release. Add its file to minio_release_corrections"
+                )
+            found.append(own[name])
+    return found
+
+
 def _chosen(release: str, wanted: Iterable[str]) -> list[Path]:
-    """Files of corrections: `all` or one name of the collection's own, or the user's paths."""
+    """Patch files for `all`, a version of the collection, a patch's name, or the user's paths."""
     own = {path.stem: path for path in sorted((CORRECTIONS / release).glob("*.txt"))}
+    sets = {"all": list(own), **_sets(release)}
     found: list[Path] = []
     for name in wanted:
         path = Path(name).expanduser()
-        if name == "all":
-            found += own.values()
+        if name in sets:
+            found += [own[member] for member in sets[name]]
         elif name in own:
             found.append(own[name])
         elif path.exists():
@@ -41,9 +71,9 @@ def _chosen(release: str, wanted: Iterable[str]) -> list[Path]:
         else:
             raise ReleaseError(
                 f"minio_release_corrections: '{name}' is neither a file nor a correction of "
-                f"{release}, which has: {', '.join(['all', *own]) if own else 'none'}"
+                f"{release}, which has: {', '.join([*sets, *own]) if own else 'none'}"
             )
-    return list(dict.fromkeys(found))
+    return _with_needed(found, own)
 
 
 def _corrected(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any]:
@@ -71,7 +101,8 @@ def builds(
 ) -> dict[str, Any]:
     """The catalogue with corrected builds as `entries`, and the `release` that is installed.
 
-    `wanted`: `all`, names of the release's corrections, and files or folders with others.
+    `wanted`: `all`, an earlier version of the collection for the patches that it had, names of the
+    release's patches, and files or folders with others.
     `source`, `files`: as the module release takes them. Only a build can have corrections.
     """
     servers = {item["release"]: item for item in catalogue if item.get("component") == "server"}
@@ -80,9 +111,10 @@ def builds(
     for name, entry in servers.items():
         if not entry.get("build"):
             continue
-        every = _chosen(name, ["all"])
+        # Clusters still run the builds of earlier versions: an upgrade must know their faults.
+        shipped = [_chosen(name, [version]) for version in ("all", *_sets(name))]
         here = _chosen(name, wanted) if name == release else []
-        for paths in filter(None, (every, here)):
+        for paths in filter(None, (*shipped, here)):
             built = _corrected({"advisories": [], **entry}, paths)
             made[built["release"]] = built
             downloaded = source == "auto" and entry.get("downloads") and list(wanted) == ["all"]

@@ -12,8 +12,14 @@ then for each file of the source
         what comes there; "=N" or "=N-M" alone on a line stands for those lines of the source
     .
 
-All numbers are those of the untouched source, so that corrections do not depend on each other.
-`go mod download -json MODULE@VERSION` says where that is. A wrong checksum stops the build.
+All numbers are those of the untouched source, so that the order of patches does not matter.
+`go mod download -json MODULE@VERSION` says where that is. A wrong checksum stops the build. A new
+file has the checksum of no bytes, and the edit "after 0".
+
+Two headers are read; both are lists with commas:
+
+    closes: ids of advisories and integrity faults. "part of ID" leaves that one open
+    needs: names of patches without which this one does not compile or is not safe
 """
 
 from __future__ import annotations
@@ -51,11 +57,16 @@ class Edit:
 
 @dataclass(frozen=True)
 class Correction:
-    """What a file says: advisories that it closes whole, and edits by place and checksum."""
+    """What a file says: ids that it closes whole, and edits by place and checksum."""
 
     name: str
     closes: tuple[str, ...]
     edits: Mapping[tuple[str, str], list[Edit]] = field(default_factory=dict)
+    needs: tuple[str, ...] = ()
+
+
+def _items(header: str) -> tuple[str, ...]:
+    return tuple(item.strip() for item in header.split(",") if item.strip())
 
 
 @cache
@@ -85,8 +96,8 @@ def read(path: Path) -> Correction:
             raise ReleaseError(f"{path}, line {number} of what is no text: {line!r} is no edit")
     if not edits or any(not _PLACE.fullmatch(place) for place, _checksum in edits):
         raise ReleaseError(f"{path} corrects nothing: name a file as MODULE@VERSION/PATH")
-    closes = tuple(said.get("closes", "").split(", "))
-    return Correction(path.stem, tuple(name for name in closes if " " not in name), edits)
+    closes = tuple(name for name in _items(said.get("closes", "")) if " " not in name)
+    return Correction(path.stem, closes, edits, _items(said.get("needs", "")))
 
 
 def digest(corrections: Iterable[Correction]) -> str:
@@ -154,5 +165,7 @@ def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: 
                 "minio_release_corrections, or adapt it"
             )
         lines = corrected(source.decode().split("\n"), found)
+        # copytree keeps the modes of folders, and a patch may add a file.
+        target.parent.chmod(0o755)
         target.write_text("\n".join(lines), encoding="utf-8")
     return [f"replace {module} => ./{copy}" for module, copy in copies.items()]

@@ -8,6 +8,7 @@ from __future__ import annotations
 import dataclasses
 import hashlib
 import subprocess
+from pathlib import Path
 
 import pytest
 from release_support import LIBRARY, NATIVE, ROOT
@@ -203,3 +204,38 @@ def test_the_load_balancer_has_the_rules_that_a_node_needs(role, nodes, needed):
     ]
     outside = dict.fromkeys(hosts, {"__minio_server_state": {"skipped": True}})
     assert releases.rules(known, built["entries"], built["release"], hosts, outside, asked) == found
+
+
+def chosen(role, *wanted):
+    built = releases.builds(role["releases"]["catalogue"], DEFAULT, [str(one) for one in wanted])
+    entry = next(item for item in built["entries"] if item["release"] == built["release"])
+    return sorted(Path(path).stem for path in entry["build"]["corrections"])
+
+
+def needing(folder, name, needs):
+    path = folder / f"{name}.txt"
+    path.write_text(f"needs: {needs}\n{CORRECTION}")
+    return path
+
+
+def test_a_patch_pulls_in_the_patches_that_it_needs(role, tmp_path, monkeypatch):
+    own = tmp_path / DEFAULT
+    own.mkdir()
+    monkeypatch.setattr(releases, "CORRECTIONS", tmp_path)
+    for name, needs in {"a": "b,c", "b": "d", "c": "a", "d": "d", "unrelated": "a"}.items():
+        needing(own, name, needs)
+    assert chosen(role, "a") == ["a", "b", "c", "d"]
+    assert chosen(role, needing(tmp_path, "mine", "b")) == ["b", "d", "mine"]
+
+
+def test_a_needed_patch_that_is_missing_is_reported(role, tmp_path, correction):
+    mine = needing(tmp_path, "mine", "SN-1")
+    with pytest.raises(ReleaseError, match="mine.txt needs the patch 'SN-1'"):
+        chosen(role, mine)
+    assert chosen(role, mine, correction) == ["SN-1", "mine"]
+
+
+def test_the_patches_of_1_1_0_give_the_build_name_of_1_1_0(role):
+    catalogue, name = role["releases"]["catalogue"], f"{DEFAULT}.oracle1.d74f2a11"
+    assert releases.builds(catalogue, DEFAULT, ["1.1.0"])["release"] == name
+    assert name in {item["release"] for item in releases.builds(catalogue, DEFAULT)["entries"]}
