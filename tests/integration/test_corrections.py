@@ -1409,6 +1409,6 @@ def test_honest_requests_succeed(corrected: Site, name: str) -> None:
 
 def test_every_correction_has_a_test() -> None:
     names = {path.stem for path in (ROOT / "roles/minio_cluster/files/corrections").glob("*/*.txt")}
-    # This one closes no misuse: test_sign_on.py shows what it brings back.
-    names.remove("console-sign-on")
+    # tests/meta/test_patches.py covers the patches that close no vulnerability.
+    names = {name for name in names if name.startswith(("CVE-", "SN-"))}
     assert names <= {word for name in MISUSES for word in name.split()[:1]}

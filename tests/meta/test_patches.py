@@ -1,0 +1,33 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Every patch of the server has a test that fails without it."""
+
+from __future__ import annotations
+
+import ast
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+PATCHES = {path.stem for path in ROOT.glob("roles/minio_cluster/files/corrections/*/*.txt")}
+
+
+def named(proving: bool) -> set[str]:
+    """The patches in @fixed_by; with `proving`, only of tests that must fail without them."""
+    return {
+        ast.literal_eval(call.args[0])
+        for path in ROOT.glob("tests/integration/test_*.py")
+        for call in ast.walk(ast.parse(path.read_text(encoding="utf-8")))
+        if isinstance(call, ast.Call) and ast.unparse(call.func) == "fixed_by"
+        if not (proving and "passes_unpatched" in {keyword.arg for keyword in call.keywords})
+    }
+
+
+def test_every_integrity_patch_has_a_test_that_fails_without_it() -> None:
+    # test_corrections.py demands the same of the security patches; test_sign_on.py has the last.
+    others = {name for name in PATCHES if name.startswith(("CVE-", "SN-"))} | {"console-sign-on"}
+    assert PATCHES - others - named(proving=True) == set()
+
+
+def test_tests_name_only_patches_that_exist() -> None:
+    assert named(proving=False) - PATCHES == set()
