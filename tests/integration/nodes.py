@@ -35,6 +35,12 @@ from conftest import ACCESS_KEY, SECRET_KEY, binary, eventually, free_port
 Texts = Mapping[str, str]
 ROOT_USER = (ACCESS_KEY, SECRET_KEY)
 VERSIONING = b"<VersioningConfiguration><Status>%s</Status></VersioningConfiguration>"
+TAGS = b"<Tagging><TagSet><Tag><Key>tag</Key><Value>%s</Value></Tag></TagSet></Tagging>"
+LEGAL_HOLD = b"<LegalHold><Status>ON</Status></LegalHold>"
+DEFAULT_RETENTION = (
+    b"<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
+    b"<Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>"
+)
 # Too large to travel inside the metadata, so it uses both kinds of connection between nodes.
 PROBE = bytes(300_000)
 ENVIRONMENT = {
@@ -251,8 +257,12 @@ class Nodes:
         *,
         keys: tuple[str, str] | None = ROOT_USER,
         timeout: float = 30,
+        only: int | None = None,
     ) -> socket.socket:
-        """Send a request without waiting for the response. Without `keys` it is anonymous."""
+        """Send a request without waiting for the response.
+
+        Without `keys` it is anonymous. With `only`, the caller sends the body after so many bytes.
+        """
         target = quote(path) + (f"?{urlencode(query, quote_via=quote)}" if query else "")
         sent = {"Host": self.address(node), **(headers or {})}
         if keys:
@@ -267,7 +277,7 @@ class Nodes:
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         # The server may respond and close before it has read the body.
         with contextlib.suppress(ConnectionError):
-            connection.sendall("\r\n".join([*lines, "", ""]).encode() + body)
+            connection.sendall("\r\n".join([*lines, "", ""]).encode() + body[:only])
         return connection
 
     def request(self, node: int, method: str, *arguments: Any, **options: Any) -> Response:
@@ -304,6 +314,21 @@ class Nodes:
         if versioned:
             must(self.set(node, path, "versioning", VERSIONING % b"Enabled"))
         return path
+
+    def begin_upload(self, node: int, path: str) -> str:
+        return must(self.request(node, "POST", path, {"uploads": ""})).one("UploadId")
+
+    def upload_part(self, node: int, path: str, upload: str, number: int, body: bytes) -> Response:
+        query = {"uploadId": upload, "partNumber": str(number)}
+        return self.request(node, "PUT", path, query, body=body)
+
+    def complete_upload(self, node: int, path: str, upload: str, *etags: str) -> Response:
+        parts = "".join(
+            f"<Part><PartNumber>{number}</PartNumber><ETag>{etag}</ETag></Part>"
+            for number, etag in enumerate(etags, 1)
+        )
+        body = f"<CompleteMultipartUpload>{parts}</CompleteMultipartUpload>".encode()
+        return self.request(node, "POST", path, {"uploadId": upload}, body=body)
 
     def file(self, node: int, path: str) -> Path:
         """Where a bucket or object is on the first drive of a node."""
@@ -351,3 +376,7 @@ class Nodes:
         live = self.request(node, "GET", "/minio/health/live", keys=None)
         count = live.headers.get("x-minio-repair-pending")
         return None if count is None else int(count)
+
+    def await_repairs(self, seconds: float = 120) -> None:
+        """Wait until no node reports a pending repair, as an operator would. It repairs nothing."""
+        until("the repairs", lambda: not any(map(self.pending, self.processes)), seconds)

@@ -5,9 +5,60 @@
 
 from __future__ import annotations
 
+import random
+import shutil
+import statistics
+import time
+from collections import Counter
+from collections.abc import Callable
+from socket import socket
+
 import pytest
+from conftest import eventually
+from drives import missed
 from integrity import fixed_by
-from nodes import VERSIONING, Nodes, must
+from nodes import TAGS, VERSIONING, Nodes, Response, must, receive
+
+
+def abandon(send: Callable[[str], socket], paths: list[str], sample: str) -> None:
+    """Send a request for each path, and disconnect around the time of its commit."""
+    took = []
+    for _round in range(9):
+        began = time.monotonic()
+        must(receive(send(sample)))
+        took.append(time.monotonic() - began)
+    usual, chance = statistics.median(took), random.Random(0)
+    for path in paths:
+        with send(path):
+            time.sleep(chance.uniform(0.2, 1.1) * usual)
+        time.sleep(usual / 2)
+
+
+@fixed_by("commit-survives-disconnect")
+def test_disconnect_during_an_overwrite_leaves_the_old_or_the_new_object(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    keys = [f"{bucket}/{number}" for number in range(250)]
+    for key in keys:
+        must(nodes.put(1, key, b"old"))
+    abandon(lambda key: nodes.send(1, "PUT", key, body=b"new"), keys, f"{bucket}/sample")
+    seen = Counter(repr(nodes.get(2, key)) for key in keys)
+    assert set(seen) <= {"<200 b'old'>", "<200 b'new'>"}, seen
+
+
+@pytest.mark.nightly
+@fixed_by("commit-survives-disconnect", own=True)
+def test_disconnect_during_a_change_of_bucket_tags_keeps_object_lock(nodes: Nodes) -> None:
+    sample, *buckets = (nodes.bucket(locked=True) for _number in range(150))
+
+    def tag(bucket: str) -> socket:
+        return nodes.send(1, "PUT", bucket, {"tagging": ""}, body=TAGS % b"new")
+
+    abandon(tag, buckets * 3, sample)
+    # Running nodes answer from memory.
+    nodes.stop(*nodes.all)
+    nodes.start(*nodes.all)
+    locks = Counter(nodes.get(2, bucket, **{"object-lock": ""}).status for bucket in buckets)
+    assert locks == {200: len(buckets)}
 
 
 @pytest.mark.parametrize("suspended", [False, True], ids=["unversioned", "suspended"])
@@ -28,7 +79,49 @@ def test_overwrite_without_quorum_restores_the_old_object(nodes: Nodes, suspende
                 (part.parent / "xl.meta.bkp/obstacle").mkdir(parents=True)
         meta = nodes.file(good, key) / "xl.meta"
         before = meta.read_bytes()
-        must(nodes.put(1, key, b"new"), 500, 503)
+        must(nodes.put(1, key, b"new"), 400, 500, 503)
         if not meta.exists() or meta.read_bytes() != before:
             changed.append(key)
     assert changed == []
+
+
+@pytest.mark.parametrize("versioned", [False, True], ids=["unversioned", "versioned"])
+@fixed_by("majority-beats-newer-copy")
+def test_newer_copy_on_one_drive_does_not_hide_the_object(nodes: Nodes, versioned: bool) -> None:
+    bucket = nodes.bucket(versioned=versioned)
+    names = {node: f"newer-on-{node}" for node in nodes.all}
+    for lone, name in names.items():
+        must(nodes.put(1, f"{bucket}/{name}", b"old"))
+        with missed(nodes, f"{bucket}/{name}", *set(nodes.all) - {lone}):
+            must(nodes.put(1, f"{bucket}/{name}", b"never acknowledged"))
+    assert nodes.list(2, bucket).all("Key") == list(names.values())
+    for name in names.values():
+        assert nodes.put(2, f"{bucket}/{name}", b"x", if_none_match="*").status == 412
+        assert nodes.get(2, f"{bucket}/{name}").body == b"old"
+
+
+def interrupt_overwrite(nodes: Nodes, key: str) -> None:
+    """Leave what a commit leaves that reached node 1 alone: the old xl.meta is saved beside its data."""
+    saved = nodes.directory / "saved"
+    shutil.copytree(nodes.file(1, key), saved)
+    with missed(nodes, key, 2, 3):
+        must(nodes.put(1, key, b"never acknowledged"))
+    (data,) = (path for path in saved.iterdir() if path.is_dir())
+    (saved / "xl.meta").rename(data / "xl.meta.bkp")
+    data.rename(nodes.file(1, key) / data.name)
+    saved.rmdir()
+
+
+@pytest.mark.parametrize("older", [False, True], ids=["third-drive-empty", "third-drive-older"])
+@fixed_by("interrupted-commit")
+def test_interrupted_overwrite_without_any_quorum_is_rolled_back(nodes: Nodes, older: bool) -> None:
+    """The read that finds no quorum is the subject here: it may answer 503 until the rollback."""
+    key = f"{nodes.bucket()}/key"
+    if older:
+        must(nodes.put(1, key, b"older"))
+    with missed(nodes, key, 3):
+        must(nodes.put(1, key, b"acknowledged"))
+    interrupt_overwrite(nodes, key)
+    seen: list[Response] = []
+    eventually(lambda: seen.append(nodes.get(2, key)) or seen[-1].status != 503, 60)
+    assert seen[-1].body == b"acknowledged", seen[-1]

@@ -1,0 +1,220 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Objects during and after the outage of one node at a time. See integrity.py."""
+
+from __future__ import annotations
+
+import os
+from datetime import datetime, timedelta, timezone
+
+import pytest
+from drives import differing, missed
+from integrity import fixed_by
+from nodes import LEGAL_HOLD, PROBE, TAGS, Nodes, Response, must, until
+
+
+def protect(nodes: Nodes, key: str, version: str) -> dict[str, tuple[str, str]]:
+    """Set tags, a legal hold and a retention through node 2; by sub-resource, an element to expect."""
+    date = (datetime.now(timezone.utc) + timedelta(days=1)).strftime("%Y-%m-%dT%H:%M:%SZ")
+    retention = (
+        f"<Retention><Mode>COMPLIANCE</Mode><RetainUntilDate>{date}</RetainUntilDate></Retention>"
+    )
+    bodies = {"tagging": TAGS % b"keep", "legal-hold": LEGAL_HOLD, "retention": retention.encode()}
+    for what, body in bodies.items():
+        must(nodes.set(2, key, what, body, versionId=version))
+    return {
+        "tagging": ("Value", "keep"),
+        "legal-hold": ("Status", "ON"),
+        "retention": ("Mode", "COMPLIANCE"),
+    }
+
+
+@fixed_by("locks-and-tags-by-majority")
+def test_lock_and_tags_hold_although_one_drive_missed_them(nodes: Nodes) -> None:
+    bucket = nodes.bucket(locked=True)
+    for stale in nodes.all:
+        key = f"{bucket}/missed-by-{stale}"
+        version = must(nodes.put(2, key, b"evidence")).version
+        with missed(nodes, key, stale):
+            expected = protect(nodes, key, version)
+        assert nodes.delete(stale, key, versionId=version).status != 204
+        for what, (element, value) in expected.items():
+            assert nodes.get(stale, key, versionId=version, **{what: ""}).one(element) == value
+
+
+@fixed_by("locks-and-tags-by-majority")
+def test_heal_repairs_a_copy_with_stale_lock_and_tags(nodes: Nodes) -> None:
+    bucket = nodes.bucket(locked=True)
+    key = f"{bucket}/key"
+    version = must(nodes.put(2, key, b"evidence")).version
+    with missed(nodes, key, 1):
+        protect(nodes, key, version)
+    nodes.heal(bucket)
+    assert differing(nodes, bucket) == []
+    assert nodes.get(1, key, **{"legal-hold": ""}).one("Status") == "ON"
+
+
+@fixed_by("multipart-parts-by-majority")
+def test_part_that_one_drive_has_in_an_older_upload_is_not_mixed_in(nodes: Nodes) -> None:
+    bucket, old, new = nodes.bucket(), os.urandom(1 << 20), os.urandom(1 << 20)
+    # The key decides which drive has the parity.
+    uploads = {key: nodes.begin_upload(1, key) for key in (f"{bucket}/{n}" for n in range(6))}
+    for key, upload in uploads.items():
+        must(nodes.upload_part(1, key, upload, 1, old))
+    with missed(nodes, "/.minio.sys/multipart", 3):
+        etags = {key: must(nodes.upload_part(1, key, uploads[key], 1, new)).etag for key in uploads}
+    for key, upload in uploads.items():
+        must(nodes.complete_upload(1, key, upload, etags[key]))
+    wrong = [
+        (node, key) for key in uploads for node in nodes.all if nodes.get(node, key).body != new
+    ]
+    assert wrong == []
+
+
+@pytest.mark.nightly
+@fixed_by("multipart-parts-by-majority")
+def test_upload_across_a_rolling_restart_ends_with_full_redundancy(nodes: Nodes) -> None:
+    key = f"{nodes.bucket()}/key"
+    upload, parts, etags = nodes.begin_upload(1, key), [], []
+    for away in nodes.all:
+        nodes.stop(away)
+        parts.append(os.urandom(5 << 20))
+        etags.append(must(nodes.upload_part(away % 3 + 1, key, upload, away, parts[-1])).etag)
+        nodes.start(away)
+        nodes.await_repairs()
+    assert nodes.complete_upload(1, key, upload, *etags).status == 200
+    nodes.await_repairs()
+    assert differing(nodes, key) == []
+    nodes.stop(1)
+    intact = nodes.get(2, key).body == b"".join(parts)
+    assert intact
+
+
+@fixed_by("silent-drive-no-guess")
+def test_two_drives_that_disagree_give_the_truth_or_503(nodes: Nodes) -> None:
+    buckets, first = [nodes.bucket(), nodes.bucket(versioned=True)], {}
+    for bucket in buckets:
+        first[bucket] = must(nodes.put(1, f"{bucket}/replaced", b"old")).etag
+        must(nodes.put(1, f"{bucket}/deleted", b"old"))
+        with missed(nodes, bucket, 3):
+            must(nodes.put(1, f"{bucket}/created", b"new", if_none_match="*"))
+            must(nodes.put(1, f"{bucket}/replaced", b"new", if_match=first[bucket]))
+            must(nodes.delete(1, f"{bucket}/deleted"))
+    nodes.kill(1)
+    for bucket in buckets:
+        for name in ("created", "replaced"):
+            read = nodes.get(2, f"{bucket}/{name}")
+            assert read.status == 503 or read.body == b"new", (name, read)
+        assert nodes.get(2, f"{bucket}/deleted").status in (404, 503)
+        assert nodes.put(2, f"{bucket}/created", b"x", if_none_match="*").status in (412, 503)
+        assert nodes.put(2, f"{bucket}/replaced", b"x", if_match=first[bucket]).status in (412, 503)
+    nodes.start(1)
+    for bucket in buckets:
+        assert [nodes.get(3, f"{bucket}/{name}").body for name in ("created", "replaced")] == [
+            b"new"
+        ] * 2
+
+
+@fixed_by("silent-drive-no-guess")
+def test_version_is_not_deleted_while_two_drives_disagree_on_its_legal_hold(nodes: Nodes) -> None:
+    key = f"{nodes.bucket(locked=True)}/key"
+    version = must(nodes.put(2, key, b"evidence")).version
+    with missed(nodes, key, 1):
+        must(nodes.set(2, key, "legal-hold", LEGAL_HOLD, versionId=version))
+    nodes.kill(3)
+    for query in ({"versionId": version}, {}):
+        hold = nodes.get(1, key, **{"legal-hold": ""}, **query)
+        assert hold.status == 503 or hold.one("Status") == "ON", hold
+    # This must not spread the copy without the hold.
+    nodes.set(1, key, "tagging", TAGS % b"later", versionId=version)
+    assert nodes.delete(1, key, versionId=version).status != 204
+    nodes.start(3)
+    assert nodes.get(1, key, **{"legal-hold": ""}).one("Status") == "ON"
+
+
+def serves_everything(nodes: Nodes, bucket: str, turn: int) -> None:
+    """Each kind of request, through the two nodes that run, after `turn - 1` earlier outages."""
+    one, other = nodes.processes
+    kept, gone, now = f"{bucket}/kept", f"{bucket}/gone{turn}", b"%d" % turn
+
+    def expect(response: Response, status: int, body: bytes | None = None) -> Response:
+        assert response.status == status and body in (None, response.body), response
+        return response
+
+    for name in ("never", "never/below", *(f"gone{before}" for before in range(1, turn))):
+        expect(nodes.get(one, f"{bucket}/{name}"), 404)
+        expect(nodes.request(other, "HEAD", f"{bucket}/{name}"), 404)
+    expect(nodes.get(one, kept, versionId="11111111-1111-4111-8111-111111111111"), 404)
+    expect(nodes.set(one, f"{bucket}/never", "tagging", TAGS % now), 404)
+    expect(nodes.put(one, f"{bucket}/never", b"x", if_match='"0"'), 404)
+    expect(nodes.delete(one, f"{bucket}/absent{turn}"), 204)
+    etag = expect(nodes.get(one, kept), 200, b"%d" % (turn - 1)).etag
+    expect(nodes.put(one, kept, now, if_match=etag), 200)
+    expect(nodes.put(other, kept, b"x", if_match=etag), 412)
+    expect(nodes.set(one, kept, "tagging", TAGS % now), 200)
+    expect(nodes.get(other, kept), 200, now)
+    expect(nodes.put(one, gone, b"x", if_none_match="*"), 200)
+    expect(nodes.delete(other, gone), 204)
+    expect(nodes.get(one, gone), 404)
+    copy, parts = f"{bucket}/copy", f"{bucket}/parts"
+    expect(nodes.put(one, copy, b"", x_amz_copy_source=kept), 200)
+    expect(
+        nodes.put(one, copy, b"", x_amz_copy_source=copy, x_amz_metadata_directive="REPLACE"), 200
+    )
+    upload = nodes.begin_upload(one, parts)
+    etag = expect(nodes.upload_part(other, parts, upload, 1, now), 200).etag
+    expect(nodes.complete_upload(one, parts, upload, etag), 200)
+    expect(nodes.get(other, parts), 200, now)
+    expect(nodes.get(one, parts, uploadId=upload), 404)
+    assert expect(nodes.list(one, bucket), 200).all("Key") == ["copy", "kept", "parts"]
+    assert expect(nodes.list(one, bucket, prefix="never/"), 200).all("Key") == []
+    expect(nodes.set(one, bucket, "tagging", TAGS % now), 200)
+    expect(nodes.get(one, "/absent/key"), 404)
+    expect(nodes.list(one, "/absent"), 404)
+    expect(nodes.put(other, f"{nodes.bucket()}/key", now), 200)
+
+
+@pytest.mark.nightly
+@fixed_by("silent-drive-no-guess", passes_unpatched=True, own=True)
+def test_every_request_is_served_with_each_node_down_in_turn(nodes: Nodes) -> None:
+    buckets = [nodes.bucket(), nodes.bucket(versioned=True)]
+    for bucket in buckets:
+        must(nodes.put(1, f"{bucket}/kept", b"0"))
+    for away in nodes.all:
+        nodes.await_repairs()
+        nodes.kill(away)
+        for bucket in buckets:
+            serves_everything(nodes, bucket, away)
+        nodes.start(away)
+
+
+@pytest.mark.nightly
+@fixed_by("connect-all-drives")
+def test_first_write_through_a_restarted_node_reaches_all_drives(nodes: Nodes) -> None:
+    """Of two nodes only one dials the other, by their names, so each node is tried."""
+    bucket = nodes.bucket()
+    for away in nodes.all * 2:
+        key = f"{bucket}/{os.urandom(4).hex()}"
+        nodes.stop(away)
+        nodes.settle()
+        nodes.start(away, wait=False)
+        until("the first write", lambda: nodes.put(away, key, PROBE).status == 200)
+        assert differing(nodes, key) == []
+        nodes.settle()
+
+
+@pytest.mark.parametrize(
+    ("restarted", "patience"), [(True, 20), pytest.param(False, 50, marks=pytest.mark.nightly)]
+)
+@fixed_by("dead-node-locks")
+def test_lock_of_a_killed_node_ends(nodes: Nodes, restarted: bool, patience: int) -> None:
+    """Upstream keeps it for one to two minutes."""
+    key = f"{nodes.bucket()}/key"
+    # A conditional PUT holds the lock while its body arrives.
+    with nodes.send(1, "PUT", key, None, {"If-None-Match": "*"}, b"never whole", only=1):
+        until("the lock", lambda: nodes.request(2, "HEAD", key, timeout=1).status == 0)
+        nodes.kill(1)
+    if restarted:
+        nodes.start(1)
+    assert nodes.request(2, "PUT", key, body=b"next", timeout=patience).status == 200

@@ -1,0 +1,122 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What was acknowledged survives the power loss of all hosts. Needs root. See integrity.py.
+
+Each drive is an XFS in a file. Power loss: the file system shuts down without writing its log.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import shutil
+import subprocess
+from collections.abc import Callable, Iterator
+
+import pytest
+from integrity import fixed_by
+from nodes import LEGAL_HOLD, TAGS, VERSIONING, Nodes, Response, must
+from packages import program
+
+pytestmark = pytest.mark.nightly
+
+
+def mount(nodes: Nodes) -> None:
+    for drive in map(nodes.drive, nodes.all):
+        subprocess.run(["mount", "-o", "loop,noatime", f"{drive}.img", drive], check=True)
+
+
+def unmount(nodes: Nodes) -> None:
+    nodes.kill(*nodes.processes)
+    for drive in map(nodes.drive, nodes.all):
+        if drive.is_mount():
+            subprocess.run(["umount", drive], check=True)
+
+
+@contextlib.contextmanager
+def on_xfs(nodes: Nodes) -> Iterator[None]:
+    nodes.stop(*nodes.all)
+    drives = [nodes.drive(node) for node in nodes.all]
+    for drive in drives:
+        drive.rename(f"{drive}.old")
+        drive.mkdir()
+        with open(f"{drive}.img", "wb") as image:
+            image.truncate(4 << 30)
+        mkfs = program("xfsprogs", "mkfs.xfs")
+        subprocess.run([mkfs, "-q", "-l", "size=64m", image.name], check=True)
+    try:
+        mount(nodes)
+        for drive in drives:
+            shutil.copytree(f"{drive}.old", drive, dirs_exist_ok=True)
+        nodes.start(*nodes.all)
+        yield
+    finally:
+        unmount(nodes)
+        for drive in drives:
+            drive.with_suffix(".img").unlink()
+
+
+def lose_power(nodes: Nodes, xfs_io: str) -> None:
+    for node in nodes.all:
+        nodes.freeze(node)
+    for node in nodes.all:
+        subprocess.run([xfs_io, "-x", "-c", "shutdown", nodes.drive(node)], check=True)
+    unmount(nodes)
+    mount(nodes)
+    nodes.start(*nodes.all)
+
+
+@fixed_by("sync-before-answer", own=True)
+def test_last_acknowledged_change_survives_power_loss(nodes: Nodes) -> None:
+    """One power loss for each change: the sync of a later change would write the log for it."""
+    plain, locked, empty = nodes.bucket(), nodes.bucket(locked=True), nodes.bucket()
+    key, held, parts = f"{plain}/deep/below/key", f"{locked}/key", f"{plain}/parts"
+    bulk = b"<Delete><Object><Key>parts</Key></Object></Delete>"
+    must(nodes.put(1, held, b"evidence"))
+    upload = nodes.begin_upload(1, parts)
+    etag = must(nodes.upload_part(1, parts, upload, 1, b"part")).etag
+    changes: dict[str, tuple[Callable[[], Response], Callable[[], bool]]] = {
+        "PUT": (lambda: nodes.put(1, key, b"first"), lambda: nodes.get(2, key).body == b"first"),
+        "overwrite": (
+            lambda: nodes.put(1, key, b"next"),
+            lambda: nodes.get(2, key).body == b"next",
+        ),
+        "tags": (
+            lambda: nodes.set(1, held, "tagging", TAGS % b"kept"),
+            lambda: nodes.get(2, held, tagging="").one("Value") == "kept",
+        ),
+        "legal hold": (
+            lambda: nodes.set(1, held, "legal-hold", LEGAL_HOLD),
+            lambda: nodes.get(2, held, **{"legal-hold": ""}).one("Status") == "ON",
+        ),
+        "multipart upload": (
+            lambda: nodes.complete_upload(1, parts, upload, etag),
+            lambda: nodes.get(2, parts).body == b"part",
+        ),
+        "DELETE": (lambda: nodes.delete(1, key), lambda: nodes.get(2, key).status == 404),
+        "bulk delete": (
+            lambda: nodes.request(1, "POST", plain, {"delete": ""}, body=bulk),
+            lambda: nodes.get(2, parts).status == 404,
+        ),
+        "delete marker": (lambda: nodes.delete(1, held), lambda: nodes.get(2, held).status == 404),
+        "new bucket": (
+            lambda: nodes.put(1, "/new", b"", x_amz_bucket_object_lock_enabled="true"),
+            lambda: nodes.get(2, "/new", **{"object-lock": ""}).status == 200,
+        ),
+        "bucket setting": (
+            lambda: nodes.set(1, plain, "versioning", VERSIONING % b"Enabled"),
+            lambda: nodes.get(2, plain, versioning="").one("Status") == "Enabled",
+        ),
+        "deleted bucket": (
+            lambda: nodes.delete(1, empty),
+            lambda: nodes.list(2, empty).status == 404,
+        ),
+    }
+    xfs_io, lost = program("xfsprogs", "xfs_io"), []
+    with on_xfs(nodes):
+        for name, (change, is_kept) in changes.items():
+            must(change())
+            lose_power(nodes, xfs_io)
+            if not is_kept():
+                lost.append(name)
+    assert lost == []

@@ -1,0 +1,187 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Redundancy comes back without a heal request or a read, and heals are right. See integrity.py."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import time
+from collections.abc import Iterable
+
+import pytest
+from conftest import eventually
+from drives import differing, missed
+from integrity import fixed_by, unpatched
+from nodes import Nodes, SetupError, must
+
+# Seconds from a node's return in which 300 missed changes must be repaired.
+PROMISE = 60
+INLINE_BLOCK = "MINIO_STORAGE_CLASS_INLINE_BLOCK"
+JOURNAL = "/.minio.sys/repair"
+
+
+def delete_many(nodes: Nodes, bucket: str, names: Iterable[str]) -> None:
+    listed = "".join(f"<Object><Key>{name}</Key></Object>" for name in names)
+    body = f"<Delete><Quiet>true</Quiet>{listed}</Delete>".encode()
+    must(nodes.request(2, "POST", bucket, {"delete": ""}, body=body, timeout=120))
+
+
+def miss_changes(nodes: Nodes, bucket: str, count: int = 100) -> dict[str, bytes | None]:
+    """Kill node 1; then create, overwrite and delete so many keys through node 2. What each holds."""
+    created, replaced, deleted = (
+        [f"prefix/{kind}{number}" for number in range(count)]
+        for kind in ("created", "replaced", "deleted")
+    )
+    for name in replaced + deleted:
+        must(nodes.put(2, f"{bucket}/{name}", b"old"))
+    nodes.await_repairs()
+    nodes.kill(1)
+    for name in deleted[::2]:
+        must(nodes.delete(2, f"{bucket}/{name}"))
+    delete_many(nodes, bucket, deleted[1::2])
+    written = {f"{bucket}/{name}": os.urandom(3000) for name in created + replaced}
+    for key, body in written.items():
+        must(nodes.put(2, key, body))
+    return {**written, **{f"{bucket}/{name}": None for name in deleted}}
+
+
+def assert_repaired(nodes: Nodes, bucket: str, held: dict[str, bytes | None]) -> None:
+    """The drives become equal, no node says so too early, and another node may then fail."""
+    deadline = time.monotonic() + PROMISE
+    while True:
+        reported = all(nodes.pending(node) == 0 for node in nodes.all)
+        rest = differing(nodes, bucket)
+        if reported or time.monotonic() > deadline:
+            break
+        time.sleep(0.5)
+    assert not rest, f"{len(rest)} files differ, such as {rest[0]}; reported as done: {reported}"
+    assert reported, [nodes.pending(node) for node in nodes.all]
+    nodes.settle()
+    nodes.kill(3)
+    read = {key: nodes.get(1, key) for key in held}
+    wrong = {
+        key: got
+        for key, got in read.items()
+        if (None if got.status == 404 else got.body) != held[key]
+    }
+    assert wrong == {}
+
+
+@pytest.mark.parametrize(
+    "versioned",
+    [False, pytest.param(True, marks=pytest.mark.nightly)],
+    ids=["unversioned", "versioned"],
+)
+@fixed_by("repair-journal")
+def test_300_missed_changes_are_repaired_within_a_minute(nodes: Nodes, versioned: bool) -> None:
+    bucket = nodes.bucket(versioned=versioned)
+    held = miss_changes(nodes, bucket)
+    nodes.start(1, wait=False)
+    assert_repaired(nodes, bucket, held)
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("fate", ["stopped", "killed", "killed-while-repairing", "journal-lost"])
+@fixed_by("repair-journal", own=True)
+def test_repair_survives_the_node_that_took_the_writes(nodes: Nodes, fate: str) -> None:
+    bucket = nodes.bucket()
+    held = miss_changes(nodes, bucket)
+    if fate == "killed-while-repairing":
+        before = differing(nodes, bucket)
+        nodes.start(1, wait=False)
+        assert eventually(lambda: differing(nodes, bucket) != before, PROMISE)
+    (nodes.stop if fate == "stopped" else nodes.kill)(2)
+    if fate == "journal-lost":
+        shutil.rmtree(nodes.file(2, JOURNAL), ignore_errors=True)
+    nodes.start(*set(nodes.all) - set(nodes.processes), wait=False)
+    assert_repaired(nodes, bucket, held)
+
+
+@pytest.mark.nightly
+@fixed_by("repair-journal", own=True)
+def test_repair_survives_more_missed_changes_than_the_queue_holds(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    held = miss_changes(nodes, bucket, 10)
+    for batch in range(101):
+        delete_many(nodes, bucket, (f"absent/{batch}-{number}" for number in range(1000)))
+    held[f"{bucket}/prefix/last"] = b"after the overflow"
+    must(nodes.put(2, f"{bucket}/prefix/last", b"after the overflow"))
+    nodes.start(1)
+    # The minute is promised for 300 changes.
+    nodes.await_repairs(900)
+    assert_repaired(nodes, bucket, held)
+
+
+@fixed_by("repair-journal")
+def test_health_endpoints_report_pending_repairs(nodes: Nodes) -> None:
+    def may_stop(node: int) -> int:
+        return nodes.get(node, "/minio/health/cluster", maintenance="true").status
+
+    bucket = nodes.bucket()
+    nodes.await_repairs()
+    nodes.kill(1)
+    must(nodes.put(2, f"{bucket}/key", b"x"))
+    live = nodes.get(2, "/minio/health/live").headers
+    assert int(live.get("x-minio-repair-pending", 0)) > 0 and live.get("x-minio-repair-since")
+    # The repair cannot succeed while a file is where the object belongs.
+    obstacle = nodes.file(1, f"{bucket}/key")
+    obstacle.touch()
+    nodes.start(1)
+    if not obstacle.is_file():
+        raise SetupError("the server has removed the obstacle")
+    assert [may_stop(node) for node in nodes.all] == [412] * 3
+    obstacle.unlink()
+    assert eventually(lambda: all(may_stop(node) == 200 for node in nodes.all), 120)
+    assert differing(nodes, bucket) == [] and nodes.pending(2) == 0
+
+
+def replace_inline_objects(nodes: Nodes, bucket: str) -> dict[str, bytes]:
+    """Node 3 keeps inline objects that were replaced after the collection adopted the cluster."""
+    sizes = [3000, 9000, 600_000] * 3
+    new = {f"{bucket}/{number}": os.urandom(size) for number, size in enumerate(sizes)}
+    for key in new:
+        must(nodes.put(1, key, os.urandom(3000)))
+    nodes.stop(*nodes.all)
+    nodes.environment[INLINE_BLOCK] = "0"
+    nodes.start(*nodes.all)
+    nodes.await_repairs()
+    with missed(nodes, bucket, 3):
+        for key, body in new.items():
+            must(nodes.put(1, key, body))
+    return new
+
+
+def unreadable_without_node_1(nodes: Nodes, held: dict[str, bytes]) -> dict[str, int]:
+    nodes.kill(1)
+    read = {key: nodes.get(2, key) for key in held}
+    return {key: got.status for key, got in read.items() if got.body != held[key]}
+
+
+@pytest.mark.nightly
+@fixed_by("stale-inline-data", environment={INLINE_BLOCK: None})
+def test_heal_drops_the_inline_data_of_a_replaced_object(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    held = replace_inline_objects(nodes, bucket)
+    nodes.heal(bucket)
+    assert unreadable_without_node_1(nodes, held) == {}
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("heal", [False, True], ids=["as-found", "healed"])
+@fixed_by("stale-inline-data", environment={INLINE_BLOCK: None})
+def test_copies_that_an_older_build_healed_wrongly_do_no_harm(nodes: Nodes, heal: bool) -> None:
+    def restart_with(executable: str) -> None:
+        nodes.stop(*nodes.all)
+        nodes.executable = executable
+        nodes.start(*nodes.all)
+
+    bucket, under_test = nodes.bucket(), nodes.executable
+    restart_with(unpatched())
+    held = replace_inline_objects(nodes, bucket)
+    nodes.heal(bucket)
+    restart_with(under_test)
+    if heal:
+        nodes.heal(bucket)
+    assert unreadable_without_node_1(nodes, held) == {}

@@ -1,0 +1,182 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Requests to a healthy cluster: conditions, the order of versions, chunks. See integrity.py."""
+
+from __future__ import annotations
+
+import base64
+import contextlib
+import json
+import os
+import time
+import zlib
+from datetime import datetime, timedelta, timezone
+
+import pytest
+from integrity import fixed_by
+from nodes import DEFAULT_RETENTION, Nodes, Response, must, receive, until
+
+WRONG = f'"{"0" * 32}"'
+EITHER = pytest.mark.parametrize("versioned", [False, True], ids=["unversioned", "versioned"])
+
+
+@EITHER
+@fixed_by("conditional-delete-and-copy")
+def test_delete_honours_if_match(nodes: Nodes, versioned: bool) -> None:
+    bucket = nodes.bucket(versioned=versioned)
+    for key, body in ((f"{bucket}/key", b"precious"), (f"{bucket}/folder/", b"")):
+        etag = must(nodes.put(1, key, body)).etag
+        statuses = [
+            nodes.request(2, "DELETE", key, headers={"If-Match": tag}).status
+            for tag in (WRONG, etag, etag)
+        ]
+        assert statuses == [412, 204, 412] and nodes.get(3, key).status == 404
+
+
+@EITHER
+@fixed_by("conditional-delete-and-copy")
+def test_copy_honours_conditions_on_its_target(nodes: Nodes, versioned: bool) -> None:
+    bucket = nodes.bucket(versioned=versioned)
+    etag = must(nodes.put(1, f"{bucket}/source", b"source")).etag
+    steps = [
+        ({"if_match": WRONG}, 404),
+        ({"if_none_match": "*"}, 200),
+        ({"if_none_match": "*"}, 412),
+        ({"if_match": WRONG}, 412),
+        ({"if_match": etag}, 200),
+        ({}, 200),
+    ]
+    for condition, status in steps:
+        copy = nodes.put(2, f"{bucket}/key", b"", x_amz_copy_source=f"{bucket}/source", **condition)
+        assert copy.status == status, condition
+
+
+@fixed_by("conditional-delete-and-copy")
+def test_bulk_delete_keeps_an_object_with_another_etag(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    for name in ("guarded", "plain"):
+        must(nodes.put(1, f"{bucket}/{name}", b"x"))
+    body = (
+        f"<Delete><Object><Key>guarded</Key><ETag>{WRONG}</ETag></Object>"
+        "<Object><Key>plain</Key></Object></Delete>"
+    )
+    response = must(nodes.request(2, "POST", bucket, {"delete": ""}, body=body.encode()))
+    assert nodes.list(3, bucket).all("Key") == ["guarded"] and len(response.all("Error")) == 1
+
+
+@fixed_by("version-order")
+def test_put_that_waited_for_the_lock_becomes_the_current_version(nodes: Nodes) -> None:
+    key = f"{nodes.bucket(versioned=True)}/key"
+    etag = must(nodes.put(1, key, b"first")).etag
+    # A conditional PUT holds the lock while its body arrives.
+    holder = nodes.send(1, "PUT", key, None, {"If-Match": etag}, b"second", only=1)
+    until("the lock", lambda: nodes.request(3, "HEAD", key, timeout=0.5).status == 0)
+    waiter = nodes.send(2, "PUT", key, body=b"third")
+    time.sleep(1)
+    holder.sendall(b"econd")
+    must(receive(holder))
+    must(receive(waiter))
+    assert nodes.get(3, key).body == b"third"
+
+
+@pytest.mark.parametrize("write", ["put", "copy", "multipart", "delete"])
+@fixed_by("version-order")
+def test_write_through_a_node_with_a_slow_clock_becomes_current(nodes: Nodes, write: str) -> None:
+    """Emulated: root gives the first version the time of a node whose clock is a minute ahead."""
+    bucket = nodes.bucket(versioned=True)
+    key, ahead = f"{bucket}/key", datetime.now(timezone.utc) + timedelta(minutes=1)
+    must(nodes.put(1, key, b"first", x_minio_source_mtime=ahead.isoformat()))
+    if write == "put":
+        must(nodes.put(2, key, b"second"))
+    elif write == "copy":
+        must(nodes.put(2, f"{bucket}/source", b"second"))
+        must(nodes.put(2, key, b"", x_amz_copy_source=f"{bucket}/source"))
+    elif write == "multipart":
+        upload = nodes.begin_upload(2, key)
+        etag = must(nodes.upload_part(2, key, upload, 1, b"second")).etag
+        must(nodes.complete_upload(2, key, upload, etag))
+    else:
+        must(nodes.delete(2, key))
+    now = nodes.get(3, key)
+    assert now.status == 404 if write == "delete" else now.body == b"second", now
+
+
+@fixed_by("default-retention-with-hold")
+def test_upload_with_a_legal_hold_header_gets_the_default_retention(nodes: Nodes) -> None:
+    bucket = nodes.bucket(locked=True)
+    must(nodes.set(1, bucket, "object-lock", DEFAULT_RETENTION))
+    for hold in ("OFF", "ON"):
+        must(nodes.put(1, f"{bucket}/{hold}", b"x", x_amz_object_lock_legal_hold=hold))
+        assert nodes.get(2, f"{bucket}/{hold}", retention="").one("Mode") == "COMPLIANCE"
+        assert nodes.get(2, f"{bucket}/{hold}", **{"legal-hold": ""}).one("Status") == hold
+
+
+@fixed_by("flush-responses")
+def test_listener_receives_bucket_events(nodes: Nodes) -> None:
+    bucket, heard = nodes.bucket(), b""
+    query = {"events": "s3:ObjectCreated:*", "ping": "1", "prefix": "", "suffix": ""}
+    with nodes.send(1, "GET", bucket, query, timeout=20) as stream:
+        # The first ping says that the listener is registered.
+        with contextlib.suppress(TimeoutError):
+            heard = stream.recv(65536)
+            must(nodes.put(1, f"{bucket}/key", b"x"))
+            for _ping in range(30):
+                heard += stream.recv(65536)
+                if b"ObjectCreated" in heard:
+                    break
+    assert b"ObjectCreated" in heard
+
+
+def chunked(data: bytes, size: int, checksum_of: bytes | None = None) -> bytes:
+    crc = zlib.crc32(data if checksum_of is None else checksum_of).to_bytes(4, "big")
+    pieces = (data[at : at + size] for at in range(0, len(data), size))
+    chunks = b"".join(b"%x\r\n%s\r\n" % (len(piece), piece) for piece in pieces)
+    return chunks + b"0\r\nx-amz-checksum-crc32:" + base64.b64encode(crc) + b"\r\n\r\n"
+
+
+def upload_chunks(nodes: Nodes, body: bytes, size: int) -> tuple[Response, Response]:
+    """The responses to an anonymous upload of unsigned chunks, and to a GET after it."""
+    bucket = nodes.bucket()
+    anybody = {"Effect": "Allow", "Principal": "*", "Action": "s3:PutObject"}
+    policy = {
+        "Version": "2012-10-17",
+        "Statement": [{**anybody, "Resource": f"arn:aws:s3:::{bucket[1:]}/*"}],
+    }
+    must(nodes.set(1, bucket, "policy", json.dumps(policy).encode()))
+    headers = {
+        "Content-Encoding": "aws-chunked",
+        "X-Amz-Content-Sha256": "STREAMING-UNSIGNED-PAYLOAD-TRAILER",
+        "X-Amz-Trailer": "x-amz-checksum-crc32",
+        "X-Amz-Decoded-Content-Length": str(size),
+    }
+    put = nodes.request(1, "PUT", f"{bucket}/key", None, headers, body, keys=None)
+    return put, nodes.get(2, f"{bucket}/key")
+
+
+@fixed_by("large-unsigned-chunk")
+def test_unsigned_chunk_may_be_larger_than_16_mib(nodes: Nodes) -> None:
+    data = os.urandom(17 << 20)
+    put, stored = upload_chunks(nodes, chunked(data, len(data)), len(data))
+    assert put.status == 200 and stored == Response(200, stored.headers, data)
+
+
+@fixed_by("large-unsigned-chunk", passes_unpatched=True)
+def test_unsigned_chunks_are_stored_whole_or_not_at_all(nodes: Nodes) -> None:
+    data = os.urandom(5000)
+    for good, size in ((data, 1), (data, 4096), (b"", 1)):
+        put, stored = upload_chunks(nodes, chunked(good, size), len(good))
+        assert (put.status, stored.body) == (200, good)
+    body = chunked(data, len(data))
+    end = body.index(data) + len(data)
+    malformed = {
+        "wrong checksum": chunked(data, len(data), b"other"),
+        "cut within the chunk": body[:3000],
+        "cut after the chunk": body[:end],
+        "no line end after the chunk": body[:end] + b"xx" + body[end + 2 :],
+        "longer than announced": b"1\r\nx\r\n" + body,
+        "size beyond 64 bits": b"f" * 20 + body,
+    }
+    for what, bad in malformed.items():
+        put, stored = upload_chunks(nodes, bad, len(data))
+        assert put.status != 200 and stored.status == 404, what

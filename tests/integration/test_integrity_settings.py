@@ -1,0 +1,154 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Bucket settings, server settings and users survive races and outages. See integrity.py."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from conftest import eventually
+from drives import differing, missed
+from integrity import fixed_by
+from nodes import DEFAULT_RETENTION, TAGS, VERSIONING, Nodes, must, receive, until
+
+
+def stored(bucket: str) -> str:
+    """Where the settings of a bucket are on a drive."""
+    return f"/.minio.sys/buckets{bucket}/.metadata.bin"
+
+
+def compliance_bucket(nodes: Nodes) -> str:
+    bucket = nodes.bucket(locked=True)
+    must(nodes.set(1, bucket, "object-lock", DEFAULT_RETENTION))
+    return bucket
+
+
+@fixed_by("settings-lock")
+def test_concurrent_changes_of_two_settings_are_both_kept(nodes: Nodes) -> None:
+    for _round in range(10):
+        bucket = nodes.bucket()
+        changes = [
+            nodes.send(1, "PUT", bucket, {"versioning": ""}, body=VERSIONING % b"Enabled"),
+            nodes.send(2, "PUT", bucket, {"tagging": ""}, body=TAGS % b"kept"),
+        ]
+        for change in changes:
+            must(receive(change))
+        for node in nodes.all:
+            assert nodes.get(node, bucket, versioning="").one("Status") == "Enabled"
+            assert nodes.get(node, bucket, tagging="").one("Value") == "kept"
+
+
+@fixed_by("heal-bucket-settings")
+def test_heal_repairs_a_stale_copy_of_bucket_settings(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    with missed(nodes, stored(bucket), 3):
+        must(nodes.set(1, bucket, "versioning", VERSIONING % b"Enabled"))
+    nodes.heal()
+    assert differing(nodes, stored(bucket)) == []
+
+
+@pytest.mark.nightly
+@fixed_by("silent-drive-no-guess")
+def test_node_that_missed_a_change_of_a_bucket_returns_with_its_object_lock(nodes: Nodes) -> None:
+    """The fault needs a start with one peer only, which depends on the names; so each node is tried."""
+    for away in nodes.all:
+        bucket, other = compliance_bucket(nodes), away % 3 + 1
+        nodes.stop(away)
+        must(nodes.set(other, bucket, "tagging", TAGS % b"meanwhile"))
+        nodes.start(away)
+        for body in (b"first", b"second"):
+            assert nodes.put(away, f"{bucket}/key", body).status == 200
+        assert len(must(nodes.get(other, bucket, versions="")).all("VersionId")) == 2
+        assert nodes.get(other, f"{bucket}/key", retention="").one("Mode") == "COMPLIANCE"
+
+
+@pytest.mark.nightly
+@fixed_by("silent-drive-no-guess", own=True)
+def test_node_that_missed_a_server_setting_does_not_reset_the_others(nodes: Nodes) -> None:
+    nodes.mc(1, "admin", "config", "set", "s3", "scanner", "speed=slow")
+    for away in nodes.all:
+        nodes.stop(away)
+        nodes.mc(away % 3 + 1, "admin", "config", "set", "s3", "heal", f"max_io=7{away}")
+        nodes.start(away)
+        nodes.await_repairs()
+    # Running nodes answer from memory.
+    nodes.stop(*nodes.all)
+    nodes.start(*nodes.all)
+    assert "speed=slow" in nodes.mc(1, "admin", "config", "get", "s3", "scanner")
+    assert "max_io=73" in nodes.mc(1, "admin", "config", "get", "s3", "heal")
+
+
+@pytest.mark.nightly
+@fixed_by("silent-drive-no-guess", own=True)
+def test_node_that_cannot_read_bucket_settings_does_not_assume_defaults(nodes: Nodes) -> None:
+    bucket = compliance_bucket(nodes)
+    key = f"{bucket}/key"
+    version = must(nodes.put(1, key, b"evidence")).version
+    with missed(nodes, stored(bucket), 3):
+        must(nodes.set(1, bucket, "tagging", TAGS % b"meanwhile"))
+    nodes.kill(1, 3)
+    nodes.start(3)
+    if nodes.put(3, f"{bucket}/second", b"x").status == 200:
+        assert nodes.get(2, f"{bucket}/second", retention="").one("Mode") == "COMPLIANCE"
+    bulk = f"<Delete><Object><Key>key</Key><VersionId>{version}</VersionId></Object></Delete>"
+    nodes.delete(3, key, versionId=version)
+    nodes.request(3, "POST", bucket, {"delete": ""}, body=bulk.encode())
+    for path in (key, bucket):
+        nodes.request(3, "DELETE", path, headers={"X-Minio-Force-Delete": "true"})
+    assert nodes.get(2, key, versionId=version).body == b"evidence"
+    nodes.start(1)
+    assert eventually(lambda: nodes.get(3, bucket, versioning="").one("Status") == "Enabled", 60)
+
+
+def cut_off(nodes: Nodes, node: int) -> None:
+    """Freeze a node until the others have dropped it, so that it gets none of their messages later."""
+    nodes.freeze(node)
+    for other in set(nodes.all) - {node}:
+        until(
+            f"node {other} to drop its peer",
+            lambda: (
+                nodes.request(other, "PUT", f"/probe/{other}", body=b"x", timeout=5).status == 200
+            ),
+            180,
+        )
+
+
+@pytest.mark.nightly
+@fixed_by("settings-after-partition", own=True)
+def test_node_that_was_cut_off_learns_of_settings_users_and_policies(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    key = f"{bucket}/key"
+    must(nodes.put(1, key, b"content"))
+    anybody = {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject"}
+    policy = {
+        "Version": "2012-10-17",
+        "Statement": [{**anybody, "Resource": f"arn:aws:s3:::{key[1:]}"}],
+    }
+    users = {name: (name, f"secret-of-{name}") for name in ("removed", "detached")}
+    for name, keys in users.items():
+        nodes.mc(1, "admin", "user", "add", "s3", *keys)
+        nodes.mc(1, "admin", "policy", "attach", "s3", "readwrite", "--user", name)
+    must(nodes.set(1, bucket, "policy", json.dumps(policy).encode()))
+
+    def stale() -> list[str]:
+        readers = {**users, "anonymous": None}
+        found = [
+            who
+            for who, keys in readers.items()
+            if nodes.request(3, "GET", key, keys=keys).status != 403
+        ]
+        enabled = nodes.get(3, bucket, versioning="").one("Status") == "Enabled"
+        return found + ([] if enabled else ["versioning"])
+
+    until("node 3 to know the first settings", lambda: len(stale()) == 4)
+    cut_off(nodes, 3)
+    must(nodes.set(1, bucket, "versioning", VERSIONING % b"Enabled"))
+    must(nodes.delete(1, bucket, policy=""))
+    nodes.mc(1, "admin", "user", "remove", "s3", "removed")
+    nodes.mc(1, "admin", "policy", "detach", "s3", "readwrite", "--user", "detached")
+    nodes.thaw(3)
+    nodes.settle()
+    # Upstream reloads users after about ten minutes, and buckets after fifteen.
+    assert eventually(lambda: not stale()), stale()
