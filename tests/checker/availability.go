@@ -1,0 +1,47 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// checkFinalReads demands an answer to each final read of a key that has an acknowledged write.
+func checkFinalReads(_ *History, r *Register) *Violation {
+	if !slices.ContainsFunc(r.Ops, func(op Op) bool { return op.writes() && op.Outcome == Done }) {
+		return nil
+	}
+	for _, op := range r.Ops {
+		if op.NodeDown != 0 && !op.answered() && op.Outcome != Invalid {
+			return violation(notReadable, fmt.Sprintf("with node %d down: %s", op.NodeDown, op.Detail), r, op)
+		}
+	}
+	return nil
+}
+
+// checkAvailable demands an answer to each request during the outage of one node.
+func checkAvailable(h *History, r *Register) *Violation {
+	for _, outage := range h.Outages {
+		// The node may have been committing this key when it died.
+		interrupted := slices.ContainsFunc(r.Ops, func(op Op) bool {
+			return op.indeterminate() && op.Call < outage.From && op.Return > outage.Stopping-time.Second
+		})
+		for _, op := range r.Ops {
+			if interrupted || !outage.contains(op.Call) || op.Node == outage.Node || op.HangUp != 0 {
+				continue
+			}
+			// A dead node's locks last for minutes. Only a key that is newer than the outage cannot have one.
+			// Buckets, settings and users share their locks.
+			unlocked := r.Class == "object" && r.Created >= outage.From
+			failed := op.Outcome == Failed || op.Outcome == NotSent
+			if failed && (unlocked || op.Return <= outage.To) || op.Outcome == TimedOut && unlocked {
+				return violation(notAvailable, fmt.Sprintf("with node %d down and no repair pending: %s", outage.Node, op.Detail), r, op)
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,205 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"crypto/tls"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"sync/atomic"
+	"syscall"
+	"time"
+)
+
+const (
+	rootUser, rootPassword = "checker", "checker-password"
+	stopTimeout            = time.Minute
+)
+
+// Each node has this many drives in each pool. A pool is one erasure set.
+type layout struct{ nodes, drives, pools, parity int }
+
+var layouts = map[string]layout{
+	"3x1":    {nodes: 3, drives: 1, pools: 1, parity: 1},
+	"4x2":    {nodes: 4, drives: 2, pools: 1, parity: 4},
+	"2pools": {nodes: 3, drives: 1, pools: 2, parity: 1},
+}
+
+type node struct {
+	*host
+	id      int
+	url     string
+	binary  string
+	drives  []drive
+	skew    time.Duration
+	process *process // nil while the node is down
+}
+
+type process struct {
+	*os.Process
+	ending atomic.Bool
+	ended  chan struct{}
+}
+
+type cluster struct {
+	nodes       []*node
+	client      *client
+	history     *History
+	directory   string
+	arguments   []string
+	environment []string
+}
+
+// newCluster prepares hosts and drives, with the settings of the collection. It starts no server.
+func newCluster(o options, directory string, history *History) *cluster {
+	c := &cluster{directory: directory, history: history}
+	scheme := "http"
+	if o.tls {
+		scheme = "https"
+	}
+	createBridge()
+	pools := make([][]string, o.layout.pools)
+	for id := 1; id <= o.layout.nodes; id++ {
+		n := &node{host: newHost(id), id: id, binary: o.binary}
+		n.url = fmt.Sprintf("%s://%s:9000", scheme, n.address)
+		for pool := range pools {
+			for index := range o.layout.drives {
+				d := drive(fmt.Sprintf("%s/node%d-pool%d-drive%d", directory, id, pool+1, index+1))
+				d.format()
+				d.mount()
+				n.drives = append(n.drives, d)
+				pools[pool] = append(pools[pool], n.url+string(d))
+			}
+		}
+		c.nodes = append(c.nodes, n)
+	}
+
+	certificates := filepath.Join(directory, "certs")
+	var trust *tls.Config
+	if o.tls {
+		trust = writeCertificate(certificates, c.nodes)
+	}
+	c.client = newClient(trust)
+	c.arguments = []string{"server", "--certs-dir", certificates}
+	if len(pools) == 1 {
+		c.arguments = append(c.arguments, pools[0]...)
+	} else {
+		path := filepath.Join(directory, "config.yml")
+		content, _ := json.Marshal(map[string]any{"version": "v1", "pools": pools})
+		must(os.WriteFile(path, content, 0o600))
+		c.arguments = append(c.arguments, "--config", path)
+	}
+	c.environment = []string{
+		"HOME=" + directory,
+		"MINIO_ROOT_USER=" + rootUser,
+		"MINIO_ROOT_PASSWORD=" + rootPassword,
+		"MINIO_UPDATE=off",
+		"MINIO_BROWSER=off",
+		fmt.Sprintf("MINIO_STORAGE_CLASS_STANDARD=EC:%d", o.layout.parity),
+		"AWS_EC2_METADATA_DISABLED=true",
+	}
+	if !o.inline {
+		c.environment = append(c.environment, "MINIO_STORAGE_CLASS_INLINE_BLOCK=0")
+	}
+	if o.encrypt {
+		key := base64.StdEncoding.EncodeToString(content("key", 32))
+		c.environment = append(c.environment, "MINIO_KMS_SECRET_KEY=checker:"+key, "MINIO_KMS_AUTO_ENCRYPTION=on")
+	}
+	return c
+}
+
+// start does not wait until the servers serve.
+func (c *cluster) start(nodes ...*node) {
+	for _, n := range nodes {
+		log, err := os.OpenFile(fmt.Sprintf("%s/node%d.log", c.directory, n.id), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+		must(err)
+		fmt.Fprintf(log, "=== %.1f s (%s): the checker starts %s\n", now().Seconds(), time.Now().UTC().Format(time.TimeOnly), n.binary)
+		command := exec.Command(n.binary, c.arguments...)
+		command.Env, command.Stdout, command.Stderr = c.environment, log, log
+		n.inside(func() { must(command.Start()) })
+		log.Close()
+		p := &process{Process: command.Process, ended: make(chan struct{})}
+		n.process = p
+		go func() {
+			err := command.Wait()
+			if !p.ending.Load() {
+				c.history.violate(serverFailed, "node %d exited by itself: %v", n.id, err)
+			}
+			close(p.ended)
+		}()
+		if n.skew != 0 {
+			time.Sleep(200 * time.Millisecond) // Start returns before the kernel has mapped the code.
+			setClock(p.Pid, n.binary, n.skew)
+		}
+	}
+}
+
+func (c *cluster) signal(signal syscall.Signal, nodes ...*node) {
+	for _, n := range nodes {
+		if n.process != nil {
+			_ = n.process.Signal(signal) // A server that has exited is reported by start.
+		}
+	}
+}
+
+// stop ends servers by a signal, and kills those that take too long, as systemd does.
+func (c *cluster) stop(signal syscall.Signal, nodes ...*node) {
+	for _, n := range nodes {
+		if n.process != nil {
+			n.process.ending.Store(true)
+		}
+	}
+	c.signal(signal, nodes...)
+	for _, n := range nodes {
+		if n.process == nil {
+			continue
+		}
+		select {
+		case <-n.process.ended:
+		case <-time.After(stopTimeout):
+			c.signal(syscall.SIGKILL, n)
+			<-n.process.ended
+		}
+		n.process = nil
+	}
+}
+
+func (c *cluster) cutPower(nodes ...*node) {
+	// Frozen first, so that no server sees its drive fail.
+	c.signal(syscall.SIGSTOP, nodes...)
+	for _, n := range nodes {
+		for _, d := range n.drives {
+			d.cutPower()
+		}
+	}
+	c.stop(syscall.SIGKILL, nodes...)
+	for _, n := range nodes {
+		for _, d := range n.drives {
+			d.unmount()
+			d.mount()
+		}
+	}
+}
+
+func (c *cluster) unmount() {
+	for _, n := range c.nodes {
+		for _, d := range n.drives {
+			d.unmount()
+		}
+	}
+}
+
+func (c *cluster) except(absent *node) (others []*node) {
+	for _, n := range c.nodes {
+		if n != absent {
+			others = append(others, n)
+		}
+	}
+	return others
+}

@@ -1,0 +1,88 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The checker's binary, and the servers that it checks."""
+
+from __future__ import annotations
+
+import os
+import platform
+import subprocess
+import sys
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+import yaml
+
+HERE = Path(__file__).resolve().parent
+ROOT = HERE.parents[1]
+sys.path[:0] = [str(ROOT), str(ROOT / "collections")]
+
+from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang  # noqa: E402
+from tests import releases  # noqa: E402
+
+COMMIT_1_1_0 = "1d08348"
+ARCH = catalogue.architecture(platform.machine())
+CACHE = Path(
+    yaml.safe_load((ROOT / "roles/minio_server/defaults/main.yml").read_text(encoding="utf-8"))[
+        "minio_release_cache_dir"
+    ]
+).expanduser()
+
+
+def cached_server(name: str) -> Path:
+    return CACHE / "artifacts/server" / name / ARCH / "minio"
+
+
+@pytest.fixture(scope="session")
+def go(tmp_path_factory: pytest.TempPathFactory) -> Callable[..., None]:
+    """Runs the Go that builds the default release, in the checker's module."""
+    entries = catalogue.parse(releases.builds()["entries"])
+    version = catalogue.resolve(entries, "server", releases.installed()).build.go
+    toolchain = golang.find(None, version, CACHE, print)
+    # go.sum pins the modules, so the checksum database may be off.
+    environment = golang.build_environment(
+        toolchain, ARCH, CACHE, tmp_path_factory.mktemp("gopath"), checksum_database=False
+    )
+
+    def run(*words: str) -> None:
+        subprocess.run([toolchain.executable, *words], cwd=HERE, env=environment, check=True)
+
+    return run
+
+
+@pytest.fixture(scope="session")
+def checker(go: Callable[..., None]) -> Path:
+    path = ROOT / "build/checker"
+    go("build", "-buildvcs=false", "-o", str(path), ".")
+    return path
+
+
+@pytest.fixture(scope="session")
+def server() -> Path:
+    path = Path(os.environ.get("MINIO_BINARY") or cached_server(releases.installed()))
+    if not os.access(path, os.X_OK):
+        pytest.exit("minio is missing: run tests/binaries.py, or set MINIO_BINARY", 2)
+    return path
+
+
+@pytest.fixture(scope="session")
+def server_1_1_0(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The default server of release 1.1.0, built by that release."""
+    folder = tmp_path_factory.mktemp("1.1.0")
+    releases.check_out(COMMIT_1_1_0, folder)
+    environment = {**os.environ, "PYTHONPATH": str(folder / "collections")}
+    name = subprocess.check_output(
+        [sys.executable, "-c", "from tests.releases import installed; print(installed())"],
+        cwd=folder,
+        env=environment,
+        text=True,
+    )
+    path = cached_server(name.strip())
+    if not path.exists():
+        subprocess.run(
+            [sys.executable, "tests/binaries.py"], cwd=folder, env=environment, check=True
+        )
+    return path

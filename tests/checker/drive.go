@@ -1,0 +1,41 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"os"
+
+	"golang.org/x/sys/unix"
+)
+
+const (
+	driveBytes = 16 << 30 // The image is sparse.
+	// XFS_IOC_GOINGDOWN and XFS_FSOP_GOING_FLAGS_NOLOGFLUSH of xfs_fs.h.
+	xfsShutdown, xfsNoLogFlush = 0x8004587d, 2
+)
+
+// A drive is the mount point of an XFS image on a loop device.
+type drive string
+
+func (d drive) image() string { return string(d) + ".img" }
+
+func (d drive) format() {
+	must(os.MkdirAll(string(d), 0o700))
+	must(os.RemoveAll(d.image()))
+	must(os.WriteFile(d.image(), nil, 0o600))
+	must(os.Truncate(d.image(), driveBytes))
+	run("mkfs.xfs", "-q", "-l", "size=64m", d.image())
+}
+
+func (d drive) mount()   { run("mount", "-o", "loop,noatime", d.image(), string(d)) }
+func (d drive) unmount() { run("umount", string(d)) }
+
+// cutPower stops the file system without writing its log: what was not synced is lost.
+func (d drive) cutPower() {
+	root, err := os.Open(string(d))
+	must(err)
+	defer root.Close()
+	must(unix.IoctlSetPointerInt(int(root.Fd()), xfsShutdown, xfsNoLogFlush))
+}

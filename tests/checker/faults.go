@@ -1,0 +1,172 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"maps"
+	"net/http"
+	"runtime"
+	"slices"
+	"syscall"
+	"time"
+)
+
+// Only single-outage, empty-drive, lost-host and update wait for redundancy first.
+var faultsByName = map[string]func(*nemesis){
+	"none":           func(m *nemesis) { m.pause(1, 1) },
+	"disconnect":     (*nemesis).disconnect,
+	"kill":           func(m *nemesis) { m.outage(m.anyNode(), syscall.SIGKILL) },
+	"restart":        func(m *nemesis) { m.outage(m.anyNode(), syscall.SIGTERM) },
+	"outages":        (*nemesis).outages,
+	"single-outage":  (*nemesis).singleOutage,
+	"partition":      (*nemesis).partition,
+	"freeze":         (*nemesis).freeze,
+	"power-loss":     func(m *nemesis) { m.powerLoss(m.anyNode()) },
+	"power-loss-all": func(m *nemesis) { m.powerLoss(m.cluster.nodes...) },
+	"empty-drive":    func(m *nemesis) { m.emptyDrive(syscall.SIGTERM) },
+	"lost-host":      func(m *nemesis) { m.emptyDrive(syscall.SIGKILL) },
+	"clock-skew":     (*nemesis).clockSkew,
+	"update":         (*nemesis).update,
+}
+
+func defaultFaults() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(faultsByName)), func(name string) bool {
+		return name == "none" || name == "update" || name == "lost-host" || name == "clock-skew" && runtime.GOARCH != "amd64"
+	})
+}
+
+var stopped = map[syscall.Signal]string{syscall.SIGKILL: "killed", syscall.SIGTERM: "stopped"}
+
+// disconnect lasts until the end of the next fault.
+func (m *nemesis) disconnect() {
+	if !m.load.hangUps.Swap(true) {
+		end := m.begin(nil, "clients disconnect during their writes")
+		m.cleanup = append(m.cleanup, func() { m.load.hangUps.Store(false); end() })
+	}
+	m.pause(3, 5)
+}
+
+// clockSkew lasts until the end of the next fault. From 10 s the watchdog would stop the node.
+func (m *nemesis) clockSkew() {
+	n, skew := m.anyNode(), time.Duration(pick(m.random, []int{-8, -5, -2, 3, 8}))*time.Second
+	if n.skew == 0 {
+		end := m.begin(nil, "the clock of node %d is off by %v", n.id, skew)
+		m.stepClock(n, skew)
+		m.cleanup = append(m.cleanup, func() { m.stepClock(n, 0); end() })
+	}
+	m.pause(3, 5)
+}
+
+func (m *nemesis) stepClock(n *node, skew time.Duration) {
+	n.skew = skew
+	setClock(n.process.Pid, n.binary, skew)
+	before := time.Now().Add(skew).Truncate(time.Second)
+	date, err := http.ParseTime(m.cluster.health(n, "live").header.Get("Date"))
+	if err == nil && (date.Before(before) || date.After(time.Now().Add(skew))) {
+		abort("the clock of node %d should be off by %v, but shows %v", n.id, skew, date)
+	}
+}
+
+func (m *nemesis) outage(n *node, signal syscall.Signal) {
+	defer m.begin([]*node{n}, "node %d is %s and returns", n.id, stopped[signal])()
+	m.cluster.stop(signal, n)
+	m.pause(0.5, 4)
+	m.revive(n)
+}
+
+// outages takes two nodes away, the second as soon as the first serves again.
+func (m *nemesis) outages() {
+	first := m.anyNode()
+	for _, n := range []*node{first, pick(m.random, m.cluster.except(first))} {
+		m.outage(n, pick(m.random, []syscall.Signal{syscall.SIGKILL, syscall.SIGTERM}))
+	}
+}
+
+// singleOutage takes one node from a cluster with full redundancy. The others must serve: see checkAvailable.
+func (m *nemesis) singleOutage() {
+	m.cluster.awaitRedundancy(m.cluster.nodes...)
+	n, signal := m.anyNode(), pick(m.random, []syscall.Signal{syscall.SIGKILL, syscall.SIGTERM})
+	defer m.begin([]*node{n}, "node %d is %s while no repair is pending, and returns", n.id, stopped[signal])()
+	outage := Outage{Node: n.id, Stopping: now()}
+	m.cluster.stop(signal, n)
+	m.pause(1, 1)
+	outage.From = now()
+	m.pause(4, 6)
+	outage.To = now()
+	m.history.Outages = append(m.history.Outages, outage)
+	m.load.awaitObjectsSince(outage.From)
+	m.revive(n)
+}
+
+// partition cuts a node off from all others, or from one. Clients still reach every node.
+func (m *nemesis) partition() {
+	n, reset := m.anyNode(), m.coin()
+	peers, affected := m.cluster.except(n), []*node{n}
+	how := map[bool]string{true: "connections are reset", false: "packets are dropped"}[reset]
+	if m.random.IntN(3) == 0 {
+		peers = []*node{pick(m.random, peers)}
+		defer m.begin(append(affected, peers...), "partition between nodes %d and %d: %s", n.id, peers[0].id, how)()
+	} else {
+		defer m.begin(affected, "partition between node %d and the others: %s", n.id, how)()
+	}
+	for _, peer := range peers {
+		n.block(peer.host, reset)
+		peer.block(n.host, reset)
+	}
+	m.pause(3, 8)
+	for _, each := range m.cluster.nodes {
+		each.unblock()
+	}
+}
+
+// freeze ends by itself, or after 5 s as the watchdog would end it.
+func (m *nemesis) freeze() {
+	n, watchdog := m.anyNode(), m.coin()
+	defer m.begin([]*node{n}, "node %d is frozen, then %s", n.id, map[bool]string{true: "killed and started", false: "continues"}[watchdog])()
+	m.cluster.signal(syscall.SIGSTOP, n)
+	if watchdog {
+		m.pause(5, 5)
+		m.cluster.stop(syscall.SIGKILL, n)
+		m.revive(n)
+	} else {
+		m.pause(1, 4.5)
+		m.cluster.signal(syscall.SIGCONT, n)
+	}
+}
+
+func (m *nemesis) powerLoss(nodes ...*node) {
+	// Under load each sync also saves the writes before it. Only the last writes before a quiet moment depend on their own.
+	if m.coin() {
+		m.load.route()
+		m.load.drain(time.Second)
+	}
+	if len(nodes) == 1 {
+		defer m.begin(nodes, "node %d loses power and returns", nodes[0].id)()
+	} else {
+		defer m.begin(nodes, "all nodes lose power and return")()
+	}
+	m.cluster.cutPower(nodes...)
+	m.load.route(m.cluster.nodes...)
+	m.pause(0, 2)
+	m.revive(nodes...)
+}
+
+// emptyDrive replaces one drive of a stopped node, or all drives of a killed one.
+func (m *nemesis) emptyDrive(signal syscall.Signal) {
+	m.cluster.awaitRedundancy(m.cluster.nodes...)
+	n := m.anyNode()
+	drives := n.drives
+	if signal == syscall.SIGTERM {
+		drives = []drive{pick(m.random, drives)}
+	}
+	defer m.begin([]*node{n}, "node %d is %s and returns with %d of %d drives empty", n.id, stopped[signal], len(drives), len(n.drives))()
+	m.cluster.stop(signal, n)
+	for _, d := range drives {
+		d.unmount()
+		d.format()
+		d.mount()
+	}
+	m.revive(n)
+}

@@ -1,0 +1,63 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"sync"
+	"syscall"
+	"time"
+)
+
+const (
+	finalReaders = 8
+	// Bounds a round in which the servers hang. The reads that timed out are violations.
+	finalTimeout = 10 * time.Minute
+)
+
+// readWithEachNodeDown reads every write once for each node, without that node.
+//
+// Each round starts from stopped servers. So answers come from the drives and not from caches, no
+// stale lock is left, and no read ever sees all nodes, which would repair what it finds.
+func readWithEachNodeDown(c *cluster, l *load) {
+	c.awaitRedundancy(c.nodes...)
+	c.stop(syscall.SIGKILL, c.nodes...)
+	for _, down := range c.nodes {
+		logf("final reads with node %d down", down.id)
+		up := c.except(down)
+		c.start(up...)
+		c.awaitServing(up...)
+		reads := l.finalReads(down)
+		deadline := now() + finalTimeout
+		var readers sync.WaitGroup
+		for reader := range finalReaders {
+			readers.Go(func() {
+				for i := reader; i < len(reads) && now() < deadline; i += finalReaders {
+					reads[i](up[(i/finalReaders+reader)%len(up)])
+				}
+			})
+		}
+		readers.Wait()
+		if now() > deadline {
+			c.history.violate(notReadable, "the reads with node %d down took more than %v", down.id, finalTimeout)
+		}
+		c.stop(syscall.SIGKILL, up...)
+	}
+}
+
+func (l *load) finalReads(down *node) (reads []func(*node)) {
+	for _, k := range l.keys {
+		for _, op := range k.finalReads(k) {
+			op.NodeDown = down.id
+			reads = append(reads, func(n *node) { k.perform(l, k, n, op) })
+		}
+	}
+	for _, f := range l.folders {
+		reads = append(reads, func(n *node) { f.list(l, n, Op{Verb: List, NodeDown: down.id}) })
+		if f.bucket.Versioned {
+			reads = append(reads, func(n *node) { f.list(l, n, Op{Verb: ListVersions, NodeDown: down.id}) })
+		}
+	}
+	return reads
+}

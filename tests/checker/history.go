@@ -1,0 +1,129 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"fmt"
+	"sync"
+	"time"
+)
+
+var began = time.Now()
+
+// now is the time of the history.
+func now() time.Duration { return time.Since(began) }
+
+type Verb int
+
+const (
+	Put Verb = iota
+	Delete
+	DeleteVersion
+	SetTag
+	SetHold
+	SetRetention
+	Get
+	List
+	ListVersions
+	GetTag
+	GetHold
+	GetRetention
+)
+
+type Outcome int
+
+const (
+	Done     Outcome = iota
+	Refused          // by a precondition or by object lock
+	Missing          // the object or version does not exist
+	Failed           // 5xx or a broken connection: a write may take effect at any later time, or never
+	TimedOut         // as Failed
+	NotSent          // had no effect
+	Invalid          // an answer that is wrong in every state, such as corrupt content
+)
+
+// IfAbsent is the condition If-None-Match: *.
+const IfAbsent = -1
+
+// An Op is one request on one key. Values are numbers: 0 is "none", and a version is named by the value of its Put.
+type Op struct {
+	Verb         Verb
+	Value        int // written, or read
+	Version      int // 0 is the current version
+	If           int // 0, IfAbsent, or the value whose ETag must match
+	Versions     []int
+	Outcome      Outcome
+	Node         int
+	Call, Return time.Duration
+	NodeDown     int           // of a final read
+	HangUp       time.Duration // the client disconnects after this time
+	Detail       string
+}
+
+func (op Op) writes() bool   { return op.Verb < Get }
+func (op Op) answered() bool { return op.Outcome <= Missing }
+
+// indeterminate is true for a write that may or may not have taken effect.
+func (op Op) indeterminate() bool { return op.writes() && !op.answered() && op.Outcome != NotSent }
+
+// Semantics selects the variant of the model for a key.
+type Semantics struct {
+	Versioned        bool
+	DefaultRetention bool // a new version has the retention 1
+	Cached           bool // nodes answer from memory: see allowCachedReads
+}
+
+// A Register is everything that is judged as one key: an object, a bucket, a setting, a user or a policy.
+type Register struct {
+	Class   string // "object", "user", ...
+	Name    string
+	Created time.Duration
+	Semantics
+	Ops []Op
+}
+
+type Span struct{ From, To time.Duration }
+
+func (s Span) contains(t time.Duration) bool { return s.From <= t && t <= s.To }
+
+type Fault struct {
+	Name, Text string
+	Span
+	Nodes []int // that may have missed a change
+}
+
+// An Outage is a time in which one node was down and no repair was pending before it.
+type Outage struct {
+	Node     int
+	Stopping time.Duration // when the node got its signal
+	Span                   // in which the other nodes must serve
+}
+
+type History struct {
+	mutex      sync.Mutex
+	Registers  []*Register
+	Faults     []Fault
+	Outages    []Outage
+	Requests   map[string]int // by name; a LIST counts once, although it reads many keys
+	violations []Violation
+}
+
+func (h *History) count(name string) {
+	h.mutex.Lock()
+	defer h.mutex.Unlock()
+	if h.Requests == nil {
+		h.Requests = map[string]int{}
+	}
+	h.Requests[name]++
+}
+
+// violate records a violation that belongs to no key.
+func (h *History) violate(rule, format string, values ...any) {
+	text := fmt.Sprintf(format, values...)
+	logf("VIOLATION: %s", text)
+	h.mutex.Lock()
+	defer h.mutex.Unlock()
+	h.violations = append(h.violations, Violation{Rule: rule, Why: text, Span: Span{now(), now()}})
+}

@@ -1,0 +1,145 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"sort"
+	"time"
+
+	"github.com/anishathalye/porcupine"
+)
+
+// The rules that a run can violate.
+const (
+	lostWrite    = "an acknowledged write is lost"
+	wrongRead    = "a read returned a wrong or stale answer"
+	wrongWrite   = "a write was wrongly accepted or refused"
+	invalidReply = "an answer is wrong in every state"
+	notReadable  = "an acknowledged write is not served with one node down"
+	notAvailable = "a request failed although only one node was down"
+	noRedundancy = "redundancy did not come back"
+	serverFailed = "a server crashed or did not start"
+	undecided    = "Porcupine did not finish"
+)
+
+const (
+	never        = time.Duration(math.MaxInt64)
+	checkTimeout = 30 * time.Second
+	// How long after a fault a node may serve users, policies and server settings from a stale cache.
+	cacheGrace = 10 * time.Second
+)
+
+type Violation struct {
+	Rule, Why string
+	Register  *Register // nil if it concerns the cluster
+	Ops       []Op      // those that show it; the last one is at fault
+	Span                // in which faults may have caused it
+}
+
+// judge reports at most one violation of each kind for a key.
+func judge(h *History) []Violation {
+	violations := slices.Clone(h.violations)
+	for _, r := range h.Registers {
+		slices.SortStableFunc(r.Ops, func(a, b Op) int { return cmp.Compare(a.Call, b.Call) })
+		for _, check := range []func(*History, *Register) *Violation{checkLinearizable, checkAnswers, checkFinalReads, checkAvailable} {
+			if v := check(h, r); v != nil {
+				violations = append(violations, *v)
+			}
+		}
+	}
+	slices.SortStableFunc(violations, func(a, b Violation) int { return cmp.Compare(a.To, b.To) })
+	return violations
+}
+
+func checkAnswers(_ *History, r *Register) *Violation {
+	for _, op := range r.Ops {
+		if op.Outcome == Invalid {
+			return violation(invalidReply, op.Detail, r, op)
+		}
+	}
+	return nil
+}
+
+func checkLinearizable(h *History, r *Register) *Violation {
+	ops := slices.DeleteFunc(slices.Clone(r.Ops), func(op Op) bool { return !op.answered() && !op.indeterminate() })
+	slices.SortStableFunc(ops, func(a, b Op) int { return cmp.Compare(a.Return, b.Return) })
+	check := func(ops []Op, answers int) porcupine.CheckResult {
+		return porcupine.CheckOperationsTimeout(r.model(), operations(h, r, ops, answers), checkTimeout)
+	}
+	switch check(ops, len(ops)) {
+	case porcupine.Ok:
+		return nil
+	case porcupine.Unknown:
+		return violation(undecided, "too many concurrent or indeterminate writes", r, ops[len(ops)-1])
+	}
+	// The first answer that no order of the operations explains.
+	first := sort.Search(len(ops)-1, func(i int) bool { return check(ops, i+1) == porcupine.Illegal })
+	return explain(r, ops[first], func(other Op) bool {
+		changed := slices.Clone(ops)
+		changed[first] = other
+		return check(changed, first+1) == porcupine.Ok
+	})
+}
+
+// operations is the history as it was known after the first answers. The ops are ordered by their return.
+func operations(h *History, r *Register, ops []Op, answers int) (history []porcupine.Operation) {
+	for i, op := range ops {
+		if i >= answers {
+			if !op.writes() || op.Call > ops[answers-1].Return {
+				continue
+			}
+			op.Outcome = Failed
+		}
+		if op.indeterminate() {
+			if unobserved(r, op, ops[:answers]) {
+				continue
+			}
+			op.Return = never
+		}
+		if r.Cached && !op.writes() {
+			op.Call = allowCachedReads(h, r, op)
+		}
+		history = append(history, porcupine.Operation{Input: op, Call: int64(op.Call), Return: int64(op.Return)})
+	}
+	return history
+}
+
+// unobserved is true for an indeterminate Put that no answer can depend on. Each one that stays in
+// the history doubles Porcupine's search, and a setting collects hundreds.
+func unobserved(r *Register, put Op, ops []Op) bool {
+	return put.Verb == Put && !r.Versioned && !slices.ContainsFunc(ops, func(op Op) bool {
+		plain := op.If == 0 && (op.Verb == Put || op.Verb == Delete || op.Verb == Get || op.Verb == List)
+		return !plain || !op.writes() && op.Value == put.Value
+	})
+}
+
+// allowCachedReads returns the earliest time whose state a read from a node's cache may show.
+// A write reaches the caches one after the other, and a node that a fault has cut off gets it late.
+// Final reads follow a restart, so they come from the drives.
+func allowCachedReads(h *History, r *Register, read Op) time.Duration {
+	earliest := read.Call
+	if read.NodeDown != 0 {
+		return earliest
+	}
+	for _, fault := range slices.Backward(h.Faults) {
+		if slices.Contains(fault.Nodes, read.Node) && fault.From <= read.Return && earliest <= fault.To+cacheGrace {
+			earliest = min(earliest, fault.From)
+		}
+	}
+	since := earliest
+	for _, write := range r.Ops {
+		// An interrupted write may stay in some caches only, until the next write.
+		replaced := func(next Op) bool {
+			return next.Verb == write.Verb && next.Outcome == Done && next.Call > write.Return && next.Return < since
+		}
+		if write.writes() && (write.Return >= since || write.indeterminate() && !slices.ContainsFunc(r.Ops, replaced)) {
+			earliest = min(earliest, write.Call)
+		}
+	}
+	return earliest
+}

@@ -1,0 +1,97 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+)
+
+// A resource translates operations into the requests of one API.
+type resource interface {
+	// choose picks the next operation. The key is locked.
+	choose(k *key, random *rand.Rand) Op
+	// perform sends it, and records it with the key.
+	perform(l *load, k *key, n *node, op Op)
+	// finalReads together read every write. The load has ended.
+	finalReads(k *key) []Op
+}
+
+// A key is a register with what the clients know about it.
+type key struct {
+	Register
+	resource
+	mutex         sync.Mutex
+	values        int // the last value that a write was given
+	latest        int // the last value that was written or read
+	started       int
+	indeterminate int
+	running       int
+	lastStart     time.Duration
+	lastTimeout   time.Duration
+}
+
+func (k *key) newValue() int {
+	k.values++
+	return k.values
+}
+
+func (k *key) record(op Op) {
+	k.mutex.Lock()
+	defer k.mutex.Unlock()
+	k.Ops = append(k.Ops, op)
+	if op.indeterminate() {
+		k.indeterminate++
+	}
+	if op.Outcome == TimedOut {
+		k.lastTimeout = op.Return
+	}
+	if op.Outcome == Done && op.Version == 0 && (op.Verb == Put || op.Verb == Get) {
+		k.latest = op.Value
+	}
+}
+
+// blocked is true while the key seems to be locked: more requests would only queue up.
+func (k *key) blocked() bool {
+	return k.running >= 4 || k.running > 0 && now()-k.lastStart > patience ||
+		k.lastTimeout != 0 && now()-k.lastTimeout < requestTimeout
+}
+
+func (k *key) attempted(verb Verb, version int) bool {
+	return slices.ContainsFunc(k.Ops, func(op Op) bool { return op.Verb == verb && op.Version == version })
+}
+
+// weighted picks an index with a probability in proportion to its weight.
+func weighted(random *rand.Rand, weights ...int) int {
+	sum := 0
+	for _, weight := range weights {
+		sum += weight
+	}
+	index := 0
+	for rest := random.IntN(sum); rest >= weights[index]; index++ {
+		rest -= weights[index]
+	}
+	return index
+}
+
+func pick[T any](random *rand.Rand, choices []T) T { return choices[random.IntN(len(choices))] }
+
+// Values travel inside documents as "value-7-".
+var marked = regexp.MustCompile(`value-(\d+)-`)
+
+func mark(value int) string { return "value-" + strconv.Itoa(value) + "-" }
+
+// extract returns the number in the pattern's group, or 0.
+func extract(pattern *regexp.Regexp, body []byte) int {
+	value := 0
+	if match := pattern.FindSubmatch(body); match != nil {
+		value, _ = strconv.Atoi(string(match[1]))
+	}
+	return value
+}

@@ -1,0 +1,267 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+const (
+	// A client leaves a slow request behind after this time, so that locked keys do not stop the load.
+	patience  = 500 * time.Millisecond
+	thinkTime = 25 * time.Millisecond
+	// Porcupine's search is exponential in the indeterminate writes of a key.
+	maxIndeterminate = 4
+	maxOpsPerKey     = 120
+)
+
+// A slot holds a key that all clients use for some operations. Then a new key takes its place.
+type slot struct {
+	create func(random *rand.Rand) *key
+	weight int
+	key    *key
+	left   int
+}
+
+type load struct {
+	options
+	cluster *cluster
+	history *History
+
+	hangUps atomic.Bool  // writers disconnect near the commit
+	latency atomic.Int64 // of recent writes
+	stopped atomic.Bool
+	clients sync.WaitGroup
+
+	mutex     sync.Mutex
+	targets   []*node // none: the clients wait
+	cautious  bool    // see nemesis.update
+	slots     []*slot
+	permanent []*key // settings
+	revisited []*key // the other keys are not touched again before the final reads
+	keys      []*key
+	folders   []*folder
+}
+
+func newLoad(o options, c *cluster, history *History) *load {
+	return &load{options: o, cluster: c, history: history, targets: c.nodes}
+}
+
+// add registers a key. The load is locked, or not started.
+func (l *load) add(class, name string, semantics Semantics, r resource) *key {
+	k := &key{Register: Register{Class: class, Name: name, Created: now(), Semantics: semantics}, resource: r}
+	l.keys = append(l.keys, k)
+	l.history.Registers = append(l.history.Registers, &k.Register)
+	return k
+}
+
+func (l *load) newName(prefix string) string { return fmt.Sprintf("%s-%d", prefix, len(l.keys)) }
+
+func (l *load) start() {
+	for _, b := range dataBuckets {
+		l.createBucket(b)
+		l.slots = append(l.slots, &slot{create: l.objectsIn(b), weight: b.weight})
+	}
+	l.addServerSettings()
+	l.slots = append(l.slots, &slot{create: l.newBucket, weight: 3}, &slot{create: l.newUser, weight: 2}, &slot{create: l.newPolicy, weight: 2})
+	for id := range l.options.clients {
+		random := rand.New(rand.NewPCG(l.seed, uint64(id+1)))
+		l.clients.Go(func() {
+			for !l.stopped.Load() {
+				l.step(random)
+				time.Sleep(time.Duration(random.Int64N(int64(2 * thinkTime))))
+			}
+		})
+	}
+}
+
+func (l *load) stop() {
+	l.stopped.Store(true)
+	l.clients.Wait()
+}
+
+func (l *load) step(random *rand.Rand) {
+	k, n, op := l.next(random)
+	if k == nil {
+		return
+	}
+	done := make(chan struct{})
+	l.clients.Go(func() {
+		defer close(done)
+		k.perform(l, k, n, op)
+		k.mutex.Lock()
+		defer k.mutex.Unlock()
+		k.running--
+	})
+	select {
+	case <-done:
+	case <-time.After(patience):
+	}
+}
+
+// next picks a key, a node and an operation. The key is nil if there is nothing to do now.
+func (l *load) next(random *rand.Rand) (*key, *node, Op) {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	if len(l.targets) == 0 {
+		return nil, nil, Op{}
+	}
+	k, permanent := l.nextKey(random)
+	k.mutex.Lock()
+	defer k.mutex.Unlock()
+	if k.blocked() || !permanent && k.exhausted() || l.cautious && l.races(k) {
+		return nil, nil, Op{}
+	}
+	op := k.choose(k, random)
+	if l.cautious && op.Verb == Delete && k.Class == "object" {
+		op.If = 0
+	}
+	if op.writes() && l.hangUps.Load() && random.IntN(2) == 0 {
+		op.HangUp = time.Duration(float64(l.latency.Load())*(0.3+random.Float64())) + 1
+	}
+	if k.running == 0 {
+		k.lastStart = now()
+	}
+	k.started++
+	k.running++
+	return k, pick(random, l.targets), op
+}
+
+func (k *key) exhausted() bool {
+	return k.indeterminate >= maxIndeterminate || k.started >= maxOpsPerKey
+}
+
+func (l *load) nextKey(random *rand.Rand) (k *key, permanent bool) {
+	weights := []int{8, min(len(l.revisited), 20)}
+	for _, s := range l.slots {
+		weights = append(weights, s.weight)
+	}
+	index := weighted(random, weights...)
+	if index == 0 {
+		return pick(random, l.permanent), true
+	} else if index == 1 {
+		// The last outages are the most interesting ones.
+		return pick(random, l.revisited[max(0, len(l.revisited)-200):]), false
+	}
+	s := l.slots[index-2]
+	if s.key != nil {
+		s.key.mutex.Lock()
+		if s.key.blocked() || s.key.exhausted() {
+			s.left = 0
+		}
+		s.key.mutex.Unlock()
+	}
+	if s.left == 0 {
+		s.key, s.left = s.create(random), pick(random, []int{1, 2, 3, 5, 10, 20, 40})
+		if random.IntN(2) == 0 {
+			l.revisited = append(l.revisited, s.key)
+		}
+	}
+	s.left--
+	return s.key, false
+}
+
+// races is true if a request on this locked key could overlap with another one that changes the same file.
+func (l *load) races(k *key) bool {
+	return k.running > 0 || slices.Contains(l.permanent, k) &&
+		slices.ContainsFunc(l.permanent, func(other *key) bool { return other != k && other.busy() })
+}
+
+func (k *key) busy() bool {
+	k.mutex.Lock()
+	defer k.mutex.Unlock()
+	return k.running > 0
+}
+
+// route sends new requests to these nodes only.
+func (l *load) route(nodes ...*node) {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	l.targets = nodes
+}
+
+// drain waits for the running requests. It gives up on those that wait for a lock.
+func (l *load) drain(timeout time.Duration) {
+	l.awaitKeys(timeout, func(*key) bool { return true })
+}
+
+// awaitObjectsSince waits for the running requests on new objects, so that no later fault is the cause of their failure.
+func (l *load) awaitObjectsSince(t time.Duration) {
+	l.awaitKeys(requestTimeout, func(k *key) bool { return k.Class == "object" && k.Created >= t })
+}
+
+func (l *load) awaitKeys(timeout time.Duration, selected func(*key) bool) {
+	l.mutex.Lock()
+	keys := slices.Clone(l.keys)
+	l.mutex.Unlock()
+	deadline := now() + timeout
+	for _, k := range keys {
+		for selected(k) && k.busy() && now() < deadline {
+			time.Sleep(time.Millisecond)
+		}
+	}
+}
+
+// send times a request, and sets the outcome as far as it is the same for all APIs.
+// The caller corrects Invalid for the errors that it expects.
+func (l *load) send(n *node, op *Op, r request) response {
+	r.hangUp = op.HangUp
+	op.Node, op.Call = n.id, now()
+	answer := l.cluster.client.send(n, r)
+	op.Return = now()
+	switch {
+	case answer.ok():
+		op.Outcome = Done
+		if took := op.Return - op.Call; op.writes() && took < patience/2 {
+			l.latency.Store((7*l.latency.Load() + int64(took)) / 8)
+		}
+		return answer
+	case answer.notSent():
+		op.Outcome = NotSent
+	case errors.Is(answer.err, context.DeadlineExceeded) && op.HangUp != 0:
+		op.Outcome, op.Detail = Failed, "the client disconnected"
+		return answer
+	case errors.Is(answer.err, context.DeadlineExceeded):
+		op.Outcome = TimedOut
+	case answer.status == 0 || answer.status >= 500 || slices.Contains([]int{408, 429, 499}, answer.status):
+		op.Outcome = Failed
+	default:
+		op.Outcome = Invalid
+	}
+	op.Detail = answer.complaint()
+	return answer
+}
+
+// expect gives an operation an outcome if the answer has one of these error codes.
+func (op *Op) expect(answer response, outcome Outcome, codes ...string) {
+	if op.Outcome == Invalid && answer.is(codes...) {
+		op.Outcome, op.Detail = outcome, ""
+	}
+}
+
+// finish counts a request and records it.
+func (l *load) finish(k *key, op Op) {
+	if op.Outcome != NotSent {
+		if k.Class == "object" {
+			l.history.count(op.name())
+		} else {
+			l.history.count(k.Class)
+		}
+	}
+	k.record(op)
+}
+
+func (l *load) setCautious(cautious bool) {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	l.cautious = cautious
+}

@@ -1,0 +1,108 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+// The checker runs concurrent clients against a real MinIO cluster, injects faults, and checks the
+// recorded history for lost writes, wrong answers and refused requests. It never heals.
+//
+// Exit status: 0 no violation, 1 violations, 2 the experiment itself failed.
+package main
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"strings"
+	"time"
+)
+
+type options struct {
+	binary, oldBinary string
+	layout            layout
+	tls, encrypt      bool
+	inline, keep      bool
+	seed              uint64
+	duration          time.Duration
+	clients           int
+	faults            []string
+	directory         string
+}
+
+func parseOptions() options {
+	var o options
+	flag.StringVar(&o.binary, "binary", os.Getenv("MINIO_BINARY"), "the server to check")
+	flag.StringVar(&o.oldBinary, "old", "", "start with this server, and add rolling updates to -binary and back")
+	layoutName := flag.String("layout", "3x1", "nodes x drives: 3x1, 4x2 or 2pools (twice 3x1)")
+	parity := flag.Int("parity", 0, "parity drives (default: MinIO's default for the layout)")
+	flag.BoolVar(&o.tls, "tls", false, "use TLS")
+	flag.BoolVar(&o.encrypt, "encrypt", false, "encrypt all objects at rest")
+	flag.BoolVar(&o.inline, "inline", false, "store small objects inside their metadata")
+	flag.BoolVar(&o.keep, "keep", false, "keep logs, history and drives also without a violation")
+	flag.Uint64Var(&o.seed, "seed", rand.Uint64N(1_000_000), "selects faults and operations (default: random)")
+	flag.DurationVar(&o.duration, "duration", 2*time.Minute, "of the load; it lasts until each fault was injected once")
+	flag.IntVar(&o.clients, "clients", 6, "concurrent clients")
+	faults := flag.String("faults", strings.Join(defaultFaults(), ","), "also: none, lost-host")
+	flag.StringVar(&o.directory, "dir", os.TempDir(), "where the run's directory is created")
+	flag.Parse()
+
+	var known bool
+	if o.layout, known = layouts[*layoutName]; !known {
+		abort("unknown layout %q", *layoutName)
+	}
+	if *parity > 0 {
+		o.layout.parity = *parity
+	}
+	o.faults = strings.Split(*faults, ",")
+	for _, name := range o.faults {
+		if faultsByName[name] == nil || name == "update" && o.oldBinary == "" {
+			abort("unknown fault %q, or it needs -old", name)
+		}
+	}
+	if o.binary == "" {
+		abort("name the server with -binary or MINIO_BINARY")
+	}
+	return o
+}
+
+func main() {
+	o := parseOptions()
+	enterSandbox()
+	directory, err := os.MkdirTemp(o.directory, "checker-")
+	must(err)
+	logf("seed %d, layout %+v, TLS %t, encryption %t, in %s", o.seed, o.layout, o.tls, o.encrypt, directory)
+
+	history := &History{}
+	cluster := newCluster(o, directory, history)
+	load := newLoad(o, cluster, history)
+	nemesis := newNemesis(o, cluster, load, history)
+	nemesis.run()
+	readWithEachNodeDown(cluster, load)
+	cluster.unmount()
+
+	violations := judge(history)
+	report(os.Stdout, history, violations, 3)
+	if len(violations) > 0 || o.keep {
+		saveReport(directory, history, violations)
+		fmt.Println("All violations, the history, logs and drive images are in", directory)
+	} else {
+		must(os.RemoveAll(directory))
+	}
+	os.Exit(min(len(violations), 1))
+}
+
+func logf(format string, values ...any) {
+	fmt.Printf("%7.1f s  %s\n", now().Seconds(), fmt.Sprintf(format, values...))
+}
+
+// abort ends an experiment that did not work. The servers and mounts end with the sandbox.
+func abort(format string, values ...any) {
+	fmt.Fprintf(os.Stderr, "checker: "+format+"\n", values...)
+	os.Exit(2)
+}
+
+func must(err error) {
+	if err != nil {
+		abort("%v", err)
+	}
+}

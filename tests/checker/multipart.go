@@ -1,0 +1,76 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"strconv"
+	"time"
+)
+
+// S3's minimum for each part but the last.
+const partSize = 5 << 20
+
+var uploadID = regexp.MustCompile(`<UploadId>(.*?)</UploadId>`)
+
+// prepareMultipart uploads the parts through any nodes, and turns the request into the completion.
+// Only the completion changes the object. If a step before it fails, the result is false.
+func prepareMultipart(l *load, k *key, op *Op, completion *request, size int, random *rand.Rand) bool {
+	step := func(r request) (response, bool) {
+		l.mutex.Lock()
+		targets := l.targets
+		l.mutex.Unlock()
+		if len(targets) == 0 {
+			return response{}, false
+		}
+		r.path = completion.path
+		// A failed step is recorded as a read: it must be served, but has no effect.
+		attempt := Op{Verb: Get}
+		answer := l.send(pick(random, targets), &attempt, r)
+		if !answer.ok() {
+			attempt.Detail = fmt.Sprintf("instead %s of a multipart upload: %s", r.method, attempt.Detail)
+			k.record(attempt)
+		}
+		return answer, answer.ok()
+	}
+	created, ok := step(request{method: "POST", query: query("uploads", "")})
+	if !ok {
+		return false
+	}
+	id := string(uploadID.FindSubmatch(created.body)[1])
+
+	parts := [][]byte{content(k.Name, size)}
+	if random.IntN(20) == 0 {
+		whole := content(k.Name, (partSize/valueLimit+1)*valueLimit+size)
+		parts = [][]byte{whole[:partSize], whole[partSize:]}
+	}
+	document := "<CompleteMultipartUpload>"
+	for index, part := range parts {
+		upload := request{method: "PUT", query: query("uploadId", id, "partNumber", strconv.Itoa(index+1))}
+		if random.IntN(3) == 0 && len(part) < partSize {
+			// A part that is replaced, perhaps after a node has gone or returned.
+			upload.body = content("replaced", len(part))
+			if _, ok := step(upload); !ok {
+				return false
+			}
+			if l.oldBinary == "" {
+				time.Sleep(time.Duration(random.Int64N(int64(3 * time.Second))))
+			}
+		}
+		upload.body = part
+		answer, ok := step(upload)
+		if !ok {
+			return false
+		}
+		document += fmt.Sprintf("<Part><PartNumber>%d</PartNumber><ETag>%s</ETag></Part>", index+1, answer.header.Get("ETag"))
+	}
+	completion.method, completion.query = "POST", query("uploadId", id)
+	completion.body = []byte(document + "</CompleteMultipartUpload>")
+	op.Detail = "multipart"
+	l.history.count("multipart upload")
+	return true
+}

@@ -1,0 +1,98 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+)
+
+// The nemesis injects faults while the load runs.
+type nemesis struct {
+	options
+	cluster *cluster
+	load    *load
+	history *History
+	random  *rand.Rand
+	name    string   // of the current fault
+	cleanup []func() // ends the faults that overlap with the next one
+}
+
+func newNemesis(o options, c *cluster, l *load, h *History) *nemesis {
+	if o.oldBinary != "" && !slices.Contains(o.faults, "update") {
+		o.faults = append(o.faults, "update")
+	}
+	return &nemesis{options: o, cluster: c, load: l, history: h, random: rand.New(rand.NewPCG(o.seed, 0))}
+}
+
+// run starts the cluster and the load, and deals the faults from a shuffled deck. It ends with all nodes up.
+func (m *nemesis) run() {
+	if m.oldBinary != "" {
+		for _, n := range m.cluster.nodes {
+			n.binary = m.oldBinary
+		}
+		m.load.cautious = true
+	}
+	m.cluster.start(m.cluster.nodes...)
+	m.cluster.awaitServing(m.cluster.nodes...)
+	m.cluster.awaitRedundancy(m.cluster.nodes...)
+	m.load.start()
+	end := now() + m.duration
+	m.pause(2, 3)
+	if m.oldBinary != "" {
+		m.name = "update"
+		m.rollForward()
+	}
+	for dealt := 0; dealt < len(m.faults) || now() < end; dealt++ {
+		if dealt%len(m.faults) == 0 {
+			m.random.Shuffle(len(m.faults), func(i, j int) { m.faults[i], m.faults[j] = m.faults[j], m.faults[i] })
+		}
+		m.name = m.faults[dealt%len(m.faults)]
+		earlier := m.cleanup
+		m.cleanup = nil
+		if m.name == "update" {
+			endAll(earlier) // The old build does not survive them.
+			earlier = nil
+		}
+		faultsByName[m.name](m)
+		endAll(earlier)
+		m.pause(0, 2)
+	}
+	endAll(m.cleanup)
+	m.load.stop()
+}
+
+func endAll(cleanup []func()) {
+	for _, end := range cleanup {
+		end()
+	}
+}
+
+// begin records a fault, and returns the function that records its end.
+func (m *nemesis) begin(affected []*node, format string, values ...any) func() {
+	fault := Fault{Name: m.name, Text: fmt.Sprintf(format, values...), Span: Span{From: now()}}
+	for _, n := range affected {
+		fault.Nodes = append(fault.Nodes, n.id)
+	}
+	logf("%s", fault.Text)
+	index := len(m.history.Faults)
+	m.history.Faults = append(m.history.Faults, fault)
+	return func() { m.history.Faults[index].To = now() }
+}
+
+func (m *nemesis) pause(minSeconds, maxSeconds float64) {
+	time.Sleep(time.Duration((minSeconds + m.random.Float64()*(maxSeconds-minSeconds)) * float64(time.Second)))
+}
+
+func (m *nemesis) anyNode() *node { return pick(m.random, m.cluster.nodes) }
+func (m *nemesis) coin() bool     { return m.random.IntN(2) == 0 }
+
+// revive starts nodes. Clients send them requests at once, as they would without a load balancer.
+func (m *nemesis) revive(nodes ...*node) {
+	m.cluster.start(nodes...)
+	m.cluster.awaitServing(nodes...)
+}

@@ -1,0 +1,236 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"time"
+)
+
+// A value is the last three digits of an object's size, so a listing shows it, also with encryption.
+const valueLimit = 1000
+
+// A retention of 1 is the bucket's default. Any other counts years from here.
+const retentionEpoch = 3000
+
+var retainedUntil = regexp.MustCompile(`<RetainUntilDate>(\d+)-`)
+
+type object struct {
+	bucket     *dataBucket
+	folder     *folder
+	name       string
+	etags      map[int]string // by value, guarded by the key
+	versionIDs map[int]string
+}
+
+// objectsIn returns a function that creates the keys of a bucket.
+func (l *load) objectsIn(b *dataBucket) func(*rand.Rand) *key {
+	var f *folder
+	return func(random *rand.Rand) *key {
+		if f == nil || len(f.keys) == keysPerFolder {
+			f = &folder{bucket: b, prefix: l.newName("folder") + "/"}
+			l.folders = append(l.folders, f)
+		}
+		o := &object{bucket: b, folder: f, name: f.prefix + l.newName("key"), etags: map[int]string{}, versionIDs: map[int]string{}}
+		// A key below another key. The drives of old builds hide it.
+		if len(f.keys) > 0 && random.IntN(16) == 0 && l.oldBinary == "" {
+			o.name = pick(random, f.keys).resource.(*object).name + "/" + l.newName("child")
+		}
+		k := l.add("object", b.name+"/"+o.name, b.Semantics, o)
+		f.keys = append(f.keys, k)
+		return k
+	}
+}
+
+// content is the same for the same name and size, and different for any other.
+func content(name string, size int) []byte {
+	body := make([]byte, size)
+	rand.NewChaCha8(sha256.Sum256(fmt.Appendf(nil, "%s %d", name, size))).Read(body)
+	return body
+}
+
+func (o *object) choose(k *key, random *rand.Rand) Op {
+	if k.started == 0 {
+		return Op{Verb: Put, Value: k.newValue(), If: pick(random, []int{0, IfAbsent})}
+	}
+	version, versioned, locked := 0, 0, 0
+	if known := slices.Sorted(maps.Keys(o.versionIDs)); k.Versioned && len(known) > 0 {
+		version, versioned = pick(random, known[max(0, len(known)-3):]), 1
+		if o.bucket.locked {
+			locked = 1
+		}
+	}
+	choices := []struct {
+		weight int
+		op     Op
+	}{
+		{14, Op{Verb: Put}},
+		{6, Op{Verb: Put, If: IfAbsent}},
+		{12, Op{Verb: Put, If: k.latest}},
+		{7, Op{Verb: Delete}},
+		{2, Op{Verb: Delete, If: k.latest}},
+		{16, Op{Verb: Get}},
+		{3, Op{Verb: List}},
+		{6, Op{Verb: SetTag, Version: version}},
+		{5, Op{Verb: GetTag, Version: version}},
+		{4 * versioned, Op{Verb: Get, Version: version}},
+		{6 * versioned, Op{Verb: DeleteVersion, Version: version}},
+		{2 * versioned, Op{Verb: ListVersions}},
+		{8 * locked, Op{Verb: SetHold, Version: version, Value: min(random.IntN(3), 1)}},
+		{4 * locked, Op{Verb: GetHold, Version: version}},
+		{4 * locked, Op{Verb: SetRetention, Version: version, Value: 2 + k.values + random.IntN(8)}},
+		{4 * locked, Op{Verb: GetRetention, Version: version}},
+	}
+	var weights []int
+	for _, choice := range choices {
+		weights = append(weights, choice.weight)
+	}
+	op := choices[weighted(random, weights...)].op
+	if op.Verb == Put || op.Verb == SetTag {
+		op.Value = k.newValue()
+	}
+	return op
+}
+
+// finalReads leaves the listings to the folder.
+func (o *object) finalReads(k *key) []Op {
+	reads := []Op{{Verb: Get}}
+	versions := []int{0}
+	if k.Versioned {
+		versions = slices.AppendSeq(versions, maps.Keys(o.versionIDs))
+	}
+	for _, version := range versions {
+		if version != 0 {
+			reads = append(reads, Op{Verb: Get, Version: version})
+		}
+		if k.attempted(SetTag, version) {
+			reads = append(reads, Op{Verb: GetTag, Version: version})
+		}
+		if k.attempted(SetHold, version) {
+			reads = append(reads, Op{Verb: GetHold, Version: version})
+		}
+		if k.attempted(SetRetention, version) || k.DefaultRetention && version != 0 {
+			reads = append(reads, Op{Verb: GetRetention, Version: version})
+		}
+	}
+	return reads
+}
+
+func (o *object) perform(l *load, k *key, n *node, op Op) {
+	if op.Verb == List || op.Verb == ListVersions {
+		o.folder.list(l, n, op)
+		return
+	}
+	r := o.request(k, op)
+	if op.Verb == Put {
+		// The other choices about an upload follow from the seed, too.
+		random := rand.New(rand.NewChaCha8(sha256.Sum256(fmt.Append(nil, l.seed, k.Name, op.Value))))
+		size := []int{valueLimit, 300 * valueLimit}[weighted(random, 9, 1)] + op.Value
+		if random.IntN(10) != 0 {
+			r.body = content(k.Name, size)
+		} else if !prepareMultipart(l, k, &op, &r, size, random) {
+			return
+		}
+	}
+	answer := l.send(n, &op, r)
+	o.interpret(k, &op, answer)
+	l.finish(k, op)
+}
+
+func (o *object) request(k *key, op Op) request {
+	k.mutex.Lock()
+	defer k.mutex.Unlock()
+	r := request{method: "GET", path: "/" + k.Name, query: query(), header: map[string]string{}}
+	if op.Version != 0 {
+		r.query.Set("versionId", o.versionIDs[op.Version])
+	}
+	if op.If == IfAbsent {
+		r.header["if-none-match"] = "*"
+	} else if op.If != 0 {
+		r.header["if-match"] = o.etags[op.If]
+	}
+	if op.Verb == Delete || op.Verb == DeleteVersion {
+		r.method = "DELETE"
+	} else if op.writes() {
+		r.method = "PUT"
+	}
+	document := ""
+	switch op.Verb {
+	case SetTag, GetTag:
+		r.query.Set("tagging", "")
+		document = tagging(op.Value)
+	case SetHold, GetHold:
+		r.query.Set("legal-hold", "")
+		document = "<LegalHold><Status>" + []string{"OFF", "ON"}[op.Value] + "</Status></LegalHold>"
+	case SetRetention, GetRetention:
+		r.query.Set("retention", "")
+		until := time.Date(retentionEpoch+op.Value, 1, 1, 0, 0, 0, 0, time.UTC).Format(time.RFC3339)
+		document = "<Retention><Mode>COMPLIANCE</Mode><RetainUntilDate>" + until + "</RetainUntilDate></Retention>"
+	}
+	if op.writes() {
+		r.body = []byte(document)
+	}
+	return r
+}
+
+func tagging(value int) string {
+	return "<Tagging><TagSet><Tag><Key>checker</Key><Value>" + mark(value) + "</Value></Tag></TagSet></Tagging>"
+}
+
+func (o *object) interpret(k *key, op *Op, answer response) {
+	switch {
+	case op.If > 0:
+		op.expect(answer, Refused, "PreconditionFailed", "NoSuchKey")
+	case op.If == IfAbsent:
+		op.expect(answer, Refused, "PreconditionFailed")
+	case op.Verb != Put && op.Verb != Delete && op.Verb != DeleteVersion:
+		// MethodNotAllowed is the answer for a delete marker.
+		op.expect(answer, Missing, "NoSuchKey", "NoSuchVersion", "MethodNotAllowed")
+		op.expect(answer, Done, "NoSuchObjectLockConfiguration")
+	}
+	if op.Outcome == Invalid && bytes.Contains(answer.body, []byte("WORM protected")) {
+		op.Outcome, op.Detail = Refused, ""
+	}
+	if !answer.ok() {
+		return
+	}
+	switch op.Verb {
+	case Put:
+		o.remember(k, op, answer)
+	case Get:
+		op.Value = len(answer.body) % valueLimit
+		if op.Value == 0 || !bytes.Equal(answer.body, content(k.Name, len(answer.body))) {
+			op.Outcome, op.Detail = Invalid, fmt.Sprintf("status 200 with %d bytes that nobody wrote", len(answer.body))
+			return
+		}
+		o.remember(k, op, answer)
+	case GetTag:
+		op.Value = extract(marked, answer.body)
+	case GetHold:
+		op.Value = bytes.Count(answer.body, []byte("<Status>ON<"))
+	case GetRetention:
+		if year := extract(retainedUntil, answer.body); year != 0 {
+			op.Value = max(year-retentionEpoch, 1)
+		}
+	}
+}
+
+// remember keeps the ETag and the version ID of a value for later requests.
+func (o *object) remember(k *key, op *Op, answer response) {
+	k.mutex.Lock()
+	defer k.mutex.Unlock()
+	o.etags[op.Value] = answer.header.Get("ETag")
+	if id := answer.header.Get("X-Amz-Version-Id"); id != "" && id != "null" {
+		o.versionIDs[op.Value] = id
+	} else if k.Versioned && op.Verb == Put {
+		op.Outcome, op.Detail = Invalid, "acknowledged without a version ID, although the bucket has versioning"
+	}
+}

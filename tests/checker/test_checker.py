@@ -1,0 +1,80 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The default build keeps what it acknowledged under all faults, and the build of 1.1.0 does not."""
+
+from __future__ import annotations
+
+import re
+import subprocess
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+
+REPORTS = Path(__file__).resolve().parents[2] / "build/reports"
+NO_VIOLATION, VIOLATIONS = 0, 1
+
+
+@pytest.fixture
+def check(checker: Path, request: pytest.FixtureRequest) -> Callable[..., str]:
+    """Runs the checker, demands an exit status, and returns the output, which build/reports keeps."""
+    log = REPORTS / f"checker-{re.sub(r'[^a-z0-9]+', '-', request.node.name).strip('-')}.log"
+
+    def run(binary: Path, *options: str, status: int = NO_VIOLATION) -> str:
+        REPORTS.mkdir(parents=True, exist_ok=True)
+        with log.open("w") as stream:
+            done = subprocess.run(
+                [checker, "-binary", binary, *options],
+                stdout=stream,
+                stderr=subprocess.STDOUT,
+                timeout=3600,
+                check=False,
+            )
+        output = log.read_text()
+        print(output)
+        assert done.returncode == status, f"see {log}: {output[-500:]}"
+        # A cluster that refuses everything gives no wrong answer either.
+        assert int(re.search(r"(\d+) acknowledged writes", output)[1]) > 200
+        return output
+
+    return run
+
+
+def test_models_reject_bad_histories(go: Callable[..., None]) -> None:
+    go("vet", ".")
+    go("test", ".")
+
+
+def test_default_build_survives_two_minutes_of_faults(check, server: Path) -> None:
+    check(server, "-duration=2m")
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(
+    "options",
+    [
+        "-layout=3x1",
+        "-layout=3x1 -tls -encrypt -inline",
+        "-layout=4x2 -tls",
+        "-layout=4x2 -parity=2 -encrypt",
+        "-layout=2pools",
+        "-layout=2pools -tls -encrypt",
+    ],
+)
+def test_layout_survives_ten_minutes_of_faults(check, server: Path, options: str) -> None:
+    check(server, "-duration=10m", *options.split())
+
+
+@pytest.mark.nightly
+def test_rolling_update_from_1_1_0_and_back_loses_nothing(
+    check, server: Path, server_1_1_0: Path
+) -> None:
+    check(server, f"-old={server_1_1_0}", "-faults=update", "-duration=0")
+
+
+@pytest.mark.nightly
+def test_checker_finds_the_lost_writes_of_1_1_0(check, server_1_1_0: Path, tmp_path: Path) -> None:
+    output = check(server_1_1_0, "-duration=2m", f"-dir={tmp_path}", status=VIOLATIONS)
+    assert "an acknowledged write is lost (object)" in output
+    assert "a read returned a wrong or stale answer (object)" in output

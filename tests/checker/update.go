@@ -1,0 +1,53 @@
+// Copyright: (c) 2026, the oracle1.minio maintainers
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package main
+
+import (
+	"slices"
+	"syscall"
+)
+
+// update rolls the cluster back to the old build, and forward again.
+//
+// This checks that both builds work together on the same drives, so the clients avoid the old build's
+// known faults. They are cautious: no concurrent requests on a key, and no conditional DELETE. And while a
+// node is away they use only nodes with the new build, or wait: the old one never repairs a missed write.
+func (m *nemesis) update() {
+	m.load.setCautious(true)
+	m.load.drain(2 * requestTimeout)
+	m.cluster.awaitRedundancy(m.cluster.nodes...)
+	m.roll(m.oldBinary, "back to the old build")
+	m.rollForward()
+}
+
+func (m *nemesis) rollForward() {
+	m.roll(m.binary, "to the new build")
+	m.load.setCautious(false)
+}
+
+func (m *nemesis) roll(binary, direction string) {
+	nodes := m.cluster.nodes
+	serving := slices.Clone(nodes)
+	for index, n := range nodes {
+		serving = slices.DeleteFunc(slices.Clone(serving), func(other *node) bool { return other == n })
+		m.load.route(slices.DeleteFunc(slices.Clone(serving), func(other *node) bool { return other.binary != m.binary })...)
+		m.load.drain(2 * requestTimeout)
+
+		end := m.begin([]*node{n}, "node %d is updated %s", n.id, direction)
+		m.cluster.stop(syscall.SIGTERM, n)
+		n.binary = binary
+		m.cluster.start(n)
+		m.cluster.awaitListening(n)
+		// A node lends its drives at once, but serves only when half of its peers run the same binary.
+		if index >= (len(nodes)-1)/2 {
+			serving = nodes
+		}
+		m.cluster.awaitServing(serving...)
+		m.cluster.awaitRedundancy(serving...)
+		end()
+		m.load.route(serving...)
+		m.pause(3, 4)
+	}
+}
