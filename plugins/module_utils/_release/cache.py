@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The controller's cache of verified binaries.
 
-    <cache>/artifacts/<component>/<release>/<architecture>/{minio|mc, artifact.json}
+    <cache>/artifacts/<component>/<release>/<architecture>/{minio|mc, artifact.json, patches.diff}
 
 An artifact appears by one rename, so it is whole or absent; its recorded sha256 is compared each
 time it is used.
@@ -22,6 +22,7 @@ from pathlib import Path
 from typing import Any, Callable
 
 from .._common.basics import sha256
+from . import diff
 from .catalogue import Entry, ReleaseError
 
 RECORD = "artifact.json"
@@ -95,6 +96,8 @@ class Slot:
         ready.mkdir()
         os.replace(binary, ready / self.path.name)
         os.chmod(ready / self.path.name, 0o755)
+        if (work / diff.NAME).exists():
+            os.replace(work / diff.NAME, ready / diff.NAME)
         (ready / RECORD).write_text(
             json.dumps(record, indent=2, sort_keys=True) + "\n", encoding="utf-8"
         )

@@ -35,6 +35,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+from . import diff
 from .catalogue import ReleaseError
 
 # A release that is built with corrections has another name: this, and what tells them apart.
@@ -143,13 +144,14 @@ def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: 
     """Correct copies of the modules, and say in go.mod's words that they are to be used.
 
     `sources`: where each module is. The copies' paths are relative, since Go writes them into the
-    binary.
+    binary. What was changed is written into `work` as a unified diff.
     """
     edits: dict[tuple[str, str], list[Edit]] = defaultdict(list)
     for correction in corrections:
         for key, found in correction.edits.items():
             edits[key] += found
     copies: dict[str, str] = {}
+    changes = []
     for (place, checksum), found in sorted(edits.items()):
         match: Any = _PLACE.fullmatch(place)
         module, copy = match["module"], match["module"].replace("/", "_")
@@ -164,8 +166,10 @@ def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: 
                 f"{found[0].origin}: {place} is not the file that it corrects. Leave it out in "
                 "minio_release_corrections, or adapt it"
             )
-        lines = corrected(source.decode().split("\n"), found)
+        text = "\n".join(corrected(source.decode().split("\n"), found))
+        changes.append(diff.unified(place, source.decode() if target.is_file() else None, text))
         # copytree keeps the modes of folders, and a patch may add a file.
         target.parent.chmod(0o755)
-        target.write_text("\n".join(lines), encoding="utf-8")
+        target.write_text(text, encoding="utf-8")
+    (work / diff.NAME).write_text("".join(changes), encoding="utf-8")
     return [f"replace {module} => ./{copy}" for module, copy in copies.items()]

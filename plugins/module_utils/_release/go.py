@@ -408,6 +408,14 @@ def _correct(go: Go, build: Build, work: Path, environment: dict[str, str], cach
         stream.write("\n".join(["", *replaced, ""]))
 
 
+def prepare(go: Go, build: Build, work: Path, environment: dict[str, str], cache: Path) -> None:
+    """Make `work` a module in which Go finds the release with its libraries and patches."""
+    (work / "go.mod").write_text(go_mod(build))
+    _refuse_replacements(go, build, work, environment, cache)
+    if build.corrections:
+        _correct(go, build, work, environment, cache)
+
+
 def build(
     entry: Entry,
     arch: str,
@@ -424,10 +432,7 @@ def build(
         raise ReleaseError(f"{entry.release} cannot be built from source")
     module, target = entry.build.module, f"{entry.build.module}@{entry.build.version}"
     environment = build_environment(go, arch, cache, work / "gopath", checksum_database)
-    (work / "go.mod").write_text(go_mod(entry.build))
-    _refuse_replacements(go, entry.build, work, environment, cache)
-    if entry.build.corrections:
-        _correct(go, entry.build, work, environment, cache)
+    prepare(go, entry.build, work, environment, cache)
     command = [
         go.executable,
         "build",
