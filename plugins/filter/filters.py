@@ -32,6 +32,7 @@ FILTERS = {
     "files_in": "plugin_utils._host.files_in",
     "host_addresses": "plugin_utils._addresses.host_addresses",
     "host_certificates": "plugin_utils._authority.host_certificates",
+    "integrity_faults": "plugin_utils._releases.integrity_faults",
     "lb_layout": "plugin_utils._lb_layout.layout",
     "lb_up_to": "plugin_utils._lb_layout.up_to",
     "manifest": "plugin_utils._manifest.merged",

@@ -110,7 +110,7 @@ options:
           go:
             description:
               - Go version to build it with, so that every controller makes the same bytes. By
-                default V(1.26.10).
+                default V(1.26.12).
             type: str
           libraries:
             description:
@@ -159,6 +159,14 @@ options:
         type: list
         elements: str
         default: []
+      fixed_faults:
+        description:
+          - Identifiers of the data integrity faults that are known to be fixed in this release. All
+            others count as open. Not used by the module.
+        type: list
+        elements: str
+        default: []
+        version_added: 1.2.0
   source:
     description:
       - Where to take releases from.
@@ -257,7 +265,7 @@ EXAMPLES = r"""
         build:
           module: github.com/minio/minio
           version: v0.0.0-20260212201848-7aac2a2c5b7c
-          go: "1.26.10"
+          go: "1.26.12"
           libraries:
             golang.org/x/net: v0.65.0
   delegate_to: localhost

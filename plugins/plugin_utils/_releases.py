@@ -12,8 +12,10 @@ from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._release import corrections
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import (
+    FAULT,
+    Entry,
     ReleaseError,
-    open_advisories,
+    describe,
     parse,
     resolve,
     table,
@@ -77,7 +79,7 @@ def _chosen(release: str, wanted: Iterable[str]) -> list[Path]:
 
 
 def _corrected(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any]:
-    """The entry of a build with corrections, which has a name and open advisories of its own."""
+    """The entry of a build with corrections, which has a name and known faults of its own."""
     found = [corrections.read(path) for path in files]
     mark = corrections.MARK + corrections.digest(found)
     closed = {name for one in found for name in one.closes}
@@ -89,6 +91,9 @@ def _corrected(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any
         "build": {**entry["build"], "corrections": [str(path) for path in files]},
         "downloads": [],
         "advisories": [name for name in entry["advisories"] if name not in closed],
+        "fixed_faults": sorted(
+            {*entry.get("fixed_faults", ()), *(name for name in closed if name.startswith(FAULT))}
+        ),
     }
 
 
@@ -155,8 +160,11 @@ def rules(
     found = [entries.get(("server", name)) for name in releases]
     if None in found:
         return list(known)
-    is_open = {name for entry in found if entry for name in entry.advisories}
-    return [rule for rule in known if is_open & set(rule["closes"])]
+    return [
+        rule
+        for rule in known
+        if any(entry.is_affected(name) for entry in found if entry for name in rule["closes"])
+    ]
 
 
 def advisories(
@@ -174,8 +182,44 @@ def advisories(
     `exceptions`: names of the load balancer's rules that do not hold for everybody.
     """
     entry = resolve(parse(catalogue), component, release)
-    found = open_advisories(entry, described, accepted, exceptions)
+    found = describe(entry.advisories, described, accepted, exceptions)
     return {"open": found, "lines": table(found)}
+
+
+def integrity_faults(
+    catalogue: Sequence[Mapping[str, Any]],
+    release: str,
+    described: Sequence[Mapping[str, Any]],
+    accepted: Sequence[str] = (),
+) -> dict[str, Any]:
+    """Like `advisories`, for the integrity faults of a server; and `warnings` for preflight."""
+    entry = resolve(parse(catalogue), "server", release)
+    names = [item["id"] for item in described if entry.is_affected(item["id"])]
+    found = describe(names, described, accepted)
+    # No protection from outside the server is complete, so covered faults are named as well.
+    warning = (
+        f"{release} has no known fix for the data integrity faults "
+        f"{', '.join(item['id'] for item in found)}: it can lose acknowledged writes or return "
+        'wrong data. The default build fixes them (docs/releases.md, "Data integrity faults")'
+    )
+    return {"open": found, "lines": table(found), "warnings": [warning] if found else []}
+
+
+def _changes(
+    before: Entry,
+    after: Entry,
+    described: Sequence[Mapping[str, Any]],
+    faults: Sequence[Mapping[str, Any]],
+) -> list[str]:
+    """A line for each advisory and integrity fault that is open in one of two releases."""
+    names = [*sorted({*before.advisories, *after.advisories}), *(item["id"] for item in faults)]
+    states = {"fixed": (True, False), "new": (False, True), "still open": (True, True)}
+    return [
+        f"{words:<10}  {item['id']:<15} {item['title']}"
+        for words, state in states.items()
+        for item in describe(names, [*described, *faults])
+        if (before.is_affected(item["id"]), after.is_affected(item["id"])) == state
+    ]
 
 
 def upgrade(
@@ -187,6 +231,7 @@ def upgrade(
     allow_unknown: bool = False,
     migrate: bool = False,
     policies: Sequence[Mapping[str, Any]] = (),
+    faults: Sequence[Mapping[str, Any]] = (),
 ) -> dict[str, Any]:
     """Why the nodes must not change to this release as `problems`, and what it brings as `lines`.
 
@@ -194,6 +239,7 @@ def upgrade(
 
     `running`: the release by node, null where none runs.
     `policies`: of the cluster, to say which will mean less.
+    `faults`: the integrity faults, described like the advisories.
     """
     entries = parse(catalogue)
     wanted = resolve(entries, "server", release)
@@ -236,21 +282,10 @@ def upgrade(
                 f"{release} is older than {name}; data that the newer one has written may not be "
                 "readable for it. Set minio_upgrade_allow_downgrade: true to go back all the same"
             )
-        known = {
-            item["id"]: item
-            for item in open_advisories(before, described) + open_advisories(wanted, described)
-        }
         fixed = set(before.advisories) - set(wanted.advisories)
         documents = {item["name"]: item["policy"] for item in policies if item.get("policy")}
         lines += [f"policy      {line}" for line in read_more_strictly(documents, fixed)]
-        for words, ids in (
-            ("fixed", fixed),
-            ("new", set(wanted.advisories) - set(before.advisories)),
-            ("still open", set(before.advisories) & set(wanted.advisories)),
-        ):
-            lines += [
-                f"{words:<10}  {name:<15} {known[name].get('title', '')}" for name in sorted(ids)
-            ]
+        lines += _changes(before, wanted, described, faults)
     return {
         "previous": others[0] if len(others) == 1 else "",
         "problems": problems,

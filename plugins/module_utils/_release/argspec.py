@@ -41,6 +41,7 @@ _ENTRY = {
     "build": {"type": "dict", "options": _BUILD},
     "downloads": {"type": "list", "elements": "dict", "default": [], "options": _DOWNLOAD},
     "advisories": {"type": "list", "elements": "str", "default": []},
+    "fixed_faults": {"type": "list", "elements": "str", "default": []},
 }
 
 ARGUMENT_SPEC = {

@@ -21,7 +21,10 @@ SOURCES = ("auto", "build", "download", "file")
 ARCHITECTURES = {"x86_64": "amd64", "amd64": "amd64", "aarch64": "arm64", "arm64": "arm64"}
 
 # For entries that name no Go version.
-GO_VERSION = "1.26.10"
+GO_VERSION = "1.26.12"
+
+# How the ids of data integrity faults begin; all other ids are security advisories.
+FAULT = "DATA-"
 
 _SHA256 = re.compile(r"[0-9a-f]{64}")
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._+-]*")
@@ -63,7 +66,8 @@ class Download:
 class Entry:
     """One release of one component.
 
-    `version` is what a running server reports (an RFC 3339 time).
+    `version` is what a running server reports (an RFC 3339 time). `advisories` are the open ones.
+    Integrity faults are in code that all releases share, so each is open unless in `fixed_faults`.
     """
 
     component: str
@@ -74,6 +78,11 @@ class Entry:
     build: Build | None = None
     downloads: Mapping[str, Download] = field(default_factory=dict)
     advisories: tuple[str, ...] = ()
+    fixed_faults: tuple[str, ...] = ()
+
+    def is_affected(self, name: str) -> bool:
+        """Whether an advisory or integrity fault is open."""
+        return name not in self.fixed_faults if name.startswith(FAULT) else name in self.advisories
 
     @property
     def binary(self) -> str:
@@ -177,6 +186,7 @@ def parse_entry(raw: Mapping[str, Any]) -> Entry:
         build=build,
         downloads=downloads,
         advisories=tuple(raw.get("advisories") or ()),
+        fixed_faults=tuple(raw.get("fixed_faults") or ()),
     )
 
 
@@ -198,19 +208,19 @@ def resolve(catalogue: Mapping[tuple[str, str], Entry], component: str, release:
         ) from None
 
 
-def open_advisories(
-    entry: Entry,
+def describe(
+    names: Iterable[str],
     described: Sequence[Mapping[str, Any]],
     accepted: Sequence[str] = (),
     exceptions: Iterable[str] = (),
 ) -> list[dict[str, Any]]:
-    """The open advisories of a release, described, without the accepted ones.
+    """Advisories or integrity faults with their descriptions, without the accepted ones.
 
     `exceptions` names the load balancer's rules that do not hold for everybody.
     """
     by_id = {item["id"]: item for item in described}
     result = []
-    for name in entry.advisories:
+    for name in names:
         item = by_id.get(name) or {"title": "not described in the catalogue"}
         if {name, *(item.get("aliases") or [])} & set(accepted):
             continue

@@ -112,8 +112,8 @@ minio_tls_shared_name: "{{ minio_cluster_name }}.minio.internal"
 minio_release: RELEASE.2026-02-12T20-18-48Z
 minio_release_client: RELEASE.2025-03-13T08-02-18Z
 
-# With which corrections the server is built: `all` of the collection for this release, some of them by name, and files or folders of yours. [] builds
-# the publisher's own program (docs/releases.md).
+# The patches with which the server is built: `all` of the collection for this release, those of its version `1.1.0`, some by name, and your own files
+# or folders. [] builds upstream's source unchanged (docs/releases.md).
 minio_release_corrections: [all]
 
 # Releases beside those the collection knows; one with the same component and name replaces the collection's own.

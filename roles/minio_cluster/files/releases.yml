@@ -15,20 +15,23 @@ catalogue:
     build:
       module: github.com/minio/minio
       version: v0.0.0-20260212201848-7aac2a2c5b7c
-      go: "1.26.10"
-      # Newer than the source asks for, and without the flaws that were known in November 2026. docs/releases.md says how to look for new ones.
+      go: "1.26.12"
+      # Newer than the source asks for, and without the flaws that were known in December 2026. docs/releases.md says how to look for new ones.
       libraries: &libraries
         filippo.io/edwards25519: v1.1.1
         github.com/Azure/go-ntlmssp: v0.1.1
+        github.com/apache/thrift: v0.24.0
         github.com/buger/jsonparser: v1.1.2
+        github.com/eclipse/paho.mqtt.golang: v1.5.2
         github.com/go-jose/go-jose/v4: v4.1.4
         github.com/golang-jwt/jwt/v4: v4.5.2
         github.com/klauspost/compress: v1.20.2
+        github.com/prometheus/prometheus: v0.311.3
         github.com/rabbitmq/amqp091-go: v1.14.0
         go.etcd.io/etcd/client/pkg/v3: v3.5.33
         go.mongodb.org/mongo-driver: v1.17.7
         go.opentelemetry.io/otel/sdk: v1.45.0
-        golang.org/x/crypto: v0.61.0
+        golang.org/x/crypto: v0.62.0
         golang.org/x/net: v0.65.0
         golang.org/x/text: v0.45.0
         google.golang.org/grpc: v1.83.2
@@ -64,6 +67,7 @@ catalogue:
       - SN-2026-023
       - SN-2026-024
       - SN-2026-025
+    fixed_faults: []
 
   - component: server
     distribution: minio
@@ -75,7 +79,7 @@ catalogue:
     build:
       module: github.com/minio/minio
       version: v0.0.0-20250907161309-07c3a429bfed
-      go: "1.26.10"
+      go: "1.26.12"
       libraries: *libraries
     downloads:
       - architecture: amd64
@@ -121,6 +125,7 @@ catalogue:
       - SN-2026-025
       - CVE-2026-34986
       - CVE-2026-39883
+    fixed_faults: []
 
   - component: server
     distribution: silo
@@ -152,13 +157,14 @@ catalogue:
       - SN-2026-023
       - SN-2026-024
       - SN-2026-025
+    fixed_faults: [DATA-12, DATA-15]
 
   - component: server
     distribution: silo
     release: RELEASE.2026-11-12T00-00-00Z
     version: "2026-11-12T00:00:00Z"
     tagged: true
-    note: The maintained fork, with every flaw below fixed. What its entry above says holds for it, too.
+    note: The maintained fork, with every advisory below fixed. What its entry above says holds for it, too.
     commit: 44e848fedf8c
     downloads:
       - architecture: amd64
@@ -172,6 +178,7 @@ catalogue:
         sha256: ae4b1aec3481751fb50980b8074773bcc64e2ce388eb150fa10336ad808a62f3
         member: silo
     advisories: []
+    fixed_faults: [DATA-7, DATA-12, DATA-15]
 
   - component: client
     distribution: minio
@@ -183,7 +190,7 @@ catalogue:
     build:
       module: github.com/minio/mc
       version: v0.0.0-20250313080218-cf909e1063a9
-      go: "1.26.10"
+      go: "1.26.12"
       libraries: *libraries
     advisories: []
 
@@ -451,4 +458,119 @@ advisories:
     severity: unrated
     title: In the dependency OpenTelemetry
     fixed_in: [silo RELEASE.2026-09-03T13-18-01Z or earlier]
+    covered_by: []
+
+# Faults by which a server loses acknowledged data or answers wrongly; the DATA numbers are this collection's own. Each is open in every
+# release that does not list it in fixed_faults; a patch adds what its header "closes" names. Silo's entries follow its release notes and
+# were not tested, and a fix of a part does not count. What covered_by names makes a fault rarer or shorter, but does not remove it.
+integrity_faults:
+  - id: DATA-1
+    severity: critical
+    title: A client that disconnects can destroy the object it overwrites
+    fixed_in: []
+    covered_by: [nginx's proxy_ignore_client_abort]
+  - id: DATA-2
+    severity: critical
+    title: "With a node down: false 404, old versions, default settings"
+    fixed_in: []
+    covered_by: [the service minio-healer]
+  - id: DATA-3
+    severity: critical
+    title: Writes that a node missed are not repaired when it returns
+    fixed_in: []
+    covered_by: [the service minio-healer]
+  - id: DATA-4
+    severity: critical
+    title: "Legal holds, retention and tags set during an outage are lost"
+    fixed_in: []
+    covered_by: []
+  - id: DATA-5
+    severity: critical
+    title: "A heal keeps stale inline data: wrong bytes with status 200"
+    fixed_in: []
+    covered_by: []
+  - id: DATA-6
+    severity: high
+    title: A part uploaded again during an outage is mixed with the old one
+    fixed_in: []
+    covered_by: []
+  - id: DATA-7
+    severity: high
+    title: Expiring all versions of key x also deletes x/y
+    fixed_in: [silo 2026-11-09]
+    covered_by: []
+  - id: DATA-8
+    severity: high
+    title: "While key x exists, x/y is not listed, healed or moved"
+    fixed_in: []
+    covered_by: []
+  - id: DATA-9
+    severity: high
+    title: Power loss of all hosts loses the last acknowledged writes
+    fixed_in: []
+    covered_by: []
+  - id: DATA-10
+    severity: high
+    title: DELETE and CopyObject ignore If-Match and If-None-Match
+    fixed_in: []
+    covered_by: []
+  - id: DATA-11
+    severity: medium
+    title: A concurrent write or slow clock leaves an older version current
+    fixed_in: []
+    covered_by: []
+  - id: DATA-12
+    severity: medium
+    title: "Of two concurrent changes of a bucket's settings, one is lost"
+    fixed_in: [silo RELEASE.2026-09-03T13-18-01Z]
+    covered_by: []
+  - id: DATA-13
+    severity: medium
+    title: A bucket that is deleted during an outage comes back
+    fixed_in: []
+    covered_by: []
+  - id: DATA-14
+    severity: medium
+    title: "Listings show deleted keys, or fail if one drive lacks the bucket"
+    fixed_in: []
+    covered_by: [the service minio-healer]
+  - id: DATA-15
+    severity: medium
+    title: Rebalance and decommission drop the tags of objects
+    fixed_in: [silo RELEASE.2026-09-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-16
+    severity: high
+    title: "After a partition a node serves stale settings, users and policies"
+    fixed_in: []
+    covered_by: []
+  - id: DATA-17
+    severity: high
+    title: A crash during an overwrite can leave no readable version
+    fixed_in: []
+    covered_by: []
+  - id: DATA-18
+    severity: medium
+    title: "For 15 s after a restart, writes skip a drive that is online"
+    fixed_in: []
+    covered_by: ["the load balancer, which waits for a returning node"]
+  - id: DATA-19
+    severity: high
+    title: A failed overwrite deletes the old object instead of restoring it
+    fixed_in: []
+    covered_by: []
+  - id: DATA-20
+    severity: high
+    title: No heal repairs a stale copy of a bucket's settings
+    fixed_in: []
+    covered_by: [the service minio-healer]
+  - id: DATA-21
+    severity: medium
+    title: A newer copy on one drive hides the object that the majority has
+    fixed_in: []
+    covered_by: [the service minio-healer]
+  - id: DATA-22
+    severity: high
+    title: With several pools, conditional writes and reads miss the object
+    fixed_in: []
     covered_by: []

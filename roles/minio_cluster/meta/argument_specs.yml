@@ -216,9 +216,9 @@ argument_specs:
         default: RELEASE.2025-03-13T08-02-18Z
       minio_release_corrections:
         description:
-          - With which corrections the server is built. C(all) are those of the collection for this release; others are their names, or files and
-            folders of yours on the controller.
-          - An empty list builds the program that the publisher's source gives.
+          - The patches with which the server is built. C(all) are the collection's patches for this release, and C(1.1.0) those of that version
+            of the collection. Other items are names of patches, or your own files and folders on the controller.
+          - A patch pulls in the patches that it needs. An empty list builds upstream's source unchanged.
         type: list
         elements: str
         default: [all]
@@ -269,7 +269,7 @@ argument_specs:
                 type: str
                 required: true
               go:
-                description: Go version to build it with, so that every controller makes the same bytes. C(1.26.10) by default.
+                description: Go version to build it with, so that every controller makes the same bytes. C(1.26.12) by default.
                 type: str
               libraries:
                 description: Go modules to build it with in a newer version than it asks for, because the old one has known flaws.
@@ -304,6 +304,11 @@ argument_specs:
                 type: str
           advisories:
             description: Identifiers of the security advisories that are open for this release.
+            type: list
+            elements: str
+            default: []
+          fixed_faults:
+            description: Identifiers of the data integrity faults that are known to be fixed in this release. All others count as open.
             type: list
             elements: str
             default: []

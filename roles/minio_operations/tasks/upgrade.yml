@@ -22,7 +22,7 @@
       | oracle1.minio.upgrade(__minio_release,
       __minio_release_builds.entries, __minio_releases.advisories, allow_downgrade=minio_upgrade_allow_downgrade | bool,
       allow_unknown=minio_upgrade_allow_unknown | bool, migrate=__minio_upgrade_migrate | default(false),
-      policies=__minio_upgrade_policies.manifest.policies | default([])) }}
+      policies=__minio_upgrade_policies.manifest.policies | default([]), faults=__minio_releases.integrity_faults) }}
 
 - name: upgrade | Show what the new release changes
   ansible.builtin.debug:

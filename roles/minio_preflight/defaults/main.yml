@@ -18,5 +18,5 @@ minio_preflight_clock_skew: 2
 # For one run, in which a cluster that encrypts gets another key service: that this has the old key (docs/encryption.md).
 minio_preflight_key_moved: false
 
-# Advisories of the release that need not be printed any more (CVE-..., GHSA-..., SN-...).
+# Advisories and data integrity faults of the release that need not be printed any more (CVE-..., GHSA-..., SN-..., DATA-...).
 minio_preflight_accept_advisories: "{{ minio_release_accept_advisories | default([]) }}"

@@ -45,7 +45,7 @@ argument_specs:
         type: float
         default: 2
       minio_preflight_accept_advisories:
-        description: Identifiers of advisories that preflight need not print any more.
+        description: Identifiers of advisories and data integrity faults that preflight need not print any more.
         type: list
         elements: str
         default: []

@@ -10,6 +10,9 @@ __minio_preflight_advisories: >-
   {{ __minio_release_builds.entries
   | oracle1.minio.advisories('server', __minio_release, __minio_releases.advisories, minio_preflight_accept_advisories,
                              minio_lb_exceptions | default({}) | list) }}
+__minio_preflight_faults: >-
+  {{ __minio_release_builds.entries
+  | oracle1.minio.integrity_faults(__minio_release, __minio_releases.integrity_faults, minio_preflight_accept_advisories) }}
 __minio_preflight_advice: >-
   Silence by id with minio_preflight_accept_advisories; docs/releases.md, "Known flaws", says what to do about them.
 
@@ -44,8 +47,8 @@ __minio_preflight_untried: >-
 __minio_preflight_places: "{{ groups | oracle1.minio.preflight_addresses(hostvars, minio_lb_address, __minio_names_are_written) }}"
 __minio_preflight_unfit: "{{ __minio_preflight_result.problems + __minio_preflight_places.problems + __minio_preflight_ca_problems }}"
 __minio_preflight_notes: >-
-  {{ (__minio_preflight_variables.warnings + __minio_preflight_result.warnings + __minio_preflight_places.warnings + __minio_preflight_untried)
-  | map('regex_replace', '^', 'warning: ') | list }}
+  {{ (__minio_preflight_variables.warnings + __minio_preflight_result.warnings + __minio_preflight_places.warnings + __minio_preflight_untried
+  + __minio_preflight_faults.warnings) | map('regex_replace', '^', 'warning: ') | list }}
 # What listens on a host, and the variables that say where.
 __minio_preflight_grafana: "{{ minio_grafana_install | default(true) | bool }}"
 __minio_preflight_needed_ports: >-

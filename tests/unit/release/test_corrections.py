@@ -239,3 +239,72 @@ def test_the_patches_of_1_1_0_give_the_build_name_of_1_1_0(role):
     catalogue, name = role["releases"]["catalogue"], f"{DEFAULT}.oracle1.d74f2a11"
     assert releases.builds(catalogue, DEFAULT, ["1.1.0"])["release"] == name
     assert name in {item["release"] for item in releases.builds(catalogue, DEFAULT)["entries"]}
+
+
+def test_a_patch_closes_integrity_faults_apart_from_advisories(role, correction):
+    correction.write_text(CORRECTION.replace("SN-1,", "SN-2026-020, DATA-1, part of DATA-2,"))
+    built = releases.builds(role["releases"]["catalogue"], DEFAULT, [str(correction)])
+    faults = role["releases"]["integrity_faults"]
+    found = releases.integrity_faults(built["entries"], built["release"], faults, ["DATA-3"])
+    assert [item["id"] for item in found["open"]][:2] == ["DATA-2", "DATA-4"]
+    assert "faults DATA-2, DATA-4, " in found["warnings"][0]
+    assert len(open_in(role, built)) == 30
+
+
+def test_the_default_build_fixes_every_integrity_fault_of_1_1_0(role):
+    built = releases.builds(role["releases"]["catalogue"], DEFAULT)
+    faults = role["releases"]["integrity_faults"]
+    found = releases.integrity_faults(built["entries"], built["release"], faults)
+    assert found["open"] == [] and found["warnings"] == []
+    running = {"minio1": f"{DEFAULT}.oracle1.d74f2a11"}
+    judged = releases.upgrade(running, built["release"], built["entries"], [], faults=faults)
+    fixed = [line.split()[1] for line in judged["lines"] if line.startswith("fixed")]
+    assert fixed == [item["id"] for item in faults]
+
+
+def test_patches_close_only_integrity_faults_that_are_described(role):
+    built = releases.builds(role["releases"]["catalogue"], DEFAULT)
+    described = {item["id"] for item in role["releases"]["integrity_faults"]}
+    for entry in built["entries"]:
+        assert set(entry.get("fixed_faults", ())) <= described
+
+
+def test_the_diff_is_beside_a_patched_binary_only(tiny, options, correction):
+    artifact, _changed, _notes = ensure(with_corrections(tiny, correction), NATIVE, options)
+    beside = Path(artifact["path"]).with_name("patches.diff")
+    assert f"+++ b/{LIBRARY}@v1.1.0/library.go\n" in beside.read_text()
+    ensure(tiny, NATIVE, options)
+    assert not beside.exists()
+
+
+def test_patch_applies_the_diff_to_the_untouched_source_and_gives_what_is_compiled(tmp_path):
+    files = {"long.go": "".join(f"{n}\f\n" for n in range(30)), "open.go": "a\nb", "new.go": ""}
+    edits = {
+        "long.go": "replace 2-3\nx\n=3\n.\nafter 20\ny\n.\nreplace 30\n.",
+        "open.go": "replace 2\nc\n.",
+        "new.go": "after 0\npackage added\n.",
+    }
+    source, work, patch = tmp_path / f"{LIBRARY}@v1.1.0", tmp_path / "work", tmp_path / "p.txt"
+    (source / "cmd").mkdir(parents=True)
+    for name, text in files.items():
+        if text:
+            (source / "cmd" / name).write_text(text)
+    patch.write_text(
+        "".join(
+            f"file: {LIBRARY}@v1.1.0/cmd/{name}\n"
+            f"sha256: {hashlib.sha256(text.encode()).hexdigest()}\n{edits[name]}\n"
+            for name, text in files.items()
+        )
+    )
+    corrections.apply([corrections.read(patch)], {LIBRARY: source}, work)
+    subprocess.run(["patch", "-p1", "-F0", "-i", work / "patches.diff"], cwd=tmp_path, check=True)
+    subprocess.run(["diff", "-r", source, work / LIBRARY.replace("/", "_")], check=True)
+    assert (source / "cmd/new.go").read_text() == "package added\n"
+
+
+def test_the_manual_names_each_integrity_fault_with_the_patch_that_closes_it(role):
+    patches = map(corrections.read, (releases.CORRECTIONS / DEFAULT).glob("*.txt"))
+    closed_by = {name: patch.name for patch in patches for name in patch.closes}
+    manual = (ROOT / "docs/releases.md").read_text()
+    for fault in role["releases"]["integrity_faults"]:
+        assert f"| {fault['id']} | {fault['title']} | `{closed_by[fault['id']]}` |" in manual

@@ -24,6 +24,7 @@ SERVER = {
     "release": RELEASE,
     "version": VERSION,
     "advisories": ["CVE-2026-1", "SN-2026-015"],
+    "fixed_faults": [f"DATA-{number}" for number in range(2, 100)],
 }
 CLIENT = "RELEASE.2025-03-13T08-02-18Z"
 INVENTORY = {
@@ -197,12 +198,16 @@ def test_preflight_prints_the_open_advisories_once_and_touches_no_host(play, giv
     assert code == 0, output
     assert output.count("SN-2026-015  high      the load balancer") == 1
     assert re.search("CVE-2026-1 +unrated +nothing +not described in the catalogue", output)
+    assert len(re.findall("DATA-1 +critical +nginx's proxy_ignore_client_abort", output)) == 1
 
 
 @pytest.mark.nightly
 def test_preflight_is_silent_about_accepted_advisories(play, given):
     code, output, _facts = play(
-        {**given, "minio_preflight_accept_advisories": ["GHSA-67mv-7hc9-wj88", "CVE-2026-1"]},
+        {
+            **given,
+            "minio_preflight_accept_advisories": ["GHSA-67mv-7hc9-wj88", "CVE-2026-1", "DATA-1"],
+        },
         "minio_preflight",
     )
     assert code == 0, output

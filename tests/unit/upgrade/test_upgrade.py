@@ -85,6 +85,20 @@ def test_advisories_are_told_apart():
     ]
 
 
+def test_integrity_faults_are_open_unless_a_release_lists_them_as_fixed() -> None:
+    faults = [{"id": f"DATA-{number}", "title": "loss"} for number in (1, 2, 3, 4)]
+    catalogue = [
+        {**CATALOGUE[0], "fixed_faults": ["DATA-2", "DATA-4"]},
+        {**CATALOGUE[1], "fixed_faults": ["DATA-1", "DATA-4"]},
+    ]
+    lines = upgrade({"minio1": OLD}, NEW, catalogue, DESCRIBED, faults=faults)["lines"]
+    assert [" ".join(line.split()) for line in lines if "DATA" in line] == [
+        "fixed DATA-1 loss",
+        "new DATA-2 loss",
+        "still open DATA-3 loss",
+    ]
+
+
 def test_only_releases_that_would_be_accepted_are_offered() -> None:
     assert upgrades(CATALOGUE, NEW) == upgrades(CATALOGUE, OLD) == [NEW, OLD]
     assert upgrades(CATALOGUE, FORK) == [FORK]
