@@ -6,14 +6,18 @@
 from __future__ import annotations
 
 import contextlib
+import http.client
+import http.server
 import json
 import os
 import re
 import runpy
+import select
 import socket
 import subprocess
 import sys
 import threading
+import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta, timezone
@@ -23,6 +27,9 @@ from typing import Any
 import pytest
 import urllib3
 import yaml
+from botocore.auth import S3SigV4Auth
+from botocore.awsrequest import AWSRequest
+from botocore.credentials import Credentials
 from conftest import (
     ACCESS_KEY,
     ROOT,
@@ -53,7 +60,9 @@ def nodes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[str]]:
         yield addresses
 
 
-def rendered(directory: Path, addresses: list[str], port: int, release: str = "") -> str:
+def rendered(
+    directory: Path, addresses: list[str], port: int, release: str = "", **variables: Any
+) -> str:
     """nginx.conf as the role writes it, for these nodes and this port.
 
     With the rules that a release needs, or with all of them when nobody knows what the nodes run.
@@ -120,6 +129,7 @@ def rendered(directory: Path, addresses: list[str], port: int, release: str = ""
         "__minio_lb_stopped_mark": f"{directory}/stopped",
         "minio_lb_trusted_proxies": [PROXY],
         "__minio_lb_worker_processes": 1,
+        **variables,
     }
     done = subprocess.run(
         [
@@ -437,3 +447,108 @@ def test_a_heal_goes_on_at_its_node_whichever_is_asked(balancer, nodes, ask):
         not found.get("failed") and found["heal"]["healed"] == 1 and found["heal"]["failed"] == 0
     ), found
     assert part.read_bytes() == good
+
+
+class Slow(http.server.BaseHTTPRequestHandler):
+    """A node that takes a second for each request, and notes by path whether nginx waited."""
+
+    protocol_version = "HTTP/1.1"
+    arrived: set[str] = set()
+    waited: dict[str, bool] = {}
+
+    def respond(self) -> None:
+        self.rfile.read(int(self.headers["Content-Length"] or 0))
+        if "/health/" not in self.path:
+            self.arrived.add(self.path)
+            self.waited[self.path] = not select.select([self.connection], [], [], 1)[0]
+        with contextlib.suppress(OSError):
+            self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n")
+
+    do_GET = do_PUT = do_POST = do_DELETE = respond
+
+    def log_message(self, *_arguments: Any) -> None:
+        """Nothing is printed."""
+
+
+@pytest.fixture(scope="module")
+def patient(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+    """In front of a slow node with the build of 1.1.0; that node also stands in for the hold service."""
+    directory, port = tmp_path_factory.mktemp("patient"), free_port()
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Slow) as node:
+        threading.Thread(target=node.serve_forever, daemon=True).start()
+        hold = {
+            "__minio_lb_hold_port": node.server_port,
+            "__minio_lb_hold_switch": f"{directory}/hold",
+        }
+        release = installed(corrections=["1.1.0"])
+        text = rendered(directory, [f"127.0.0.1:{node.server_port}"], port, release, **hold)
+        with nginx(directory, text, port) as server:
+            yield server
+        node.shutdown()
+
+
+def abandon(server: Server, method: str, path: str, size: int = 0, seen_as: str = "") -> bool:
+    """Disconnect once the request has reached the node. Whether nginx still waits for the node."""
+    seen_as = seen_as or path
+    with socket.create_connection(("127.0.0.1", server.port)) as client:
+        head = f"{method} {path} HTTP/1.1\r\nHost: s3\r\nContent-Length: {size}\r\n\r\n"
+        client.sendall(head.encode() + bytes(size))
+        assert eventually(lambda: seen_as in Slow.arrived)
+    assert eventually(lambda: seen_as in Slow.waited)
+    return Slow.waited[seen_as]
+
+
+@pytest.mark.parametrize(
+    ("method", "path", "size", "waits"),
+    [
+        ("PUT", "/bucket/buffered", 100, True),
+        ("PUT", "/bucket/streamed", 20 << 20, True),
+        ("POST", "/bucket/key?uploadId=1", 100, True),
+        ("DELETE", "/bucket/key", 0, True),
+        ("PUT", "/minio/admin/v3/set-config-kv", 100, True),
+        ("PUT", "/bucket/key?events=", 100, True),
+        # This stream may never send a byte, so nothing else would end it.
+        ("GET", "/bucket?events=s3%3AObjectCreated%3A%2A&ping=10", 0, False),
+    ],
+)
+def test_a_disconnect_does_not_cancel_a_write_on_servers_with_data_1(
+    patient: Server, method: str, path: str, size: int, waits: bool
+) -> None:
+    assert abandon(patient, method, path, size) == waits
+
+
+def test_a_request_that_is_abandoned_while_it_is_held_never_reaches_a_node(patient: Server) -> None:
+    """It would overwrite what its client has written since."""
+    switch = patient.directory / "hold"
+    switch.touch()
+    try:
+        abandon(patient, "PUT", "/bucket/late", 100, seen_as="/")
+    finally:
+        switch.unlink()
+    time.sleep(1)
+    assert "/bucket/late" not in Slow.arrived
+
+
+@pytest.mark.parametrize(
+    "path", ["/minio/admin/v3/trace?s3=true&err=true", "/full?events=s3%3AObjectCreated%3A%2A"]
+)
+def test_an_abandoned_stream_ends_and_does_not_delay_a_drain(
+    balancer: Server, ask: Any, path: str
+) -> None:
+    """Within far less than the read timeout. nginx logs a request when it has closed its upstream."""
+    request = AWSRequest("GET", balancer.direct + path)
+    S3SigV4Auth(Credentials(ACCESS_KEY, SECRET_KEY), "s3", balancer.region).add_auth(request)
+    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", balancer.port)) as client:
+        client.request("GET", path, headers=dict(request.headers))
+        time.sleep(2)
+
+    def ended() -> list[dict[str, str]]:
+        lines = map(json.loads, (balancer.directory / "access").read_text().splitlines())
+        return [line for line in lines if line["uri"] == path]
+
+    assert eventually(ended)
+    assert ended()[0]["status"] in ("200", "499") and float(ended()[0]["seconds"]) > 1
+
+
+def test_servers_with_the_fix_of_data_1_see_disconnects(lenient: Server) -> None:
+    assert "proxy_ignore_client_abort" not in (lenient.directory / "nginx.conf").read_text()

@@ -55,6 +55,11 @@ __minio_lb_layout: >-
 __minio_lb_rules: >-
   {{ lookup('ansible.builtin.file', role_path ~ '/files/rules.yml') | from_yaml
   | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_nodes, hostvars, __minio_lb_asked.results | default([])) }}
+# Whether a request runs to its end after its client has disconnected: without the fix of DATA-1, a cancelled commit can destroy the object.
+__minio_lb_ignore_client_abort: >-
+  {{ [{'closes': ['DATA-1']}]
+  | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_nodes, hostvars, __minio_lb_asked.results | default([]))
+  | length > 0 }}
 __minio_lb_unseen: >-
   {{ __minio_nodes | map('extract', hostvars) | rejectattr('__minio_preflight_host.facts', 'defined') | map(attribute='inventory_hostname') }}
 # Under which a bucket's name is part of the host's.
