@@ -6,22 +6,29 @@ The tests go on from one another.
 from __future__ import annotations
 
 import json
+import random
 import re
 import subprocess
 import sys
+import time
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 import yaml
-from conftest import INVENTORIES, LAB, ROOT, Run, play, ssh
+from botocore.exceptions import ClientError
+from conftest import INVENTORIES, LAB, ROOT, STATE, Run, play, ssh, wait_until
 
 sys.path.insert(0, str(ROOT))
-from tests.releases import check_out  # noqa: E402
+from tests.releases import check_out, installed  # noqa: E402
+from tests.resilience import rows  # noqa: E402
+from tests.resilience.cluster import Cluster as Machines  # noqa: E402
 from tests.resilience.load import Load  # noqa: E402
 
 # Version -> commit or tag. A later release is one line more.
 RELEASES = {
+    "1.1.0": "1d08348",
     "1.0.0": "7be67a1",
     "0.1.0": "5cc2ea1",
 }
@@ -38,7 +45,13 @@ SECRETS = {
     "minio_server_root_password": "a-password-that-only-protects-hosts-of-tests-5Gh1",
 }
 NODES = ("minio1", "minio2", "minio3")
+# In the lab's network, for inventories that come with a virtual IP.
+VIP = "198.18.18.10"
 BACKUPS = "/var/backups/minio"
+MACHINES = Machines("molecule-releases", (), (), STATE)
+# The bucket that the earlier release fills. No load reads it, since a read can repair an object.
+FILLED = "filled"
+SIZES = (100, 3000, 200_000, 1_500_000)
 
 
 class Cluster:
@@ -46,10 +59,14 @@ class Cluster:
 
     def __init__(self, version: str, folder: Path) -> None:
         self.version, self.checkout = version, folder
+        # What each key of FILLED holds; None if it was deleted.
+        self.held: dict[str, bytes | None] = {}
         check_out(RELEASES[version], folder)
         self.inventory = folder / "inventories" / "prod"
         vault = self.inventory / "group_vars" / "all" / "vault.yml"
         vault.write_text(re.sub(r"(\w+): CHANGE_ME\w*", self._secret, vault.read_text()))
+        main = vault.with_name("main.yml")
+        main.write_text(re.sub(r"(?m)^(minio_lb_address:) .*", rf"\1 {VIP}", main.read_text()))
         groups = yaml.safe_load((self.inventory / "hosts.yml").read_text())["all"]["children"]
         self.address = LAB[next(iter(groups["minio_lb"]["hosts"]))]["ansible_host"]
 
@@ -85,6 +102,28 @@ class Cluster:
         authority = self.checkout / "ca.crt"
         authority.write_text(ssh("minio1", "cat", "/etc/minio/certs/CAs/ca.crt").stdout)
         return Load(f"https://{self.address}:9000", *self.root(), ca=str(authority), rate=20)
+
+    def write(self, client: Any, kind: str) -> None:
+        """Write a hundred objects below a prefix of FILLED, with new content."""
+        for number in range(100):
+            key, body = f"{kind}/{number}", random.randbytes(SIZES[number % len(SIZES)])
+            client.put_object(Bucket=FILLED, Key=key, Body=body)
+            self.held[key] = body
+
+    def misread(self, client: Any) -> list[str]:
+        """The keys of FILLED that are read or listed otherwise than they were acknowledged."""
+        pages = client.get_paginator("list_objects_v2").paginate(Bucket=FILLED)
+        listed = {item["Key"] for page in pages for item in page.get("Contents", [])}
+        present = {key for key, body in self.held.items() if body}
+        wrong = [f"{key}: in the listing" for key in sorted(listed ^ present)]
+        for key, body in self.held.items():
+            try:
+                if client.get_object(Bucket=FILLED, Key=key)["Body"].read() != body:
+                    wrong.append(f"{key}: other content")
+            except ClientError as error:
+                if body or error.response["Error"]["Code"] != "NoSuchKey":
+                    wrong.append(f"{key}: {error.response['Error']['Code']}")
+        return wrong
 
     def settings(self) -> dict[str, object]:
         """All that the server knows but objects, with the secret keys of accounts."""
@@ -136,6 +175,9 @@ def test_the_release_installs_a_cluster_that_has_something_to_lose(cluster):
     client = cluster.load().patient
     for number in range(3):
         client.put_object(Bucket="oracle1-backups", Key="versions", Body=b"%d" % number)
+    client.create_bucket(Bucket=FILLED)
+    for kind in ("kept", "replaced", "deleted"):
+        cluster.write(client, kind)
     cluster.green("backup", checkout=cluster.checkout)
 
 
@@ -158,6 +200,10 @@ def test_clients_do_not_notice_the_update_and_nothing_is_lost(cluster):
     # A load balancer that gets a new configuration closes idle connections, on which a client may just have sent something.
     problems = load.report().problems(failed=2)
     assert problems == [], "\n".join(problems)
+    for node in NODES:
+        running = ssh(node, "sh", "-c", "/proc/$(pidof minio)/exe --version").stdout
+        assert installed() in running, f"{node}: {running}"
+    assert cluster.misread(load.patient) == []
     after = cluster.settings()
     changed = [name for name, value in settings.items() if words(after.get(name)) != words(value)]
     # The guard of a policy may have learned something. The check before has said so.
@@ -198,3 +244,41 @@ def test_the_release_s_backup_opens(cluster):
 
 def test_a_second_run_changes_nothing(cluster):
     assert cluster.green("site").changed() == []
+
+
+def power_off(host: str) -> None:
+    MACHINES.on(host, "systemctl", "poweroff", ok=False)
+    MACHINES.docker("wait", host)
+
+
+def boot(host: str) -> None:
+    rows.start(MACHINES, host)
+    wait_until(
+        f"the server of {host} runs",
+        lambda: ssh(host, "systemctl", "is-active", "minio").stdout.strip() == "active",
+    )
+
+
+def test_two_hosts_rebooted_a_minute_apart_lose_nothing(cluster: Cluster) -> None:
+    """As by automatic updates: no playbook runs, nobody drains or heals. The clients' entrance stays up.
+
+    All is judged while the second host is down, when only what the first has caught up on can answer.
+    """
+    with cluster.load() as load:
+        power_off("minio2")
+        for kind in ("created", "replaced"):
+            cluster.write(load.patient, kind)
+        for key in [key for key in cluster.held if key.startswith("deleted/")]:
+            load.patient.delete_object(Bucket=FILLED, Key=key)
+            cluster.held[key] = None
+        boot("minio2")
+        time.sleep(60)
+        power_off("minio3")
+        time.sleep(20)
+    misread, report = cluster.misread(load.patient), load.report()
+    boot("minio3")
+    print(report)
+    assert misread == []
+    # A request that is under way on a host that goes down may fail; the load does not retry.
+    assert report.problems(failed=None) == []
+    assert report.wrong == {} and report.unreadable_at_first == 0
