@@ -54,6 +54,11 @@
       vars:
         __minio_topology_kind: append
 
+    - name: Give the healers the new list of nodes
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_server
+        tasks_from: healer
+
 - name: Add the new nodes to the load balancers
   hosts: minio_lb
   strategy: linear

@@ -61,6 +61,11 @@
       vars:
         __minio_topology_kind: remove
 
+    - name: Give the healers the new list of nodes
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_server
+        tasks_from: healer
+
 - name: Stop the nodes of the pool
   hosts: minio_decommissioned
   strategy: linear

@@ -38,7 +38,10 @@ options:
     elements: str
     default: []
   bucket:
-    description: Bucket to heal. The whole cluster if not given, its configuration included.
+    description:
+      - Bucket to heal. The whole cluster if not given, its configuration included.
+      - A heal of the whole cluster also repairs bucket settings on the patched server. For other
+        releases use M(oracle1.minio.heal_bucket_settings).
     type: str
   prefix:
     description:
@@ -194,6 +197,13 @@ heal:
       returned: when O(action=start)
       type: list
       elements: str
+    buckets:
+      description: For each bucket its name as C(bucket), and its own C(scanned), C(healed),
+        C(failed), C(removed), C(bytes_healed) and C(problems).
+      returned: when O(action=start)
+      type: list
+      elements: dict
+      version_added: 1.2.0
     servers_offline:
       description: Servers that could not be asked.
       returned: when O(action=status)

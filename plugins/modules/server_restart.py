@@ -13,7 +13,8 @@ description:
   - Starts or restarts the server of the node it runs on, and waits until that node serves.
   - A restart is refused unless the node itself answers that every erasure set keeps its write
     quorum without the node's own drives. So when all nodes are restarted one after the other and
-    the first does not come back, the second is refused.
+    the first does not come back, the second is refused. The patched server also refuses while
+    objects lack redundancy.
   - A node that does not come up ends in an error with the reason and the unit's last log lines,
     without secrets.
   - Runs on the node, as root.
@@ -105,6 +106,13 @@ options:
     type: list
     elements: str
     default: []
+  pools_differ:
+    description:
+      - Whether other nodes run with another list of pools. Repairs cannot finish then, so O(guard)
+        asks for write quorum only.
+    type: bool
+    default: false
+    version_added: 1.2.0
   wait_for:
     description:
       - V(serving) waits until the node's cluster health is good.
@@ -125,7 +133,8 @@ options:
       - With a number here the module waits until this node, and after a restart its peers too, use
         all drives that are in order, or that any node uses. Each node is asked for that by an
         inspection (C(mc support inspect)), as the administrator.
-      - Where that is refused, the server must have been ready for this many seconds instead.
+      - Where that is refused, the server must have been ready for this many seconds instead, or for
+        two seconds if all nodes run the patched server.
     type: int
     default: 0
   heal_timeout:
@@ -133,8 +142,10 @@ options:
       - With a number here V(started) and V(restarted) bring the node, within so many seconds, what
         was written while it was away, and delete there what was deleted. Otherwise the next node
         that is restarted leaves too few copies of the one, and brings the other back for a while.
-      - The server looks at everything that is stored for that, without reading contents (C(mc admin
-        heal --recursive --remove)).
+      - If all nodes run the patched server, the module waits until their repair journals are empty.
+      - Otherwise, and after a restart from a release without a journal, the server looks at
+        everything that is stored, without reading contents (C(mc admin heal --recursive --remove)).
+        Outdated copies of bucket settings are repaired, too.
     type: int
     default: 0
   access_key:
@@ -148,7 +159,7 @@ options:
     type: str
   allow_down:
     description: A node that does not come up is a warning instead of an error, and O(state=serving)
-      asks for quorum only.
+      asks for quorum only. So does O(guard) while a node or drive is missing.
     type: bool
     default: false
   log_lines:
@@ -236,6 +247,7 @@ def arguments() -> dict:
         "peers": {"type": "list", "elements": "str", "default": []},
         "waiting": {"type": "list", "elements": "str", "default": []},
         "behind": {"type": "list", "elements": "str", "default": []},
+        "pools_differ": {"type": "bool", "default": False},
         "wait_for": {"type": "str", "choices": ["serving", "joined"], "default": "serving"},
         "timeout": {"type": "int", "default": 300},
         "settle": {"type": "int", "default": 0},

@@ -48,6 +48,11 @@ options:
     description: Results of M(oracle1.minio.endpoint_info) by host name.
     type: dict
     default: {}
+  redundancy:
+    description: Results of M(oracle1.minio.redundancy_info) by node name. Not checked if empty.
+    type: dict
+    default: {}
+    version_added: 1.2.0
   report:
     description: A file for the list of checks as JSON.
     type: path
@@ -112,6 +117,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify i
     judge_accounts,
     judge_info,
     judge_probes,
+    judge_redundancy,
     round_trip,
     table,
 )
@@ -125,6 +131,7 @@ SPEC = {
     "release": {"type": "str", "required": True},
     "certificate_days": {"type": "int", "default": 14},
     "probes": {"type": "dict", "default": {}},
+    "redundancy": {"type": "dict", "default": {}},
     "report": {"type": "path"},
 }
 
@@ -152,6 +159,8 @@ def main() -> None:
             wanted, client.admin("GET", "info", attempt="read the cluster's state").json()
         )
         checks.append(judge_accounts(client, wanted.release, runs=checks[-1]["ok"]))
+        if params["redundancy"]:
+            checks.append(judge_redundancy(params["redundancy"]))
         checks.append(round_trip(client, params["bucket"]))
     except Problem as error:
         checks.append({"name": "admin API", "ok": False, "detail": str(error)})

@@ -56,7 +56,7 @@ class Round:
     `changes_sides`: requests go over to the nodes with the new list of pools in this round.
     `first`: no node was restarted before.
     `trial`: the nodes first try the settings and the binary in a throw-away server.
-    `waiting`, `behind` and `wait_for` are options of server_restart.
+    `waiting`, `behind`, `pools_differ` and `wait_for` are options of server_restart.
     """
 
     kind: str
@@ -69,6 +69,7 @@ class Round:
     trial: bool = False
     waiting: list[str] = field(default_factory=list)
     behind: list[str] = field(default_factory=list)
+    pools_differ: bool = False
     wait_for: str = "serving"
 
 
@@ -262,6 +263,7 @@ def _by_sides(
                 # Nodes with different lists do not reach each other's drives before the last one
                 # has changed.
                 behind=[name for name in nodes if name != node] if due[place + 1 :] else [],
+                pools_differ=bool(changed),
                 wait_for="serving" if ready else "joined",
             )
         )

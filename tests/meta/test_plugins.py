@@ -32,6 +32,8 @@ OWN_EXITS = {
     "server_restart": "restarts a node",
     "server_info": "reads a process",
     "running_servers_info": "reads processes",
+    "redundancy_info": "asks one node",
+    "heal_bucket_settings": "asks each node, from a node",
     "verify": "judges a whole cluster",
 }
 
@@ -41,6 +43,8 @@ OF_HOST = {"host_part", "host_files", "tuning"}
 # Modules that run on nodes: Python 3.9 and its standard library are all they may count on.
 ON_NODES = {
     "diagnosis_info",
+    "heal_bucket_settings",
+    "redundancy_info",
     "host",
     "host_facts",
     "host_programs",

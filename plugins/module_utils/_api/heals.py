@@ -12,6 +12,7 @@ that are in its way. What this does to others they can do to us: a heal that is 
 
 from __future__ import annotations
 
+import calendar
 import re
 import time
 from collections.abc import Mapping, Sequence
@@ -26,6 +27,10 @@ MOST_ENDED = 10
 FORGOTTEN, UNDISTURBED = 1.5, 0.2
 NEVER = "0001-01-01T00:00:00Z"
 IN_THE_WAY = re.compile(r"overlaps with an existing heal path: (.*)")
+# The server does not unescape the prefix in the address.
+NOT_IN_PREFIX = re.compile(r"[^A-Za-z0-9/_.~-]")
+REPAIRABLE = ("missing", "corrupt")
+GONE = ("Object not found", "Version not found")
 
 # Sends a POST below heal/ with a query and a body, and returns the content of the answer.
 Ask = Callable[[str, Mapping[str, str], Any], Any]
@@ -36,13 +41,24 @@ class Interrupted(Problem):
 
 
 class Heal:
-    """A heal that has just been started. path: empty, a bucket, or a bucket and a prefix."""
+    """A heal that has just been started. path: empty, a bucket, or a bucket and a prefix.
 
-    def __init__(self, ask: Ask, path: str, options: Mapping[str, Any]) -> None:
+    Without `force` it raises Problem instead of ending a heal that is in its way. The server must
+    then run on this host, because their clocks are compared.
+    """
+
+    def __init__(self, ask: Ask, path: str, options: Mapping[str, Any], force: bool = True) -> None:
         self._ask, self._path, self._last = ask, path, 0
+        if not force:
+            asked = time.time()
+            started = ask(path, {}, options)
+            if _unix(started["startTime"]) < asked - 0.001:
+                raise Problem("another heal is running")
+            self.token, self._began = started["clientToken"], time.monotonic()
+            return
         for ended in range(MOST_ENDED + 1):
             try:
-                self._token = ask(path, {"forceStart": ""}, options)["clientToken"]
+                self.token = ask(path, {"forceStart": ""}, options)["clientToken"]
                 self._began = time.monotonic()
                 return
             except Rejected as problem:
@@ -66,7 +82,7 @@ class Heal:
 
     def _status(self) -> Mapping[str, Any]:
         try:
-            status = self._ask(self._path, {"clientToken": self._token}, None)
+            status = self._ask(self._path, {"clientToken": self.token}, None)
         except Rejected as problem:
             if problem.code != "XMinioHealInvalidClientToken":
                 raise
@@ -77,3 +93,41 @@ class Heal:
                 "stopped, or another heal was started there"
             )
         return status
+
+
+def end(ask: Ask, path: str, token: str) -> None:
+    """End the heal with this token if it still runs, and no other one."""
+    try:
+        if ask(path, {"clientToken": token}, None)["Summary"] == "running":
+            ask(path, {"forceStop": ""}, {})
+    except Rejected as problem:
+        if problem.code != "XMinioHealInvalidClientToken":
+            raise
+
+
+def _unix(stamp: str) -> float:
+    """Of a time in UTC as Go writes it, such as 2026-02-12T20:18:48.123456789Z."""
+    whole, _dot, fraction = stamp.rstrip("Z").partition(".")
+    return calendar.timegm(time.strptime(whole, "%Y-%m-%dT%H:%M:%S")) + float(f"0.{fraction}0")
+
+
+def _states(item: Mapping[str, Any], when: str) -> set[str]:
+    return {drive.get("state") for drive in (item.get(when) or {}).get("drives") or []}
+
+
+def is_broken(item: Mapping[str, Any], when: str) -> bool:
+    """Whether a drive lacked a good copy `before` or `after` the heal of this result."""
+    return not _states(item, when).isdisjoint(REPAIRABLE)
+
+
+def skips_a_drive(item: Mapping[str, Any]) -> bool:
+    """Whether an object counts as healed although a drive was offline."""
+    return not item.get("detail") and "offline" in _states(item, "after")
+
+
+def failure(item: Mapping[str, Any], dry: bool = False) -> str:
+    """Why the object of this result is not healed; empty if it is, or if it is deleted."""
+    detail = item.get("detail") or ""
+    if detail.startswith(GONE):
+        return ""
+    return detail or ("a drive still lacks it" if not dry and is_broken(item, "after") else "")

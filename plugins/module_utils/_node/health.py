@@ -18,11 +18,13 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlsplit
 
-from .._api.signature import sign, target
+from .._api.errors import Problem, rejected
+from .._api.signature import expected_region, sign, target
 from . import inspection
 
 # The server answers within its own deadline of 10 s (MINIO_API_CLUSTER_DEADLINE).
 TIMEOUT = 15
+LIVE = "/minio/health/live"
 HEALTH = "/minio/health/cluster"
 INFO = "/minio/admin/v3/info"
 HEAL = "/minio/admin/v3/heal/"
@@ -49,6 +51,14 @@ class Answer:
         state = self.headers.get("x-minio-server-status")
         return f"HTTP {self.status}" + (f" ({state})" if state else "")
 
+    def json(self) -> Any:
+        """The content of a successful answer. Raises Problem for any other."""
+        if not self.status:
+            raise Problem(self.error)
+        if self.status != 200:
+            raise rejected(self.status, self.body)
+        return json.loads(self.body)
+
 
 class Node:
     """One node's API address."""
@@ -62,6 +72,8 @@ class Node:
         self.host, self.port = parts.hostname, parts.port or (443 if self.tls else 80)
         self.netloc = parts.netloc
         self.ca_path, self.timeout = ca_path, timeout
+        # Part of the signature of S3 requests. A server of another region says which.
+        self._region = "us-east-1"
 
     def get(self, path: str, headers: Mapping[str, str] | None = None) -> Answer:
         return self.send("GET", path, headers)
@@ -98,13 +110,20 @@ class Node:
         finally:
             connection.close()
 
+    def live(self) -> Answer:
+        """Whether the process answers, with the headers that redundancy.py reads."""
+        return self.get(LIVE)
+
     def cluster(self) -> Answer:
         """Whether this node serves and every erasure set has its write quorum."""
         return self.get(HEALTH)
 
-    def maintenance(self) -> Answer:
-        """Whether every erasure set keeps its write quorum without this node's own drives."""
-        return self.get(f"{HEALTH}?maintenance=true")
+    def maintenance(self, ignore_repairs: bool = False) -> Answer:
+        """Whether every erasure set keeps its write quorum without this node's own drives.
+
+        The patched server also demands that no repair is pending.
+        """
+        return self.get(f"{HEALTH}?maintenance=true" + "&repairs=ignore" * ignore_repairs)
 
     def knows(self, access_key: str, secret_key: str) -> bool:
         """Whether the cluster lets this administrator in, as far as the node answers."""
@@ -114,7 +133,7 @@ class Node:
         self, access_key: str, secret_key: str, waiting: Collection[str] = ()
     ) -> tuple[list[str], str]:
         """What is wrong with nodes and drives as this node sees them; why it could not be asked."""
-        info, error = self._info(access_key, secret_key)
+        info, error = self.info(access_key, secret_key)
         return judge(info, waiting), error
 
     def present(self, access_key: str, secret_key: str) -> tuple[set[str], str]:
@@ -122,7 +141,7 @@ class Node:
 
         Each is `host:port/path`, or the path alone where the cluster is one host.
         """
-        info, error = self._info(access_key, secret_key)
+        info, error = self.info(access_key, secret_key)
         found = [
             drive
             for server in info.get("servers") or []
@@ -133,7 +152,7 @@ class Node:
 
     def members(self, access_key: str, secret_key: str) -> tuple[set[str], str]:
         """Names of all nodes in this node's list of pools, and why it could not be asked."""
-        info, error = self._info(access_key, secret_key)
+        info, error = self.info(access_key, secret_key)
         return {_name(server) for server in info.get("servers") or []}, error
 
     def used(self, access_key: str, secret_key: str) -> tuple[set[str], Answer]:
@@ -143,10 +162,37 @@ class Node:
 
         ValueError for an unknown form of it.
         """
-        answer = self._signed(
-            "GET", f"{inspection.PATH}?{inspection.QUERY}", access_key, secret_key
-        )
+        answer = self._inspect(access_key, secret_key, "format.json")
         return inspection.drives(answer.body) if answer.status == 200 else set(), answer
+
+    def inspect(
+        self, access_key: str, secret_key: str, files: str
+    ) -> tuple[dict[str, bytes], Answer]:
+        """The files of all drives that match a pattern below .minio.sys, and the answer."""
+        answer = self._inspect(access_key, secret_key, files)
+        return inspection.files(answer.body) if answer.status == 200 else {}, answer
+
+    def _inspect(self, access_key: str, secret_key: str, files: str) -> Answer:
+        sent = target(inspection.PATH, {"file": files, "volume": ".minio.sys"})
+        return self._signed("GET", sent, access_key, secret_key)
+
+    def s3(
+        self,
+        method: str,
+        bucket: str,
+        query: Mapping[str, str],
+        account: tuple[str, str],
+        body: bytes = b"",
+    ) -> Answer:
+        """One S3 request about a bucket, or about all without a name."""
+        sent = target(f"/{bucket}", query)
+        signed = sign(method, self.netloc, sent, *account, time.gmtime(), body, region=self._region)
+        answer = self.send(method, sent, signed, body)
+        wanted = expected_region(answer.status, answer.headers, answer.body)
+        if wanted in ("", self._region):
+            return answer
+        self._region = wanted
+        return self.s3(method, bucket, query, account, body)
 
     def heal(
         self, access_key: str, secret_key: str, path: str, query: Mapping[str, str], body: Any
@@ -164,7 +210,8 @@ class Node:
         headers = sign(method, self.netloc, sent, access_key, secret_key, now, body)
         return self.send(method, sent, headers, body)
 
-    def _info(self, access_key: str, secret_key: str) -> tuple[dict[str, Any], str]:
+    def info(self, access_key: str, secret_key: str) -> tuple[dict[str, Any], str]:
+        """The admin API's server info, and why there is none."""
         answer = self._signed("GET", INFO, access_key, secret_key)
         if answer.status != 200:
             return {}, f"{INFO}: {answer.text}"

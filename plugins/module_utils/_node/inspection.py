@@ -10,8 +10,8 @@ has not reached the drive, and no health check, metric or account of drives says
 inspection (/minio/admin/v3/inspect-data) goes through the
 slots: it returns a file of each drive that they lead to. The answer is an encrypted zip: a byte for
 the version (1), the key (32 bytes), then pieces of 16 KiB, each with a tag of 16 bytes, in
-AES-256-GCM with the piece's number, from 1, as nonce. Only the names of the files are wanted, so
-the tags are not checked: the zip has its own structure, and its way here is TLS.
+AES-256-GCM with the piece's number, from 1, as nonce. The tags are not checked: the zip has its
+own structure and checksums, and its way here is TLS.
 """
 
 from __future__ import annotations
@@ -22,7 +22,6 @@ from collections.abc import Sequence
 
 FILE = ".minio.sys/format.json"
 PATH = "/minio/admin/v3/inspect-data"
-QUERY = "file=format.json&volume=.minio.sys"
 _PIECE, _TAG, _HEAD = 16384, 16, 33
 # The names stand at the end of the zip; this much of it has those of some hundreds of drives.
 _WANTED_PIECES = 5
@@ -30,24 +29,33 @@ _WANTED_PIECES = 5
 
 def drives(answer: bytes) -> set[str]:
     """Drives as `host:port/path`. ValueError when the answer is no such archive."""
-    if len(answer) <= _HEAD or answer[0] != 1:
-        raise ValueError("the answer to the inspection has an unknown form")
-    try:
-        with zipfile.ZipFile(io.BytesIO(_decrypt(answer[1:_HEAD], answer[_HEAD:]))) as archive:
-            names = archive.namelist()
-    except zipfile.BadZipFile as error:
-        raise ValueError(f"the answer to the inspection is no zip: {error}") from None
+    names = _open(answer, _WANTED_PIECES).namelist()
     return {name[: -len(FILE) - 1] for name in names if name.endswith(f"/{FILE}")}
 
 
-def _decrypt(key: bytes, data: bytes) -> bytes:
-    """The last pieces in clear, zeros before them."""
+def files(answer: bytes) -> dict[str, bytes]:
+    """The content of all files by their names, which begin with the drive. ValueError as above."""
+    archive = _open(answer, len(answer))
+    return {name: archive.read(name) for name in archive.namelist()}
+
+
+def _open(answer: bytes, pieces: int) -> zipfile.ZipFile:
+    if len(answer) <= _HEAD or answer[0] != 1:
+        raise ValueError("the answer to the inspection has an unknown form")
+    try:
+        return zipfile.ZipFile(io.BytesIO(_decrypt(answer[1:_HEAD], answer[_HEAD:], pieces)))
+    except zipfile.BadZipFile as error:
+        raise ValueError(f"the answer to the inspection is no zip: {error}") from None
+
+
+def _decrypt(key: bytes, data: bytes, pieces: int) -> bytes:
+    """So many of the last pieces in clear, zeros before them."""
     rounds = _round_keys(key)
     starts = range(0, len(data), _PIECE + _TAG)
     clear = bytearray()
     for number, start in enumerate(starts, start=1):
         piece = data[start : start + _PIECE + _TAG][:-_TAG]
-        if number <= len(starts) - _WANTED_PIECES:
+        if number <= len(starts) - pieces:
             clear += bytes(len(piece))
             continue
         nonce = bytes(8) + number.to_bytes(4, "little")

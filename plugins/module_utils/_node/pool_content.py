@@ -24,7 +24,6 @@ from typing import Any
 from urllib.parse import unquote_plus
 from xml.etree import ElementTree
 
-from .._api.signature import expected_region, sign, target
 from . import xl_meta as xl
 from .health import Node
 
@@ -36,8 +35,6 @@ UPLOADS = f"{SYSTEM}/multipart"
 ASIDE = f"{SYSTEM}/superseded"
 # How many names of a kind are returned.
 NAMES = 200
-# Folders with the parts of an object.
-_DATA = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _DIRECTORY = "__XLDIR__"
 # Written again and again by the server for itself, and made again when missing.
 _OWN = re.compile(r"/(\.usage|\.bloomcycle|\.background-heal|\.tracker|\.heal)")
@@ -99,7 +96,8 @@ def walk(top: str) -> Iterator[tuple[str, str]]:
         if is_object:
             yield relative, above
         for name, folder in names:
-            if folder and not (is_object and _DATA.fullmatch(name)):
+            # Also into what looks like a data directory: a key's name can be a UUID.
+            if folder:
                 waiting.append((os.path.join(relative, name), relative if is_object else above))
 
 
@@ -167,19 +165,9 @@ class Server:
 
     def __init__(self, node: Node, access_key: str, secret_key: str) -> None:
         self._node, self._keys = node, (access_key, secret_key)
-        # Part of every signature. A server of another region says which.
-        self._region = "us-east-1"
 
     def _get(self, path: str, query: Mapping[str, str]) -> ElementTree.Element:
-        sent = target(path, query)
-        signed = sign(
-            "GET", self._node.netloc, sent, *self._keys, time.gmtime(), region=self._region
-        )
-        answer = self._node.get(sent, signed)
-        wanted = expected_region(answer.status, answer.headers, answer.body)
-        if wanted not in ("", self._region):
-            self._region = wanted
-            return self._get(path, query)
+        answer = self._node.s3("GET", path.lstrip("/"), query, self._keys)
         if answer.status != 200:
             raise Unreadable(f"{self._node.endpoint}{path}: {answer.text}")
         root = ElementTree.fromstring(answer.body)
@@ -285,10 +273,9 @@ def survey(
 
 def may_be_set_aside(drive: str, path: str) -> bool:
     """Whether nothing but the superseded version would go."""
-    with os.scandir(os.path.join(drive, path)) as entries:
-        return len(read(drive, path)) == 1 and all(
-            entry.name == xl.NAME or _DATA.fullmatch(entry.name) for entry in entries
-        )
+    return len(read(drive, path)) == 1 and not any(
+        key for key, _above in walk(os.path.join(drive, path))
+    )
 
 
 def set_aside(drive: str, path: str, run: str) -> None:

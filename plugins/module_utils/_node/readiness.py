@@ -8,21 +8,23 @@ Standard library only.
 
 from __future__ import annotations
 
-import json
 import time
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from .._api.errors import Problem, rejected
+from .._api.errors import Problem
 from .._api.heals import Heal, Interrupted
-from . import process, restart
-from .health import Node
-from .restart import GUARD_INTERVAL, POLL_INTERVAL, NotServing, Order, unsettled
+from . import bucket_settings, process, redundancy, restart
+from .restart import GUARD_INTERVAL, POLL_INTERVAL, NotServing, Order, is_whole, unsettled
 
 FORBIDDEN = (401, 403, 404)
 # How often what could not be healed is tried before it is left as it is.
 HEALS = 3
 OPTIONS = {"recursive": True, "remove": True, "scanMode": 1}
+# Seconds in which the patched server connects all drives, with a margin.
+CONNECTED = 2
+# Seconds to wait for the servers' own repairs while a node is initializing or a drive is missing.
+BRIEFLY = 20
 
 
 def action(state: str, running: bool) -> str | None:
@@ -40,13 +42,19 @@ def reach(
     """Do it and wait: what was reached, and a warning. params: the options of server_restart."""
     state, settle, log_lines = params["state"], params["settle"], params["log_lines"]
     if state == "spared":
-        restart.prepare_for(order, unit, params["guard"], log_lines)
-        if not unit.running:
-            return "", ""
         try:
-            return "", make(order, "", "others", settle, params["heal_timeout"])
+            waits = params["heal_timeout"] and unit.running and not order.pools_differ
+            if waits and journaled(order) and is_whole(order):
+                # The guard would give up on a long backlog.
+                await_repairs(order, params["heal_timeout"])
+            restart.prepare_for(order, unit, params["guard"], log_lines)
+            if not unit.running:
+                return "", ""
+            return "", make(order, "", "others", settle, params["heal_timeout"], order.pools_differ)
         except NotServing as error:
             raise restart.RestartRefused(f"{error}. Nothing was restarted") from error
+    # The journal does not know what drives missed under a release without one.
+    unpatched = action == "restarted" and not redundancy.of_server(order.node.live())
     if action:
         guarded = action == "restarted" and params["guard"]
         restart.prepare_for(order, unit, guarded, log_lines)
@@ -54,7 +62,7 @@ def reach(
     reached = restart.wait(order, unit.invocation if action == "restarted" else None)
     if state != "serving":
         # Also a server that systemd has started: its host was rebooted.
-        return reached, make(order, reached, "all", settle, params["heal_timeout"])
+        return reached, make(order, reached, "all", settle, params["heal_timeout"], unpatched)
     make(order, reached, "own", settle, 0)
     warning = "" if params["allow_down"] else restart.check_cluster(order)
     left = restart.state(order)["reasons"]
@@ -65,19 +73,62 @@ def reach(
     return reached, warning
 
 
-def make(order: Order, reached: str, judged: str, settle: float, heal_timeout: float) -> str:
+def make(
+    order: Order, reached: str, judged: str, settle: float, heal_timeout: float, full: bool = False
+) -> str:
     """Wait until drives are in use (`settle`) and healed (`heal_timeout`), where these are not 0.
 
-    Returns a warning.
+    full: heal everything, even if all nodes have a repair journal. Returns a warning.
     """
     if settle and check_use(order, reached, judged):
-        time.sleep(unsettled(process.show(order.unit), settle))
-    failed = heal(order, heal_timeout) if heal_timeout else []
-    return f"{len(failed)} objects cannot be healed: {'; '.join(failed[:5])}" if failed else ""
+        seconds = min(settle, CONNECTED) if journaled(order) else settle
+        time.sleep(unsettled(process.show(order.unit), seconds))
+    return restore_redundancy(order, heal_timeout, full) if heal_timeout else ""
 
 
-def nodes(order: Order) -> list[Node]:
-    return [order.node, *(Node(peer, order.ca_path) for peer in order.peers)]
+def restore_redundancy(order: Order, timeout: float, full: bool = False) -> str:
+    """Wait for the servers' own repairs where that is enough, else heal. Returns a warning."""
+    if not full and journaled(order):
+        whole = is_whole(order)
+        try:
+            failed = await_repairs(order, timeout if whole else min(timeout, BRIEFLY))
+            return f"{failed} objects cannot be repaired; heal.yml names them" if failed else ""
+        except NotServing:
+            # Repairs for a drive that is missing stay pending, and a heal does what is possible.
+            if whole:
+                raise
+    began, whole = time.time(), is_whole(order)
+    left = heal(order, timeout)
+    if not journaled(order):
+        left += bucket_settings.attempt(order.nodes, order.account)[1]
+    if whole and not left:
+        redundancy.record_heal(began)
+    return f"{len(left)} objects cannot be healed: {'; '.join(left[:5])}" if left else ""
+
+
+def journaled(order: Order) -> bool:
+    """Whether all nodes that answer run the patched server, which repairs what drives missed."""
+    answers = [answer for answer in (node.live() for node in order.nodes) if answer.status]
+    return bool(answers) and all(redundancy.of_server(answer) for answer in answers)
+
+
+def await_repairs(order: Order, timeout: float) -> int:
+    """Wait until no node has pending repairs; returns how many have failed. Raises NotServing.
+
+    An initializing node repairs nothing before the next one has restarted, so it is left out.
+    """
+    deadline = time.monotonic() + timeout
+    while True:
+        found = restart.backlogs(order)
+        pending = [f"{host}: {backlog.text}" for host, backlog in found.items() if backlog.pending]
+        if not pending:
+            return sum(backlog.failed for backlog in found.values())
+        if time.monotonic() + POLL_INTERVAL > deadline:
+            raise NotServing(
+                f"objects still lack redundancy after {timeout:.0f} s ({'; '.join(pending)}). The "
+                "servers continue; run this again later, or raise minio_server_heal_timeout"
+            )
+        time.sleep(POLL_INTERVAL)
 
 
 def check_use(order: Order, reached: str, judged: str = "all") -> str:
@@ -86,26 +137,27 @@ def check_use(order: Order, reached: str, judged: str = "all") -> str:
     judged: `all` nodes that answer, the `own` one, or the `others`, then without the own drives.
 
     A server takes its peers' drives into use in its first second; one that it missed then it looks
-    for every 15 s. Until then it is healthy by all of its own checks, does not find objects that
-    exist, and acknowledges deletes that delete nothing. Returns why it cannot be asked, or nothing.
+    for every 15 s, or every second with the patches. Until then it is healthy by all of its own
+    checks, does not find objects that exist, and acknowledges deletes that delete nothing. Returns
+    why it cannot be asked, or nothing.
     """
     deadline = time.monotonic() + order.timeout
     while True:
         wrong, error = unused_by_peers(order) if reached == "joined" else _unused(order, judged)
         if error or not wrong:
             return error
-        if time.monotonic() + GUARD_INTERVAL > deadline:
+        if time.monotonic() + POLL_INTERVAL > deadline:
             raise NotServing(
                 f"{order.node.host} {'can be spared' if judged == 'others' else 'serves'}, but "
                 f"{'; '.join(wrong)}. `journalctl -u {order.unit}` there may say why. A server "
                 "that has lost sight of a good drive finds it again when it is restarted"
             )
-        time.sleep(GUARD_INTERVAL)
+        time.sleep(POLL_INTERVAL)
 
 
 def _unused(order: Order, judged: str) -> tuple[list[str], str]:
     """Which of the judged nodes do not use which drives, and why that cannot be told."""
-    who, asked = order.account, nodes(order)
+    who, asked = order.account, order.nodes
     for node in asked:
         good, error = node.present(*who)
         if not error:
@@ -160,7 +212,7 @@ def unused_by_peers(order: Order) -> tuple[list[str], str]:
     The node waits for them, and cannot be asked itself.
     """
     who, found = order.account, []
-    for node in nodes(order)[1:]:
+    for node in order.nodes[1:]:
         used, answer = node.used(*who)
         if answer.status in FORBIDDEN:
             return [], f"{node.host}: {answer.text}"
@@ -198,7 +250,7 @@ def heal(order: Order, timeout: float) -> list[str]:
 
 def heal_once(order: Order, deadline: float, timeout: float) -> dict[str, str]:
     """Look at everything once: what could not be healed, and why."""
-    asked, who = nodes(order), order.account
+    asked, who = order.nodes, order.account
 
     def ask(path: str, query: Mapping[str, str], body: Any) -> Any:
         answer = asked[0].heal(*who, path, query, body)
@@ -206,11 +258,7 @@ def heal_once(order: Order, deadline: float, timeout: float) -> dict[str, str]:
             # Down, or waiting for its peers. Another node can do it.
             del asked[0]
             answer = asked[0].heal(*who, path, query, body)
-        if not answer.status:
-            raise Problem(answer.error)
-        if answer.status != 200:
-            raise rejected(answer.status, answer.body)
-        return json.loads(answer.body)
+        return answer.json()
 
     while True:
         try:

@@ -15,8 +15,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from . import environment as env
-from . import process, trial
-from .health import Answer, Node
+from . import process, redundancy, trial
+from .health import Answer, Node, judge
 
 # Every failing question for maintenance writes an error with a stack to the server's log, so ask
 # slowly.
@@ -54,12 +54,19 @@ class Order:
     behind: list[str] = field(default_factory=list)
     trial: list[int] = field(default_factory=list)
     joined: bool = False
+    allow_down: bool = False
+    pools_differ: bool = False
     access_key: str | None = None
     secret_key: str | None = None
 
     @property
     def node(self) -> Node:
         return Node(self.endpoint, self.ca_path)
+
+    @property
+    def nodes(self) -> list[Node]:
+        """This node, then its peers."""
+        return [Node(endpoint, self.ca_path) for endpoint in (self.endpoint, *self.peers)]
 
     @property
     def account(self) -> tuple[str, str]:
@@ -170,7 +177,7 @@ def prepare_for(order: Order, unit: process.Unit, guarded: bool, lines: int) -> 
 
 
 def guard(order: Order, unit: process.Unit) -> None:
-    """Wait until the cluster keeps its write quorum without this node, and no other one heals.
+    """Wait until the cluster keeps its write quorum without this node, and nothing is being healed.
 
     Raises RestartRefused when that takes too long.
     """
@@ -180,7 +187,14 @@ def guard(order: Order, unit: process.Unit) -> None:
         if answer.status == 200:
             return
         said = f"its own maintenance check answers {answer.text}"
-        if order.waiting:
+        pending = [f"{host}: {item.text}" for host, item in backlogs(order).items() if item.pending]
+        if (
+            answer.status == 412
+            and _repairs_must_wait(order)
+            and order.node.maintenance(ignore_repairs=True).status == 200
+        ):
+            return
+        if order.waiting and not (pending and all_serve(order)):
             wrong = _wrong_elsewhere(order)
             if not wrong:
                 return
@@ -193,11 +207,56 @@ def guard(order: Order, unit: process.Unit) -> None:
                     f"{order.node.host} is not restarted while other nodes heal {healing} of their "
                     f"drives: {said}. Run this again when they are healed"
                 )
+            if pending and all_serve(order):
+                raise RestartRefused(
+                    f"{order.node.host} is not restarted while objects lack redundancy "
+                    f"({'; '.join(pending)}). Run this again when verify.yml is green"
+                )
             raise RestartRefused(
                 f"restarting {order.node.host} would lose write quorum: {said}. Bring the other "
                 "nodes and drives back first"
             )
         time.sleep(GUARD_INTERVAL)
+
+
+def backlogs(order: Order) -> dict[str, redundancy.Backlog]:
+    """The repair journals of the nodes that have one and are not initializing, by host."""
+    found = {}
+    for node in order.nodes:
+        live = node.live()
+        backlog = redundancy.of_server(live)
+        if backlog and "x-minio-server-status" not in live.headers:
+            found[node.host] = backlog
+    return found
+
+
+def all_serve(order: Order) -> bool:
+    return all(node.cluster().status == 200 for node in order.nodes)
+
+
+def is_whole(order: Order) -> bool:
+    """Whether every node serves and every drive is online, so that all repairs can be done."""
+    return not order.behind and all_serve(order) and not order.node.drives(*order.account)[0]
+
+
+def _repairs_must_wait(order: Order) -> bool:
+    """Whether pending repairs cannot finish before this restart, and do not forbid it."""
+    if not redundancy.of_server(order.node.live()):
+        return False
+    return (
+        order.pools_differ
+        or (order.allow_down and not is_whole(order))
+        or _only_own_drives_fail(order)
+    )
+
+
+def _only_own_drives_fail(order: Order) -> bool:
+    """Whether a drive of this node has failed, while all other nodes and their drives are fine."""
+    servers = order.node.info(*order.account)[0].get("servers") or []
+    own = [server for server in servers if server.get("endpoint") == order.node.netloc]
+    others = [server for server in servers if server not in own]
+    healing = any(drive.get("healing") for server in others for drive in server.get("drives") or [])
+    return bool(judge({"servers": own})) and not judge({"servers": others}) and not healing
 
 
 def _wrong_elsewhere(order: Order) -> list[str]:
@@ -206,7 +265,7 @@ def _wrong_elsewhere(order: Order) -> list[str]:
     This node is asked, or else another.
     """
     account, errors = order.account, []
-    for node in [order.node, *(Node(peer, order.ca_path) for peer in order.peers)]:
+    for node in order.nodes:
         wrong, error = node.drives(*account, order.waiting)
         if not error:
             return wrong

@@ -5,15 +5,15 @@
 
 from __future__ import annotations
 
-import re
 import time
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import Any
 from urllib.parse import urlsplit
 
 from .._api.client import Client
 from .._api.errors import NotPossible, Problem
-from .._api.heals import Heal
+from .._api.heals import GONE, NOT_IN_PREFIX, Heal, failure, is_broken
 from .._engine.action import Step, until
 from .._engine.progress import Lines, Pace
 from .._engine.references import demand
@@ -37,17 +37,15 @@ RULES: dict[str, Any] = {"required_by": {"prefix": ["bucket"]}}
 # once more.
 LOOKS = 2
 SCAN_MODES = {"normal": 1, "deep": 2}
-REPAIRABLE = ("missing", "corrupt")
-GONE = ("Object not found", "Version not found")
 MOST_PROBLEMS = 20
+# Holds the server configuration, IAM and bucket settings.
+SYSTEM = ".minio.sys"
 # Locked objects are reported as failed: retry, unless too many failed for locks to be the cause.
 RETRIES = 2
 MOST_RETRIED = 1000
 # Seconds before a retry.
 PAUSE = 5.0
 NOTHING = {"scanned": 0, "healed": 0, "failed": 0, "removed": 0, "bytes_healed": 0}
-# The server does not unescape the prefix in the address.
-PLAIN = re.compile(r"[A-Za-z0-9/_.~-]*")
 
 
 def prepare(client: Client, params: Mapping[str, Any]) -> Step:
@@ -56,7 +54,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     if params["action"] == "drives":
         return _drives_step(client, params)
     bucket, prefix = params["bucket"] or "", params["prefix"] or ""
-    if not PLAIN.fullmatch(prefix):
+    if NOT_IN_PREFIX.search(prefix):
         raise NotPossible(
             "this server finds nothing under a prefix with other characters than letters, "
             "digits, / - _ . and ~: heal one above it, or the bucket",
@@ -77,36 +75,56 @@ def _heal_step(client: Client, params: Mapping[str, Any], bucket: str, prefix: s
 
     def act() -> tuple[bool, Mapping[str, Any]]:
         began = time.monotonic()
-        counts, failed = _heal(client, path, params)
+        parts, failed = _heal(client, path, params)
         for _retry in range(0 if dry else RETRIES):
-            if not 0 < counts["failed"] <= MOST_RETRIED:
+            if not 0 < _sum(parts)["failed"] <= MOST_RETRIED:
                 break
             time.sleep(PAUSE)
             more, left = _heal(client, path, params)
             failed = {name: why for name, why in left.items() if name in failed}
-            counts["failed"] = len(failed)
-            for name in ("healed", "removed", "bytes_healed"):
-                counts[name] += more[name]
+            for owner, part in parts.items():
+                part["failed"] = len(_of_bucket(failed, owner))
+                for name in ("healed", "removed", "bytes_healed"):
+                    part[name] += more[owner][name]
+        counts = _sum(parts)
         value = {
             **about,
             "state": "finished" if wait else "running",
             "seconds": round(time.monotonic() - began, 1),
             **counts,
-            "problems": [f"{name}: {why}" for name, why in list(failed.items())[:MOST_PROBLEMS]],
+            "problems": _problems(failed),
+            "buckets": [
+                {"bucket": owner, **part, "problems": _problems(_of_bucket(failed, owner))}
+                for owner, part in sorted(parts.items())
+                if owner not in ("", SYSTEM)
+            ],
         }
         if not wait:
             return not dry, value
         return bool(counts["removed"] or (counts["healed"] and not dry)), value
 
-    value = {**about, "state": "not started", "seconds": 0.0, **NOTHING, "problems": []}
-    return Step(False, value, act)
+    nothing = {**NOTHING, "problems": [], "buckets": []}
+    return Step(False, {**about, "state": "not started", "seconds": 0.0, **nothing}, act)
+
+
+def _sum(parts: Mapping[str, Mapping[str, int]]) -> dict[str, int]:
+    return {name: sum(part[name] for part in parts.values()) for name in NOTHING}
+
+
+def _of_bucket(failed: Mapping[str, str], bucket: str) -> dict[str, str]:
+    return {name: why for name, why in failed.items() if name.partition("/")[0] == bucket}
+
+
+def _problems(failed: Mapping[str, str]) -> list[str]:
+    return [f"{name}: {why}" for name, why in list(failed.items())[:MOST_PROBLEMS]]
 
 
 def _heal(
     client: Client, path: str, params: Mapping[str, Any]
-) -> tuple[dict[str, int], dict[str, str]]:
-    """Start a heal, and wait for its end where that is wanted: the counts, and what failed."""
-    counts, failed = dict(NOTHING), dict[str, str]()
+) -> tuple[dict[str, dict[str, int]], dict[str, str]]:
+    """Start a heal, and wait for its end if that is wanted: counts by bucket, and what failed."""
+    parts: dict[str, dict[str, int]] = defaultdict(NOTHING.copy)
+    failed: dict[str, str] = {}
     options = {
         "recursive": params["recursive"],
         "dryRun": params["dry_run"],
@@ -126,7 +144,7 @@ def _heal(
 
     heal = Heal(ask, path, options)
     if not params["wait"]:
-        return counts, failed
+        return parts, failed
 
     def look() -> Mapping[str, Any]:
         # The server heals no further than the results that it may keep: read while there are any.
@@ -134,13 +152,14 @@ def _heal(
         items, status = heal.read()
         while items:
             for item in items:
-                count(counts, failed, item, params["dry_run"])
+                count(parts[item.get("bucket") or ""], failed, item, params["dry_run"])
             if time.monotonic() > until:
                 break
             items, status = heal.read()
         return status
 
     def show(_seen: Mapping[str, Any]) -> str:
+        counts = _sum(parts)
         return (
             f"{counts['scanned']} objects scanned, {counts['healed']} healed, {counts['failed']} "
             "failed"
@@ -157,7 +176,7 @@ def _heal(
     if status["Summary"] == "stopped":
         reason = status.get("Detail") or "the server stopped it"
         raise Problem(reason, attempt="finish the heal")
-    return counts, failed
+    return parts, failed
 
 
 def count(
@@ -167,20 +186,15 @@ def count(
 
     A dry run's states after are those before.
     """
-
-    def is_broken(when: str) -> bool:
-        drives = (item.get(when) or {}).get("drives") or []
-        return any(drive.get("state") in REPAIRABLE for drive in drives)
-
-    detail = item.get("detail") or ""
+    reason = failure(item, dry)
     counts["scanned"] += item.get("type") == "object"
-    if detail.startswith(GONE):
+    if (item.get("detail") or "").startswith(GONE):
         counts["removed"] += 1
-    elif detail or (not dry and is_broken("after")):
+    elif reason:
         counts["failed"] += 1
         if len(failed) < MOST_RETRIED:
-            failed[_name(item)] = detail or "a drive still lacks it"
-    elif is_broken("before"):
+            failed[_name(item)] = reason
+    elif is_broken(item, "before"):
         counts["healed"] += 1
         counts["bytes_healed"] += item.get("objectSize") or 0
 

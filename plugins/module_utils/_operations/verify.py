@@ -94,6 +94,25 @@ def judge_probes(
     ]
 
 
+def judge_redundancy(nodes: Mapping[str, Mapping[str, Any] | None]) -> dict[str, Any]:
+    """Whether any node has repairs to do. nodes: results of redundancy_info by host."""
+    known = {
+        host: seen["redundancy"] for host, seen in nodes.items() if seen and "redundancy" in seen
+    }
+    problems = [f"{host}: {seen['text']}" for host, seen in known.items() if seen["pending"]]
+    problems += [
+        f"{host}: {seen['failed']} objects cannot be repaired, heal.yml names them"
+        for host, seen in known.items()
+        if seen["failed"]
+    ]
+    untracked = [host for host in nodes if known.get(host, {}).get("source", "none") == "none"]
+    return check(
+        "redundancy",
+        problems,
+        f"not tracked on {', '.join(untracked)}" if untracked else "no repair is pending",
+    )
+
+
 def judge_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]:
     """Checks of what info says: every node online, every drive ok, the right release everywhere."""
     servers = {server["endpoint"].rsplit(":", 1)[0]: server for server in info.get("servers", [])}

@@ -115,6 +115,8 @@ __minio_architecture: >-
 
 # On nodes: releases side by side, one directory each, for going back.
 __minio_server_install_dir: /opt/minio
+# Where minio-healer keeps its state, and the collector reads its status.
+__minio_healer_state_dir: /var/lib/minio-healer
 
 # The catalogue of releases, from files/.
 __minio_releases: "{{ 'releases.yml' | oracle1.minio.table }}"

@@ -1,5 +1,33 @@
 ---
-- name: heal | Heal on the controller
+- name: heal | Compare the copies of every object
+  oracle1.minio.heal:
+    bucket: "{{ __minio_heal_bucket or omit }}"
+    scan_mode: "{{ minio_heal_scan }}"
+    wait_timeout: "{{ __minio_operations_timeout }}"
+  # Only a heal of the whole cluster includes its configuration, IAM and bucket settings.
+  loop: "{{ __minio_heal_buckets or [''] }}"
+  loop_control:
+    loop_var: __minio_heal_bucket
+    label: "{{ __minio_heal_bucket or 'all buckets' }}"
+  register: __minio_heal_healed
+  module_defaults:
+    group/oracle1.minio.minio: "{{ __minio_api }}"
+  delegate_to: localhost
+  run_once: true # noqa: run-once[task] one cluster for all hosts
+  vars:
+    ansible_become: false
+    ansible_python_interpreter: "{{ ansible_playbook_python }}"
+
+- name: heal | Ask the nodes whether they have the integrity patches
+  ansible.builtin.import_role:
+    name: oracle1.minio.minio_report
+    tasks_from: redundancy
+
+- name: heal | Make up for the heal of a release without them
+  ansible.builtin.include_tasks: heal_unpatched.yml
+  when: inventory_hostname in __minio_heal_unpatched
+
+- name: heal | Report on the controller
   delegate_to: localhost
   run_once: true
   vars:
@@ -8,26 +36,9 @@
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   block:
-    - name: heal | List the buckets
-      oracle1.minio.manifest_info:
-        kinds: [buckets]
-      register: __minio_heal_listed
-      when: __minio_heal_buckets | length == 0
-
-    - name: heal | Compare the copies of every object
-      oracle1.minio.heal:
-        bucket: "{{ __minio_heal_bucket }}"
-        scan_mode: "{{ minio_heal_scan }}"
-        wait_timeout: "{{ __minio_operations_timeout }}"
-      loop: "{{ __minio_heal_buckets or __minio_heal_listed.manifest.buckets | map(attribute='name') }}"
-      loop_control:
-        loop_var: __minio_heal_bucket
-        label: "{{ __minio_heal_bucket }}"
-      register: __minio_heal_healed
-
     - name: heal | Show what was found
       ansible.builtin.debug:
-        msg: "{{ __minio_heal_healed.results | map(attribute='heal') | list }}"
+        msg: "{{ __minio_heal_found }}"
 
     - name: heal | Ask the servers what they repair by themselves
       oracle1.minio.heal:
@@ -36,13 +47,13 @@
 
     - name: heal | Write the report
       ansible.builtin.copy:
-        content: "{{ {'buckets': __minio_heal_healed.results | map(attribute='heal') | list, 'background': __minio_heal_background.heal} | to_nice_json }}\n"
+        content: "{{ __minio_heal_found | combine({'background': __minio_heal_background.heal}) | to_nice_json }}\n"
         dest: "{{ minio_heal_report | expanduser | realpath }}"
         mode: "0644"
       when: minio_heal_report | length > 0
 
     - name: heal | Check that everything was repaired
       ansible.builtin.assert:
-        that: __minio_heal_healed.results | map(attribute='heal.failed') | sum == 0
-        fail_msg: "{{ __minio_heal_healed.results | map(attribute='heal.problems') | flatten | join('; ') }}"
+        that: __minio_heal_found.problems | length == 0
+        fail_msg: "{{ __minio_heal_found.problems | join('; ') }}"
         quiet: true

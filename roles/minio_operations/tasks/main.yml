@@ -16,3 +16,18 @@
     - name: Show healing, replication and tiers
       ansible.builtin.debug:
         var: __minio_status_info.info
+
+- name: Ask the nodes for pending repairs
+  ansible.builtin.import_role:
+    name: oracle1.minio.minio_report
+    tasks_from: redundancy
+
+- name: Check that no object lacks redundancy
+  ansible.builtin.assert:
+    that: __minio_status_repairs.pending + __minio_status_repairs.failed == 0
+    success_msg: "{{ 'Repairs are not tracked' if __minio_status_repairs.source == 'none' else 'No repair is pending' }}"
+    fail_msg: >-
+      {{ __minio_status_repairs.text or __minio_status_repairs.failed ~ ' objects cannot be repaired; heal.yml names them' }}
+  vars:
+    __minio_status_repairs: "{{ __minio_report_redundancy.redundancy }}"
+  when: __minio_report_redundancy.redundancy is defined

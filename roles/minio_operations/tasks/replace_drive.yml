@@ -27,6 +27,18 @@
     - __minio_topology_judged.inspect | length > 0
     - not ansible_check_mode
 
+- name: replace_drive | Restore redundancy before a working drive is removed
+  ansible.builtin.include_role:
+    name: oracle1.minio.minio_server
+    tasks_from: node
+  vars:
+    __minio_server_action: spared
+    # The node keeps running.
+    __minio_server_round: {nodes: ["{{ minio_topology_host }}"], guard: false}
+  when:
+    - minio_topology_healthy | bool
+    - __minio_topology_judged.unmount
+
 - name: replace_drive | Unmount the old drive
   ansible.builtin.include_tasks: drives/unmount.yml
   when:

@@ -4,6 +4,9 @@
 # Red when a served certificate lives for fewer days than this.
 minio_verify_certificate_days: 14
 
+# Seconds to wait for pending repairs, such as those after a restart. Red when objects still lack redundancy then.
+minio_verify_repair_timeout: 120
+
 # On the controller: a JSON file with all checks, for a pipeline or a page. Empty: none is written.
 minio_verify_report: ""
 

@@ -13,6 +13,10 @@ argument_specs:
         description: C(verify.yml) fails if a certificate is valid for fewer days than this.
         type: int
         default: 14
+      minio_verify_repair_timeout:
+        description: Seconds that C(verify.yml) waits for pending repairs. It fails if objects still lack redundancy then.
+        type: int
+        default: 120
       minio_verify_report:
         description: A JSON file on the controller for the list of checks. Empty for none.
         type: str

@@ -10,6 +10,13 @@
   any_errors_fatal: false
   when: not ansible_check_mode
 
+- name: verify | Wait for pending repairs
+  ansible.builtin.import_tasks: redundancy.yml
+  vars:
+    # Repairs cannot finish while a node is down.
+    __minio_report_repair_timeout: "{{ minio_verify_repair_timeout if __minio_report_all_serve else 0 }}"
+  when: not ansible_check_mode
+
 - name: verify | Check the cluster, and write and read an object through the load balancer
   oracle1.minio.verify:
     bucket: oracle1-verify
@@ -19,6 +26,7 @@
     release: "{{ __minio_release }}"
     certificate_days: "{{ minio_verify_certificate_days }}"
     probes: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, '__minio_verify_probe'))) }}"
+    redundancy: "{{ dict(__minio_report_nodes | zip(__minio_report_nodes | map('extract', hostvars, '__minio_report_redundancy'))) }}"
     report: "{{ minio_verify_report | expanduser | realpath if minio_verify_report else omit }}"
   register: __minio_verify_result
   module_defaults:

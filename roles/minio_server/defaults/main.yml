@@ -37,10 +37,19 @@ minio_release_go: ""
 # Refuse to build while GOSUMDB is off, that is, when Go would not verify the source that it downloads.
 minio_release_checksum_database: true
 
+# --- Healing (docs/resilience.md) --------------------------------------------------------------------------------------
+
+# Whether the service minio-healer heals the cluster after every outage. The patched server does that itself.
+minio_server_auto_heal: true
+
+# Days between two deep scrubs, which verify the checksums of all objects and repair bit rot; 0 for none. And the average pace.
+minio_server_scrub_days: 30
+minio_server_scrub_mib_per_second: 50
+
 # --- Restarts ----------------------------------------------------------------------------------------------------------
 
-# Seconds for healing a node, after its restart and before the next one's, of what was written and deleted without it. 0 leaves
-# that to the server: for millions of objects, or where more parity than a node's drives makes up for it.
+# Seconds to wait, between two nodes of a rolling restart, until the first has what was written and deleted without it. Releases without
+# the integrity patches need a heal of all objects for that. 0 skips it, where more parity than a node's drives makes up for it.
 minio_server_heal_timeout: 3600
 
 # Seconds a node may take to serve.

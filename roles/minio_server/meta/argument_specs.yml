@@ -84,10 +84,23 @@ argument_specs:
         description: Refuse to build while GOSUMDB is off, that is, when Go would not verify the source that it downloads.
         type: bool
         default: true
+      minio_server_auto_heal:
+        description: Whether the service C(minio-healer) heals the cluster after every outage. The patched server does that itself.
+        type: bool
+        default: true
+      minio_server_scrub_days:
+        description: Days between the starts of two deep scrubs, which verify the checksums of all objects and repair bit rot. V(0) for none.
+        type: int
+        default: 30
+      minio_server_scrub_mib_per_second:
+        description: Average pace of the deep scrub for the whole cluster. An object counts as at least 1 MiB.
+        type: int
+        default: 50
       minio_server_heal_timeout:
         description:
-          - Seconds for healing a node, after its restart and before the next one's, of what was written and deleted without it.
-          - The server looks at everything that is stored. V(0) leaves it to the server's own pace.
+          - Seconds to wait, between two nodes of a rolling restart, until the first has what was written and deleted without it.
+          - Releases without the integrity patches need a heal of all objects for that. V(0) skips it.
+          - The patched server refuses the next restart while repairs are pending, also with V(0).
         type: int
         default: 3600
       minio_server_serve_timeout:

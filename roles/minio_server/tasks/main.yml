@@ -9,6 +9,9 @@
   ansible.builtin.import_tasks: service.yml
   tags: [minio_server_service]
 
+- name: Install the healer
+  ansible.builtin.import_tasks: healer.yml
+
 - name: Install the client
   ansible.builtin.import_tasks: client.yml
   tags: [client]

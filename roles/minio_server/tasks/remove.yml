@@ -33,4 +33,4 @@
   oracle1.minio.host:
     sysctl: {}
     kernel_files: {}
-    files: "{{ __minio_client_removed + __minio_server_removed }}"
+    files: "{{ __minio_client_removed + __minio_healer_removed + __minio_server_removed }}"

@@ -15,7 +15,7 @@ __minio_server_stop_timeout: 120
 
 # A node that is healthy may still lack a peer's drive, and looks again every 15 seconds. So before another node is touched, and
 # before a run is green, every node is asked whether it uses all drives; where that is refused, it must have been ready for
-# this many seconds. 0 neither asks nor waits.
+# this many seconds, or for 2 with the patched server. 0 neither asks nor waits.
 __minio_server_settle_seconds: 17
 # Seconds to wait for the cluster's leave to restart a node.
 __minio_server_guard_timeout: 120
@@ -213,6 +213,59 @@ __minio_server_bucket_directories: >-
   {{ __minio_server_empty_drives | product(__minio_server_new_drive_buckets | default([])) | map('join', '/')
   | map('community.general.dict_kv', 'path')
   | map('combine', {'state': 'directory', 'mode': '0750', 'owner': minio_server_user, 'group': minio_server_group}) | list }}
+
+# --- The healer --------------------------------------------------------------------------------------------------------
+
+__minio_healer_unit: minio-healer.service
+__minio_healer_unit_file: /etc/systemd/system/{{ __minio_healer_unit }}
+__minio_healer_program_dir: /usr/local/lib/minio_healer
+__minio_healer_settings_file: /etc/minio/healer.json
+# A single drive has nothing to heal from.
+__minio_healer_wanted: "{{ __minio_topology.drives > 1 and (minio_server_auto_heal | bool or __minio_healer_scrub_days | int > 0) }}"
+__minio_healer_scrub_days: "{{ minio_server_scrub_days if inventory_hostname == __minio_nodes[0] else 0 }}"
+__minio_healer_settings:
+  endpoint: "{{ inventory_hostname | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}"
+  peers: "{{ __minio_nodes | reject('eq', inventory_hostname) | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) | list }}"
+  ca_path: "{{ __minio_ca_file if __minio_tls else none }}"
+  # Root may have no access, and the other administrator may not exist yet.
+  accounts: "{{ [[minio_api_access_key, minio_api_secret_key], [minio_server_root_user, minio_server_root_password]] | unique }}"
+  repair: "{{ minio_server_auto_heal | bool }}"
+  scrub_days: "{{ __minio_healer_scrub_days | int }}"
+  scrub_mib_per_second: "{{ [minio_server_scrub_mib_per_second | int, 1] | max }}"
+# The program is these files of plugins/module_utils.
+__minio_healer_sources:
+  - _api/errors.py
+  - _api/heals.py
+  - _api/signature.py
+  - _node/bucket_settings.py
+  - _node/healer.py
+  - _node/health.py
+  - _node/inspection.py
+  - _node/outages.py
+  - _node/redundancy.py
+  - _node/xl_meta.py
+__minio_healer_package: "{{ __minio_healer_program_dir }}/module_utils"
+__minio_healer_files: >-
+  {%- set files = [] -%}
+  {%- for name in __minio_healer_sources -%}
+  {%- set _ = files.append({'path': __minio_healer_package ~ '/' ~ name,
+  'content': lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/' ~ name, rstrip=false)}) -%}
+  {%- endfor -%}
+  {{ __minio_healer_directories + files + __minio_healer_configuration }}
+__minio_healer_directories:
+  - {path: "{{ __minio_healer_package }}/_api", state: directory}
+  - {path: "{{ __minio_healer_package }}/_node", state: directory}
+  - {path: "{{ __minio_healer_settings_file | dirname }}", state: directory}
+__minio_healer_configuration:
+  - {path: "{{ __minio_healer_settings_file }}", secret: "{{ (__minio_healer_settings | to_nice_json ~ '\n') | string }}", mode: "0600"}
+  - {path: "{{ __minio_healer_unit_file }}", content: "{{ lookup('oracle1.minio.template', 'minio-healer.service.j2') }}"}
+__minio_healer_read: >-
+  {{ [__minio_healer_settings_file, __minio_healer_unit_file] + [__minio_healer_package] | product(__minio_healer_sources) | map('join', '/') | list }}
+__minio_healer_removed:
+  - {path: "{{ __minio_healer_unit_file }}", state: absent}
+  - {path: "{{ __minio_healer_settings_file }}", state: absent}
+  - {path: "{{ __minio_healer_program_dir }}", state: absent}
+  - {path: "{{ __minio_healer_state_dir }}", state: absent}
 
 # --- The client mc -----------------------------------------------------------------------------------------------------
 

@@ -125,7 +125,9 @@ def test_what_could_not_be_healed_is_tried_again_and_named_when_it_fails_each_ti
 def test_a_server_that_has_started_with_its_host_is_healed_too(monkeypatch):
     healed = []
     monkeypatch.setattr(whole.restart, "wait", lambda *_order: "serving")
-    monkeypatch.setattr(whole, "heal", lambda _order, timeout: healed.append(timeout) or [])
+    monkeypatch.setattr(
+        whole, "restore_redundancy", lambda _order, timeout, _full: healed.append(timeout) or ""
+    )
     wanted = {"state": "started", "settle": 0, "heal_timeout": 9, "log_lines": 0}
     assert whole.reach(None, None, None, wanted) == ("serving", "")
     assert healed == [9]

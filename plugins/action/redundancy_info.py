@@ -1,0 +1,32 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs the module redundancy_info until no repair is pending, and shows the progress."""
+
+from __future__ import annotations
+
+import time
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+
+# Seconds between two runs of the module.
+INTERVAL = 3.0
+
+
+class ActionModule(ActionBase):
+    def run(
+        self, tmp: str | None = None, task_vars: dict[str, Any] | None = None
+    ) -> dict[str, Any]:
+        result, began = super().run(tmp, task_vars), time.monotonic()
+        host = (task_vars or {}).get("inventory_hostname")
+        while True:
+            found = self._execute_module(task_vars=task_vars)
+            if not found.get("redundancy", {}).get("pending"):
+                return {**result, **found}
+            left = int(self._task.args.get("wait_timeout", 0)) - (time.monotonic() - began)
+            if left <= 0:
+                return {**result, **found}
+            Display().display(f"{host}: {found['redundancy']['text']}; waiting up to {left:.0f} s")
+            time.sleep(min(INTERVAL, left))

@@ -1,0 +1,105 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Repair outdated copies of bucket settings, which only the patched server's heal does itself.
+
+All settings of a bucket are one object, and the server saves all of it when one setting changes.
+So one setting is written again with the value that it has. The server does not lock the object for
+that, so only buckets whose copies differ are touched. Standard library only.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Mapping, Sequence
+
+from .._api.errors import Problem
+from . import xl_meta
+from .health import Node
+
+FILES = "buckets/*/.metadata.bin/xl.meta"
+COPY = re.compile(r"/\.minio\.sys/buckets/([^/]+)/\.metadata\.bin/xl\.meta$")
+# Sub-resources that are read and written in the same form, and may be deleted while absent.
+SETTINGS = ("tagging", "policy", "encryption")
+
+
+def outdated(files: Mapping[str, bytes], set_size: int) -> list[str]:
+    """Buckets whose settings are missing or older on a drive. files: of an inspection, by name."""
+    times: dict[str, list[int | None]] = defaultdict(list)
+    for name, content in files.items():
+        found = COPY.search(name)
+        if found:
+            times[found[1]].append(_written(content))
+    return sorted(
+        bucket for bucket, copies in times.items() if len(copies) < set_size or len(set(copies)) > 1
+    )
+
+
+def _written(content: bytes) -> int | None:
+    try:
+        return max(version.milliseconds for version in xl_meta.versions(content))
+    except ValueError:
+        return None
+
+
+def repair(
+    nodes: Sequence[Node], account: tuple[str, str], act: bool = True
+) -> tuple[list[str], dict[str, str]]:
+    """The buckets that were repaired, or would be without `act`, and why others cannot be.
+
+    Raises Problem if the drives cannot be compared.
+    """
+    serving = [node for node in nodes if node.cluster().status == 200]
+    if not serving:
+        raise Problem("no node serves", attempt="compare the bucket settings")
+    info, error = serving[0].info(*account)
+    files, answer = serving[0].inspect(*account, FILES)
+    if error or answer.status != 200:
+        raise Problem(error or answer.text, attempt="compare the bucket settings")
+    drives = sum(name.endswith("/.minio.sys/format.json") for name in files)
+    sizes, sets = (info["backend"][name] for name in ("totalDrivesPerSet", "totalSets"))
+    if drives < sum(size * count for size, count in zip(sizes, sets)):
+        raise Problem("a drive is offline", attempt="compare the bucket settings")
+    repaired, failed = [], {}
+    for bucket in outdated(files, min(sizes)):
+        # A drive may still have the settings of a deleted bucket.
+        if serving[0].s3("HEAD", bucket, {}, account).status == 404:
+            continue
+        reason = _save_again(serving, account, bucket) if act else ""
+        if reason:
+            failed[bucket] = reason
+        else:
+            repaired.append(bucket)
+    return repaired, failed
+
+
+def attempt(
+    nodes: Sequence[Node], account: tuple[str, str], act: bool = True
+) -> tuple[list[str], list[str]]:
+    """As `repair`, with everything that went wrong in words."""
+    try:
+        repaired, failed = repair(nodes, account, act)
+    except Problem as problem:
+        return [], [str(problem)]
+    return repaired, [f"bucket {bucket}: {reason}" for bucket, reason in failed.items()]
+
+
+def _save_again(nodes: Sequence[Node], account: tuple[str, str], bucket: str) -> str:
+    """Write the setting on which most nodes agree; returns why that failed, or nothing.
+
+    Nodes answer from memory, and a node that missed a change may believe in no settings at all.
+    """
+    votes: Counter[tuple[str, bytes]] = Counter()
+    for setting in SETTINGS:
+        for node in nodes:
+            answer = node.s3("GET", bucket, {setting: ""}, account)
+            if answer.status in (200, 404):
+                votes[setting, answer.body if answer.status == 200 else b""] += 1
+    for (setting, value), count in votes.most_common(1):
+        if 2 * count > len(nodes):
+            answer = nodes[0].s3(
+                "PUT" if value else "DELETE", bucket, {setting: ""}, account, value
+            )
+            return "" if answer.status in (200, 204) else f"saving its settings: {answer.text}"
+    return "the nodes disagree about its settings; run configure.yml to set them again"

@@ -1,0 +1,349 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The service minio-healer: heals after outages where the server does not, and scrubs.
+
+    python3 -m module_utils._node.healer SETTINGS.json
+
+SETTINGS.json has the fields of Settings. The state is on disk, so a kill or a reboot forgets
+nothing. redundancy.py reads the status that it publishes. Standard library only.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import sys
+import time
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass, field
+from typing import Any
+from xml.etree import ElementTree
+
+from .._api import heals
+from .._api.errors import Problem
+from . import bucket_settings, redundancy
+from .health import Node, judge
+from .outages import Outages
+
+# Seconds between two observations, and between two writes of a state that has not changed.
+INTERVAL, HEARTBEAT = 3.0, 60.0
+# Seconds until the next attempt after a heal was interrupted or could not start.
+RETRY = 10.0
+# Seconds until a repair ends another heal that is in its way: it may have been abandoned.
+PATIENCE = 900.0
+# An object counts as failed after this many heals: a killed node's locks last up to two minutes.
+ATTEMPTS = 3
+# Seconds until failed objects are tried again, and if that takes a heal of whole buckets.
+SOON, LATER = 60.0, 3600.0
+# Failed objects that are remembered, and those that are retried one by one instead of by bucket.
+MOST_FAILED, MOST_SINGLY = 1000, 50
+# A deep heal is paced as if each object had at least this many bytes.
+SMALLEST = 2**20
+DAY = 86400
+SYSTEM = ".minio.sys"
+REPAIR, RECHECK, SCRUB = "repair", "recheck", "scrub"
+
+
+@dataclass
+class Settings:
+    """accounts: access and secret keys, of which the first valid pair is used.
+
+    repair: whether to heal after outages. scrub_days: 0 for no scrub on this node.
+    """
+
+    endpoint: str
+    peers: list[str]
+    accounts: list[list[str]]
+    ca_path: str | None = None
+    directory: str = redundancy.DIRECTORY
+    repair: bool = True
+    scrub_days: float = 0
+    scrub_mib_per_second: float = 50
+
+
+@dataclass
+class State:
+    """What is kept on disk beside the outages. Times are Unix times.
+
+    failed: bucket/key -> the number of heals that failed, and the last reason. tried: the end of
+    the last of these heals. scrub_began: of the last scrub. unscrubbed: the buckets that it has
+    left. healing: path and token of the own heal that may still run in the server.
+    """
+
+    outages: Outages = field(default_factory=Outages)
+    failed: dict[str, tuple[int, str]] = field(default_factory=dict)
+    tried: float = 0.0
+    scrub_began: float = field(default_factory=time.time)
+    scrub_ended: float = 0.0
+    unscrubbed: list[str] = field(default_factory=list)
+    healing: tuple[str, str] | None = None
+
+    @property
+    def unsure(self) -> bool:
+        """Whether an object has failed that may only have been locked."""
+        return any(attempts < ATTEMPTS for attempts, _reason in self.failed.values())
+
+
+@dataclass
+class Job:
+    """Heals of some paths, one after the other. No results are read before the time `resumes`."""
+
+    kind: str
+    paths: list[str]
+    created: float = field(default_factory=time.time)
+    began: float = 0.0
+    resumes: float = 0.0
+    heal: heals.Heal | None = None
+    failed: dict[str, str] = field(default_factory=dict)
+
+
+class Healer:
+    def __init__(self, settings: Settings) -> None:
+        self.settings = settings
+        self.node = Node(settings.endpoint, settings.ca_path)
+        self.account = settings.accounts[0][0], settings.accounts[0][1]
+        self.state = load(settings.directory)
+        self.job: Job | None = None
+        self._saved, self._said = ("", 0.0), ""
+
+    def step(self) -> None:
+        """Observe the cluster, and work for about INTERVAL seconds."""
+        until = time.monotonic() + INTERVAL
+        self._observe()
+        self._save()
+        try:
+            self._choose()
+            while self.job and self.job.resumes <= time.time() and time.monotonic() < until:
+                self._advance(self.job)
+        except (Problem, ValueError) as problem:
+            self._say(f"will try again: {problem}")
+            if self.job:
+                self.job.heal, self.job.resumes = None, time.time() + RETRY
+        self._save()
+        time.sleep(max(0.0, until - time.monotonic()))
+
+    def _observe(self) -> None:
+        asked, outages = time.time(), self.state.outages
+        if not self.settings.repair or redundancy.of_server(self.node.live()):
+            self.state.outages = Outages(checked=asked)
+            return
+        info = self._sign_in()
+        outages.observe(self.node.netloc, info, asked, time.time())
+        outages.healed(redundancy.last_heal(self.settings.directory))
+
+    def _sign_in(self) -> dict[str, Any]:
+        """Choose the account. Returns the server info, empty if the server gives none."""
+        for access_key, secret_key in self.settings.accounts:
+            info, error = self.node.info(access_key, secret_key)
+            if not error:
+                self.account = access_key, secret_key
+                return info
+        self._say(f"cannot ask {self.node.endpoint}: {error}")
+        return {}
+
+    def _choose(self) -> None:
+        """Start the most urgent job. An outage ends the job that runs, which then starts again."""
+        state, now = self.state, time.time()
+        if state.outages.since or state.outages.degraded:
+            if not state.outages.due(now):
+                self.job = None
+            elif not self.job or self.job.kind != REPAIR:
+                self._say("all drives are back: healing the cluster")
+                self.job = Job(REPAIR, [""])
+            return
+        if self.job and self.job.kind != REPAIR:
+            return
+        self.job = None
+        paths = paths_of(state.failed)
+        soon = state.unsure or all("/" in path for path in paths)
+        if paths and now - state.tried >= (SOON if soon else LATER):
+            self.job = Job(RECHECK, paths)
+        elif self.settings.scrub_days:
+            if not state.unscrubbed and now - state.scrub_began >= self.settings.scrub_days * DAY:
+                state.unscrubbed, state.scrub_began = self._buckets(), now
+                self._say(f"scrubbing {len(state.unscrubbed)} buckets")
+            if state.unscrubbed:
+                self.job = Job(SCRUB, state.unscrubbed[:1])
+
+    def _buckets(self) -> list[str]:
+        self._sign_in()
+        answer = self.node.s3("GET", "", {}, self.account)
+        if answer.status != 200:
+            raise Problem(answer.text, attempt="list the buckets")
+        return [
+            name.text or "" for name in ElementTree.fromstring(answer.body).iterfind(".//{*}Name")
+        ]
+
+    def _ask(self, path: str, query: Mapping[str, str], body: Any) -> Any:
+        return self.node.heal(*self.account, path, query, body).json()
+
+    def _start(self, job: Job) -> heals.Heal:
+        if self.state.healing:
+            heals.end(self._ask, *self.state.healing)
+            self.state.healing = None
+        deep = job.kind != REPAIR and job.paths[0] != ""
+        options = {"recursive": True, "remove": job.kind == REPAIR, "scanMode": 2 if deep else 1}
+        job.began = time.time()
+        force = job.kind == REPAIR and job.began - job.created > PATIENCE
+        heal = heals.Heal(self._ask, job.paths[0], options, force)
+        self.state.healing = job.paths[0], heal.token
+        self._save()
+        return heal
+
+    def _advance(self, job: Job) -> None:
+        """Read the next results of the job's heal."""
+        if job.heal is None:
+            info = self._sign_in()
+            if not info or judge(info):
+                raise Problem("; ".join(judge(info)) or "the server does not answer")
+            bucket = job.paths[0].partition("/")[0]
+            if bucket and self.node.s3("HEAD", bucket, {}, self.account).status == 404:
+                self._next_path(job)
+                return
+            job.heal = self._start(job)
+        items, status = job.heal.read()
+        for item in items:
+            if heals.skips_a_drive(item):
+                raise Problem("a drive is offline")
+            if heals.failure(item) and len(job.failed) < MOST_FAILED:
+                job.failed[f"{item.get('bucket', '')}/{item.get('object', '')}"] = heals.failure(
+                    item
+                )
+        if status["Summary"] == "stopped":
+            raise Problem(status.get("Detail") or "the server stopped the heal")
+        if job.kind != REPAIR:
+            # The server waits while 1,000 results are unread, so reading them slowly paces it.
+            size = sum(max(item.get("objectSize") or 0, SMALLEST) for item in items)
+            job.resumes = time.time() + min(
+                size / 2**20 / self.settings.scrub_mib_per_second, DAY / 2
+            )
+        if status["Summary"] == "finished":
+            self.state.healing = None
+            self._next_path(job)
+        elif not items:
+            time.sleep(0.5)
+
+    def _next_path(self, job: Job) -> None:
+        job.heal = None
+        if job.paths == [""] and not redundancy.of_server(self.node.live()):
+            nodes = [
+                self.node,
+                *(Node(peer, self.settings.ca_path) for peer in self.settings.peers),
+            ]
+            for bucket, reason in bucket_settings.repair(nodes, self.account)[1].items():
+                job.failed[f"{SYSTEM}/buckets/{bucket}"] = reason
+        del job.paths[0]
+        if not job.paths:
+            self._finish(job)
+
+    def _finish(self, job: Job) -> None:
+        state, before = self.state, self.state.failed
+        failed = {
+            name: (before.get(name, (0, ""))[0] + 1, reason) for name, reason in job.failed.items()
+        }
+        if job.kind == RECHECK:
+            state.failed = {name: entry for name, entry in failed.items() if name in before}
+        else:
+            state.failed = dict(list({**before, **failed}.items())[:MOST_FAILED])
+        if failed or job.kind == RECHECK:
+            state.tried = time.time()
+        for name in state.failed.keys() - before.keys():
+            self._say(f"cannot heal {name}: {job.failed[name]}")
+        if job.kind == REPAIR:
+            # An outage during the heal must be seen before the heal is trusted.
+            self._observe()
+            state.outages.healed(job.began)
+            self._say(f"healed the cluster in {time.time() - job.began:.0f} s")
+        elif job.kind == SCRUB:
+            del state.unscrubbed[0]
+            if not state.unscrubbed:
+                state.scrub_ended = time.time()
+                self._say("the scrub has finished")
+        self.job = None
+        self._choose()
+        if self.job and self.job.kind == SCRUB:
+            self.job.resumes = job.resumes
+
+    def status(self) -> dict[str, Any]:
+        """What redundancy.py and the collector of minio_prometheus read."""
+        state, outages = self.state, self.state.outages
+        reasons = {
+            "a node or drive is offline or healing": outages.degraded,
+            "the heal after an outage has not finished": outages.since,
+            "objects that failed to heal are tried again": state.tried if state.unsure else 0,
+        }
+        return {
+            "since": int(min(filter(None, reasons.values()), default=0)),
+            "reason": next((reason for reason, since in reasons.items() if since), ""),
+            "failed": [
+                f"{name}: {reason}"
+                for name, (attempts, reason) in state.failed.items()
+                if attempts >= ATTEMPTS
+            ],
+            "scrubbed": int(state.scrub_ended),
+        }
+
+    def _save(self) -> None:
+        state, status = asdict(self.state), self.status()
+        # These change with every observation. Older values only make the next start more careful.
+        moving = {"checked": 0, "started": 0, "ended": 0}
+        essence = json.dumps([{**state, "outages": {**state["outages"], **moving}}, status])
+        if essence != self._saved[0] or time.monotonic() - self._saved[1] > HEARTBEAT:
+            write(os.path.join(self.settings.directory, "state.json"), state)
+            write(
+                os.path.join(self.settings.directory, redundancy.STATUS),
+                {**status, "checked": int(time.time())},
+            )
+            self._saved = essence, time.monotonic()
+
+    def _say(self, text: str) -> None:
+        if text != self._said:
+            print(text, flush=True)
+        self._said = text
+
+
+def paths_of(names: Mapping[str, Any]) -> list[str]:
+    """The heal paths that cover these objects. Only a heal of the cluster covers MinIO's own."""
+    paths = set()
+    for name in names:
+        bucket, _slash, key = name.partition("/")
+        plain = re.split(heals.NOT_IN_PREFIX, key)[0] if len(names) <= MOST_SINGLY else ""
+        paths.add("" if bucket == SYSTEM else f"{bucket}/{plain}".rstrip("/"))
+    return sorted(paths, reverse=True)
+
+
+def load(directory: str) -> State:
+    """The saved state. Without one nothing is known of earlier outages, so a heal is due."""
+    try:
+        with open(os.path.join(directory, "state.json"), encoding="utf-8") as file:
+            saved = json.load(file)
+        return State(**{**saved, "outages": Outages(**saved["outages"])})
+    except (FileNotFoundError, ValueError, KeyError, TypeError):
+        return State()
+
+
+def write(path: str, content: Any) -> None:
+    """Replace a JSON file, so that a power loss leaves the old content or the new."""
+    with open(f"{path}.part", "w", encoding="utf-8") as file:
+        json.dump(content, file)
+        file.flush()
+        os.fsync(file.fileno())
+    os.replace(f"{path}.part", path)
+    directory = os.open(os.path.dirname(path), os.O_RDONLY)
+    try:
+        os.fsync(directory)
+    finally:
+        os.close(directory)
+
+
+def main() -> None:
+    with open(sys.argv[1], encoding="utf-8") as file:
+        healer = Healer(Settings(**json.load(file)))
+    while True:
+        healer.step()
+
+
+if __name__ == "__main__":
+    main()

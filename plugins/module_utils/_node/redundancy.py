@@ -1,0 +1,113 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Whether objects lack redundancy, and since when, as one node knows it. Standard library only.
+
+The patched server keeps a journal of the changes that a drive missed, and reports it in the headers
+of its liveness check. For other releases the service minio-healer (healer.py) writes a status file.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import time
+from dataclasses import dataclass, field
+from typing import Any
+
+from .health import Answer, Node
+
+DIRECTORY = "/var/lib/minio-healer"
+STATUS = "status.json"
+# Its mtime is the start of the last complete heal that a playbook ran from this node.
+HEALED = "healed"
+PENDING, SINCE, FAILED = (f"x-minio-repair-{name}" for name in ("pending", "since", "failed"))
+# Seconds after which a status is outdated. The healer writes one every minute.
+STALE = 300
+SERVER, HEALER, NOBODY = "server", "healer", "none"
+
+
+@dataclass
+class Backlog:
+    """The repairs that one node has to do.
+
+    source: who tracks them. pending: their number; the healer cannot count them and says 1.
+    since: Unix time of the oldest, or 0. failed: objects that cannot be repaired; problems: the
+    names that are known of them.
+    """
+
+    source: str = NOBODY
+    pending: int = 0
+    since: int = 0
+    failed: int = 0
+    reason: str = ""
+    problems: list[str] = field(default_factory=list)
+
+    @property
+    def text(self) -> str:
+        """What is pending, for a message."""
+        since = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(self.since))
+        what = self.reason or f"{self.pending} repairs are pending"
+        return f"{what} (since {since})" if self.since else what
+
+    def as_result(self) -> dict[str, Any]:
+        """What the module redundancy_info returns."""
+        return {
+            **{name: getattr(self, name) for name in ("source", "pending", "since", "failed")},
+            "text": self.text if self.pending else "",
+            "problems": self.problems[:20],
+        }
+
+
+def of_server(live: Answer) -> Backlog | None:
+    """What a response of the liveness check says; None for a release without a repair journal."""
+    if PENDING not in live.headers:
+        return None
+    pending, since, failed = (int(live.headers.get(name, 0)) for name in (PENDING, SINCE, FAILED))
+    return Backlog(SERVER, pending, since, failed)
+
+
+def of_healer(directory: str = DIRECTORY) -> Backlog:
+    """What the healer of this host says. One that has stopped may have missed an outage."""
+    try:
+        with open(os.path.join(directory, STATUS), encoding="utf-8") as file:
+            status = json.load(file)
+    except FileNotFoundError:
+        return Backlog()
+    found = Backlog(
+        HEALER,
+        pending=int(bool(status["since"])),
+        since=int(status["since"]),
+        failed=len(status["failed"]),
+        reason=status["reason"],
+        problems=status["failed"],
+    )
+    if time.time() - status["checked"] > STALE:
+        found.pending, found.since = 1, found.since or int(status["checked"])
+        found.reason = "minio-healer.service does not run, so outages are not repaired"
+    return found
+
+
+def of_node(node: Node, directory: str = DIRECTORY) -> Backlog:
+    """The backlog of the node on this host, with what its scrub could not repair."""
+    healer, server = of_healer(directory), of_server(node.live())
+    if server is None:
+        return healer
+    server.failed += healer.failed
+    server.problems = healer.problems
+    return server
+
+
+def record_heal(began: float, directory: str = DIRECTORY) -> None:
+    """Tell the healer of this host, if there is one, that it need not repeat a complete heal."""
+    if os.path.isdir(directory):
+        with open(os.path.join(directory, HEALED), "w", encoding="utf-8") as file:
+            os.utime(file.fileno(), (began, began))
+
+
+def last_heal(directory: str = DIRECTORY) -> float:
+    """When the heal of `record_heal` began; 0 if there was none."""
+    try:
+        return os.stat(os.path.join(directory, HEALED)).st_mtime
+    except FileNotFoundError:
+        return 0.0

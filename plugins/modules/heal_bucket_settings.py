@@ -1,0 +1,96 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: heal_bucket_settings
+short_description: Repair outdated copies of bucket settings
+version_added: 1.2.0
+description:
+  - A drive that was offline while a setting of a bucket changed keeps the old versioning, object
+    lock, policy and so on. Without the integrity patches no heal repairs that.
+  - Compares the copies on all drives. Where they differ, one setting of the bucket is written again
+    with the value that most nodes report, which saves all its settings on all drives.
+  - All drives must be online. Runs on one node, as root.
+author: The oracle1.minio maintainers (@oracle1)
+options:
+  endpoints:
+    description: Addresses of all nodes, not of a load balancer.
+    type: list
+    elements: str
+    required: true
+  ca_path:
+    description: File on the node with the CA bundle. The system's store if not given.
+    type: path
+  access_key:
+    description: An administrator. Root by default, with the credentials of the live process.
+    type: str
+  secret_key:
+    description: The administrator's secret key.
+    type: str
+attributes:
+  check_mode:
+    support: full
+    description: Names the buckets that would be repaired.
+  diff_mode:
+    support: none
+    description: No setting changes its value.
+seealso:
+  - module: oracle1.minio.heal
+"""
+
+EXAMPLES = r"""
+- name: Repair the bucket settings that a drive missed
+  oracle1.minio.heal_bucket_settings:
+    endpoints: [https://minio1:9001, https://minio2:9001, https://minio3:9001]
+    ca_path: /etc/minio/certs/CAs/ca.crt
+  run_once: true
+"""
+
+RETURN = r"""
+repaired:
+  description: The buckets whose settings were saved again.
+  returned: success
+  type: list
+  elements: str
+problems:
+  description: What could not be compared or repaired, and why.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ansible_collections.oracle1.minio.plugins.module_utils._node import bucket_settings, process
+from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "endpoints": {"type": "list", "elements": "str", "required": True},
+            "ca_path": {"type": "path"},
+            "access_key": {"type": "str", "no_log": False},
+            "secret_key": {"type": "str", "no_log": True},
+        },
+        required_together=[("access_key", "secret_key")],
+        supports_check_mode=True,
+    )
+    params = module.params
+    try:
+        given = params["access_key"], params["secret_key"]
+        repaired, problems = bucket_settings.attempt(
+            [Node(endpoint, params["ca_path"]) for endpoint in params["endpoints"]],
+            given if given[0] else process.account("minio.service"),
+            act=not module.check_mode,
+        )
+    except (OSError, ValueError) as error:
+        module.fail_json(msg=str(error))
+    module.exit_json(changed=bool(repaired), repaired=repaired, problems=problems)
+
+
+if __name__ == "__main__":
+    main()

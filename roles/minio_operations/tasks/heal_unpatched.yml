@@ -1,0 +1,22 @@
+---
+- name: heal_unpatched | Repair outdated bucket settings
+  oracle1.minio.heal_bucket_settings:
+    endpoints: "{{ __minio_nodes | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) | list }}"
+    ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
+    access_key: "{{ __minio_administrator.access_key | default(omit) }}"
+    secret_key: "{{ __minio_administrator.secret_key | default(omit) }}"
+  register: __minio_heal_settings
+  become: true
+  when: inventory_hostname == __minio_heal_unpatched[0]
+
+- name: heal_unpatched | Find the objects that the heal does not see
+  oracle1.minio.pool_content_info:
+    drives: "{{ minio_server_drives | map(attribute='path') | list }}"
+    access_key: "{{ __minio_administrator.access_key | default(omit) }}"
+    secret_key: "{{ __minio_administrator.secret_key | default(omit) }}"
+  register: __minio_heal_content
+  become: true
+  # verify.yml names a drive that is missing.
+  failed_when:
+    - __minio_heal_content is failed
+    - "'format.json' not in __minio_heal_content.msg"

@@ -1,0 +1,221 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""minio-healer beside three real servers without a repair journal, each in its own process."""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+import yaml
+from conftest import ROOT, binary, eventually, execute
+from nodes import ROOT_USER, VERSIONING, Nodes, must, until
+
+from ansible_collections.oracle1.minio.plugins.module_utils._api.heals import Heal
+from ansible_collections.oracle1.minio.plugins.module_utils._node import healer, redundancy
+from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
+
+TAGS = b"<Tagging><TagSet><Tag><Key>team</Key><Value>ocr</Value></Tag></TagSet></Tagging>"
+
+
+class Healers:
+    """The service of each node, from the files that the role installs."""
+
+    def __init__(self, nodes: Nodes) -> None:
+        self.nodes, self.processes = nodes, {}
+        role = yaml.safe_load((ROOT / "roles/minio_server/vars/main.yml").read_text())
+        for name in role["__minio_healer_sources"]:
+            copy = nodes.directory / "module_utils" / name
+            copy.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(ROOT / "plugins/module_utils" / name, copy)
+
+    def directory(self, node: int) -> Path:
+        return self.nodes.directory / f"healer{node}"
+
+    def settings(self, node: int, **more) -> dict:
+        self.directory(node).mkdir(exist_ok=True)
+        return {
+            "endpoint": url(self.nodes, node),
+            "peers": [url(self.nodes, other) for other in self.nodes.all if other != node],
+            "accounts": [["not-created-yet", "its-secret"], ROOT_USER],
+            "directory": str(self.directory(node)),
+            **more,
+        }
+
+    def start(self, *nodes: int) -> None:
+        for node in nodes:
+            path = self.directory(node) / "settings.json"
+            settings = self.settings(node)
+            path.write_text(json.dumps(settings))
+            self.processes[node] = subprocess.Popen(
+                [sys.executable, "-S", "-m", "module_utils._node.healer", path],
+                cwd=self.nodes.directory,
+                env={},
+            )
+
+    def kill(self, *nodes: int) -> None:
+        for node in nodes:
+            self.processes[node].kill()
+            self.processes.pop(node).wait()
+
+    def backlog(self, node: int) -> redundancy.Backlog:
+        return redundancy.of_healer(str(self.directory(node)))
+
+    def idle(self) -> bool:
+        found = [self.backlog(node) for node in self.processes]
+        return all(item.source == "healer" and not item.pending for item in found)
+
+
+def url(nodes: Nodes, node: int) -> str:
+    return f"http://{nodes.address(node)}"
+
+
+@pytest.fixture(scope="module")
+def nodes(tmp_path_factory) -> Iterator[Nodes]:
+    executable = binary("MINIO_UNPATCHED_BINARY", "minio", [])
+    with Nodes(tmp_path_factory.mktemp("healer"), executable=executable) as started:
+        yield started
+
+
+@pytest.fixture
+def healers(nodes) -> Iterator[Healers]:
+    made = Healers(nodes)
+    yield made
+    made.kill(*made.processes)
+    for node in nodes.all:
+        shutil.rmtree(made.directory(node), ignore_errors=True)
+    nodes.start(*(set(nodes.all) - set(nodes.processes)))
+
+
+@pytest.mark.nightly
+def test_missed_changes_are_repaired_although_all_healers_were_killed(nodes, healers):
+    bucket, versioned = nodes.bucket(), nodes.bucket()
+    for number in range(200):
+        must(nodes.put(1, f"{bucket}/deep/{number}", b"old"))
+    healers.start(*nodes.all)
+    until("the first heal", healers.idle)
+    nodes.kill(3)
+    stopped = time.time()
+    for number in range(100):
+        must(nodes.put(1, f"{bucket}/deep/{number}", b"overwritten"))
+        must(nodes.delete(1, f"{bucket}/deep/{100 + number}"))
+        must(nodes.put(1, f"{bucket}/deep/{200 + number}", b"new"))
+    must(nodes.set(1, versioned, "versioning", VERSIONING % b"Enabled"))
+    must(nodes.set(1, versioned, "tagging", TAGS))
+    assert eventually(lambda: all(healers.backlog(node).pending for node in nodes.all))
+    assert abs(healers.backlog(3).since - stopped) < 10
+
+    healers.kill(*nodes.all)
+    nodes.start(3, wait=False)
+    returned = time.monotonic()
+    healers.start(*nodes.all)
+    assert eventually(healers.idle, 120)
+    print(f"300 missed changes were repaired {time.monotonic() - returned:.0f} s after the return")
+
+    healers.kill(1)
+    nodes.kill(1)
+    found = [nodes.get(3, f"{bucket}/deep/{number}") for number in range(300)]
+    assert [answer.body if answer.status == 200 else answer.status for answer in found] == (
+        [b"overwritten"] * 100 + [404] * 100 + [b"new"] * 100
+    )
+    # A server that starts now reads the settings from the drives of nodes 2 and 3.
+    nodes.kill(2)
+    nodes.start(2)
+    for node in (2, 3):
+        assert nodes.get(node, versioned, versioning="").one("Status") == "Enabled"
+        assert nodes.get(node, versioned, tagging="").one("Value") == "ocr"
+
+
+def test_only_outdated_bucket_settings_are_saved_again(nodes):
+    changed, untouched = nodes.bucket(), nodes.bucket()
+    old, other = (
+        nodes.file(3, f"/.minio.sys/buckets{bucket}/.metadata.bin")
+        for bucket in (changed, untouched)
+    )
+    shutil.copytree(old, nodes.directory / "old")
+    must(nodes.set(1, changed, "tagging", TAGS))
+    shutil.rmtree(old)
+    shutil.move(nodes.directory / "old", old)
+    before = (other / "xl.meta").read_bytes()
+    params = {
+        "endpoints": [url(nodes, node) for node in nodes.all],
+        **dict(zip(("access_key", "secret_key"), ROOT_USER)),
+    }
+    results = [execute("heal_bucket_settings", params, check) for check in (True, False, False)]
+    assert [result["repaired"] for result in results] == [[changed[1:]], [changed[1:]], []]
+    assert [result["problems"] for result in results] == [[]] * 3
+    assert nodes.get(3, changed, tagging="").one("Value") == "ocr"
+    assert (other / "xl.meta").read_bytes() == before
+
+
+@pytest.fixture
+def scrubber(healers, monkeypatch) -> healer.Healer:
+    """A healer in this process whose scrub is due."""
+    monkeypatch.setattr(healer, "INTERVAL", 0.2)
+    monkeypatch.setattr(healer, "SOON", 0.0)
+    made = healer.Healer(healer.Settings(**healers.settings(1, repair=False, scrub_days=30)))
+    made.state.scrub_began -= 31 * healer.DAY
+    return made
+
+
+def work(service: healer.Healer, done, seconds: float = 90) -> bool:
+    return eventually(lambda: service.step() or done(), seconds)
+
+
+def test_scrub_repairs_bit_rot_at_its_pace_and_resumes_after_a_restart(nodes, scrubber):
+    first, last = nodes.bucket(), nodes.bucket()
+    parts = []
+    for bucket in (first, last):
+        must(nodes.put(1, f"{bucket}/a/b c", os.urandom(8 * 2**20)))
+        parts.append(next(nodes.file(2, f"{bucket}/a/b c").rglob("part.1")))
+    good = [part.read_bytes() for part in parts]
+    for part, content in zip(parts, good):
+        part.write_bytes(content[:100] + bytes([content[100] ^ 1]) + content[101:])
+    scrubber.state.unscrubbed = [first[1:], "deleted-meanwhile", last[1:]]
+    scrubber.state.scrub_began = time.time()
+    scrubber.settings.scrub_mib_per_second = 1
+    began = time.time()
+    assert work(scrubber, lambda: first[1:] not in scrubber.state.unscrubbed)
+    assert scrubber.job.resumes - began >= 8 and parts[1].read_bytes() != good[1]
+    restarted = healer.Healer(scrubber.settings)
+    assert work(restarted, lambda: restarted.status()["scrubbed"])
+    assert [part.read_bytes() for part in parts] == good
+
+
+def test_unrepairable_object_is_published_until_it_is_repaired(nodes, healers, scrubber):
+    bucket = nodes.bucket()
+    must(nodes.put(1, f"{bucket}/blocked", b"content"))
+    copy = nodes.file(2, f"{bucket}/blocked")
+    shutil.rmtree(copy)
+    copy.write_text("a file where the directory belongs")
+    scrubber.state.unscrubbed, scrubber.state.scrub_began = [bucket[1:]], time.time()
+    assert work(scrubber, lambda: healers.backlog(1).failed)
+    assert healers.backlog(1).problems[0].startswith(f"{bucket[1:]}/blocked: ")
+    copy.unlink()
+    assert work(scrubber, lambda: not healers.backlog(1).failed)
+    assert (copy / "xl.meta").exists() and not healers.backlog(1).pending
+
+
+@pytest.mark.nightly
+def test_healer_does_not_end_the_heal_of_an_operator(nodes, scrubber):
+    bucket = nodes.bucket()
+    # More results than the server keeps, so the operator's heal does not end by itself.
+    for number in range(1010):
+        must(nodes.put(1, f"{bucket}/{number}", b""))
+    node = Node(url(nodes, 1))
+    theirs = Heal(lambda *request: node.heal(*ROOT_USER, *request).json(), "", {"recursive": True})
+    scrubber.settings.repair = True
+    assert work(scrubber, lambda: scrubber.job and scrubber.job.resumes)
+    assert scrubber.job.kind == healer.REPAIR and not scrubber.state.healing
+    assert eventually(lambda: theirs.read()[1]["Summary"] == "finished", 60)
+    assert work(scrubber, lambda: scrubber.state.unscrubbed)
+    assert not scrubber.status()["since"]
+    assert set(scrubber.state.unscrubbed) >= {bucket[1:], "probe"}

@@ -1,0 +1,167 @@
+"""What a rolling restart waits for, by what the nodes say about their repairs."""
+
+from __future__ import annotations
+
+import json
+import time
+
+import pytest
+
+from ansible_collections.oracle1.minio.plugins.module_utils._node import (
+    readiness,
+    redundancy,
+    restart,
+)
+from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Answer, Node
+from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify import (
+    judge_redundancy,
+)
+
+HOSTS = ("minio1", "minio2", "minio3")
+OLD, DOWN = Answer(200), Answer(error="refused")
+
+
+def new(pending: int = 0, failed: int = 0, initializing: bool = False) -> Answer:
+    headers = {redundancy.PENDING: str(pending), redundancy.FAILED: str(failed)}
+    headers.update({redundancy.SINCE: "1800000000"} if pending else {})
+    return Answer(
+        200, {**headers, **({"x-minio-server-status": "offline"} if initializing else {})}
+    )
+
+
+@pytest.fixture
+def cluster(monkeypatch):
+    """Makes the order for minio1 from each node's liveness check. `cluster.heals` counts heals."""
+    clock = [0.0]
+    monkeypatch.setattr(time, "monotonic", lambda: clock[0])
+    monkeypatch.setattr(time, "sleep", lambda seconds: clock.__setitem__(0, clock[0] + seconds))
+    monkeypatch.setattr(restart.Order, "account", ("name", "secret"))
+    monkeypatch.setattr(readiness, "heal", lambda *_: make.heals.append(clock[0]) or [])
+    monkeypatch.setattr(readiness.bucket_settings, "attempt", lambda *_: ([], []))
+    monkeypatch.setattr(redundancy, "record_heal", lambda _began: None)
+
+    def make(*live: Answer, faulty: str = "", **options) -> restart.Order:
+        answers = dict(zip(HOSTS, live))
+        states = {
+            host: "offline"
+            if not answer.status
+            else "initializing"
+            if "x-minio-server-status" in answer.headers
+            else "online"
+            for host, answer in answers.items()
+        }
+        servers = [
+            {
+                "endpoint": f"{host}:9000",
+                "state": state,
+                "drives": [{"state": "faulty" if host == faulty else "ok"}],
+            }
+            for host, state in states.items()
+        ]
+        monkeypatch.setattr(Node, "live", lambda node: answers[node.host])
+        monkeypatch.setattr(
+            Node, "cluster", lambda node: Answer(200 if states[node.host] == "online" else 503)
+        )
+        monkeypatch.setattr(
+            Node,
+            "maintenance",
+            lambda _node, ignore_repairs=False: Answer(200 if ignore_repairs else 412),
+        )
+        monkeypatch.setattr(Node, "info", lambda *_: ({"servers": servers}, ""))
+        own, *peers = (f"http://{host}:9000" for host in HOSTS)
+        return restart.Order("", own, None, "", "", None, 60, 60, peers, **options)
+
+    make.heals = []
+    return make
+
+
+@pytest.mark.parametrize(
+    ("live", "options", "heals"),
+    [
+        ((new(), new(), new()), {}, []),
+        ((OLD, OLD, OLD), {}, [0]),
+        ((new(1, initializing=True), OLD, OLD), {}, [0]),
+        ((new(1, initializing=True), new(), new()), {}, []),
+        ((new(initializing=True), new(5), new()), {}, [readiness.BRIEFLY]),
+        ((new(), new(5), DOWN), {}, [readiness.BRIEFLY]),
+        ((new(), new(5), new()), {"faulty": "minio3"}, [readiness.BRIEFLY]),
+    ],
+    ids=["patched", "unpatched", "upgrade", "initializing", "stuck", "node down", "drive down"],
+)
+def test_heal_runs_only_where_the_journals_are_not_enough(cluster, live, options, heals):
+    assert readiness.restore_redundancy(cluster(*live, **options), 3600) == ""
+    assert cluster.heals == heals
+
+
+def test_backlog_that_does_not_shrink_stops_the_run(cluster):
+    with pytest.raises(restart.NotServing, match=r"minio2: 5 repairs are pending \(since 2027-01"):
+        readiness.restore_redundancy(cluster(new(), new(5), new()), 100)
+
+
+def test_failed_repairs_are_a_warning(cluster):
+    assert "3 objects" in readiness.restore_redundancy(cluster(new(0, 1), new(0, 2), new()), 100)
+
+
+@pytest.mark.parametrize(("before", "heals"), [(OLD, [0]), (new(), [])], ids=["update", "restart"])
+def test_update_to_the_patched_server_ends_with_a_heal(cluster, monkeypatch, before, heals):
+    order = cluster(before, new(), new())
+    monkeypatch.setattr(restart, "act", lambda *_: cluster(new(), new(), new()))
+    monkeypatch.setattr(restart, "wait", lambda *_: "serving")
+    params = {"state": "restarted", "guard": False, "settle": 0, "heal_timeout": 9, "log_lines": 0}
+    readiness.reach(order, "restarted", type("Unit", (), {"invocation": ""}), params)
+    assert cluster.heals == heals
+
+
+@pytest.mark.parametrize(
+    ("live", "options", "refusal"),
+    [
+        ((new(), new(5), new()), {}, "lack redundancy"),
+        ((new(), new(5), new()), {"waiting": ("minio3",)}, "lack redundancy"),
+        ((new(), new(5), new()), {"faulty": "minio3"}, "lack redundancy"),
+        ((new(), new(5), DOWN), {"faulty": "minio1"}, "write quorum"),
+        ((new(), new(5), new()), {"faulty": "minio1"}, ""),
+        ((new(5), new(), new(1, initializing=True)), {"waiting": ("minio3",)}, ""),
+        ((new(), new(5), new()), {"allow_down": True}, "lack redundancy"),
+        ((new(), new(5), DOWN), {"allow_down": True}, ""),
+        ((new(), new(5), new()), {"pools_differ": True}, ""),
+    ],
+    ids=[
+        "pending",
+        "waited before",
+        "other drive",
+        "node down",
+        "own drive",
+        "initializing peer",
+        "none down",
+        "allowed down",
+        "pools differ",
+    ],
+)
+def test_guard_refuses_while_repairs_are_pending(cluster, live, options, refusal):
+    order = cluster(*live, **options)
+    if refusal:
+        with pytest.raises(restart.RestartRefused, match=refusal):
+            restart.guard(order, None)
+    else:
+        restart.guard(order, None)
+
+
+@pytest.mark.parametrize(
+    ("live", "status", "ok", "detail"),
+    [
+        (new(), {"since": 5}, True, "no repair is pending"),
+        (new(7), None, False, "minio1: 7 repairs are pending (since 2027-01-15 08:00:00 UTC)"),
+        (new(0, 1), {"failed": ["b/k: why"]}, False, "minio1: 2 objects cannot be repaired"),
+        (OLD, {}, True, "no repair is pending"),
+        (OLD, {"since": 60, "reason": "why"}, False, "minio1: why (since 1970-01-01 00:01:00 UTC)"),
+        (OLD, {"checked": 60}, False, "minio1: minio-healer.service does not run"),
+        (OLD, None, True, "not tracked on minio1"),
+    ],
+)
+def test_verify_is_red_while_objects_lack_redundancy(cluster, tmp_path, live, status, ok, detail):
+    if status is not None:
+        idle = {"since": 0, "reason": "", "failed": [], "checked": time.time()}
+        (tmp_path / redundancy.STATUS).write_text(json.dumps({**idle, **status}))
+    found = redundancy.of_node(cluster(live).node, str(tmp_path))
+    check = judge_redundancy({"minio1": {"redundancy": found.as_result()}})
+    assert check["ok"] == ok and check["detail"].startswith(detail)
