@@ -19,7 +19,7 @@ Nothing is done while a second server does not answer, and never to two at once.
 
 On a balancer it also keeps requests from servers that come back: one that has refused gets none until it has said for long enough that
 it has its write quorum. A server that starts looks for its peers' drives once, and those of peers that start with it only seconds later;
-until then it takes objects for missing that are on them. It keeps requests from servers that cannot reach a peer while another server
+until then it takes objects for missing that are on them. The patched server connects them at once, and waits less. It keeps requests from servers that cannot reach a peer while another server
 reaches all, because they wait for that peer. And it keeps requests from the one server whose clock differs from all others', by the dates
 of its answers: such a server refuses signed requests, or gives its writes a time that makes them older than what they replace.
 
@@ -63,6 +63,8 @@ REST = 60.0
 GRACE = 20.0
 # Times in a row that a server must have been parted from a peer until it gets no requests: the others may notice later that a host is gone.
 PARTED = 3
+# Times in a row that the patched server must have answered well, at most. It is known by a header of its liveness check.
+PATCHED_SETTLE, PATCHED = 5, b"\nx-minio-repair-pending:"
 # Questions on one connection, because a TLS handshake costs forty times as much as a question. A server that takes no new connections is
 # ill, too, so it must not be many.
 QUESTIONS = 10
@@ -74,6 +76,7 @@ PULSE = 0.2
 LISTENERS = 500
 # Seconds for which a node's view counts, two rounds: one that thaws tells its old view first.
 FRESH = 7.0
+LIVE, CLUSTER = "/minio/health/live", "/minio/health/cluster"
 TABLE = "inet minio_watchdog"
 # The watchdog's own questions pass the fence by this mark.
 MARK = 0x6D696E
@@ -85,11 +88,15 @@ UNREACHABLE = (errno.EHOSTUNREACH, errno.ENETUNREACH, errno.EHOSTDOWN, errno.ETI
 
 
 class Answer(NamedTuple):
-    """What a server says: its kind, its HTTP status (0: none), and the seconds by which its clock is ahead of this host's monotonic one."""
+    """What a server says: its kind, its HTTP status (0: none), and the seconds by which its clock is ahead of this host's monotonic one.
+
+    `patched`: whether it is the patched server; None if this answer cannot tell.
+    """
 
     kind: str
     status: int = 0
     ahead: float | None = None
+    patched: bool | None = None
 
 
 @dataclass
@@ -103,6 +110,12 @@ class Track:
     alone: int = 0
     good: int = 0
     parted: int = 0
+    # None until the process that runs now has answered a liveness check.
+    patched: bool | None = None
+
+    def has_answered(self, times: int) -> bool:
+        """Whether it has answered well so often in a row, or often enough for the patched server."""
+        return self.good >= (min(times, PATCHED_SETTLE) if self.patched else times)
 
 
 @dataclass
@@ -136,6 +149,8 @@ class Watch:
         for name, answer in answers.items():
             track = self.tracks.setdefault(name, Track())
             track.last = answer.kind
+            if answer.kind != ANSWERS or answer.patched is not None:
+                track.patched = answer.patched
             track.silent = track.silent + 1 if answer.kind in (SILENT, GONE) else 0
             track.gone = track.gone + 1 if answer.kind == GONE else 0
             # Only while all others answer: else this host may be the one that is cut off.
@@ -145,7 +160,9 @@ class Watch:
             down = answer.kind == REFUSES or track.silent >= self.settings["kill_after"]
             if (down or name == self.astray) and name not in drained:
                 self.away.add(name)
-            elif name in drained or (name in self.away and track.good >= self.settings["settle"]):
+            elif name in drained or (
+                name in self.away and track.has_answered(self.settings["settle"])
+            ):
                 self.away.discard(name)
         self.agreed = False
 
@@ -223,7 +240,7 @@ class Watch:
             )
             return (
                 ("lift", self.fenced)
-                if needless or track.good >= self.settings["lift_after"]
+                if needless or track.has_answered(self.settings["lift_after"])
                 else ("", "")
             )
         name, alone = max(
@@ -287,8 +304,9 @@ def ask(
             f"GET {path} HTTP/1.1\r\nHost: {bracketed(server['address'])}\r\n\r\n".encode()
         )
         head = link.recv(4096)
+        patched = PATCHED in head.lower() if path == LIVE else None
         answer = (
-            Answer(ANSWERS, int(head.split()[1]), clock(head))
+            Answer(ANSWERS, int(head.split()[1]), clock(head), patched)
             if head.startswith(b"HTTP/")
             else Answer(REFUSES)
         )
@@ -640,11 +658,12 @@ def look(
     def question(name: str) -> Answer:
         # Who is fenced or was away must be of use again, as far as this host can tell, before it gets requests.
         useful = not own if name == watch.fenced else balancer and name in watch.away
+        known = watch.tracks.get(name, Track()).patched is not None
         timeout = PULSE if name in peers and peers[name].gone else settings["timeout"]
         return ask(
             servers[name],
             timeout,
-            "/minio/health/cluster" if useful else "/minio/health/live",
+            CLUSTER if useful and known else LIVE,
             settings["tls"],
             watch.links[name],
         )
@@ -712,9 +731,7 @@ def leave_out(watch: Watch, wanted: set[str]) -> None:
             if watch.tracks.get(name, Track()).parted
             else "refuses"
         )
-        say(
-            f"{name} {why}: it gets no requests until it has said {watch.settings['settle']} times that it has its write quorum"
-        )
+        say(f"{name} {why}: it gets no requests until it has had its write quorum for some seconds")
     for name in sorted(watch.left_out - wanted):
         os.unlink(os.path.join(watch.settings["returning"], name))
         say(f"{name} gets requests again")

@@ -18,7 +18,7 @@ __minio_watchdog_fence_after: 4
 # Times in a row that a fenced server must have answered until nodes speak with it again. Its own node kills it before.
 __minio_watchdog_lift_after: 5
 # Times in a row, once a second, that a server that was fenced or has refused must have said that it has its write quorum until a
-# balancer sends it requests again.
+# balancer sends it requests again. The patched server needs 5.
 __minio_watchdog_settle: 17
 # Seconds by which the clock of one server may differ from all others' until balancers send it no requests; 0 for any. Not below 5: the
 # answers' dates have whole seconds, and some arrive late.

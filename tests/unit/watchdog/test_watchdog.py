@@ -322,6 +322,18 @@ def test_servers_that_wait_for_a_peer_get_no_requests_while_another_reaches_all(
     assert watch.returning([], PAIRS) == set()
 
 
+@pytest.mark.parametrize(("patched", "rounds"), [(True, watchdog.PATCHED_SETTLE), (False, 17)])
+def test_patched_server_gets_requests_sooner_after_its_return(patched, rounds):
+    watch = watchdog.Watch({**SETTINGS, "own": None, "settle": 17})
+    # Before the outage it ran the other release.
+    for answer in (A._replace(patched=not patched), R, A._replace(patched=patched), ILL):
+        watch.note(dict(zip(NAMES, (A, A, answer))))
+    for _round in range(rounds):
+        assert watch.returning([], PAIRS) == {"minio3"}
+        watch.note(dict(zip(NAMES, (A, A, A))))
+    assert watch.returning([], PAIRS) == set()
+
+
 def told(*clocks):
     """Healthy answers of minio1, minio2 and minio3 whose clocks are ahead by so many seconds; None for an answer without a date."""
     return tuple(A._replace(ahead=ahead) for ahead in clocks)
@@ -395,7 +407,7 @@ def test_nginx_finds_a_file_for_each_server_that_is_left_out(tmp_path, capsys):
     watchdog.leave_out(watch, {"minio3"})
     assert capsys.readouterr().out.splitlines() == [
         *(
-            f"{name} refuses: it gets no requests until it has said 5 times that it has its write quorum"
+            f"{name} refuses: it gets no requests until it has had its write quorum for some seconds"
             for name in ("minio2", "minio3")
         ),
         "minio2 gets requests again",
