@@ -14,8 +14,8 @@ from conftest import BALANCER, LAB, MONITOR, ROOT, authority_file, secret
 sys.path.insert(0, str(ROOT / "docs"))
 import dashboards  # noqa: E402
 
-# What other tests leave behind for a while: a heal that met a stopped node, and messages from before anybody listened here.
-QUIET = {"", "MinioDriveHealing", "MinioHealFailing", "AlertmanagerNotDelivering"}
+# What other tests leave behind for a while: a drive that heals, and messages from before anybody listened here.
+QUIET = {"", "MinioDriveHealing", "AlertmanagerNotDelivering"}
 
 
 class Prometheus(dashboards.Prometheus):

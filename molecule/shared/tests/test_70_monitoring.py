@@ -27,7 +27,7 @@ TARGETS = {
 }
 # Series that exist only when something has happened; every other one that a rule reads must be there.
 ONLY_WHEN_IT_HAPPENS = re.compile(
-    r"minio_(s3_requests_5xx_errors_total|heal_objects_errors_total|(bucket|cluster)_replication_last_minute_failed_count|node_replication_link_online"
+    r"minio_(s3_requests_5xx_errors_total|(bucket|cluster)_replication_last_minute_failed_count|node_replication_link_online"
     r"|node_tier_requests_failure)|oracle1_minio_(backup|drift)_|minio:cluster:days_until_full|minio-bucket-requests"
 )
 

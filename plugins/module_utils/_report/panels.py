@@ -38,7 +38,7 @@ METRIC = re.compile(r"([a-zA-Z_:][a-zA-Z0-9_:]*)@([a-z]+)(?:\{([^}]*)\})?")
 SELDOM = {
     "minio_s3_requests_5xx_errors_total": "the first answer of class 5xx",
     "minio_s3_requests_canceled_total": "the first request that its client gives up",
-    "minio_heal_objects_errors_total": "the first object that cannot be healed",
+    "oracle1_minio_scrub_finished_timestamp_seconds": "the first deep scrub",
     "minio_heal_objects_heal_total": "the first object that is healed",
     "minio_bucket_requests_5xx_errors_total": "the first answer of class 5xx for a bucket",
     "minio_node_tier_requests_success": "the first request to a remote tier, on a server with an audit log",
@@ -204,6 +204,15 @@ OVERVIEW = Board(
                 steps=ANY_IS_ORANGE,
                 says="Drives that get their data back.",
                 advice="Wait until they have finished. Do no maintenance until then.",
+            ),
+            stat(
+                "Redundancy reduced for",
+                "s",
+                "time() - min(oracle1_minio_repair_pending_since_timestamp_seconds@hosts > 0) "
+                "or max(oracle1_minio_repair_pending@hosts) * 0",
+                steps=((1, "orange"), (300, "red")),
+                says="Age of the oldest change that a drive still lacks. 0 means full redundancy.",
+                advice="Do no maintenance until it is 0. See the alert MinioRedundancyReduced.",
             ),
             stat(
                 "Capacity used",
@@ -972,15 +981,28 @@ BACKGROUND = Board(
                 seldom=SELDOM["minio_heal_objects_heal_total"],
             ),
             Panel(
+                "Pending repairs",
+                "none",
+                {"{{node}}": "oracle1_minio_repair_pending@host"},
+                says="Changes that a drive has missed, by the node that repairs them. A release "
+                "without the integrity patches shows 1 for any number.",
+                advice="See the alert MinioRedundancyReduced.",
+                steps=ANY_IS_ORANGE,
+            ),
+            Panel(
                 "Not healed",
-                "ops",
-                {
-                    "{{server}}": "sum by (server) (rate(minio_heal_objects_errors_total@cluster[rate]))"
-                },
-                says="Objects that could not be repaired.",
+                "none",
+                {"{{node}}": "oracle1_minio_repair_failed@host"},
+                says="Objects that cannot be repaired.",
                 advice="See the alert MinioHealFailing.",
-                steps=((0.001, "red"),),
-                seldom=SELDOM["minio_heal_objects_errors_total"],
+                steps=ANY_IS_RED,
+            ),
+            stat(
+                "Since the last deep scrub",
+                "s",
+                "time() - max(oracle1_minio_scrub_finished_timestamp_seconds@hosts)",
+                says="Time since the checksums of all objects were last verified.",
+                seldom=SELDOM["oracle1_minio_scrub_finished_timestamp_seconds"],
             ),
             Panel(
                 "Since the last healing",

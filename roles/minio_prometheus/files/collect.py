@@ -6,7 +6,8 @@
     collect.py CONFIG OUTPUT
 
 CONFIG is JSON: {"served": {endpoint: "host:port"}, "files": {endpoint: path}, "upstreams": {node: url}, "health": url or "",
-"nginx": url of its stub_status or "", "minio": url of this host's server or "", "ca_file": path or "", "server_name": str, "unit": "minio.service" or ""}.
+"nginx": url of its stub_status or "", "minio": url of this host's server or "", "ca_file": path or "", "server_name": str, "unit": "minio.service" or "",
+"healer": path of minio-healer's status or ""}.
 Standard library only.
 """
 
@@ -22,10 +23,13 @@ import ssl
 import subprocess
 import sys
 import tempfile
+import time
 import urllib.request
 from urllib.parse import urlsplit
 
 TIMEOUT = 3
+# Seconds after which minio-healer counts as stopped, as in module_utils/_node/redundancy.py.
+STALE = 300
 # Validity of an X.509 certificate: a sequence of two times, each UTCTime (0x17) or GeneralizedTime (0x18).
 VALIDITY = re.compile(
     rb"\x30[\x1e-\x22](?:\x17\x0d\d{12}Z|\x18\x0f\d{14}Z)(?:\x17\x0d(\d{12}Z)|\x18\x0f(\d{14}Z))"
@@ -40,6 +44,10 @@ HELP = {
     "oracle1_minio_environment_info": "Checksum of the MINIO_* variables of the running server, secrets left out.",
     "oracle1_minio_requests_limit": "How many S3 requests the server takes at once. It answers more with status 429.",
     "oracle1_minio_requests_free": "How many more it would take now.",
+    "oracle1_minio_repair_pending": "Repairs that this node has to do until objects have their redundancy. 1 for any number without the integrity patches.",
+    "oracle1_minio_repair_pending_since_timestamp_seconds": "Time of the oldest of them, in seconds since 1970; 0 if there is none.",
+    "oracle1_minio_repair_failed": "Objects that this node cannot repair.",
+    "oracle1_minio_scrub_finished_timestamp_seconds": "End of the last deep scrub, in seconds since 1970.",
     "nginx_up": "Whether nginx says what it counts.",
     "nginx_connections_accepted_total": "Connections of clients that nginx has accepted.",
     "nginx_connections_handled_total": "Connections of clients that it has not dropped.",
@@ -137,6 +145,38 @@ def places(config: dict) -> list[tuple[str, dict, float]]:
     ]
 
 
+def repairs(config: dict) -> list[tuple[str, dict, float]]:
+    """Whether objects lack redundancy: from the patched server's headers, else from minio-healer."""
+    answer = answered(
+        config["minio"] + "minio/health/live", config["ca_file"], config["server_name"]
+    )
+    found = {
+        name.lower(): float(value)
+        for name, value in re.findall(r"(?im)^X-Minio-Repair-(Pending|Since|Failed): (\d+)", answer)
+    }
+    try:
+        with open(config.get("healer", ""), encoding="utf-8") as file:
+            healer = json.load(file)
+    except (OSError, ValueError):
+        healer = {}
+    if healer and not found:
+        # A healer that has stopped may have missed an outage.
+        since = healer["since"] or (
+            healer["checked"] if time.time() - healer["checked"] > STALE else 0
+        )
+        found = {"pending": float(bool(since)), "since": since}
+    if not found:
+        return []
+    values = {
+        "repair_pending": found["pending"],
+        "repair_pending_since_timestamp_seconds": found.get("since", 0),
+        "repair_failed": found.get("failed", 0) + len(healer.get("failed", [])),
+    }
+    if healer.get("scrubbed"):
+        values["scrub_finished_timestamp_seconds"] = healer["scrubbed"]
+    return [(f"oracle1_minio_{name}", {}, value) for name, value in values.items()]
+
+
 def counted(url: str) -> list[tuple[str, dict, float]]:
     """What nginx counts."""
     try:
@@ -200,7 +240,7 @@ def samples(config: dict) -> list[tuple[str, dict, float]]:
     if config["nginx"]:
         found += counted(config["nginx"])
     if config["minio"]:
-        found += places(config)
+        found += places(config) + repairs(config)
     if config["unit"]:
         checksum = environment(config["unit"])
         if checksum:

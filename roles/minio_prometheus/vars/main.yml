@@ -168,6 +168,7 @@ __minio_prometheus_collected:
   ca_file: "{{ __minio_ca_file if __minio_tls else '' }}"
   server_name: "{{ minio_tls_shared_name }}"
   unit: "{{ 'minio.service' if __minio_is_server else '' }}"
+  healer: "{{ __minio_healer_state_dir ~ '/status.json' if __minio_is_server else '' }}"
 
 # What each service is started with.
 __minio_prometheus_service:

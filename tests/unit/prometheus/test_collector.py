@@ -11,6 +11,7 @@ import json
 import ssl
 import subprocess
 import threading
+import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
@@ -87,6 +88,9 @@ class Answer(BaseHTTPRequestHandler):
         if self.path == "/":
             self.send_header("X-Ratelimit-Limit", "800")
             self.send_header("X-Ratelimit-Remaining", "0")
+        if self.path == "/patched/minio/health/live":
+            for name, value in {"Pending": "7", "Since": "1800000000", "Failed": "2"}.items():
+                self.send_header(f"X-Minio-Repair-{name}", value)
         self.end_headers()
 
     def log_message(self, *_words) -> None:
@@ -145,6 +149,36 @@ def test_a_server_says_how_many_requests_it_takes(listener):
         ("oracle1_minio_requests_free", {}, 0),
     ]
     assert collect.samples({**config, "minio": "https://127.0.0.1:1/"}) == []
+
+
+@pytest.mark.parametrize(
+    ("path", "healer", "values"),
+    [
+        ("/patched/", None, [7, 1800000000, 2]),
+        ("/patched/", {"since": 5, "failed": ["b/k"], "scrubbed": 9}, [7, 1800000000, 3, 9]),
+        ("/", {}, [0, 0, 0]),
+        ("/", {"since": 5}, [1, 5, 0]),
+        ("/", {"checked": 60}, [1, 60, 0]),
+        ("/", None, []),
+    ],
+    ids=["patched", "patched and scrubbed", "idle", "outage", "healer stopped", "no healer"],
+)
+def test_pending_repairs_come_from_the_server_or_the_healer(
+    listener, tmp_path, path, healer, values
+):
+    status = tmp_path / "status.json"
+    if healer is not None:
+        status.write_text(json.dumps({"since": 0, "failed": [], "checked": time.time(), **healer}))
+    found = collect.repairs(
+        {
+            "minio": f"https://127.0.0.1:{listener[0]}{path}",
+            "ca_file": listener[1],
+            "server_name": "localhost",
+            "healer": str(status),
+        }
+    )
+    assert [value for _name, _labels, value in found] == values
+    assert {name for name, _labels, _value in found} <= set(collect.HELP)
 
 
 def test_what_cannot_be_read_is_said_and_stops_nothing_else(tmp_path):

@@ -70,6 +70,7 @@ STATUS = "minio_cluster_health_erasure_set_status" + c("minio-cluster", pool="0"
 FREE = "minio_cluster_capacity_usable_free_bytes" + c("minio-cluster")
 TOTAL = "minio_cluster_capacity_usable_total_bytes" + c("minio-cluster")
 HEALING = "minio_cluster_health_erasure_set_healing_drives" + c("minio-cluster", pool="0", set="0")
+SINCE = "oracle1_minio_repair_pending_since_timestamp_seconds"
 PUTS, PUT_ERRORS = (
     f"minio_s3_requests_{name}" + c("minio-node", node="minio1", api="putobject")
     for name in ("total", "5xx_errors_total")
@@ -89,13 +90,16 @@ CASES: dict[str, Case] = {
     ),
     "MinioDriveHealing": Case({HEALING: (0, 1)}, labels=SET),
     "MinioHealBacklog": Case({HEALING: (0, 1)}, labels=SET, step=600),
+    "MinioRedundancyReduced": Case(
+        {SINCE + c("node", node="minio1"): (0, 1_800_000_000)},
+        steady={SINCE + c("node", node="minio2"): 0},
+        labels={"cluster": "one"},
+    ),
+    # The server counts heal errors during every outage, also if they are repaired afterwards.
     "MinioHealFailing": Case(
-        counters={
-            "minio_heal_objects_errors_total"
-            + c("minio-cluster", server="minio1:9000", type="object"): (0, 2)
-        },
-        labels={"cluster": "one", "server": "minio1:9000"},
-        window=1800,
+        {"oracle1_minio_repair_failed" + c("node", node="minio1"): (0, 2)},
+        counters={"minio_heal_objects_errors_total" + c("minio-cluster", server="a"): (2, 2)},
+        labels={"cluster": "one", "node": "minio1"},
     ),
     "MinioQuorumMarginGone": Case({ONLINE: (3, 2)}, steady={QUORUM: 2}, labels=SET),
     "MinioWriteQuorumLost": Case({ONLINE: (2, 1), STATUS: (1, 0)}, steady={QUORUM: 2}, labels=SET),
