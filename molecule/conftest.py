@@ -7,6 +7,7 @@ import hashlib
 import json
 import os
 import platform
+import re
 import shlex
 import signal
 import socket
@@ -191,8 +192,26 @@ def drained() -> set[str]:
     return {name for folder in folders for name in folder.stdout.split()}
 
 
-def settled(node: str, seconds: float = 17) -> bool:
+def journal(node: str) -> int | None:
+    """The repairs in the journal of the node's server; None if it has none, or is down."""
+    url = f"https://{node}:{API}/minio/health/live"
+    head = ssh(node, "curl", "-si", "--cacert", "/etc/minio/certs/CAs/ca.crt", url).stdout
+    found = re.search(r"(?im)^x-minio-repair-pending: (\d+)", head)
+    return int(found[1]) if found else None
+
+
+def repaired() -> bool:
+    """Whether no server, or for a release without a journal no healer, has repairs to do."""
+    status = "/var/lib/minio-healer/status.json"
+    return not any(
+        json.loads(ssh(node, "cat", status).stdout)["since"] if pending is None else pending
+        for node, pending in zip(NODES, map(journal, NODES))
+    )
+
+
+def settled(node: str) -> bool:
     """Whether the node's server has been ready for so long that it has looked for all of its peers' drives."""
+    seconds = 17 if journal(node) is None else 2
     shown = ssh(
         node,
         "systemctl",

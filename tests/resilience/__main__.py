@@ -12,6 +12,7 @@ writes the page again. Fails when a row lost something, is worse than its aim, o
 from __future__ import annotations
 
 import argparse
+import itertools
 import sys
 from pathlib import Path
 
@@ -54,6 +55,9 @@ def main() -> int:
     )
     parser.add_argument("--repeat", type=int, default=1)
     parser.add_argument("--resume", action="store_true", help="count the runs that are in the file")
+    parser.add_argument(
+        "--fresh", action="store_true", help="first forget the runs of these rows in all layouts"
+    )
     parser.add_argument("--render", action="store_true", help="run nothing")
     parser.add_argument("--output", type=Path, default=ROOT / "docs/resilience.json")
     arguments = parser.parse_args()
@@ -76,6 +80,9 @@ def main() -> int:
     cluster.state.mkdir(parents=True, exist_ok=True)
     if arguments.converge and not arguments.render:
         cluster.play("deploy")
+    for row in wanted if arguments.fresh else []:
+        for mode, shared in itertools.product(("plain", "retries"), (False, True)):
+            results.forget(arguments.output, row.name, mode, shared)
     bad = 0
     for row in [] if arguments.render else wanted:
         for mode in arguments.modes.split(","):

@@ -12,9 +12,8 @@ import ssl
 import subprocess
 import sys
 import time
-import urllib.error
 import urllib.request
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Callable
@@ -28,8 +27,9 @@ from tests.resilience.settings import Settings
 
 ROOT = Path(__file__).resolve().parents[2]
 DRIVE = "/mnt/minio/drive1"
-# A node serves everything again this long after its server was ready (docs/contributing/internals.md).
-SETTLE = 17
+# A node serves everything again this long after its server was ready, and the patched server (docs/contributing/internals.md).
+SETTLE, PATCHED_SETTLE = 17, 2
+HEALER = "/var/lib/minio-healer"
 
 
 @dataclass(frozen=True)
@@ -124,17 +124,33 @@ class Cluster:
 
     # -- health ---------------------------------------------------------------------------------
 
-    def healthy(self, node: str) -> bool:
-        """Whether the node itself says that every erasure set has its write quorum."""
+    def health(self, node: str, check: str) -> Mapping[str, str] | None:
+        """The headers of a health check of the node; None unless it answers 200."""
         try:
             with urllib.request.urlopen(
-                f"https://{self.address(node)}:9001/minio/health/cluster",
+                f"https://{self.address(node)}:9001/minio/health/{check}",
                 timeout=5,
                 context=ssl.create_default_context(cafile=authority_file()),
             ) as answer:
-                return answer.status == 200
-        except (OSError, urllib.error.URLError):
-            return False
+                return answer.headers
+        except OSError:
+            return None
+
+    def healthy(self, node: str) -> bool:
+        """Whether the node itself says that every erasure set has its write quorum."""
+        return self.health(node, "cluster") is not None
+
+    def journal(self, node: str) -> int | None:
+        """The repairs in the journal of the node's server; None if it has none, or is down."""
+        pending = (self.health(node, "live") or {}).get("X-Minio-Repair-Pending")
+        return None if pending is None else int(pending)
+
+    def repairing(self, node: str) -> bool:
+        """Whether the node's server, or else its healer, has repairs to do."""
+        pending = self.journal(node)
+        if pending is None:
+            return bool(json.loads(self.on(node, "cat", f"{HEALER}/status.json"))["since"])
+        return pending > 0
 
     def settled(self, node: str) -> bool:
         """Whether the node's server has been ready for so long that it has looked for all of its peers' drives."""
@@ -145,11 +161,9 @@ class Cluster:
             "systemctl show minio -p ActiveState -p ActiveEnterTimestampMonotonic --value; cat /proc/uptime",
             ok=False,
         ).split()
-        return (
-            "active" in shown
-            and float(shown[-2]) - int(next(word for word in shown if word.isdigit())) / 1e6
-            >= SETTLE
-        )
+        return "active" in shown and float(shown[-2]) - int(
+            next(word for word in shown if word.isdigit())
+        ) / 1e6 >= (SETTLE if self.journal(node) is None else PATCHED_SETTLE)
 
     def fenced(self, host: str) -> bool:
         """Whether the host's watchdog keeps it from a node."""
@@ -283,20 +297,30 @@ class Cluster:
             self.on(node, "find", f"{DRIVE}/{bucket}", "-name", "xl.meta", ok=False).splitlines()
         )
 
-    def heal(self, bucket: str, objects: int, seconds: float = 180) -> float | None:
-        """Let the cluster look at every object; seconds until every drive holds the same ones, None when that takes too long."""
-
-        def alike() -> bool:
-            first, *others = [self.copies(node, bucket) for node in self.nodes]
-            return len(first) >= objects and all(other == first for other in others)
-
+    def wait_repaired(self, seconds: float = 180) -> float | None:
+        """Seconds until no node has repairs to do, without any help; None when that takes too long."""
         begin = time.monotonic()
-        self.mc("admin", "heal", "--recursive", f"oracle1/{bucket}", ok=False)
-        while not alike():
+        while any(self.repairing(node) for node in self.nodes):
             if time.monotonic() - begin > seconds:
                 return None
             time.sleep(1)
         return time.monotonic() - begin
+
+    @contextlib.contextmanager
+    def without(self, node: str) -> Iterator[None]:
+        """The node's server is stopped, so reads depend on all other drives."""
+        self.on(node, "systemctl", "stop", "minio")
+        try:
+            yield
+        finally:
+            self.on(node, "systemctl", "start", "minio")
+            self.wait_whole()
+
+    def make_scrub_due(self) -> None:
+        """Let the healer believe that its last scrub began in 1970."""
+        edit = f"""sed -i 's/"scrub_began": [0-9.]*/"scrub_began": 0/' {HEALER}/state.json"""
+        script = f"systemctl stop minio-healer && {edit} && systemctl start minio-healer"
+        self.on(self.nodes[0], "sh", "-c", script)
 
     # -- playbooks ------------------------------------------------------------------------------
 

@@ -150,23 +150,37 @@ def render(path: Path) -> None:
 
 
 def summary(measured: list[dict[str, Any]]) -> str:
-    """What users should expect: the rows that are told them, without retries, as in the sample inventory if that was measured."""
-    table = ["| event | failed requests | longest pause |", "|---|---|---|"]
-    for row in ROWS:
-        runs = [run for run in measured if (run["row"], run["mode"]) == (row.name, "plain")]
-        if not row.told or not runs:
+    """What users should expect: for each event the worst figures of all its rows and layouts."""
+    table = [
+        "| event | failed requests | with retries | longest pause | wrong answers | lost objects |",
+        "|---|---|---|---|---|---|",
+    ]
+    for event in dict.fromkeys(row.told for row in ROWS if row.told):
+        names = {row.name for row in ROWS if row.told == event}
+        runs = [run for run in measured if run["row"] in names]
+        if not runs:
             continue
-        runs = [run for run in runs if run.get("shared")] or runs
-        failed, requests = (
-            sum(
-                run["report"]["requests"] if whole else sum(run["report"]["failed"].values())
-                for run in runs
-            )
-            for whole in (False, True)
-        )
-        pause = max(run["report"]["gap"] for run in runs)
-        table.append(f"| {row.told} | {failed} of {requests} | {pause:.1f} s |")
+        reports = [run["report"] for run in runs]
+        cells = [
+            event,
+            *(count_failed(worst(runs, mode)) for mode in ("plain", "retries")),
+            f"{max(report['gap'] for report in reports):.1f} s",
+            sum(sum(report["wrong"].values()) for report in reports),
+            sum(len(report["lost"]) + len(report["returned"]) for report in reports),
+        ]
+        table.append("| " + " | ".join(str(cell) for cell in cells) + " |")
     return "\n".join(table) + "\n"
+
+
+def worst(runs: list[dict[str, Any]], mode: str) -> list[dict[str, Any]]:
+    """The runs of the row and layout in which the largest share of the requests failed."""
+
+    def share(group: list[dict[str, Any]]) -> float:
+        failed = sum(sum(run["report"]["failed"].values()) for run in group)
+        return failed / max(1, sum(run["report"]["requests"] for run in group))
+
+    kinds = sorted({kind(run) for run in runs if run["mode"] == mode})
+    return max(([run for run in runs if kind(run) == one] for one in kinds), key=share, default=[])
 
 
 def tables(measured: list[dict[str, Any]]) -> str:

@@ -44,7 +44,7 @@ class Row:
     balancer is gone, or all wait. `act` is None where the scenario `topology` does it, on more hosts than the lab has.
 
     `known` is how many failures a run may have all the same: what the server or the balancer cannot do better.
-    `told` is what docs/resilience.md calls the rows that matter to users.
+    `told` is what docs/resilience.md calls the event; it shows the worst of the rows with the same text.
     `fenced` is whether the watchdog fences, `release` what the cluster runs before, `clock` whether its clocks can be moved.
     """
 
@@ -59,7 +59,6 @@ class Row:
     fenced: bool = False
     clock: bool = False
     release: str = NEW
-    heals: bool = True
 
 
 # -- nothing, and nodes that go away --------------------------------------------------------------
@@ -91,13 +90,12 @@ def power_off_entrance(cluster: Cluster, load: Load) -> Iterator[None]:
 
 
 def reboots(cluster: Cluster, _load: Load) -> Iterator[None]:
-    """Somebody reboots one host after the other, as docs/operations.md says."""
+    """Somebody reboots one host a minute after the other, as automatic updates do."""
     for host in cluster.nodes:
         cluster.on(host, "systemctl", "poweroff", ok=False)
         cluster.docker("wait", host)
         start(cluster, host)
-        cluster.wait_whole()
-        cluster.play("heal")
+        time.sleep(60)
     yield
 
 
@@ -230,7 +228,7 @@ def fill(cluster: Cluster, _load: Load) -> Iterator[None]:
 
 
 def rot(cluster: Cluster, load: Load) -> Iterator[None]:
-    """One part file of an object that is never overwritten changes under the server."""
+    """One part file of an object that is never overwritten changes under the server, and the monthly scrub runs."""
     kept = [
         f"{DRIVE}/{load.bucket}/{key}" for worker in load.workers for key in sorted(worker.kept)
     ]
@@ -248,16 +246,16 @@ def rot(cluster: Cluster, load: Load) -> Iterator[None]:
         "status=none",
     )
     time.sleep(15)
-    yield
-    cluster.mc("admin", "heal", "--recursive", "--scan", "deep", f"oracle1/{load.bucket}", ok=False)
+    cluster.make_scrub_due()
     wait_until(
         "the file on the drive is what it was",
         lambda: (
             hashlib.sha256(cluster.on(VICTIM, "base64", part, ok=False).encode()).hexdigest()
             == before
         ),
-        120,
+        300,
     )
+    yield
 
 
 # -- procedures -----------------------------------------------------------------------------------
@@ -384,23 +382,29 @@ def dropped(cluster: Cluster, host: str, *rules: list[str]) -> Iterator[None]:
         yield
 
 
+RESTART = "a rolling restart (`restart.yml`, or a changed setting)"
+UPGRADE = "an upgrade or downgrade of MinIO (`upgrade.yml`)"
+FREEZE = "a host freezes for 25 s"
+PARTITION = "two nodes cannot reach each other for 25 s"
+BALANCER = "a load balancer is reloaded or restarted"
+
 ROWS = [
     Row("control", "nothing is done", nothing),
     Row(
         "restart",
         "rolling restart (restart.yml)",
         rolling_restart,
-        told="all nodes restart (`restart.yml`)",
+        told=RESTART,
     ),
-    Row("rollback", "older release (upgrade.yml)", rollback),
+    Row("rollback", "older release (upgrade.yml)", rollback, told=UPGRADE),
     Row(
         "upgrade",
         "newer release (upgrade.yml)",
         upgrade,
         release=OLD,
-        told="an upgrade of MinIO (`upgrade.yml`)",
+        told=UPGRADE,
     ),
-    Row("environment", "changed environment (deploy.yml)", environment),
+    Row("environment", "changed environment (deploy.yml)", environment, told=RESTART),
     Row(
         "rotation",
         "new root password (rotate_credentials.yml)",
@@ -429,8 +433,9 @@ ROWS = [
     ),
     Row(
         "reboots",
-        "three hosts rebooted by hand, with heal.yml in between",
+        "three hosts rebooted by hand, a minute apart",
         reboots,
+        told="hosts reboot without a playbook, a minute apart",
         failed=None,
         gap=2,
     ),
@@ -446,7 +451,7 @@ ROWS = [
         "frozen",
         "a host's programs frozen for 25 s (docker pause)",
         freeze_host,
-        told="a host freezes for 25 s",
+        told=FREEZE,
         failed=None,
         gap=None,
     ),
@@ -457,6 +462,7 @@ ROWS = [
         failed=None,
         gap=10,
         fenced=True,
+        told=FREEZE,
     ),
     Row(
         "cut",
@@ -470,6 +476,7 @@ ROWS = [
         "partition",
         "one-way partition between two nodes for 25 s",
         partition,
+        told=PARTITION,
         failed=None,
         gap=None,
     ),
@@ -479,19 +486,52 @@ ROWS = [
         split,
         failed=None,
         gap=None,
-        told="two nodes cannot reach each other for 25 s",
+        told=PARTITION,
     ),
-    Row("clock", "a node's clock an hour ahead for 25 s", clock_jump, failed=None, clock=True),
-    Row("reload", "balancer reloaded", reload_balancer, failed=None),
-    Row("balancer", "the only balancer restarted", restart_balancer, failed=None),
     Row(
-        "two", "two nodes of three stopped for 8 s", two_nodes, failed=None, gap=None, retried=None
+        "clock",
+        "a node's clock an hour ahead for 25 s",
+        clock_jump,
+        failed=None,
+        clock=True,
+        told="a host's clock is an hour ahead for 25 s",
     ),
-    Row("wipe", "a drive emptied", wipe, gap=None, known=40),
-    Row("read-only", "a drive read-only for 25 s", read_only, gap=None),
-    Row("full", "a drive full for 25 s", fill, failed=None, gap=None, retried=None),
-    Row("corrupt", "a file of a drive overwritten", rot, gap=None),
-    Row("interrupted", "changed environment, killed and run again", interrupted),
+    Row("reload", "balancer reloaded", reload_balancer, failed=None, told=BALANCER),
+    Row("balancer", "the only balancer restarted", restart_balancer, failed=None, told=BALANCER),
+    Row(
+        "two",
+        "two nodes of three stopped for 8 s",
+        two_nodes,
+        failed=None,
+        gap=None,
+        retried=None,
+        told="two of three nodes stop for 8 s",
+    ),
+    Row("wipe", "a drive emptied", wipe, gap=None, known=40, told="a drive is emptied"),
+    Row(
+        "read-only",
+        "a drive read-only for 25 s",
+        read_only,
+        gap=None,
+        told="a drive is read-only for 25 s",
+    ),
+    Row(
+        "full",
+        "a drive full for 25 s",
+        fill,
+        failed=None,
+        gap=None,
+        retried=None,
+        told="a drive is full for 25 s",
+    ),
+    Row(
+        "corrupt",
+        "a file of a drive overwritten, and a scrub",
+        rot,
+        gap=None,
+        told="bit rot, and the deep scrub that repairs it",
+    ),
+    Row("interrupted", "changed environment, killed and run again", interrupted, told=RESTART),
     Row("expand", "a pool of three nodes added (expand.yml)", None),
     Row("rebalance", "pools evened out, clients read only (rebalance.yml)", None),
     Row("decommission", "a pool emptied, clients read only (decommission.yml)", None),

@@ -1,7 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One run of one row: load, the fault, until everything is whole and healed, and the verdict."""
+"""One run of one row: load, the fault, until the cluster has repaired itself, and the verdict.
+
+The test never heals, and reads nothing before it has compared the drives: a read can start a repair.
+"""
 
 from __future__ import annotations
 
@@ -10,8 +13,7 @@ import time
 from typing import Any
 
 from tests.resilience import results
-from tests.resilience.cluster import Cluster
-from tests.resilience.load import ABSENT
+from tests.resilience.cluster import DRIVE, Cluster
 from tests.resilience.rows import Row
 
 # Clients are at work this long before and after.
@@ -23,8 +25,8 @@ def run(
 ) -> dict[str, Any]:
     """What clients saw, as a dict for the results' file; `problems` are in words. Times in seconds.
 
-    `whole` is from the fault's end until every node is healthy and settled, `healed` from there until every drive holds every
-    object again.
+    `whole` is from the fault's end until every node is healthy and settled, `healed` from there until no node has repairs
+    to do.
     """
     cluster.move(row.release)
     with (
@@ -39,6 +41,7 @@ def run(
 
 def measure(cluster: Cluster, row: Row, retries: bool, audit_patience: float) -> dict[str, Any]:
     cluster.wait_whole()
+    cluster.wait_repaired()
     with cluster.load(retries=retries) as load:
         time.sleep(LEAD)
         begin = time.monotonic()
@@ -48,21 +51,31 @@ def measure(cluster: Cluster, row: Row, retries: bool, audit_patience: float) ->
         cluster.wait_whole()
         whole = time.monotonic()
         time.sleep(TAIL)
-    report = load.report(audit_patience)
-    # A key whose last write failed may be there or not.
-    sure = sum(ABSENT not in may for worker in load.workers for may in worker.may.values())
-    healed = cluster.heal(load.bucket, sure) if row.heals else None
+    waited = time.monotonic() - whole
+    healed = cluster.wait_repaired()
+    first, *others = [cluster.copies(node, load.bucket) for node in cluster.nodes]
+    lost, returned = set(), set()
+    for node in cluster.nodes:
+        with cluster.without(node):
+            found = load.report(audit_patience)
+        lost.update(found.lost)
+        returned.update(found.returned)
     next(act, None)
-    # Healing may bring back what had been deleted, so everything is looked at once more.
-    after = load.report(audit_patience)
+    report = load.report(audit_patience)
     report.lost, report.returned = (
-        sorted({*report.lost, *after.lost}),
-        sorted({*report.returned, *after.returned}),
+        sorted({*report.lost, *lost}),
+        sorted({*report.returned, *returned}),
     )
     load.remove()
     problems = report.problems(row.retried if retries else row.failed, None if retries else row.gap)
-    if row.heals and healed is None:
-        problems.append("the drives do not hold the same objects after three minutes of healing")
+    if healed is None:
+        problems.append("repairs are still pending after three minutes")
+    # A key whose write failed may have reached one drive only.
+    doubtful = {
+        f"{DRIVE}/{load.bucket}/{key}/xl.meta" for worker in load.workers for key in worker.doubtful
+    }
+    if differ := {name for other in others for name in first ^ other} - doubtful:
+        problems.append(f"{len(differ)} objects are on some drives only: {sorted(differ)[:5]}")
     return results.result(
         row,
         load,
@@ -70,6 +83,6 @@ def measure(cluster: Cluster, row: Row, retries: bool, audit_patience: float) ->
         problems,
         took=ended - begin,
         whole=whole - ended,
-        healed=healed,
+        healed=None if healed is None else waited + healed,
         shared=cluster.shared,
     )

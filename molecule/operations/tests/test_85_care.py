@@ -7,7 +7,6 @@ import json
 import os
 import subprocess
 import tempfile
-import time
 
 import pytest
 from conftest import (
@@ -18,6 +17,7 @@ from conftest import (
     environment,
     node_url,
     play,
+    repaired,
     secret,
     settled,
     ssh,
@@ -183,10 +183,7 @@ def test_what_grew_while_a_node_was_away_is_read_from_its_healed_copy(cluster, b
         finally:
             ssh(away, "systemctl", "start", "minio")
             wait_until(f"{away} uses all drives", lambda: settled(away))
-        for _try in range(3):
-            # What somebody else heals at the moment is found by the next one.
-            cluster.mc("admin", "heal", "--recursive", f"oracle1/{bucket}")
-            time.sleep(3)
+        wait_until("no repair is pending", repaired)
 
 
 def test_a_cluster_that_has_lost_everything_is_what_it_was_after_a_restore(cluster):

@@ -19,7 +19,7 @@ from tests.resilience.runner import run  # noqa: E402
 
 # Rows that no other test does: the scenario operations has a restart, an upgrade to its end and a damaged file.
 SHORT = ["kill", "wipe"]
-# A third of the requests: what they leave is read twice and healed afterwards.
+# A third of the requests: what they leave is read four times afterwards.
 LAB = Cluster(
     f"molecule-{SCENARIO}",
     (str(ROOT / "molecule/inventory"),),

@@ -153,18 +153,15 @@ def test_a_diagnosis_has_every_host_and_no_secret(diagnosed, cluster):
     assert ARCHIVE.stat().st_mode & 0o77 == 0
 
 
-def test_a_node_that_returns_is_healed(cluster, s3, outage):
+def test_a_node_that_returns_is_healed_without_an_operator(s3, outage):
     missed = f"/mnt/minio/drive1/{outage.bucket}/missed"
     assert ssh(AWAY, "ls", missed).returncode != 0
     ssh(AWAY, "systemctl", "start", "minio")
     wait_until("the cluster is whole", whole)
-
-    def healed() -> bool:
-        # A peer may take longer than the node itself to speak with it again, and heals nothing there until then.
-        cluster.mc("admin", "heal", "--recursive", f"oracle1/{outage.bucket}")
-        return len(ssh(AWAY, "ls", missed).stdout.split()) == 30
-
-    wait_until("every object of the outage is on the node's drive", healed)
+    wait_until(
+        "every object of the outage is on the node's drive",
+        lambda: len(ssh(AWAY, "ls", missed).stdout.split()) == 30,
+    )
     assert lost(s3, outage.bucket, outage.written) == []
 
 
