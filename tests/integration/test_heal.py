@@ -18,7 +18,7 @@ from pathlib import Path
 import pytest
 import yaml
 from botocore.exceptions import ClientError
-from conftest import ACCESS_KEY, SECRET_KEY, runner, running
+from conftest import ACCESS_KEY, SECRET_KEY, binary, runner, running
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Client, Connection
 from ansible_collections.oracle1.minio.plugins.module_utils._api.heals import Heal, Interrupted
@@ -305,10 +305,11 @@ def listed(s3):
 
 @pytest.mark.nightly
 def test_a_new_drive_hides_a_bucket_unless_it_has_its_directory(tmp_path):
-    """Why replace_drive.yml and replace_node.yml make the buckets on a new drive: the server lists three drives, and believes one."""
+    """Why replace_drive.yml and replace_node.yml make the buckets on a new drive: an unpatched server lists three drives, and believes one."""
+    unpatched = binary("MINIO_UNPATCHED_BINARY", "minio", [])
     with (
-        running(tmp_path / "blank", drives=3) as blank,
-        running(tmp_path / "prepared", drives=3) as prepared,
+        running(tmp_path / "blank", drives=3, executable=unpatched) as blank,
+        running(tmp_path / "prepared", drives=3, executable=unpatched) as prepared,
     ):
         clients, found = {server.directory: server.boto3() for server in (blank, prepared)}, {}
         for server in (blank, prepared):

@@ -219,3 +219,12 @@ def test_healer_does_not_end_the_heal_of_an_operator(nodes, scrubber):
     assert work(scrubber, lambda: scrubber.state.unscrubbed)
     assert not scrubber.status()["since"]
     assert set(scrubber.state.unscrubbed) >= {bucket[1:], "probe"}
+
+
+def test_scrub_reads_results_before_the_server_forgets_them(nodes, scrubber):
+    bucket = nodes.bucket()
+    must(nodes.put(1, f"{bucket}/object", b"content"))
+    scrubber.settings.scrub_mib_per_second = 0.001
+    job = healer.Job(healer.RECHECK, [bucket[1:], "probe"])
+    assert eventually(lambda: scrubber._advance(job) or job.resumes > time.time() + 1)
+    assert job.resumes < time.time() + 600 < job.paced_until

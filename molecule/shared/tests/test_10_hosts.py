@@ -100,7 +100,9 @@ def test_the_sandbox_holds(node):
     assert written.returncode != 0 and "Read-only" in written.stderr
 
 
-@pytest.mark.parametrize(("unit", "most"), [("minio", 15), ("nginx", 30), ("minio-watchdog", 27)])
+@pytest.mark.parametrize(
+    ("unit", "most"), [("minio", 15), ("nginx", 30), ("minio-watchdog", 27), ("minio-healer", 27)]
+)
 def test_a_service_can_do_little_else(unit, most):
     """systemd's own judgement in tenths, where 100 is a service without any limits."""
     judged = ssh(

@@ -34,6 +34,7 @@ FAILING = frozenset(
         "MinioSlowRequests",
         "MinioDriveOffline",
         "MinioQuorumMarginGone",
+        "MinioRedundancyReduced",
         "MinioBucketsNotCounted",
     }
 )

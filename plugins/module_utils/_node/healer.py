@@ -40,7 +40,9 @@ SOON, LATER = 60.0, 3600.0
 # Failed objects that are remembered, and those that are retried one by one instead of by bucket.
 MOST_FAILED, MOST_SINGLY = 1000, 50
 # A deep heal is paced as if each object had at least this many bytes.
-SMALLEST = 2**20
+SMALLEST = 4 * 2**20
+# Seconds. The server forgets a finished heal, and its unread results, after ten minutes.
+LONGEST_PAUSE = 480.0
 DAY = 86400
 SYSTEM = ".minio.sys"
 REPAIR, RECHECK, SCRUB = "repair", "recheck", "scrub"
@@ -88,13 +90,17 @@ class State:
 
 @dataclass
 class Job:
-    """Heals of some paths, one after the other. No results are read before the time `resumes`."""
+    """Heals of some paths, one after the other. No results are read before the time `resumes`.
+
+    paced_until: when the results so far would have been due at the pace of the scrub.
+    """
 
     kind: str
     paths: list[str]
     created: float = field(default_factory=time.time)
     began: float = 0.0
     resumes: float = 0.0
+    paced_until: float = 0.0
     heal: heals.Heal | None = None
     failed: dict[str, str] = field(default_factory=dict)
 
@@ -216,9 +222,9 @@ class Healer:
         if job.kind != REPAIR:
             # The server waits while 1,000 results are unread, so reading them slowly paces it.
             size = sum(max(item.get("objectSize") or 0, SMALLEST) for item in items)
-            job.resumes = time.time() + min(
-                size / 2**20 / self.settings.scrub_mib_per_second, DAY / 2
-            )
+            seconds = size / 2**20 / self.settings.scrub_mib_per_second
+            job.paced_until = max(job.paced_until, time.time()) + seconds
+            job.resumes = min(job.paced_until, time.time() + LONGEST_PAUSE)
         if status["Summary"] == "finished":
             self.state.healing = None
             self._next_path(job)
@@ -264,7 +270,7 @@ class Healer:
         self.job = None
         self._choose()
         if self.job and self.job.kind == SCRUB:
-            self.job.resumes = job.resumes
+            self.job.resumes = job.paced_until
 
     def status(self) -> dict[str, Any]:
         """What redundancy.py and the collector of minio_prometheus read."""

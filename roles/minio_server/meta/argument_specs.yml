@@ -93,7 +93,7 @@ argument_specs:
         type: int
         default: 30
       minio_server_scrub_mib_per_second:
-        description: Average pace of the deep scrub for the whole cluster. An object counts as at least 1 MiB.
+        description: Average pace of the deep scrub for the whole cluster. An object counts as at least 4 MiB.
         type: int
         default: 50
       minio_server_heal_timeout:
