@@ -1,0 +1,103 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the patches cost a listing of 10,000 keys, as Markdown: .venv/bin/python benchmarks/listing.py
+
+Two clusters of three nodes run on loopback, with and without patches, and are listed in turns, so that
+noise hits both alike. The figure is the CPU time of all three servers for all pages, with a warm
+page cache: the median, and for the ratio also the middle half of the pairs.
+
+tests/binaries.py builds the two servers: run it as it is, and with '{"minio_release_corrections": []}'.
+MINIO_BINARY and MINIO_UNPATCHED_BINARY name others. TMPDIR chooses the file system.
+"""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import statistics
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests/integration"))
+
+from integrity import unpatched
+from nodes import Nodes, must
+
+# How the keys are named, and the delimiter of the listing.
+CASES = {
+    "one directory": (lambda number: f"{number:06}", ""),
+    "100 directories": (lambda number: f"{number % 100:03}/{number:06}", ""),
+    "a prefix for each key, with delimiter": (lambda number: f"{number:06}/key", "/"),
+}
+
+
+def filled(nodes: Nodes, keys: list[str]) -> str:
+    """A bucket with one object's metadata and data directory under every key: uploads take too long."""
+    bucket = nodes.bucket()
+    must(nodes.put(1, f"{bucket}/sample", bytes(1000)))
+    for node in nodes.all:
+        sample = nodes.file(node, f"{bucket}/sample")
+        metadata, (part,) = (sample / "xl.meta").read_bytes(), sample.glob("*/part.1")
+        for key in keys:
+            folder = sample.parent / key
+            (folder / part.parent.name).mkdir(parents=True)
+            (folder / "xl.meta").write_bytes(metadata)
+    must(nodes.delete(1, f"{bucket}/sample"))
+    return bucket
+
+
+def cpu_seconds(nodes: Nodes) -> float:
+    threads = (
+        thread
+        for process in nodes.processes.values()
+        for thread in Path(f"/proc/{process.pid}/task").glob("*/schedstat")
+    )
+    return sum(int(thread.read_text().split()[0]) for thread in threads) / 1e9
+
+
+def cost(nodes: Nodes, bucket: str, delimiter: str, expected: int) -> float:
+    before, query, found = cpu_seconds(nodes), {"delimiter": delimiter}, 0
+    while True:
+        page = must(nodes.list(1, bucket, **query))
+        found += int(page.one("KeyCount"))
+        if page.one("IsTruncated") != "true":
+            break
+        query["continuation-token"] = page.one("NextContinuationToken")
+    if found != expected:
+        sys.exit(f"listed {found} of {expected} keys")
+    # The servers finish the listing's cache in the background.
+    time.sleep(0.2)
+    return cpu_seconds(nodes) - before
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(usage=__doc__)
+    parser.add_argument("--keys", type=int, default=10_000)
+    parser.add_argument("--rounds", type=int, default=20, help="pairs for each line, at least 2")
+    arguments = parser.parse_args()
+    with contextlib.ExitStack() as stack:
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        clusters = [
+            stack.enter_context(
+                Nodes(folder / name, executable=executable, environment={"_MINIO_SCANNER": "off"})
+            )
+            for name, executable in (("patched", ""), ("unpatched", unpatched()))
+        ]
+        print("| keys in | with patches | without | ratio |\n|---|---|---|---|", flush=True)
+        for case, (name, delimiter) in CASES.items():
+            keys = [name(number) for number in range(arguments.keys)]
+            buckets = [filled(nodes, keys) for nodes in clusters]
+            costs: list[list[float]] = [[], []]
+            for number in range(arguments.rounds):
+                for side in (0, 1) if number % 2 else (1, 0):
+                    costs[side].append(cost(clusters[side], buckets[side], delimiter, len(keys)))
+            low, middle, high = statistics.quantiles([a / b for a, b in zip(*costs)], n=4)
+            cells = " | ".join(f"{statistics.median(side) * 1000:.0f} ms" for side in costs)
+            print(f"| {case} | {cells} | {middle:.2f} ({low:.2f} to {high:.2f}) |", flush=True)
+
+
+if __name__ == "__main__":
+    main()

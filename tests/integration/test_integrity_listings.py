@@ -1,0 +1,444 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Listings, keys below other keys, and the existence of buckets. See integrity.py."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import shutil
+import tempfile
+import threading
+import time
+import uuid
+from collections import Counter
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
+
+import pytest
+from conftest import eventually
+from drives import differing, missed
+from integrity import fixed_by
+from nodes import Nodes, Response, must, receive, until
+
+FAST_SCANNER = {"MINIO_SCANNER_SPEED": "fastest"}
+NO_SCANNER = {"_MINIO_SCANNER": "off"}
+# Root may give an object its age, as replication does.
+LONG_AGO = {"x_minio_source_mtime": "2020-01-01T00:00:00Z"}
+FORCE = {"x-minio-force-delete": "true"}
+EXPIRE_TAGGED = (
+    b"<LifecycleConfiguration><Rule><ID>r</ID><Status>Enabled</Status>"
+    b"<Filter><Tag><Key>old</Key><Value>yes</Value></Tag></Filter><Expiration><Days>1</Days>"
+    b"<ExpiredObjectAllVersions>true</ExpiredObjectAllVersions></Expiration></Rule>"
+    b"</LifecycleConfiguration>"
+)
+# Keys that look like data directories, and neighbours that sort between "a" and "a/".
+LIKE_DATA = [f"a/{uuid.UUID(int=1)}", f"a/{uuid.UUID(int=2)}/x", f"a/{'f' * 32}"]
+NESTED = sorted(["a", "a-1", "a-1/z", "a.txt", "a/b", "a/b/c", "a/d/e", "a0", "b", *LIKE_DATA])
+
+
+def fill(nodes: Nodes, bucket: str, keys: list[str], body: bytes = b"x") -> None:
+    node = min(nodes.processes)
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(lambda key: must(nodes.put(node, f"{bucket}/{key}", body)), keys))
+
+
+def prefixes(page: Response) -> list[str]:
+    return [
+        text.removeprefix("<Prefix>").removesuffix("</Prefix>")
+        for text in page.all("CommonPrefixes")
+    ]
+
+
+def pages(nodes: Nodes, node: int, bucket: str, size: int, **query: str) -> Iterator[Response]:
+    """The pages of a listing, up to its end or its first error."""
+    query["max-keys"] = str(size)
+    while True:
+        yield (page := nodes.list(node, bucket, **query))
+        if page.one("IsTruncated") != "true":
+            return
+        query["continuation-token"] = page.one("NextContinuationToken")
+
+
+def listed(nodes: Nodes, bucket: str, size: int = 1000, **query: str) -> list[str]:
+    """Keys and common prefixes of all pages, or the error's code in their place."""
+    return [
+        name
+        for page in pages(nodes, min(nodes.processes), bucket, size, **query)
+        for name in (
+            sorted(page.all("Key") + prefixes(page)) if page.status == 200 else [page.one("Code")]
+        )
+    ]
+
+
+def bucket_names(nodes: Nodes, node: int) -> list[str]:
+    return [f"/{name}" for name in must(nodes.get(node, "/")).all("Name")]
+
+
+def decommission(nodes: Nodes) -> None:
+    def first_pool() -> Any:
+        return json.loads(must(nodes.get(1, "/minio/admin/v3/pools/list")).body)[0]
+
+    pool = {"pool": first_pool()["cmdline"]}
+    must(nodes.request(1, "POST", "/minio/admin/v3/pools/decommission", pool))
+    until("the decommission", lambda: first_pool()["decommissionInfo"]["complete"], 120)
+
+
+@fixed_by("listings-by-quorum")
+def test_listing_fails_where_it_depends_on_a_silent_drive(nodes: Nodes) -> None:
+    buckets = {kind: nodes.bucket() for kind in ("deleted", "replaced", "created", "equal")}
+    buckets["marked"] = nodes.bucket(versioned=True)
+    for bucket in buckets.values():
+        fill(nodes, bucket, ["dir/key"])
+    late = nodes.bucket()
+    fill(nodes, late, [f"{number:02}" for number in range(30)])
+    for bucket, key, method in (
+        (buckets["deleted"], "dir/key", "DELETE"),
+        (buckets["marked"], "dir/key", "DELETE"),
+        (buckets["replaced"], "dir/key", "PUT"),
+        (buckets["created"], "dir/new", "PUT"),
+        (late, "25", "DELETE"),
+    ):
+        with missed(nodes, bucket, 3):
+            must(nodes.request(1, method, f"{bucket}/{key}"))
+    nodes.kill(1)
+    for kind, bucket in buckets.items():
+        statuses = {nodes.list(2, bucket).status, nodes.get(3, bucket, versions="").status}
+        assert statuses == {200 if kind == "equal" else 503}, kind
+    assert nodes.list(2, buckets["deleted"], delimiter="/").status == 503
+    assert listed(nodes, buckets["equal"], delimiter="/") == ["dir/"]
+    assert listed(nodes, late, prefix="1") == [str(number) for number in range(10, 20)]
+    # The second page starts the listing's cache, which must not end as if it were complete.
+    for size in (3, 16):
+        assert listed(nodes, late, size)[-1] == "SlowDownRead"
+
+
+@fixed_by("listings-by-quorum")
+def test_listing_is_served_when_one_drive_lacks_the_bucket(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    fill(nodes, bucket, ["dir/key", "key"])
+    shutil.rmtree(nodes.file(3, bucket))
+    assert listed(nodes, bucket) == ["dir/key", "key"]
+    assert listed(nodes, bucket, delimiter="/") == ["dir/", "key"]
+
+
+@fixed_by("listings-by-quorum")
+def test_deleted_keys_on_single_drives_hide_no_key_and_make_no_prefix(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    fill(nodes, bucket, ["kept"])
+    for stale in (1, 2):
+        keys = [f"dir/{stale}-{number}" for number in range(8)]
+        fill(nodes, bucket, keys)
+        with missed(nodes, f"{bucket}/dir", stale):
+            for key in keys:
+                must(nodes.delete(3, f"{bucket}/{key}"))
+    assert listed(nodes, bucket, 2) == ["kept"]
+    assert listed(nodes, bucket, delimiter="/") == ["kept"]
+    assert nodes.delete(1, bucket).one("Code") == "BucketNotEmpty"
+
+
+@fixed_by("listings-by-quorum")
+def test_keys_before_the_marker_do_not_end_the_listing(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    fill(nodes, bucket, [*(f"a-{number}" for number in range(10)), "a/1", "a/2", "b"])
+    assert listed(nodes, bucket, 2, **{"start-after": "a/1"}) == ["a/2", "b"]
+
+
+@pytest.mark.parametrize("versioned", [False, True], ids=["unversioned", "versioned"])
+@fixed_by("listings-by-quorum", passes_unpatched=True)
+def test_listing_is_served_during_writes_with_a_node_down(nodes: Nodes, versioned: bool) -> None:
+    bucket, keys = nodes.bucket(versioned=versioned), ["dir/key", "key"]
+    fill(nodes, bucket, keys)
+    nodes.kill(3)
+    done = threading.Event()
+
+    def write(key: str) -> None:
+        while not done.is_set():
+            must(nodes.put(2, f"{bucket}/{key}", b"again"))
+
+    with ThreadPoolExecutor() as pool:
+        writers = [pool.submit(write, key) for key in keys]
+        try:
+            seen = Counter(tuple(listed(nodes, bucket)) for _round in range(150))
+        finally:
+            done.set()
+    for writer in writers:
+        writer.result()
+    assert list(seen) == [tuple(keys)]
+
+
+@pytest.mark.nightly
+@fixed_by("listings-by-quorum", count=4, drives=2, environment=NO_SCANNER)
+def test_listing_of_eight_drives_needs_four_that_agree(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    fill(nodes, bucket, ["deleted", "kept"])
+    stale = [nodes.drive(node, drive) / bucket[1:] for node, drive in ((2, 1), (2, 2), (3, 1))]
+    for drive in stale:
+        shutil.copytree(drive / "deleted", drive.with_name(f".saved-{drive.name}"))
+    must(nodes.delete(1, f"{bucket}/deleted"))
+    for drive in stale:
+        drive.with_name(f".saved-{drive.name}").rename(drive / "deleted")
+    assert listed(nodes, bucket) == ["kept"]
+    nodes.kill(4)
+    assert listed(nodes, bucket) == ["SlowDownRead"]
+    assert listed(nodes, bucket, prefix="k") == ["kept"]
+
+
+def check_nested(nodes: Nodes) -> str:
+    bucket = nodes.bucket()
+    fill(nodes, bucket, NESTED)
+    for size in (1000, 2):
+        assert listed(nodes, bucket, size) == NESTED
+        top = listed(nodes, bucket, size, delimiter="/")
+        assert top == ["a", "a-1", "a-1/", "a.txt", "a/", "a0", "b"]
+    assert listed(nodes, bucket, prefix="a/") == [key for key in NESTED if key.startswith("a/")]
+    assert listed(nodes, bucket, prefix="a/b", delimiter="/") == ["a/b", "a/b/"]
+    assert len(listed(nodes, bucket, prefix="a/", delimiter="/")) == len(LIKE_DATA) + 3
+    assert nodes.get(1, bucket, versions="").all("Key") == NESTED
+    return bucket
+
+
+@fixed_by("objects-below-objects")
+def test_keys_below_a_key_are_listed_in_order(nodes: Nodes) -> None:
+    bucket = check_nested(nodes)
+    must(nodes.put(1, f"{bucket}/a", b"again"))
+    must(nodes.delete(1, f"{bucket}/a"))
+    assert listed(nodes, bucket) == NESTED[1:]
+
+
+@pytest.mark.nightly
+@fixed_by("objects-below-objects", pools=2)
+def test_keys_below_a_key_are_listed_across_pools(nodes: Nodes) -> None:
+    for _round in range(4):
+        check_nested(nodes)
+
+
+@pytest.mark.nightly
+@fixed_by("objects-below-objects", passes_unpatched=True)
+def test_keys_below_a_key_are_listed_on_another_file_system(nodes: Nodes) -> None:
+    with tempfile.TemporaryDirectory(dir="/dev/shm") as tmpfs:
+        with Nodes(Path(tmpfs), executable=nodes.executable) as other:
+            check_nested(other)
+
+
+@fixed_by("objects-below-objects")
+def test_data_directories_are_no_prefixes_and_hide_no_key(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    fill(nodes, bucket, ["leftover", "without-data", "without-data/key"])
+    for node in nodes.all:
+        for key in ("leftover", "interrupted"):
+            data = nodes.file(node, f"{bucket}/{key}/{uuid.uuid4()}")
+            data.mkdir(parents=True)
+            (data / "part.1").touch()
+        for part in nodes.file(node, f"{bucket}/without-data").glob("*/part.1"):
+            shutil.rmtree(part.parent)
+    assert listed(nodes, bucket, delimiter="/") == ["leftover", "without-data", "without-data/"]
+
+
+@fixed_by("objects-below-objects")
+def test_heal_restores_keys_below_a_key_and_deletes_none(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    fill(nodes, bucket, ["a"])
+    with missed(nodes, bucket, 3):
+        fill(nodes, bucket, NESTED[1:])
+    leftover = nodes.file(1, f"{bucket}/a/{uuid.uuid4()}")
+    leftover.mkdir()
+    (leftover / "part.1").touch()
+    nodes.heal(bucket)
+    assert differing(nodes, bucket) == []
+    assert [key for key in NESTED if nodes.get(1, f"{bucket}/{key}").status != 200] == []
+
+
+@pytest.mark.nightly
+@fixed_by("objects-below-objects", own=True)
+def test_new_drive_receives_keys_below_a_key(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    fill(nodes, bucket, NESTED)
+    nodes.stop(3)
+    shutil.rmtree(nodes.drive(3))
+    nodes.start(3)
+    until("the heal of the drive", nodes.file(3, f"{bucket}/b/xl.meta").exists, 120)
+    assert eventually(lambda: not differing(nodes, bucket), 15)
+
+
+@pytest.mark.nightly
+@fixed_by("objects-below-objects", environment=FAST_SCANNER)
+def test_scanner_counts_keys_below_a_key(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    fill(nodes, bucket, NESTED)
+
+    def counted() -> int:
+        usage = json.loads(must(nodes.get(1, "/minio/admin/v3/datausageinfo")).body)
+        return (usage.get("bucketsUsageInfo") or {}).get(bucket[1:], {}).get("objectsCount", 0)
+
+    until("the scanner", counted, 150)
+    assert eventually(lambda: counted() == len(NESTED), 60), counted()
+
+
+@fixed_by("expire-exact-key")
+def test_lifecycle_rule_for_a_key_spares_the_keys_below_it(nodes: Nodes) -> None:
+    bucket = nodes.bucket(versioned=True)
+    for _version in range(2):
+        must(nodes.put(1, f"{bucket}/report", b"old", x_amz_tagging="old=yes", **LONG_AGO))
+    fill(nodes, bucket, ["report/page"])
+    must(nodes.set(1, bucket, "lifecycle", EXPIRE_TAGGED))
+
+    def versions() -> list[str]:
+        """A listing applies the rules, so the test need not wait for the scanner."""
+        return must(nodes.get(1, bucket, versions="")).all("Key")
+
+    until("the expiry", lambda: "report" not in versions())
+    assert nodes.get(1, f"{bucket}/report/page").status == 200
+
+
+@pytest.mark.nightly
+@fixed_by("expire-exact-key", environment=NO_SCANNER)
+def test_lifecycle_rule_spares_a_version_written_since(nodes: Nodes) -> None:
+    """The expiry waits behind a download of the old version, as does the new version's commit."""
+    bucket, body = nodes.bucket(versioned=True), bytes(16 << 20)
+    keys = [f"{bucket}/{number}" for number in range(10)]
+    for key in keys:
+        must(nodes.put(1, key, body, x_amz_tagging="old=yes", **LONG_AGO))
+    downloads = [nodes.send(1, "GET", key) for key in keys]
+    for download in downloads:
+        download.recv(1)
+    must(nodes.set(1, bucket, "lifecycle", EXPIRE_TAGGED))
+    must(nodes.get(1, bucket, versions=""))
+    with ThreadPoolExecutor(len(keys)) as pool:
+        puts = [pool.submit(nodes.put, 2, key, b"new") for key in keys]
+        for download in downloads:
+            download.close()
+    for put in puts:
+        must(put.result())
+    assert not eventually(lambda: len(listed(nodes, bucket)) < len(keys), 5)
+
+
+@fixed_by("expire-exact-key")
+def test_batch_expiry_of_a_key_spares_the_keys_below_it(nodes: Nodes) -> None:
+    bucket = nodes.bucket(versioned=True)
+    fill(nodes, bucket, ["report", "report", "report/page"])
+    rule = {"type": "object", "name": "report", "purge": {"retainVersions": 0}}
+    job = {"expire": {"apiVersion": "v1", "bucket": bucket[1:], "rules": [rule]}}
+    must(nodes.request(1, "POST", "/minio/admin/v3/start-job", body=json.dumps(job).encode()))
+    until("the expiry", lambda: "report" not in nodes.get(1, bucket, versions="").all("Key"))
+    assert nodes.get(1, f"{bucket}/report/page").status == 200
+
+
+@pytest.mark.nightly
+@fixed_by("expire-exact-key", pools=2)
+def test_decommission_moves_keys_below_a_key(nodes: Nodes) -> None:
+    keys = sorted(f"{number}{below}" for number in range(20) for below in ("", "/b", "/b/c/"))
+    buckets = [nodes.bucket(), nodes.bucket(versioned=True)]
+    for bucket in buckets:
+        fill(nodes, bucket, keys, b"")
+    decommission(nodes)
+    for bucket in buckets:
+        assert [key for key in keys if nodes.get(1, f"{bucket}/{key}").status != 200] == []
+        assert list(nodes.directory.glob(f"pool1-*{bucket}/**/xl.meta")) == []
+
+
+@pytest.mark.nightly
+@fixed_by("moved-objects-keep-tags", pools=2)
+def test_decommission_keeps_tags_and_expires(nodes: Nodes) -> None:
+    bucket, expires = nodes.bucket(), "Tue, 01 Jan 2030 00:00:00 GMT"
+    headers = {"x-amz-tagging": "tag=kept", "expires": expires}
+    keys = [f"{bucket}/{number}" for number in range(24)]
+    for key in keys[::2]:
+        must(nodes.request(1, "PUT", key, None, headers, b"x"))
+    for key in keys[1::2]:
+        upload = must(nodes.request(1, "POST", key, {"uploads": ""}, headers)).one("UploadId")
+        must(nodes.upload_part(1, key, upload, 1, b"x"))
+        must(nodes.complete_upload(1, key, upload, hashlib.md5(b"x").hexdigest()))
+    decommission(nodes)
+    for key in keys:
+        assert nodes.get(1, key, tagging="").one("Value") == "kept"
+        assert nodes.get(1, key).headers.get("expires") == expires
+
+
+@fixed_by("deleted-bucket-stays-deleted")
+def test_bucket_deleted_during_an_outage_stays_deleted(nodes: Nodes) -> None:
+    deleted, again = nodes.bucket(), nodes.bucket()
+    for bucket in (deleted, again):
+        fill(nodes, bucket, ["old"])
+    nodes.kill(3)
+    for bucket in (deleted, again):
+        must(nodes.request(1, "DELETE", bucket, None, FORCE))
+    must(nodes.put(1, again, b""))
+    created = nodes.bucket()
+    nodes.start(3)
+    assert deleted not in bucket_names(nodes, 3)
+    nodes.await_repairs()
+    nodes.kill(1)
+    assert nodes.list(2, deleted).one("Code") == "NoSuchBucket"
+    assert listed(nodes, again) == listed(nodes, created) == []
+    assert {deleted, again, created} & set(bucket_names(nodes, 2)) == {again, created}
+
+
+@fixed_by("deleted-bucket-stays-deleted", own=True)
+def test_bucket_that_depends_on_a_silent_node_is_neither_denied_nor_changed(nodes: Nodes) -> None:
+    created, deleted, equal = nodes.bucket(), nodes.bucket(), nodes.bucket()
+    with missed(nodes, deleted, 3):
+        must(nodes.delete(1, deleted))
+    nodes.kill(1)
+    shutil.rmtree(nodes.file(3, created))
+    for bucket in (created, deleted):
+        for method, headers in (("HEAD", {}), ("GET", {}), ("PUT", {}), ("DELETE", FORCE)):
+            assert nodes.request(2, method, bucket, None, headers).status == 503, (bucket, method)
+    assert nodes.get(2, "/").status == 503
+    for _attempt in range(10):
+        assert nodes.get(2, f"{created}/key").one("Code") != "NoSuchBucket"
+    assert nodes.request(2, "HEAD", equal).status == 200
+    assert nodes.request(2, "HEAD", "/never-made").status == 404
+    nodes.start(1)
+    assert {created, deleted} & set(bucket_names(nodes, 2)) == {created}
+    assert eventually(lambda: nodes.file(3, created).exists(), 30)
+    assert eventually(lambda: not nodes.file(3, deleted).exists(), 30)
+
+
+@pytest.mark.nightly
+@fixed_by("deleted-bucket-stays-deleted")
+def test_put_and_delete_bucket_do_not_both_succeed(nodes: Nodes) -> None:
+    seen = Counter[tuple[int, int]]()
+    for number in range(100):
+        bucket = nodes.bucket()
+        both = (2, "PUT", f"{bucket}/key", None, None, b"x"), (1, "DELETE", bucket)
+        sent = {}
+        for request in both if number % 2 else both[::-1]:
+            sent[request[1]] = nodes.send(*request)
+            time.sleep(number % 10 / 2000)
+        seen[receive(sent["PUT"]).status, receive(sent["DELETE"]).status] += 1
+    assert (200, 204) not in seen, seen
+
+
+@fixed_by("deleted-bucket-stays-deleted", passes_unpatched=True)
+def test_heal_spares_a_foreign_directory_and_a_bucket_that_has_its_settings(nodes: Nodes) -> None:
+    foreign = nodes.file(1, "/operators-notes/file")
+    foreign.parent.mkdir()
+    foreign.touch()
+    bucket = nodes.bucket()
+    fill(nodes, bucket, ["key"])
+    for node in (2, 3):
+        shutil.rmtree(nodes.file(node, bucket))
+    assert {"/operators-notes", bucket} & set(bucket_names(nodes, 1)) == set()
+    nodes.await_repairs()
+    assert foreign.exists()
+    assert nodes.file(1, f"{bucket}/key/xl.meta").exists()
+    for path in (foreign.parent, nodes.file(1, bucket)):
+        shutil.rmtree(path)
+
+
+@pytest.mark.nightly
+@fixed_by("deleted-bucket-stays-deleted", count=4, drives=2, pools=2)
+def test_buckets_reach_every_drive_of_two_pools_after_an_outage(nodes: Nodes) -> None:
+    deleted = nodes.bucket()
+    fill(nodes, deleted, [f"old-{number}" for number in range(8)])
+    nodes.kill(3)
+    must(nodes.request(1, "DELETE", deleted, None, FORCE))
+    created = nodes.bucket()
+    nodes.start(3)
+    nodes.await_repairs()
+    assert list(nodes.directory.glob(f"pool*{deleted}")) == []
+    assert len(list(nodes.directory.glob(f"pool*{created}"))) == 16
