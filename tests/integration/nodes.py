@@ -371,6 +371,15 @@ class Nodes:
             time.sleep(0.1)
         raise SetupError(f"the heal did not finish: {state.get('Detail')}")
 
+    def await_lock(self, path: str) -> None:
+        """Wait until a request holds the lock of an object."""
+
+        def held() -> bool:
+            locks = must(self.get(min(self.processes), "/minio/admin/v3/top/locks"))
+            return any(lock["resource"] == path[1:] for lock in json.loads(locks.body) or ())
+
+        until(f"the lock of {path}", held)
+
     def pending(self, node: int) -> int | None:
         """The repairs in this node's journal. None if it is down, or a build without a journal."""
         live = self.request(node, "GET", "/minio/health/live", keys=None)

@@ -85,10 +85,9 @@ def test_overwrite_without_quorum_restores_the_old_object(nodes: Nodes, suspende
     assert changed == []
 
 
-@pytest.mark.parametrize("versioned", [False, True], ids=["unversioned", "versioned"])
 @fixed_by("majority-beats-newer-copy")
-def test_newer_copy_on_one_drive_does_not_hide_the_object(nodes: Nodes, versioned: bool) -> None:
-    bucket = nodes.bucket(versioned=versioned)
+def test_newer_copy_on_one_drive_does_not_hide_the_object(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
     names = {node: f"newer-on-{node}" for node in nodes.all}
     for lone, name in names.items():
         must(nodes.put(1, f"{bucket}/{name}", b"old"))

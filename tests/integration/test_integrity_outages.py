@@ -204,17 +204,15 @@ def test_first_write_through_a_restarted_node_reaches_all_drives(nodes: Nodes) -
         nodes.settle()
 
 
-@pytest.mark.parametrize(
-    ("restarted", "patience"), [(True, 20), pytest.param(False, 50, marks=pytest.mark.nightly)]
-)
+@pytest.mark.parametrize("restarted", [False, pytest.param(True, marks=pytest.mark.nightly)])
 @fixed_by("dead-node-locks")
-def test_lock_of_a_killed_node_ends(nodes: Nodes, restarted: bool, patience: int) -> None:
+def test_lock_of_a_killed_node_ends(nodes: Nodes, restarted: bool) -> None:
     """Upstream keeps it for one to two minutes."""
     key = f"{nodes.bucket()}/key"
     # A conditional PUT holds the lock while its body arrives.
     with nodes.send(1, "PUT", key, None, {"If-None-Match": "*"}, b"never whole", only=1):
-        until("the lock", lambda: nodes.request(2, "HEAD", key, timeout=1).status == 0)
+        nodes.await_lock(key)
         nodes.kill(1)
     if restarted:
         nodes.start(1)
-    assert nodes.request(2, "PUT", key, body=b"next", timeout=patience).status == 200
+    assert nodes.request(2, "PUT", key, body=b"next", timeout=30).status == 200

@@ -12,6 +12,7 @@ import contextlib
 import shutil
 import subprocess
 from collections.abc import Callable, Iterator
+from pathlib import Path
 
 import pytest
 from integrity import fixed_by
@@ -29,7 +30,8 @@ def mount(nodes: Nodes) -> None:
 def unmount(nodes: Nodes) -> None:
     nodes.kill(*nodes.processes)
     for drive in map(nodes.drive, nodes.all):
-        if drive.is_mount():
+        # After a shutdown the mount point cannot even be looked at.
+        if f" {drive} " in Path("/proc/mounts").read_text():
             subprocess.run(["umount", drive], check=True)
 
 
@@ -48,6 +50,7 @@ def on_xfs(nodes: Nodes) -> Iterator[None]:
         mount(nodes)
         for drive in drives:
             shutil.copytree(f"{drive}.old", drive, dirs_exist_ok=True)
+            subprocess.run(["sync", "--file-system", drive], check=True)
         nodes.start(*nodes.all)
         yield
     finally:

@@ -25,7 +25,7 @@ JOURNAL = "/.minio.sys/repair"
 def delete_many(nodes: Nodes, bucket: str, names: Iterable[str]) -> None:
     listed = "".join(f"<Object><Key>{name}</Key></Object>" for name in names)
     body = f"<Delete><Quiet>true</Quiet>{listed}</Delete>".encode()
-    must(nodes.request(2, "POST", bucket, {"delete": ""}, body=body, timeout=120))
+    must(nodes.request(2, "POST", bucket, {"delete": ""}, body=body))
 
 
 def miss_changes(nodes: Nodes, bucket: str, count: int = 100) -> dict[str, bytes | None]:
@@ -100,17 +100,11 @@ def test_repair_survives_the_node_that_took_the_writes(nodes: Nodes, fate: str) 
 
 
 @pytest.mark.nightly
-@fixed_by("repair-journal", own=True)
+@fixed_by("repair-journal", environment={"_MINIO_REPAIR_LIMIT": "50"})
 def test_repair_survives_more_missed_changes_than_the_queue_holds(nodes: Nodes) -> None:
     bucket = nodes.bucket()
-    held = miss_changes(nodes, bucket, 10)
-    for batch in range(101):
-        delete_many(nodes, bucket, (f"absent/{batch}-{number}" for number in range(1000)))
-    held[f"{bucket}/prefix/last"] = b"after the overflow"
-    must(nodes.put(2, f"{bucket}/prefix/last", b"after the overflow"))
-    nodes.start(1)
-    # The minute is promised for 300 changes.
-    nodes.await_repairs(900)
+    held = miss_changes(nodes, bucket)
+    nodes.start(1, wait=False)
     assert_repaired(nodes, bucket, held)
 
 
@@ -132,6 +126,8 @@ def test_health_endpoints_report_pending_repairs(nodes: Nodes) -> None:
     if not obstacle.is_file():
         raise SetupError("the server has removed the obstacle")
     assert [may_stop(node) for node in nodes.all] == [412] * 3
+    ignoring = nodes.get(2, "/minio/health/cluster", maintenance="true", repairs="ignore")
+    assert ignoring.status == 200
     obstacle.unlink()
     assert eventually(lambda: all(may_stop(node) == 200 for node in nodes.all), 120)
     assert differing(nodes, bucket) == [] and nodes.pending(2) == 0

@@ -71,8 +71,12 @@ def test_put_that_waited_for_the_lock_becomes_the_current_version(nodes: Nodes) 
     etag = must(nodes.put(1, key, b"first")).etag
     # A conditional PUT holds the lock while its body arrives.
     holder = nodes.send(1, "PUT", key, None, {"If-Match": etag}, b"second", only=1)
-    until("the lock", lambda: nodes.request(3, "HEAD", key, timeout=0.5).status == 0)
+    nodes.await_lock(key)
     waiter = nodes.send(2, "PUT", key, body=b"third")
+    staged = nodes.file(2, "/.minio.sys/tmp")
+    until(
+        "the staged PUT", lambda: any(part.stat().st_size for part in staged.glob("[!.]*/*/part.1"))
+    )
     time.sleep(1)
     holder.sendall(b"econd")
     must(receive(holder))

@@ -5,7 +5,13 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
+import subprocess
+import threading
+import uuid
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from conftest import eventually
@@ -38,6 +44,24 @@ def test_concurrent_changes_of_two_settings_are_both_kept(nodes: Nodes) -> None:
         for node in nodes.all:
             assert nodes.get(node, bucket, versioning="").one("Status") == "Enabled"
             assert nodes.get(node, bucket, tagging="").one("Value") == "kept"
+
+
+@fixed_by("settings-lock")
+def test_concurrent_additions_to_a_group_are_all_kept(nodes: Nodes) -> None:
+    admin, users = "/minio/admin/v3", {node: f"member-{node}" for node in nodes.all}
+    for user in users.values():
+        nodes.mc(1, "admin", "user", "add", "s3", user, f"secret-of-{user}")
+    for group in (f"group-{number}" for number in range(5)):
+        bodies = {node: json.dumps({"group": group, "members": [users[node]]}) for node in users}
+        additions = [
+            nodes.send(node, "PUT", f"{admin}/update-group-members", body=body.encode())
+            for node, body in bodies.items()
+        ]
+        for addition in additions:
+            must(receive(addition))
+        for node in nodes.all:
+            found = json.loads(must(nodes.get(node, f"{admin}/group", group=group)).body)
+            assert sorted(found["members"]) == sorted(users.values())
 
 
 @fixed_by("heal-bucket-settings")
@@ -102,17 +126,34 @@ def test_node_that_cannot_read_bucket_settings_does_not_assume_defaults(nodes: N
     assert eventually(lambda: nodes.get(3, bucket, versioning="").one("Status") == "Enabled", 60)
 
 
-def cut_off(nodes: Nodes, node: int) -> None:
-    """Freeze a node until the others have dropped it, so that it gets none of their messages later."""
+@contextlib.contextmanager
+def cut_off(nodes: Nodes, node: int) -> Iterator[None]:
+    """Freeze a node, and reset the connections to it as the watchdog does. Needs root."""
+    over = threading.Event()
+
+    def reset() -> None:
+        while not over.wait(0.2):
+            to_node = ["state", "established", "dst", nodes.address(node)]
+            subprocess.run(["ss", "--kill", "--tcp", *to_node], capture_output=True, check=True)
+
     nodes.freeze(node)
-    for other in set(nodes.all) - {node}:
-        until(
-            f"node {other} to drop its peer",
-            lambda: (
-                nodes.request(other, "PUT", f"/probe/{other}", body=b"x", timeout=5).status == 200
-            ),
-            180,
-        )
+    with ThreadPoolExecutor(1) as thread:
+        resetting = thread.submit(reset)
+        try:
+            # Until its own connections have timed out, it would get the others' messages later.
+            for other in set(nodes.all) - {node}:
+                until(
+                    f"node {other} to drop its peer",
+                    lambda: (
+                        nodes.request(other, "PUT", f"/probe/{uuid.uuid4()}", timeout=5).status
+                        == 200
+                    ),
+                )
+            yield
+        finally:
+            over.set()
+    resetting.result()
+    nodes.thaw(node)
 
 
 @pytest.mark.nightly
@@ -143,12 +184,11 @@ def test_node_that_was_cut_off_learns_of_settings_users_and_policies(nodes: Node
         return found + ([] if enabled else ["versioning"])
 
     until("node 3 to know the first settings", lambda: len(stale()) == 4)
-    cut_off(nodes, 3)
-    must(nodes.set(1, bucket, "versioning", VERSIONING % b"Enabled"))
-    must(nodes.delete(1, bucket, policy=""))
-    nodes.mc(1, "admin", "user", "remove", "s3", "removed")
-    nodes.mc(1, "admin", "policy", "detach", "s3", "readwrite", "--user", "detached")
-    nodes.thaw(3)
+    with cut_off(nodes, 3):
+        must(nodes.set(1, bucket, "versioning", VERSIONING % b"Enabled"))
+        must(nodes.delete(1, bucket, policy=""))
+        nodes.mc(1, "admin", "user", "remove", "s3", "removed")
+        nodes.mc(1, "admin", "policy", "detach", "s3", "readwrite", "--user", "detached")
     nodes.settle()
     # Upstream reloads users after about ten minutes, and buckets after fifteen.
     assert eventually(lambda: not stale()), stale()

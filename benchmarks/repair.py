@@ -1,0 +1,106 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""How long a node that was away takes to catch up, as Markdown: .venv/bin/python benchmarks/repair.py
+
+Three nodes with one drive each run on loopback. For each number of stored objects, node 1 is killed
+and misses 300 changes (100 new keys, 100 overwrites, 100 deletes). The clock starts when its process
+is started again. Nothing is healed or read.
+
+serves      node 1 reports a write quorum
+repaired    every node reports X-Minio-Repair-Pending: 0; the drives are then compared
+
+The stored objects are hard links of one real object on each drive, which takes seconds instead of an
+hour. MINIO_BINARY names another binary than the default build. `--stored 100` shows that it works.
+"""
+
+from __future__ import annotations
+
+import argparse
+import os
+import shutil
+import sys
+import tempfile
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests/integration"))
+
+from drives import differing  # noqa: E402
+from nodes import Nodes, must  # noqa: E402
+from test_integrity_repair import miss_changes  # noqa: E402
+
+# Objects in a folder. Each folder has a new original, since file systems limit the links to a file.
+FOLDER = 1000
+PATIENCE = 1800
+
+
+def fill(nodes: Nodes, bucket: str, numbers: range) -> None:
+    for number in numbers:
+        folder = f"{bucket}/stored/{number // FOLDER}"
+        if number == numbers.start or number % FOLDER == 0:
+            original = f"{folder}/{number}"
+            must(nodes.put(1, original, os.urandom(1000)))
+            continue
+        for node in nodes.all:
+            copy = nodes.file(node, f"{folder}/{number}")
+            shutil.copytree(nodes.file(node, original), copy, copy_function=os.link)
+    last = f"{bucket}/stored/{numbers[-1] // FOLDER}/{numbers[-1]}"
+    must(nodes.get(2, last))
+    os.sync()
+
+
+def seconds_until(began: float, look: Callable[[], bool]) -> float:
+    while not look():
+        if time.monotonic() - began > PATIENCE:
+            sys.exit(f"not repaired after {PATIENCE} s")
+        time.sleep(0.05)
+    return time.monotonic() - began
+
+
+def measure(nodes: Nodes, bucket: str) -> tuple[int, float, float]:
+    """The missed changes, and the seconds until node 1 serves and until they are repaired."""
+    held = miss_changes(nodes, bucket)
+    began = time.monotonic()
+    nodes.start(1, wait=False)
+    serves = seconds_until(began, lambda: nodes.get(1, "/minio/health/cluster").status == 200)
+    repaired = seconds_until(began, lambda: all(nodes.pending(node) == 0 for node in nodes.all))
+    if rest := differing(nodes, f"{bucket}/prefix"):
+        sys.exit(f"no repair is pending, but {len(rest)} files differ, such as {rest[0]}")
+    nodes.settle()
+    # So that the next round creates the same keys again.
+    for key in held:
+        must(nodes.delete(2, key))
+    return len(held), serves, repaired
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawTextHelpFormatter
+    )
+    parser.add_argument("--stored", type=int, nargs="+", default=[10_000, 100_000])
+    parser.add_argument("--rounds", type=int, default=3)
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory() as folder, Nodes(Path(folder)) as nodes:
+        if nodes.pending(1) is None:
+            sys.exit(f"{nodes.executable} has no repair journal")
+        nodes.await_repairs()
+        print(
+            "| stored objects | missed changes | serves after | repaired after | changes a second |"
+        )
+        print("|---|---|---|---|---|")
+        bucket, filled = nodes.bucket(), 0
+        for stored in sorted(set(options.stored)):
+            fill(nodes, bucket, range(filled, stored))
+            filled = stored
+            for _round in range(options.rounds):
+                changes, serves, repaired = measure(nodes, bucket)
+                print(
+                    f"| {stored:,} | {changes} | {serves:.1f} s | {repaired:.1f} s | {changes / repaired:.0f} |",
+                    flush=True,
+                )
+
+
+if __name__ == "__main__":
+    main()
