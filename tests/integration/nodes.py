@@ -372,11 +372,14 @@ class Nodes:
         raise SetupError(f"the heal did not finish: {state.get('Detail')}")
 
     def await_lock(self, path: str) -> None:
-        """Wait until a request holds the lock of an object."""
+        """Wait until a request has held the lock of an object for a second."""
 
         def held() -> bool:
             locks = must(self.get(min(self.processes), "/minio/admin/v3/top/locks"))
-            return any(lock["resource"] == path[1:] for lock in json.loads(locks.body) or ())
+            return any(
+                lock["resource"] == path[1:] and lock["elapsed"] > 1e9
+                for lock in json.loads(locks.body) or ()
+            )
 
         until(f"the lock of {path}", held)
 

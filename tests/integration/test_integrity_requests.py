@@ -69,14 +69,21 @@ def test_bulk_delete_keeps_an_object_with_another_etag(nodes: Nodes) -> None:
 def test_put_that_waited_for_the_lock_becomes_the_current_version(nodes: Nodes) -> None:
     key = f"{nodes.bucket(versioned=True)}/key"
     etag = must(nodes.put(1, key, b"first")).etag
+
+    def staged() -> list[int]:
+        # The server's own writes come and go there.
+        with contextlib.suppress(FileNotFoundError):
+            parts = nodes.file(2, "/.minio.sys/tmp").glob("[!.]*/*/part.1")
+            return [part.stat().st_size for part in parts]
+        return []
+
+    waiter = nodes.send(2, "PUT", key, body=b"third", only=1)
+    until("the plain PUT to begin", staged)
     # A conditional PUT holds the lock while its body arrives.
     holder = nodes.send(1, "PUT", key, None, {"If-Match": etag}, b"second", only=1)
     nodes.await_lock(key)
-    waiter = nodes.send(2, "PUT", key, body=b"third")
-    staged = nodes.file(2, "/.minio.sys/tmp")
-    until(
-        "the staged PUT", lambda: any(part.stat().st_size for part in staged.glob("[!.]*/*/part.1"))
-    )
+    waiter.sendall(b"hird")
+    until("the plain PUT to be written", lambda: any(staged()))
     time.sleep(1)
     holder.sendall(b"econd")
     must(receive(holder))
