@@ -79,6 +79,7 @@ SUITES: dict[str, list[list[str]]] = {
         ]
     ],
     "integration": [[*PARALLEL, "tests/integration"]],
+    "checker": [[*PYTEST, "tests/checker"]],
     "arm64": [[*PYTEST, "tests/arm64"]],
     **{
         f"molecule-{scenario.parent.name}": [["molecule", "test", "-s", scenario.parent.name]]
