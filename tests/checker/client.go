@@ -141,5 +141,6 @@ func (r response) complaint() string {
 		return r.err.Error()
 	}
 	code, message := r.failure()
+	code = cmp.Or(code, r.header.Get("X-Minio-Server-Status"))
 	return strings.TrimSpace(fmt.Sprintf("%d %s %.160s", r.status, code, message))
 }

@@ -54,6 +54,7 @@ type cluster struct {
 	directory   string
 	arguments   []string
 	environment []string
+	degraded    bool // redundancy did not come back, so more faults would prove nothing
 }
 
 // newCluster prepares hosts and drives, with the settings of the collection. It starts no server.

@@ -86,7 +86,9 @@ func (m *nemesis) outages() {
 
 // singleOutage takes one node from a cluster with full redundancy. The others must serve: see checkAvailable.
 func (m *nemesis) singleOutage() {
-	m.cluster.awaitRedundancy(m.cluster.nodes...)
+	if !m.cluster.awaitRedundancy(m.cluster.nodes...) {
+		return
+	}
 	n, signal := m.anyNode(), pick(m.random, []syscall.Signal{syscall.SIGKILL, syscall.SIGTERM})
 	defer m.begin([]*node{n}, "node %d is %s while no repair is pending, and returns", n.id, stopped[signal])()
 	outage := Outage{Node: n.id, Stopping: now()}
@@ -155,7 +157,9 @@ func (m *nemesis) powerLoss(nodes ...*node) {
 
 // emptyDrive replaces one drive of a stopped node, or all drives of a killed one.
 func (m *nemesis) emptyDrive(signal syscall.Signal) {
-	m.cluster.awaitRedundancy(m.cluster.nodes...)
+	if !m.cluster.awaitRedundancy(m.cluster.nodes...) {
+		return
+	}
 	n := m.anyNode()
 	drives := n.drives
 	if signal == syscall.SIGTERM {

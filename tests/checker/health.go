@@ -14,11 +14,12 @@ const (
 	healthTimeout = 4 * time.Minute
 	// A server without repair headers cannot say when redundancy is back. It reconnects drives every 15 s.
 	blindWait = 17 * time.Second
+	logEvery  = 30 * time.Second
 )
 
 // await polls until no node has a complaint. A timeout is a violation.
-func (c *cluster) await(rule, what string, nodes []*node, complaint func(*node) string) {
-	deadline := now() + healthTimeout
+func (c *cluster) await(rule, what string, nodes []*node, complaint func(*node) string) bool {
+	deadline, nextLog := now()+healthTimeout, now()+logEvery
 	for {
 		said := ""
 		for _, n := range nodes {
@@ -28,11 +29,15 @@ func (c *cluster) await(rule, what string, nodes []*node, complaint func(*node) 
 			}
 		}
 		if said == "" {
-			return
+			return true
 		}
 		if now() > deadline {
 			c.history.violate(rule, "waited %v for %s; %s", healthTimeout, what, said)
-			return
+			return false
+		}
+		if now() > nextLog {
+			logf("waiting for %s; %s", what, said)
+			nextLog += logEvery
 		}
 		time.Sleep(250 * time.Millisecond)
 	}
@@ -55,7 +60,10 @@ func (c *cluster) awaitServing(nodes ...*node) {
 }
 
 // awaitRedundancy waits until these nodes say that any node may stop. It reads no object.
-func (c *cluster) awaitRedundancy(nodes ...*node) {
+func (c *cluster) awaitRedundancy(nodes ...*node) bool {
+	if c.degraded {
+		return false
+	}
 	began, blind, failed := now(), false, ""
 	complaint := func(n *node) string {
 		live := c.health(n, "live")
@@ -70,10 +78,14 @@ func (c *cluster) awaitRedundancy(nodes ...*node) {
 		if count := live.header.Get("X-Minio-Repair-Failed"); count != "" && count != "0" {
 			failed = fmt.Sprintf("node %d cannot repair %s objects", n.id, count)
 		}
+		// The maintenance check counts the drives of a node that waits for its peers' update as offline.
+		if len(nodes) < len(c.nodes) {
+			return ""
+		}
 		maintenance := request{method: "GET", path: "/minio/health/cluster", query: query("maintenance", "true")}
 		return c.client.send(n, maintenance).complaint()
 	}
-	c.await(noRedundancy, "redundancy", nodes, complaint)
+	c.degraded = !c.await(noRedundancy, "redundancy", nodes, complaint)
 	if blind {
 		time.Sleep(began + blindWait - now())
 	}
@@ -81,4 +93,5 @@ func (c *cluster) awaitRedundancy(nodes ...*node) {
 		c.history.violate(noRedundancy, "%s", failed)
 	}
 	logf("waited %.1f s for redundancy", (now() - began).Seconds())
+	return !c.degraded
 }

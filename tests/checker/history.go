@@ -30,6 +30,7 @@ const (
 	GetTag
 	GetHold
 	GetRetention
+	Upload // a step of a multipart upload before its completion; recorded only if it fails
 )
 
 type Outcome int

@@ -19,7 +19,7 @@ const (
 	lostWrite    = "an acknowledged write is lost"
 	wrongRead    = "a read returned a wrong or stale answer"
 	wrongWrite   = "a write was wrongly accepted or refused"
-	invalidReply = "an answer is wrong in every state"
+	invalidReply = "an answer is an unexpected error, or has corrupt content"
 	notReadable  = "an acknowledged write is not served with one node down"
 	notAvailable = "a request failed although only one node was down"
 	noRedundancy = "redundancy did not come back"

@@ -17,7 +17,9 @@ import (
 
 const (
 	// A client leaves a slow request behind after this time, so that locked keys do not stop the load.
-	patience  = 500 * time.Millisecond
+	patience = 500 * time.Millisecond
+	// So many requests of a client may be open. More would only slow a busy cluster down.
+	maxOpen   = 6
 	thinkTime = 25 * time.Millisecond
 	// Porcupine's search is exponential in the indeterminate writes of a key.
 	maxIndeterminate = 4
@@ -39,6 +41,7 @@ type load struct {
 
 	hangUps atomic.Bool  // writers disconnect near the commit
 	latency atomic.Int64 // of recent writes
+	open    atomic.Int64 // requests
 	stopped atomic.Bool
 	clients sync.WaitGroup
 
@@ -90,13 +93,18 @@ func (l *load) stop() {
 }
 
 func (l *load) step(random *rand.Rand) {
+	if l.open.Load() >= int64(maxOpen*l.options.clients) {
+		return
+	}
 	k, n, op := l.next(random)
 	if k == nil {
 		return
 	}
 	done := make(chan struct{})
+	l.open.Add(1)
 	l.clients.Go(func() {
 		defer close(done)
+		defer l.open.Add(-1)
 		k.perform(l, k, n, op)
 		k.mutex.Lock()
 		defer k.mutex.Unlock()

@@ -28,11 +28,9 @@ func prepareMultipart(l *load, k *key, op *Op, completion *request, size int, ra
 			return response{}, false
 		}
 		r.path = completion.path
-		// A failed step is recorded as a read: it must be served, but has no effect.
-		attempt := Op{Verb: Get}
+		attempt := Op{Verb: Upload}
 		answer := l.send(pick(random, targets), &attempt, r)
 		if !answer.ok() {
-			attempt.Detail = fmt.Sprintf("instead %s of a multipart upload: %s", r.method, attempt.Detail)
 			k.record(attempt)
 		}
 		return answer, answer.ok()

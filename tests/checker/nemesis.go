@@ -47,7 +47,7 @@ func (m *nemesis) run() {
 		m.name = "update"
 		m.rollForward()
 	}
-	for dealt := 0; dealt < len(m.faults) || now() < end; dealt++ {
+	for dealt := 0; !m.cluster.degraded && (dealt < len(m.faults) || now() < end); dealt++ {
 		if dealt%len(m.faults) == 0 {
 			m.random.Shuffle(len(m.faults), func(i, j int) { m.faults[i], m.faults[j] = m.faults[j], m.faults[i] })
 		}
