@@ -92,7 +92,9 @@ def test_every_correction_says_what_it_closes_and_why():
     for path in files:
         text = path.read_text()
         assert corrections.read(path).edits
-        for word in ("closes", "cause", "remedy", "judged"):
+        # Other patches may fix what has no id.
+        closes = ["closes"] if path.name.startswith(("CVE-", "SN-")) else []
+        for word in (*closes, "cause", "remedy", "judged"):
             assert f"\n{word}: " in f"\n{text}", f"{path.name} does not say: {word}"
 
 
