@@ -1,0 +1,167 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Upstream's own tests of the patched Go packages give the same results with and without the patches.
+
+Each Go test runs in a process of its own, because many change global state, and in a network namespace
+with nothing but loopback. Those that need more fail alike in both builds. UPSTREAM_TESTS, a regular
+expression, selects Go tests; pytest's -k selects packages.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path, PurePosixPath
+
+import pytest
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
+
+from tests import releases
+
+# isort: split
+from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue, corrections
+from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
+from ansible_collections.oracle1.minio.plugins.module_utils._release.binary import (
+    controller_architecture,
+)
+from ansible_collections.oracle1.minio.plugins.module_utils._release.cache import remove
+
+pytestmark = pytest.mark.nightly
+
+CACHE = Path("~/.cache/oracle1.minio").expanduser()
+ISOLATED = [
+    "unshare",
+    "--net",
+    "--map-root-user",
+    "sh",
+    "-c",
+    'ip link set lo up && exec "$@"',
+    "-",
+]
+SECONDS_PER_TEST = 900
+# A test whose results differ is repeated; a result that both builds can give is no difference.
+REPEATS = 2
+
+
+def build_of(patches: Sequence[str]) -> catalogue.Build:
+    found = releases.builds(corrections=patches)
+    return catalogue.resolve(catalogue.parse(found["entries"]), "server", found["release"]).build
+
+
+def patched_packages() -> list[str]:
+    places = (
+        place.split("@")
+        for path in build_of(["all"]).corrections
+        for place, _checksum in corrections.read(Path(path)).edits
+        if place.endswith(".go")
+    )
+    return sorted(
+        {str(PurePosixPath(module, rest.partition("/")[2]).parent) for module, rest in places}
+    )
+
+
+class Source:
+    """The default release with these patches, prepared as for a build."""
+
+    def __init__(self, work: Path, patches: Sequence[str]) -> None:
+        build = build_of(patches)
+        self.work, self.go = work, golang.find(None, build.go, CACHE, print)
+        self.environment = golang.build_environment(
+            self.go, controller_architecture(), CACHE, work / "gopath", True
+        )
+        golang.prepare(self.go, build, work, self.environment, CACHE)
+
+    def _go(self, verb: str, *words: str) -> str:
+        done = subprocess.run(
+            [self.go.executable, verb, "-mod=mod", *words],
+            cwd=self.work,
+            env=self.environment,
+            capture_output=True,
+            text=True,
+            check=False,
+        )
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stdout.strip()
+
+    def compile(self, package: str) -> list[str]:
+        """Compile the package's tests for `run`, and return the names of those that are selected."""
+        self.binary, copy = self.work / "package.test", self.work / "module"
+        self.binary.unlink(missing_ok=True)
+        self._go("test", "-c", "-vet=off", "-trimpath", "-o", str(self.binary), package)
+        if not self.binary.exists():
+            return []
+        # Tests read and write beside their source, and Go's cache is read-only.
+        module, folder = self._go("list", "-f", "{{.Module.Dir}}\n{{.Dir}}", package).splitlines()
+        remove(copy)
+        shutil.copytree(module, copy)
+        subprocess.run(["chmod", "-R", "u+w", copy], check=True)
+        self.folder = copy / Path(folder).relative_to(module)
+        listed = self._run(f"-test.list={os.environ.get('UPSTREAM_TESTS', '.')}")
+        assert listed.returncode == 0, listed.stdout
+        return [name for name in listed.stdout.splitlines() if name.startswith("Test")]
+
+    def _run(self, *flags: str) -> subprocess.CompletedProcess[str]:
+        return subprocess.run(
+            [*ISOLATED, self.binary, f"-test.timeout={SECONDS_PER_TEST}s", *flags],
+            cwd=self.folder,
+            env={
+                "PATH": os.environ["PATH"],
+                "HOME": str(self.work),
+                "TMPDIR": str(self.work),
+                "AWS_EC2_METADATA_DISABLED": "true",
+                # As in upstream's Makefile.
+                "MINIO_API_REQUESTS_MAX": "10000",
+            },
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            errors="replace",
+            check=False,
+        )
+
+    def run(self, test: str) -> tuple[bool, str]:
+        """Whether the test passes, and the end of its output."""
+        done = self._run(f"-test.run=^{test}$")
+        return done.returncode == 0, done.stdout[-1500:]
+
+
+@pytest.fixture(scope="module")
+def sources(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[Source, Source]]:
+    """Without and with the patches."""
+    unpatched, patched = (tmp_path_factory.mktemp(name) for name in ("unpatched", "patched"))
+    yield Source(unpatched, []), Source(patched, ["all"])
+    remove(unpatched)
+    remove(patched)
+
+
+@pytest.mark.parametrize("package", patched_packages())
+def test_patches_change_no_result_of_upstreams_tests(
+    sources: tuple[Source, Source], package: str
+) -> None:
+    names, patched_names = (source.compile(package) for source in sources)
+    assert set(names) <= set(patched_names)
+
+    def compare(name: str) -> tuple[set[bool], str]:
+        """The results that both builds gave; if there is none, what they said."""
+        before, after = {}, {}
+        for _attempt in range(1 + REPEATS):
+            before.update([sources[0].run(name)])
+            after.update([sources[1].run(name)])
+            if before.keys() & after.keys():
+                return before.keys() & after.keys(), ""
+        return set(), f"{name}\nwithout the patches: {before}\nwith them: {after}"
+
+    with ThreadPoolExecutor(os.cpu_count()) as threads:
+        results = list(threads.map(compare, names))
+    passed = sum(True in common for common, _difference in results)
+    differences = [difference for _common, difference in results if difference]
+    print(f"{package}: {len(names)} tests, {passed} pass in both builds, {len(differences)} differ")
+    assert not differences, "\n\n".join(differences)
+    assert passed or not names, "no test passes in either build, so the comparison says nothing"
