@@ -239,6 +239,14 @@ def test_data_directories_are_no_prefixes_and_hide_no_key(nodes: Nodes) -> None:
 
 
 @fixed_by("objects-below-objects")
+def test_key_with_long_metadata_is_listed_with_the_keys_below_it(nodes: Nodes) -> None:
+    bucket, keys = nodes.bucket(versioned=True), ["a"] * 8 + ["a/b", "b/xl.meta"]
+    for key in keys:
+        must(nodes.put(1, f"{bucket}/{key}", b"x", x_amz_meta_note="x" * 1000))
+    assert nodes.get(1, bucket, versions="").all("Key") == keys
+
+
+@fixed_by("objects-below-objects")
 def test_heal_restores_keys_below_a_key_and_deletes_none(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     fill(nodes, bucket, ["a"])
