@@ -121,8 +121,11 @@ options:
         description: Objects expire when this day begins in UTC, such as V(2030-01-31).
         type: str
       expire_all_versions:
-        description: Whether the expiry takes all versions of the object. Needs
-          O(lifecycle[].expire_days); an extension of MinIO.
+        description:
+          - Whether the expiry takes all versions of the object. Needs O(lifecycle[].expire_days);
+            an extension of MinIO.
+          - A server with the integrity fault DATA-7 also deletes C(a/b) when it expires C(a). The
+            default build does not.
         type: bool
       expire_delete_marker:
         description: Whether a delete marker is removed once no version is left under it.
@@ -132,6 +135,7 @@ options:
           - Days after which an object whose newest version is a delete marker is removed whole; an
             extension of MinIO.
           - MinIO does this only in a bucket where an enabled rule has another action, too.
+          - The warning at O(lifecycle[].expire_all_versions) applies here as well.
         type: int
       noncurrent_expire_days:
         description: Days after which a version expires, counted from when it became noncurrent.

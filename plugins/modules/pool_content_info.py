@@ -84,8 +84,8 @@ content:
       description: Objects in buckets, with whatever versions.
       type: dict
     nested:
-      description: Objects below the name of another object of this pool. The server deletes them
-        when it has moved the other.
+      description: Objects below the name of another object of this pool. A server without the
+        patches for DATA-7 and DATA-8 deletes them when it has moved the other.
       type: dict
     superseded:
       description: Versions without an id that are older than the one that S3 serves. The server

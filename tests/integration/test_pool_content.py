@@ -1,7 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a decommission damages at a real server, and that all of it is found and prevented before. Two pools of four drives in one server."""
+"""What a decommission damages at a real server, and that all of it is found and prevented before. Two pools of four drives in one server.
+
+The build without patches has all these faults; test_integrity_listings.py decommissions the default build.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +15,7 @@ from urllib.parse import urlsplit
 import pytest
 from botocore.exceptions import ClientError
 from conftest import ACCESS_KEY, SECRET_KEY, eventually, runner, running
+from integrity import unpatched
 
 from ansible_collections.oracle1.minio.plugins.module_utils._node import pool_content as pool
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
@@ -142,12 +146,17 @@ def damage(server, s3):
 
 @pytest.fixture
 def server(tmp_path):
-    with running(tmp_path / "pools", MINIO_SITE_REGION="eu-central-1", pools=("d", "e")) as started:
+    with running(
+        tmp_path / "pools",
+        MINIO_SITE_REGION="eu-central-1",
+        pools=("d", "e"),
+        executable=unpatched(),
+    ) as started:
         yield started
 
 
 def test_the_server_damages_what_is_not_prevented(server):
-    """The reason for all of this. When it fails, the server has been fixed, and what refuses a decommission may go."""
+    """The reason for all of this."""
     s3 = written(server)
     decommission(server)
     assert damage(server, s3) == {"old", "lost", "back", "settings"}

@@ -15,10 +15,16 @@ from typing import Any
 Facts = Mapping[str, Any]
 # How many names a message shows.
 SHOWN = 5
+# With either of these faults, a server that moves the object a deletes a/b or leaves it behind.
+NESTED_FAULTS = frozenset({"DATA-7", "DATA-8"})
 
 
 def moving(
-    contents: Mapping[str, Facts], nodes: Collection[str], kind: str, aside: bool = False
+    contents: Mapping[str, Facts],
+    nodes: Collection[str],
+    kind: str,
+    aside: bool = False,
+    fixed: Collection[str] = (),
 ) -> dict[str, Any]:
     """What moving objects off pools would damage.
 
@@ -30,6 +36,7 @@ def moving(
     `nodes`: those of the pools that objects leave.
     `kind`: decommission, or rebalance, which leaves settings where they are.
     `aside`: whether superseded copies may be set aside.
+    `fixed`: the integrity faults that are fixed in every running server.
     """
     here = {node: contents[node] for node in nodes}
     older = _older_settings(contents, nodes) if kind == "decommission" else []
@@ -57,7 +64,8 @@ def moving(
         (
             "nested",
             "would be deleted, because their keys begin with the key of another object and a "
-            "slash; copy them to other keys and delete them, until the objects have been moved",
+            "slash; update to the default build, or copy them to other keys and delete them until "
+            "the objects have been moved",
         ),
         (
             "markers",
@@ -66,7 +74,7 @@ def moving(
         ),
     ):
         names = _names(here, key)
-        if names:
+        if names and not (key == "nested" and NESTED_FAULTS.issubset(fixed)):
             problems.append(f"{_count(here, key)} objects {why} ({_show(names)})")
     uploads = max((content["uploads"] for content in here.values()), default=0)
     note = (

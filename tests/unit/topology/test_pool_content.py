@@ -80,6 +80,14 @@ def test_objects_are_counted_and_those_below_other_objects_named(tmp_path):
     assert sorted(found.names) == ["bucket/a", "bucket/a/below", "bucket/folder/", "bucket/other/b"]
 
 
+def test_key_that_looks_like_a_data_directory_is_found_and_never_set_aside(tmp_path):
+    one, key = meta((True, 1, 1, 0)), "a/00000000-0000-4000-8000-000000000001"
+    where = drive(tmp_path, {"a": one, key: one})
+    assert pool.objects([where])[1].names == [f"bucket/{key}"]
+    assert not pool.may_be_set_aside(where, "bucket/a")
+    assert pool.may_be_set_aside(where, f"bucket/{key}")
+
+
 def test_no_more_names_are_kept_than_anybody_reads():
     names = pool.Names()
     for number in range(pool.NAMES + 1):
@@ -259,6 +267,15 @@ def test_what_would_be_damaged_is_a_problem_with_its_remedy(kind, problem):
         and "(bucket/key)" in found[0]
     )
     assert pool_content.moving(contents, ["minio1"], "decommission")["problems"] == []
+
+
+@pytest.mark.parametrize(
+    ("fixed", "problems"), [(["DATA-7"], 2), (["DATA-8"], 2), (["DATA-7", "DATA-8"], 1)]
+)
+def test_nested_objects_are_moved_only_by_a_server_with_both_fixes(fixed, problems):
+    contents = {"minio4": content(nested=["bucket/a/b"], markers=["bucket/c"])}
+    found = pool_content.moving(contents, ["minio4"], "decommission", fixed=fixed)
+    assert len(found["problems"]) == problems
 
 
 def test_settings_are_compared_between_pools_and_only_a_decommission_moves_them():

@@ -1,4 +1,9 @@
 ---
+- name: pools | refuse_damage | Check which releases run
+  oracle1.minio.server_info:
+  register: __minio_topology_server
+  become: true
+
 - name: pools | refuse_damage | Compare the objects on the drives with those that clients see
   ansible.builtin.include_tasks: pools/list_objects.yml
   vars:

@@ -10,6 +10,13 @@ __minio_topology_leaving: "{{ minio_server_pools[minio_topology_pool | int - 1].
 __minio_topology_pool_drives: "{{ (minio_server_pools | selectattr('hosts', 'contains', inventory_hostname) | first).drives }}"
 __minio_topology_contents: >-
   {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__minio_topology_content', 'content']))) }}
+# A fix counts only if every node runs the inventory's release.
+__minio_topology_fixed: >-
+  {{ __minio_release_builds.entries | selectattr('component', 'eq', 'server') | selectattr('release', 'eq', __minio_release)
+  | map(attribute='fixed_faults', default=[]) | flatten
+  if ansible_play_hosts | map('extract', hostvars, '__minio_topology_server') | map(attribute='running_release', default='') | unique == [__minio_release]
+  else [] }}
 __minio_topology_moving: >-
-  {{ __minio_topology_contents | oracle1.minio.pool_moving(__minio_topology_leaving, __minio_topology_motion, minio_topology_set_aside | bool) }}
+  {{ __minio_topology_contents
+  | oracle1.minio.pool_moving(__minio_topology_leaving, __minio_topology_motion, minio_topology_set_aside | bool, __minio_topology_fixed) }}
 __minio_topology_remains: "{{ __minio_topology_contents | oracle1.minio.pool_left(__minio_topology_leaving) }}"
