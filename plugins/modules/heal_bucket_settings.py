@@ -82,7 +82,7 @@ def main() -> None:
     params = module.params
     try:
         given = params["access_key"], params["secret_key"]
-        repaired, problems = bucket_settings.attempt(
+        repaired, problems = bucket_settings.repair(
             [Node(endpoint, params["ca_path"]) for endpoint in params["endpoints"]],
             given if given[0] else process.account("minio.service"),
             act=not module.check_mode,

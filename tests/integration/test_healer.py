@@ -16,11 +16,15 @@ from pathlib import Path
 
 import pytest
 import yaml
-from conftest import ROOT, binary, eventually, execute
+from conftest import ROOT, binary, eventually, execute, running
 from nodes import ROOT_USER, VERSIONING, Nodes, must, until
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.heals import Heal
-from ansible_collections.oracle1.minio.plugins.module_utils._node import healer, redundancy
+from ansible_collections.oracle1.minio.plugins.module_utils._node import (
+    bucket_settings,
+    healer,
+    redundancy,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
 
 TAGS = b"<Tagging><TagSet><Tag><Key>team</Key><Value>ocr</Value></Tag></TagSet></Tagging>"
@@ -154,6 +158,11 @@ def test_only_outdated_bucket_settings_are_saved_again(nodes):
     assert [result["problems"] for result in results] == [[]] * 3
     assert nodes.get(3, changed, tagging="").one("Value") == "ocr"
     assert (other / "xl.meta").read_bytes() == before
+
+
+def test_cluster_without_buckets_has_no_outdated_settings(tmp_path):
+    with running(tmp_path, executable=binary("MINIO_UNPATCHED_BINARY", "minio", [])) as server:
+        assert bucket_settings.repair([Node(server.direct)], ROOT_USER) == ([], [])
 
 
 @pytest.fixture

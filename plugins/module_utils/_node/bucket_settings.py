@@ -43,13 +43,10 @@ def _written(content: bytes) -> int | None:
         return None
 
 
-def repair(
+def _repair(
     nodes: Sequence[Node], account: tuple[str, str], act: bool = True
 ) -> tuple[list[str], dict[str, str]]:
-    """The buckets that were repaired, or would be without `act`, and why others cannot be.
-
-    Raises Problem if the drives cannot be compared.
-    """
+    """Raises Problem if the drives cannot be compared."""
     serving = [node for node in nodes if node.cluster().status == 200]
     if not serving:
         raise Problem("no node serves", attempt="compare the bucket settings")
@@ -57,7 +54,7 @@ def repair(
     files, answer = serving[0].inspect(*account, FILES)
     if error or answer.status != 200:
         raise Problem(error or answer.text, attempt="compare the bucket settings")
-    drives = sum(name.endswith("/.minio.sys/format.json") for name in files)
+    drives = len(serving[0].used(*account)[0])
     sizes, sets = (info["backend"][name] for name in ("totalDrivesPerSet", "totalSets"))
     if drives < sum(size * count for size, count in zip(sizes, sets)):
         raise Problem("a drive is offline", attempt="compare the bucket settings")
@@ -74,12 +71,12 @@ def repair(
     return repaired, failed
 
 
-def attempt(
+def repair(
     nodes: Sequence[Node], account: tuple[str, str], act: bool = True
 ) -> tuple[list[str], list[str]]:
-    """As `repair`, with everything that went wrong in words."""
+    """The buckets that were repaired, or would be without `act`, and what went wrong, in words."""
     try:
-        repaired, failed = repair(nodes, account, act)
+        repaired, failed = _repair(nodes, account, act)
     except Problem as problem:
         return [], [str(problem)]
     return repaired, [f"bucket {bucket}: {reason}" for bucket, reason in failed.items()]

@@ -238,8 +238,9 @@ class Healer:
                 self.node,
                 *(Node(peer, self.settings.ca_path) for peer in self.settings.peers),
             ]
-            for bucket, reason in bucket_settings.repair(nodes, self.account)[1].items():
-                job.failed[f"{SYSTEM}/buckets/{bucket}"] = reason
+            problems = bucket_settings.repair(nodes, self.account)[1]
+            if problems:
+                job.failed[f"{SYSTEM}/buckets"] = "; ".join(problems[:5])
         del job.paths[0]
         if not job.paths:
             self._finish(job)

@@ -100,7 +100,7 @@ def restore_redundancy(order: Order, timeout: float, full: bool = False) -> str:
     began, whole = time.time(), is_whole(order)
     left = heal(order, timeout)
     if not journaled(order):
-        left += bucket_settings.attempt(order.nodes, order.account)[1]
+        left += bucket_settings.repair(order.nodes, order.account)[1]
     if whole and not left:
         redundancy.record_heal(began)
     return f"{len(left)} objects cannot be healed: {'; '.join(left[:5])}" if left else ""

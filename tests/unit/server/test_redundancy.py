@@ -37,7 +37,7 @@ def cluster(monkeypatch):
     monkeypatch.setattr(time, "sleep", lambda seconds: clock.__setitem__(0, clock[0] + seconds))
     monkeypatch.setattr(restart.Order, "account", ("name", "secret"))
     monkeypatch.setattr(readiness, "heal", lambda *_: make.heals.append(clock[0]) or [])
-    monkeypatch.setattr(readiness.bucket_settings, "attempt", lambda *_: ([], []))
+    monkeypatch.setattr(readiness.bucket_settings, "repair", lambda *_: ([], []))
     monkeypatch.setattr(redundancy, "record_heal", lambda _began: None)
 
     def make(*live: Answer, faulty: str = "", **options) -> restart.Order:
