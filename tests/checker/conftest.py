@@ -56,7 +56,7 @@ def go(tmp_path_factory: pytest.TempPathFactory) -> Callable[..., None]:
 @pytest.fixture(scope="session")
 def checker(go: Callable[..., None]) -> Path:
     path = ROOT / "build/checker"
-    go("build", "-buildvcs=false", "-o", str(path), ".")
+    go("build", "-trimpath", "-buildvcs=false", "-o", str(path), ".")
     return path
 
 

@@ -86,7 +86,7 @@ func (m *nemesis) outages() {
 
 // singleOutage takes one node from a cluster with full redundancy. The others must serve: see checkAvailable.
 func (m *nemesis) singleOutage() {
-	if !m.cluster.awaitRedundancy(m.cluster.nodes...) {
+	if !m.awaitRedundancy() {
 		return
 	}
 	n, signal := m.anyNode(), pick(m.random, []syscall.Signal{syscall.SIGKILL, syscall.SIGTERM})
@@ -157,7 +157,7 @@ func (m *nemesis) powerLoss(nodes ...*node) {
 
 // emptyDrive replaces one drive of a stopped node, or all drives of a killed one.
 func (m *nemesis) emptyDrive(signal syscall.Signal) {
-	if !m.cluster.awaitRedundancy(m.cluster.nodes...) {
+	if !m.awaitRedundancy() {
 		return
 	}
 	n := m.anyNode()

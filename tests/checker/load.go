@@ -130,8 +130,8 @@ func (l *load) next(random *rand.Rand) (*key, *node, Op) {
 		return nil, nil, Op{}
 	}
 	op := k.choose(k, random)
-	if l.cautious && op.Verb == Delete && k.Class == "object" {
-		op.If = 0
+	if l.cautious && op.Verb == Delete && op.If != 0 {
+		op = Op{Verb: Get} // Also for a bucket, whose Delete has a condition.
 	}
 	if op.writes() && l.hangUps.Load() && random.IntN(2) == 0 {
 		op.HangUp = time.Duration(float64(l.latency.Load())*(0.3+random.Float64())) + 1

@@ -84,7 +84,7 @@ func main() {
 	report(os.Stdout, history, violations, 3)
 	if len(violations) > 0 || o.keep {
 		saveReport(directory, history, violations)
-		fmt.Println("All violations, the history, logs and drive images are in", directory)
+		fmt.Println("The full report, the history, the logs and the drive images are in", directory)
 	} else {
 		must(os.RemoveAll(directory))
 	}

@@ -11,6 +11,8 @@ import (
 	"time"
 )
 
+const loadDuringWait = 30 * time.Second
+
 // The nemesis injects faults while the load runs.
 type nemesis struct {
 	options
@@ -90,6 +92,20 @@ func (m *nemesis) pause(minSeconds, maxSeconds float64) {
 
 func (m *nemesis) anyNode() *node { return pick(m.random, m.cluster.nodes) }
 func (m *nemesis) coin() bool     { return m.random.IntN(2) == 0 }
+
+// awaitRedundancy pauses the clients if it takes long: on a busy machine they write as fast as a new drive heals.
+func (m *nemesis) awaitRedundancy() bool {
+	back := make(chan bool)
+	go func() { back <- m.cluster.awaitRedundancy(m.cluster.nodes...) }()
+	select {
+	case ok := <-back:
+		return ok
+	case <-time.After(loadDuringWait):
+		m.load.route()
+		defer m.load.route(m.cluster.nodes...)
+		return <-back
+	}
+}
 
 // revive starts nodes. Clients send them requests at once, as they would without a load balancer.
 func (m *nemesis) revive(nodes ...*node) {

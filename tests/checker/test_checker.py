@@ -42,8 +42,9 @@ def check(checker: Path, request: pytest.FixtureRequest) -> Callable[..., str]:
 
 
 def test_models_reject_bad_histories(go: Callable[..., None]) -> None:
-    go("vet", ".")
-    go("test", ".")
+    # With -trimpath, Go reuses the packages that it compiled for the server.
+    go("vet", "-trimpath", ".")
+    go("test", "-trimpath", ".")
 
 
 def test_default_build_survives_two_minutes_of_faults(check, server: Path) -> None:

@@ -12,8 +12,9 @@ import (
 // update rolls the cluster back to the old build, and forward again.
 //
 // This checks that both builds work together on the same drives, so the clients avoid the old build's
-// known faults. They are cautious: no concurrent requests on a key, and no conditional DELETE. And while a
-// node is away they use only nodes with the new build, or wait: the old one never repairs a missed write.
+// known faults. They are cautious: no concurrent requests on a key, no conditional DELETE, and no
+// DeleteBucket, which an old node undoes as it starts. And while a node is away they use only nodes
+// with the new build, or wait: the old one never repairs a missed write.
 func (m *nemesis) update() {
 	m.load.setCautious(true)
 	m.load.drain(2 * requestTimeout)
