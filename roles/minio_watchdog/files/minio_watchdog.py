@@ -19,7 +19,8 @@ Nothing is done while a second server does not answer, and never to two at once.
 
 On a balancer it also keeps requests from servers that come back: one that has refused gets none until it has said for long enough that
 it has its write quorum. A server that starts looks for its peers' drives once, and those of peers that start with it only seconds later;
-until then it takes objects for missing that are on them. The patched server connects them at once, and waits less. It keeps requests from servers that cannot reach a peer while another server
+until then it takes objects for missing that are on them. The patched server connects them at once,
+and waits less. It keeps requests from servers that cannot reach a peer while another server
 reaches all, because they wait for that peer. And it keeps requests from the one server whose clock differs from all others', by the dates
 of its answers: such a server refuses signed requests, or gives its writes a time that makes them older than what they replace.
 
