@@ -46,6 +46,7 @@ def result(
         "row": row.name,
         "mode": "retries" if load.retries else "plain",
         "shared": shared,
+        "unaided": True,
         "date": time.strftime("%Y-%m-%d %H:%M", time.gmtime()),
         "load": round(load.busy, 1),
         "took": round(took, 1),
@@ -100,6 +101,11 @@ def count_failed(runs: list[dict[str, Any]]) -> str:
     return f"{failed} of {sum(run['report']['requests'] for run in runs)}" if runs else "-"
 
 
+def marked(title: str, runs: list[dict[str, Any]]) -> str:
+    """The title, with a mark if the test healed the cluster in one of the runs."""
+    return title if all(run.get("unaided") for run in runs) else f"{title} †"
+
+
 def line(row: Row, plain: list[dict[str, Any]], retried: list[dict[str, Any]]) -> str:
     """A row of the table: counts summed, times of the worst run."""
     runs = plain + retried
@@ -108,7 +114,7 @@ def line(row: Row, plain: list[dict[str, Any]], retried: list[dict[str, Any]]) -
         [run[name] for run in runs if run[name] is not None] for name in ("whole", "healed")
     )
     cells = [
-        row.title,
+        marked(row.title, runs),
         count_failed(plain),
         count_failed(retried),
         f"{max(report['gap'] for report in reports):.1f}",
@@ -162,7 +168,7 @@ def summary(measured: list[dict[str, Any]]) -> str:
             continue
         reports = [run["report"] for run in runs]
         cells = [
-            event,
+            marked(event, runs),
             *(count_failed(worst(runs, mode)) for mode in ("plain", "retries")),
             f"{max(report['gap'] for report in reports):.1f} s",
             sum(sum(report["wrong"].values()) for report in reports),
