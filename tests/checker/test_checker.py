@@ -48,7 +48,8 @@ def test_models_reject_bad_histories(go: Callable[..., None]) -> None:
 
 
 def test_default_build_survives_two_minutes_of_faults(check, server: Path) -> None:
-    check(server, "-duration=2m")
+    # The nightly tests draw new seeds.
+    check(server, "-duration=2m", "-seed=807009")
 
 
 @pytest.mark.nightly
