@@ -425,9 +425,9 @@ ROWS = [
     ),
     Row(
         "entrance",
-        "power-off of the host with the shared address for 25 s",
+        "power-off of the host with the virtual IP for 25 s",
         power_off_entrance,
-        told="the host with the shared address loses its power",
+        told="the host with the virtual IP loses its power",
         failed=None,
         gap=2,
     ),

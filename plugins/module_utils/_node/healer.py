@@ -90,7 +90,7 @@ class State:
 
 @dataclass
 class Job:
-    """Heals of some paths, one after the other. No results are read before the time `resumes`.
+    """Heals of some paths, in order. No results are read before the time `resumes`.
 
     paced_until: when the results so far would have been due at the pace of the scrub.
     """
