@@ -154,7 +154,9 @@ def test_only_outdated_bucket_settings_are_saved_again(nodes):
         **dict(zip(("access_key", "secret_key"), ROOT_USER)),
     }
     results = [execute("heal_bucket_settings", params, check) for check in (True, False, False)]
-    assert [result["repaired"] for result in results] == [[changed[1:]], [changed[1:]], []]
+    # The bucket "probe" is created while the nodes connect, so a drive may have missed its settings.
+    repaired = [[name for name in result["repaired"] if name != "probe"] for result in results]
+    assert repaired == [[changed[1:]], [changed[1:]], []] and not results[-1]["repaired"]
     assert [result["problems"] for result in results] == [[]] * 3
     assert nodes.get(3, changed, tagging="").one("Value") == "ocr"
     assert (other / "xl.meta").read_bytes() == before

@@ -282,3 +282,17 @@ def test_two_hosts_rebooted_a_minute_apart_lose_nothing(cluster: Cluster) -> Non
     # A request that is under way on a host that goes down may fail; the load does not retry.
     assert report.problems(failed=None) == []
     assert report.wrong == {} and report.unreadable_at_first == 0
+
+
+@pytest.mark.parametrize("cluster", ["1.1.0"], indirect=True)
+def test_rollback_to_the_old_build_under_load_loses_nothing(cluster: Cluster) -> None:
+    """The patches change no format, so the old build reads what the new one wrote."""
+    old = {"minio_release_corrections": [cluster.version]}
+    with cluster.load() as load:
+        cluster.green("site", "-e", json.dumps(old))
+    problems = load.report().problems(failed=2)
+    assert problems == [], "\n".join(problems)
+    for node in NODES:
+        running = ssh(node, "sh", "-c", "/proc/$(pidof minio)/exe --version").stdout
+        assert ".oracle1.d74f2a11" in running, f"{node}: {running}"
+    assert cluster.misread(load.patient) == []

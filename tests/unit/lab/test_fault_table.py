@@ -12,7 +12,8 @@ from tests.resilience.results import summary  # noqa: E402
 
 def run(row: str, failed: int, gap: float, mode: str = "plain", shared: bool = True, lost=()):
     report = {"requests": 100, "failed": {"PUT": failed}, "gap": gap, "wrong": {}, "returned": []}
-    return {"row": row, "mode": mode, "shared": shared, "report": {**report, "lost": lost}}
+    report["lost"] = lost
+    return {"row": row, "mode": mode, "shared": shared, "unaided": True, "report": report}
 
 
 def test_each_event_shows_the_worst_of_its_rows_and_layouts():
