@@ -358,12 +358,18 @@ def running(directory: Path, drives: int = 4, **options: Any) -> Iterator[Server
 
 @contextlib.contextmanager
 def cluster(
-    directory: Path, nodes: int = 3, drives: int = 2, executable: str = "", **variables: str
+    directory: Path,
+    nodes: int = 3,
+    drives: int = 2,
+    executable: str = "",
+    certs: Path | None = None,
+    **variables: str,
 ) -> Iterator[list[str]]:
     """Servers that are one cluster, on 127.0.0.1 and on; host and port of each."""
+    scheme = "https" if certs else "http"
     addresses = [f"127.0.0.{number}:{free_port()}" for number in range(1, nodes + 1)]
     volumes = [
-        f"http://{address}{directory}/{number}/drive{{1...{drives}}}"
+        f"{scheme}://{address}{directory}/{number}/drive{{1...{drives}}}"
         for number, address in enumerate(addresses, 1)
     ]
     environment = {
@@ -384,7 +390,7 @@ def cluster(
                     "--address",
                     address,
                     "--certs-dir",
-                    f"{directory}/none",
+                    str(certs or directory / "none"),
                     *volumes,
                 ],
                 # In a container it would wait for an address that is not on loopback.
@@ -395,7 +401,7 @@ def cluster(
             )
             started.callback(process.wait)
             started.callback(process.kill)
-        assert all(takes_writes(f"http://{address}") for address in addresses), [
+        assert all(takes_writes(f"{scheme}://{address}") for address in addresses), [
             (directory / address).read_text() for address in addresses
         ]
         yield addresses
@@ -424,8 +430,9 @@ def nginx(directory: Path, text: str, port: int) -> Iterator[Server]:
         ],
         stdin=subprocess.DEVNULL,
     )
+    scheme = "https" if "ssl_certificate " in text else "http"
     try:
-        assert takes_writes(f"http://127.0.0.1:{port}"), (directory / "errors").read_text()
+        assert takes_writes(f"{scheme}://127.0.0.1:{port}"), (directory / "errors").read_text()
         yield Server(port, Wire(port), directory)
     finally:
         process.terminate()
