@@ -24,7 +24,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests/integration"))
 
 from integrity import unpatched
-from nodes import Nodes, must
+from nodes import PROBE, Nodes, must
 
 # How the keys are named, and the delimiter of the listing.
 CASES = {
@@ -37,7 +37,7 @@ CASES = {
 def filled(nodes: Nodes, keys: list[str]) -> str:
     """A bucket with one object's metadata and data directory under every key: uploads take too long."""
     bucket = nodes.bucket()
-    must(nodes.put(1, f"{bucket}/sample", bytes(1000)))
+    must(nodes.put(1, f"{bucket}/sample", PROBE))
     for node in nodes.all:
         sample = nodes.file(node, f"{bucket}/sample")
         metadata, (part,) = (sample / "xl.meta").read_bytes(), sample.glob("*/part.1")

@@ -50,11 +50,11 @@ func (w *worker) fail(what string) {
 	time.Sleep(10 * time.Millisecond) // an answer that fails at once must not become a busy loop
 }
 
-func (w *worker) run(ctx context.Context, client *http.Client, method, url string, body []byte) {
+func (w *worker) run(ctx context.Context, client *http.Client, method string, url func() string, body []byte) {
 	buffer := make([]byte, 256<<10)
 	for ctx.Err() == nil {
 		var upload counted
-		request, err := http.NewRequestWithContext(ctx, method, url, nil)
+		request, err := http.NewRequestWithContext(ctx, method, url(), nil)
 		if err != nil {
 			w.fail(err.Error())
 			continue
@@ -108,6 +108,7 @@ func main() {
 	size := flag.Int("size", 4<<20, "bytes per object")
 	workers := flag.Int("workers", 9, "connections")
 	seconds := flag.Float64("seconds", 5, "duration")
+	fresh := flag.Bool("fresh", false, "a new key for each request, which must be anonymous")
 	ca := flag.String("ca", "", "CA certificate")
 	flag.Parse()
 
@@ -139,7 +140,13 @@ func main() {
 		group.Add(1)
 		go func() {
 			defer group.Done()
-			crew[i].run(ctx, client, *method, fmt.Sprintf("%s/%s%d%s", bases[i%len(bases)], *prefix, i, signatures[i%len(signatures)]), body)
+			key := fmt.Sprintf("%s/%s%d", bases[i%len(bases)], *prefix, i)
+			crew[i].run(ctx, client, *method, func() string {
+				if *fresh {
+					return fmt.Sprintf("%s-%d", key, time.Now().UnixNano())
+				}
+				return key + signatures[i%len(signatures)]
+			}, body)
 		}()
 	}
 	group.Wait()

@@ -102,11 +102,12 @@ func newCluster(o options, directory string, history *History) *cluster {
 		"MINIO_ROOT_PASSWORD=" + rootPassword,
 		"MINIO_UPDATE=off",
 		"MINIO_BROWSER=off",
+		"MINIO_STORAGE_CLASS_INLINE_BLOCK=0",
 		fmt.Sprintf("MINIO_STORAGE_CLASS_STANDARD=EC:%d", o.layout.parity),
 		"AWS_EC2_METADATA_DISABLED=true",
 	}
-	if !o.inline {
-		c.environment = append(c.environment, "MINIO_STORAGE_CLASS_INLINE_BLOCK=0")
+	if o.inline {
+		c.environment = append(c.environment, "ORACLE1_INLINE_OBJECTS=on")
 	}
 	if o.encrypt {
 		key := base64.StdEncoding.EncodeToString(content("key", 32))

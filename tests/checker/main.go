@@ -37,7 +37,7 @@ func parseOptions() options {
 	parity := flag.Int("parity", 0, "parity drives (default: MinIO's default for the layout)")
 	flag.BoolVar(&o.tls, "tls", false, "use TLS")
 	flag.BoolVar(&o.encrypt, "encrypt", false, "encrypt all objects at rest")
-	flag.BoolVar(&o.inline, "inline", false, "store small objects inside their metadata")
+	flag.BoolVar(&o.inline, "inline", true, "let patched builds store small objects inside their metadata")
 	flag.BoolVar(&o.keep, "keep", false, "keep logs, history and drives also without a violation")
 	flag.Uint64Var(&o.seed, "seed", rand.Uint64N(1_000_000), "selects faults and operations (default: random)")
 	flag.DurationVar(&o.duration, "duration", 2*time.Minute, "of the load; it lasts until each fault was injected once")

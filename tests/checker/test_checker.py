@@ -57,7 +57,7 @@ def test_default_build_survives_two_minutes_of_faults(check, server: Path) -> No
     "options",
     [
         "-layout=3x1",
-        "-layout=3x1 -tls -encrypt -inline",
+        "-layout=3x1 -tls -encrypt -inline=false",
         "-layout=4x2 -tls",
         "-layout=4x2 -parity=2 -encrypt",
         "-layout=2pools",

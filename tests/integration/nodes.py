@@ -27,8 +27,10 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlencode
 
+import boto3
 from botocore.auth import S3SigV4Auth
 from botocore.awsrequest import AWSRequest
+from botocore.config import Config
 from botocore.credentials import Credentials
 from conftest import ACCESS_KEY, SECRET_KEY, binary, eventually, free_port
 
@@ -51,6 +53,7 @@ ENVIRONMENT = {
     "MINIO_BROWSER": "off",
     # As the collection sets it.
     "MINIO_STORAGE_CLASS_INLINE_BLOCK": "0",
+    "ORACLE1_INLINE_OBJECTS": "on",
     "AWS_EC2_METADATA_DISABLED": "true",
 }
 
@@ -333,6 +336,17 @@ class Nodes:
     def file(self, node: int, path: str) -> Path:
         """Where a bucket or object is on the first drive of a node."""
         return self.drive(node) / path.lstrip("/")
+
+    def s3(self, node: int = 1, service: str = "s3", **config: Any) -> Any:
+        """A client of boto3 that does not retry."""
+        return boto3.client(
+            service,
+            endpoint_url=f"http://{self.address(node)}",
+            aws_access_key_id=ACCESS_KEY,
+            aws_secret_access_key=SECRET_KEY,
+            region_name="us-east-1",
+            config=Config(retries={"total_max_attempts": 1}, **config),
+        )
 
     def mc(self, node: int, *arguments: str) -> str:
         """Run mc with the alias s3 for this node, and return what it prints."""

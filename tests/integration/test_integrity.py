@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 import random
+import re
 import shutil
 import statistics
 import time
+import uuid
 from collections import Counter
 from collections.abc import Callable
 from socket import socket
@@ -75,8 +77,9 @@ def test_overwrite_without_quorum_restores_the_old_object(nodes: Nodes, suspende
         must(nodes.put(1, key, b"old"))
         # The other drives fail: a folder is where they would save the old xl.meta.
         for node in set(nodes.all) - {good}:
-            for part in nodes.file(node, key).glob("*/part.1"):
-                (part.parent / "xl.meta.bkp/obstacle").mkdir(parents=True)
+            folder = nodes.file(node, key)
+            for data in re.findall(rb"(?s)DDir\xc4\x10(.{16})", (folder / "xl.meta").read_bytes()):
+                (folder / str(uuid.UUID(bytes=data)) / "xl.meta.bkp/obstacle").mkdir(parents=True)
         meta = nodes.file(good, key) / "xl.meta"
         before = meta.read_bytes()
         must(nodes.put(1, key, b"new"), 400, 500, 503)

@@ -22,7 +22,7 @@ import pytest
 from conftest import eventually
 from drives import differing, missed
 from integrity import fixed_by
-from nodes import Nodes, Response, must, receive, until
+from nodes import PROBE, Nodes, Response, must, receive, until
 
 FAST_SCANNER = {"MINIO_SCANNER_SPEED": "fastest"}
 NO_SCANNER = {"_MINIO_SCANNER": "off"}
@@ -228,6 +228,7 @@ def test_keys_below_a_key_are_listed_on_another_file_system(nodes: Nodes) -> Non
 def test_data_directories_are_no_prefixes_and_hide_no_key(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     fill(nodes, bucket, ["leftover", "without-data", "without-data/key"])
+    must(nodes.put(1, f"{bucket}/without-data", PROBE))
     for node in nodes.all:
         for key in ("leftover", "interrupted"):
             data = nodes.file(node, f"{bucket}/{key}/{uuid.uuid4()}")

@@ -140,7 +140,7 @@ def replace_inline_objects(nodes: Nodes, bucket: str) -> dict[str, bytes]:
     for key in new:
         must(nodes.put(1, key, os.urandom(3000)))
     nodes.stop(*nodes.all)
-    nodes.environment[INLINE_BLOCK] = "0"
+    nodes.environment |= {INLINE_BLOCK: "0", "ORACLE1_INLINE_OBJECTS": "off"}
     nodes.start(*nodes.all)
     nodes.await_repairs()
     with missed(nodes, bucket, 3):

@@ -52,20 +52,42 @@ def test_copy_honours_conditions_on_its_target(nodes: Nodes, versioned: bool) ->
         assert copy.status == status, condition
 
 
+@EITHER
 @fixed_by("conditional-delete-and-copy")
-def test_bulk_delete_keeps_an_object_with_another_etag(nodes: Nodes) -> None:
-    bucket = nodes.bucket()
-    for name in ("guarded", "plain"):
+def test_bulk_delete_honours_the_conditions_of_each_key(nodes: Nodes, versioned: bool) -> None:
+    bucket, s3 = nodes.bucket(versioned=versioned), nodes.s3(2)
+    etag, long_ago = must(nodes.put(1, f"{bucket}/plain", b"x")).etag, datetime(2020, 1, 1)
+    kept = {"etag": {"ETag": WRONG}, "size": {"Size": 2}, "time": {"LastModifiedTime": long_ago}}
+    deleted = {"right": {"ETag": etag, "Size": 1}, "plain": {}}
+    for name in (*kept, *deleted):
         must(nodes.put(1, f"{bucket}/{name}", b"x"))
-    body = (
-        f"<Delete><Object><Key>guarded</Key><ETag>{WRONG}</ETag></Object>"
-        "<Object><Key>plain</Key></Object></Delete>"
-    )
-    response = must(nodes.request(2, "POST", bucket, {"delete": ""}, body=body.encode()))
-    assert nodes.list(3, bucket).all("Key") == ["guarded"] and len(response.all("Error")) == 1
+    modified = s3.head_object(Bucket=bucket[1:], Key="right")["LastModified"]
+    deleted["right"]["LastModifiedTime"] = modified
+    objects = [{"Key": name, **condition} for name, condition in (kept | deleted).items()]
+    response = s3.delete_objects(Bucket=bucket[1:], Delete={"Objects": objects})
+    assert nodes.list(3, bucket).all("Key") == list(kept)
+    assert [item["Key"] for item in response["Deleted"]] == list(deleted)
+    errors = {item["Key"]: item["Code"] for item in response["Errors"]}
+    assert errors == dict.fromkeys(kept, "PreconditionFailed")
 
 
-@fixed_by("version-order")
+@fixed_by("conditional-delete-and-copy")
+def test_delete_honours_conditions_on_size_and_time(nodes: Nodes) -> None:
+    key = f"{nodes.bucket()}/key"
+    must(nodes.put(1, key, b"x"))
+    modified = nodes.get(1, key).headers["last-modified"]
+    statuses = [
+        nodes.request(2, "DELETE", key, headers=condition).status
+        for condition in (
+            {"X-Amz-If-Match-Size": "2"},
+            {"X-Amz-If-Match-Last-Modified-Time": "Wed, 01 Jan 2020 00:00:00 GMT"},
+            {"X-Amz-If-Match-Size": "1", "X-Amz-If-Match-Last-Modified-Time": modified},
+        )
+    ]
+    assert statuses == [412, 412, 204]
+
+
+@fixed_by("version-order", environment={"ORACLE1_INLINE_OBJECTS": None})
 def test_put_that_waited_for_the_lock_becomes_the_current_version(nodes: Nodes) -> None:
     key = f"{nodes.bucket(versioned=True)}/key"
     etag = must(nodes.put(1, key, b"first")).etag

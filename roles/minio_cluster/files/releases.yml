@@ -574,3 +574,13 @@ integrity_faults:
     title: With several pools, conditional writes and reads miss the object
     fixed_in: []
     covered_by: []
+  - id: DATA-23
+    severity: high
+    title: Unsupported operations overwrite or delete the object, or the bucket
+    fixed_in: []
+    covered_by: []
+  - id: DATA-24
+    severity: medium
+    title: "SHA512, MD5 and XXHASH checksums are ignored"
+    fixed_in: []
+    covered_by: []

@@ -15,9 +15,9 @@ minio_server_group: minio-user
 # Address to listen on; empty is all.
 minio_server_listen_address: ""
 
-# Whether small objects are stored inside their metadata, as the server does by default. When such an object is replaced by a larger one
-# while a node is away, healing leaves the old content behind there, and the copy cannot be read (docs/contributing/decisions.md).
-minio_server_inline_objects: false
+# Whether small objects are stored inside their metadata, which is faster. Null: only on servers with the patch for DATA-5, since a heal
+# on other servers can leave stale content there (docs/releases.md).
+minio_server_inline_objects: null
 
 # --- Binaries (docs/releases.md) ---------------------------------------------------------------------------------------
 

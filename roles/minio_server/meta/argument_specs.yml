@@ -32,10 +32,9 @@ argument_specs:
         default: ""
       minio_server_inline_objects:
         description: >-
-          Whether small objects are stored inside their metadata, as the server does by default. That saves a file for each of them. When such
-          an object is replaced by a larger one while a node is away, healing leaves the old content behind there, and the copy cannot be read.
+          Whether small objects are stored inside their metadata, which is faster. Without a value, only servers with the patch for DATA-5 do
+          that, since a heal on other servers can leave stale content there.
         type: bool
-        default: false
       minio_release_source:
         description:
           - Where to take releases from.

@@ -90,10 +90,15 @@ __minio_server_own:
   MINIO_VOLUMES: "{{ none if __minio_server_uses_config else __minio_topology.volumes | join(' ') }}"
   MINIO_OPTS: "{{ __minio_server_opts | select | join(' ') }}"
   MINIO_STORAGE_CLASS_STANDARD: "{{ none if minio_server_parity is none else 'EC:' ~ minio_server_parity }}"
-  MINIO_STORAGE_CLASS_INLINE_BLOCK: "{{ none if minio_server_inline_objects | bool else '0' }}"
+  MINIO_STORAGE_CLASS_INLINE_BLOCK: "{{ none if minio_server_inline_objects | default(false, true) | bool else '0' }}"
+  # Only builds with the fix of DATA-5 read it, and then ignore that 0. So a rollback switches inline data off by itself.
+  ORACLE1_INLINE_OBJECTS: "{{ 'on' if minio_server_inline_objects is none or minio_server_inline_objects | bool else 'off' }}"
   MINIO_KMS_SECRET_KEY_FILE: "{{ __minio_server_key_file if __minio_server_has_key else none }}"
   MINIO_KMS_AUTO_ENCRYPTION: >-
     {{ 'on' if minio_server_encryption == 'all' and 'MINIO_KMS_AUTO_ENCRYPTION' not in minio_server_settings else none }}
+  MINIO_DOMAIN: "{{ minio_domain if minio_domain and 'MINIO_DOMAIN' not in minio_server_settings else none }}"
+  # Longer than nginx waits for a client, so that nginx alone ends a pause. The server's default is 30 seconds.
+  MINIO_IDLE_TIMEOUT: "{{ none if 'MINIO_IDLE_TIMEOUT' in minio_server_settings else (__minio_client_timeout | int + 30) ~ 's' }}"
   MINIO_UPDATE: "off"
   # Not read by the server: shows in the process which configuration file it was started with.
   ORACLE1_CONFIG_REVISION: "{{ __minio_server_config | to_json | hash('sha256') if __minio_server_uses_config else none }}"

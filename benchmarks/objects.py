@@ -1,0 +1,129 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Requests a second beside another MinIO, as Markdown: .venv/bin/python benchmarks/objects.py OTHER_BINARY
+
+Two clusters of three nodes run on loopback: the default build, and the other binary with its defaults.
+Nine clients load them in turns, so that noise hits both alike. Each figure is a median, and the ratio
+also has the middle half of the pairs. CPU is the time of all three servers for one request.
+
+conda-forge's package minio-server has a published build. tests/binaries.py builds ours, and
+MINIO_BINARY names another. TMPDIR chooses the file system. Needs Go.
+"""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import json
+import os
+import statistics
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+sys.path.insert(0, str(HERE.parent / "tests/integration"))
+
+from listing import cpu_seconds  # noqa: E402
+from minio import Minio  # noqa: E402
+from nodes import ROOT_USER, Nodes, must  # noqa: E402
+
+WORKERS = 9
+SIZES = {"4 KiB": 4 << 10, "64 KiB": 64 << 10, "4 MiB": 4 << 20}
+# The method, and whether each request has a new key. The overwrites leave the objects for GET.
+REQUESTS = {"PUT, overwrite": ("PUT", False), "GET": ("GET", False), "PUT, new key": ("PUT", True)}
+# Both store small objects inline. The scanner would run at times that the pairs do not share.
+DEFAULTS = {"MINIO_STORAGE_CLASS_INLINE_BLOCK": None, "_MINIO_SCANNER": "off"}
+
+
+def prepare(nodes: Nodes) -> None:
+    """A signature holds for one key, so new keys are written anonymously."""
+    grant = {"Effect": "Allow", "Principal": "*", "Action": "s3:PutObject"}
+    policy = {"Version": "2012-10-17", "Statement": [{**grant, "Resource": "arn:aws:s3:::bench/*"}]}
+    must(nodes.put(1, "/bench", b""))
+    must(nodes.set(1, "/bench", "policy", json.dumps(policy).encode()))
+
+
+def load(
+    program: Path, nodes: Nodes, method: str, fresh: bool, size: int, seconds: float
+) -> tuple[float, float]:
+    """Requests a second, and CPU milliseconds for one."""
+    keys = dict(zip(("access_key", "secret_key"), ROOT_USER))
+    addresses = [nodes.address(node) for node in nodes.all]
+    urls = [
+        Minio(
+            endpoint=addresses[worker % len(addresses)], secure=False, region="us-east-1", **keys
+        ).get_presigned_url(method, "bench", f"{size}/{worker}")
+        for worker in range(WORKERS)
+    ]
+    options = {
+        "targets": ",".join(f"http://{address}" for address in addresses),
+        "prefix": f"bench/{size}/",
+        "queries": "\n".join(f"?{url.partition('?')[2]}" for url in urls),
+        "method": method,
+        "fresh": fresh,
+        "size": size,
+        "workers": WORKERS,
+        "seconds": seconds,
+    }
+    os.sync()
+    before = cpu_seconds(nodes)
+    command = [str(program), *(f"-{name}={value}" for name, value in options.items())]
+    seen = json.loads(subprocess.run(command, capture_output=True, check=True).stdout)
+    if seen["errors"] or not seen["requests"]:
+        sys.exit(f"{method} of {size} bytes on {nodes.executable}: {seen}")
+    used = cpu_seconds(nodes) - before
+    return seen["requests"] / seen["seconds"], 1000 * used / seen["requests"]
+
+
+def row(name: str, ours: list[tuple[float, float]], other: list[tuple[float, float]]) -> str:
+    low, middle, high = statistics.quantiles([a[0] / b[0] for a, b in zip(ours, other)], n=4)
+    rates, cpu = (
+        [statistics.median(run[column] for run in side) for side in (ours, other)]
+        for column in (0, 1)
+    )
+    ratio = f"{middle:.2f} ({low:.2f} to {high:.2f})"
+    return f"| {name} | {rates[0]:.0f} | {rates[1]:.0f} | {ratio} | {cpu[0]:.2f} | {cpu[1]:.2f} |"
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(usage=__doc__)
+    parser.add_argument("other", help="the binary to compare with")
+    parser.add_argument("--rounds", type=int, default=7, help="pairs for each line, at least 2")
+    parser.add_argument("--seconds", type=float, default=2, help="for one side of a pair")
+    parser.add_argument("--sizes", nargs="+", choices=SIZES, default=list(SIZES))
+    arguments = parser.parse_args()
+    with contextlib.ExitStack() as stack:
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        program = folder / "load"
+        subprocess.run(["go", "build", "-o", program, HERE / "balancer/load.go"], check=True)
+        clusters = [
+            stack.enter_context(Nodes(folder / name, executable=executable, environment=DEFAULTS))
+            for name, executable in (("ours", ""), ("other", arguments.other))
+        ]
+        for nodes in clusters:
+            prepare(nodes)
+        print("| request | ours, a second | other | ratio | our CPU, ms | other |")
+        print("|---|---|---|---|---|---|", flush=True)
+        for size in arguments.sizes:
+            for name, (method, fresh) in REQUESTS.items():
+                runs: list[list[tuple[float, float]]] = [[], []]
+                for number in range(arguments.rounds):
+                    for side in (0, 1) if number % 2 else (1, 0):
+                        runs[side].append(
+                            load(
+                                program,
+                                clusters[side],
+                                method,
+                                fresh,
+                                SIZES[size],
+                                arguments.seconds,
+                            )
+                        )
+                print(row(f"{name}, {size}", *runs), flush=True)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,64 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Slow clients, and the work that a small object costs. See integrity.py."""
+
+from __future__ import annotations
+
+import json
+import os
+import time
+
+from integrity import fixed_by
+from nodes import Nodes, must, receive, until
+
+
+@fixed_by("slow-transfers", environment={"MINIO_IDLE_TIMEOUT": "2s"})
+def test_steady_upload_may_take_longer_than_the_idle_timeout_for_a_block(nodes: Nodes) -> None:
+    key, content, piece = f"{nodes.bucket()}/key", os.urandom(1 << 20), 1 << 16
+    connection = nodes.send(1, "PUT", key, body=content, only=0)
+    for at in range(0, len(content), piece):
+        time.sleep(0.25)
+        connection.sendall(content[at : at + piece])
+    assert receive(connection).status == 200 and nodes.get(2, key).body == content
+
+
+def drive_calls(nodes: Nodes, call: str) -> int:
+    """The sum over all drives. A drive updates its figures every few seconds."""
+    info = json.loads(must(nodes.get(1, "/minio/admin/v3/storageinfo")).body)
+    return sum(drive["metrics"]["apiCalls"].get(call, 0) for drive in info["Disks"])
+
+
+@fixed_by("small-objects", environment={"_MINIO_SCANNER": "off"})
+def test_put_of_a_new_key_only_writes(nodes: Nodes) -> None:
+    bucket, count = nodes.bucket(), 100
+    before = {call: drive_calls(nodes, call) for call in ("RenameData", "ReadXL", "Delete")}
+    for number in range(count):
+        must(nodes.put(1, f"{bucket}/{number}", b"x"))
+    until(
+        "the counters", lambda: drive_calls(nodes, "RenameData") >= before["RenameData"] + 3 * count
+    )
+    assert drive_calls(nodes, "ReadXL") - before["ReadXL"] < 3 * count
+    assert drive_calls(nodes, "Delete") - before["Delete"] < 3 * count
+
+
+@fixed_by("small-objects", passes_unpatched=True)
+def test_overwrites_of_any_size_leave_nothing_behind(nodes: Nodes) -> None:
+    key = f"{nodes.bucket()}/key"
+    for size in (1, 0, 200_000, 300_000, 0, 5000, 1):
+        content = os.urandom(size)
+        must(nodes.put(1, key, content))
+        assert nodes.get(2, key).body == content
+    for node in nodes.all:
+        assert [path.name for path in nodes.file(node, key).iterdir()] == ["xl.meta"]
+    assert nodes.put(1, "/absent/key", b"x").one("Code") == "NoSuchBucket"
+
+
+@fixed_by("small-objects", passes_unpatched=True)
+def test_object_with_many_inline_versions_is_read(nodes: Nodes) -> None:
+    """Its metadata is too large for the nodes' shared connection."""
+    key = f"{nodes.bucket(versioned=True)}/key"
+    for _version in range(12):
+        must(nodes.put(1, key, content := os.urandom(30_000)))
+    assert nodes.file(1, f"{key}/xl.meta").stat().st_size > 150_000
+    assert nodes.get(2, key).body == content
