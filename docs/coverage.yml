@@ -99,7 +99,7 @@
       terraform:
         - s3_bucket_cors
       mc: cors
-      note: MinIO has one setting for all buckets, in the subsystem api
+      note: needs the patched server; the subsystem api has the origins for buckets without rules
     - feature: removal of incomplete uploads
       ours:
         - config

@@ -371,9 +371,49 @@ options:
     default: false
   cors:
     description:
-      - Always refused, unless empty, because MinIO has no CORS rules for a single bucket.
-        E(MINIO_API_CORS_ALLOW_ORIGIN) of the server sets the allowed origins for the whole cluster.
-    type: raw
+      - CORS rules, which say from which origins browsers may use the bucket. They grant no access.
+      - The first rule that matches counts. The list replaces all rules of the bucket, and V([])
+        removes them. The JSON of C(aws s3api put-bucket-cors) is accepted, too.
+      - A bucket without rules follows C(cors_allow_origin) of the server's subsystem C(api), which
+        allows every origin by default.
+      - Needs the patched server. Other servers reject the write, which check mode cannot predict.
+      - Before 1.2.0 only an empty value was accepted.
+    type: list
+    elements: dict
+    suboptions:
+      id:
+        description: Name of the rule.
+        type: str
+        version_added: 1.2.0
+      allowed_origins:
+        description: Origins such as V(https://app.example.com), each with at most one V(*).
+        type: list
+        elements: str
+        required: true
+        version_added: 1.2.0
+      allowed_methods:
+        description: Methods that these origins may use.
+        type: list
+        elements: str
+        choices: [GET, HEAD, PUT, POST, DELETE]
+        required: true
+        version_added: 1.2.0
+      allowed_headers:
+        description: Request headers that they may send, each with at most one V(*). Uploads need
+          at least V(Content-Type).
+        type: list
+        elements: str
+        version_added: 1.2.0
+      expose_headers:
+        description: Response headers that scripts may read. Multipart uploads need V(ETag).
+        type: list
+        elements: str
+        version_added: 1.2.0
+      max_age_seconds:
+        description: How long a browser may cache the preflight response. V(0) leaves it to the
+          browser.
+        type: int
+        version_added: 1.2.0
 extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resource]
 """
 
@@ -427,6 +467,16 @@ EXAMPLES = r"""
         arn: arn:minio:sqs::PRIMARY:webhook
         events: ["s3:ObjectCreated:*"]
         suffix: .pdf
+
+- name: Let a web application upload from the browser
+  oracle1.minio.bucket:
+    name: oracle1-uploads
+    cors:
+      - allowed_origins: [https://app.example.com]
+        allowed_methods: [GET, PUT]
+        allowed_headers: ["*"]
+        expose_headers: [ETag]
+        max_age_seconds: 3600
 
 - name: Replicate backups to another site, and nothing else anywhere
   oracle1.minio.bucket:

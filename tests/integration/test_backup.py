@@ -15,6 +15,7 @@ from pathlib import Path
 
 import pytest
 from conftest import ACCESS_KEY, SECRET_KEY, runner, running
+from integrity import unpatched
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import NotPossible
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import restore
@@ -134,6 +135,7 @@ def original(tmp_path_factory, second):
                     "tags": {"a": "b"},
                     "access": "public-read",
                     "lifecycle": [{"id": "ttl", "expire_days": 7}],
+                    "cors": [{"allowed_origins": ["*"], "allowed_methods": ["GET"]}],
                 },
                 {"name": "locked", "object_lock": True},
                 {
@@ -239,6 +241,14 @@ def test_an_empty_cluster_becomes_what_was_saved(
             assert run("restore", {**wish, "overwrite": True})["failed"]
         assert run("restore", {**wish, "overwrite": True})["restore"]["problems"] == []
         assert exported(empty) == exported(original)
+
+
+@pytest.mark.nightly
+def test_cors_rules_that_an_unpatched_server_drops_are_reported(settings, recipient, tmp_path):
+    assert save(settings).returncode == 0
+    with running(tmp_path / "unpatched", executable=unpatched()) as old:
+        result = runner(old)("restore", opening(recipient, archive=str(archive(settings))))
+    assert "bucket kept cors: cannot set the cors: this server has no CORS" in json.dumps(result)
 
 
 def test_what_cannot_be_opened_or_is_of_another_cluster_is_refused(

@@ -482,10 +482,6 @@ REFUSED = [
         {"policy": {"Statement": [{**READ_ONLY_STATEMENT, "Principal": None, "Resource": "*"}]}},
         "needs a Principal",
     ),
-    (
-        {"cors": [{"AllowedMethods": ["GET"], "AllowedOrigins": ["*"]}]},
-        "MINIO_API_CORS_ALLOW_ORIGIN",
-    ),
     ({"default_retention": {"mode": "governance", "days": 1}}, "needs object_lock"),
     ({"object_lock": True, "default_retention": {"mode": "governance"}}, "either days or years"),
     (

@@ -14,7 +14,15 @@ COMPAT = repository.ROOT / "tests" / "compat"
 # A change that users would miss, and why it is none: a wrong result was corrected. The line as compare.py prints it.
 CORRECTED: dict[str, str] = {
     "variable/minio_server_inline_objects": "the default worked around DATA-5, and still does on servers that have that fault",
-    "modules/bucket/option/cors narrower: raw is list": "it took only empty values, and still takes them",
+    **{
+        f"modules/{option}{change}": "cors took only empty values, and still takes them"
+        for option in ("bucket/option/cors", "apply/option/manifest/buckets/cors")
+        for change in (
+            " narrower: raw is list",
+            "/allowed_methods needed",
+            "/allowed_origins needed",
+        )
+    },
     'variable/minio_awx_inventory default: "inventories/prod/hosts.yml" is ""': "templates for staging got the hosts of production",
     "variable/minio_api_endpoint default: \"{{ __minio_entries | map('oracle1.minio.url', __minio_scheme, __minio_entry_port) | list }}\" is "
     "\"{{ [minio_configure_endpoint] if minio_configure_endpoint is defined else __minio_entries | map('oracle1.minio.url', __minio_scheme, "

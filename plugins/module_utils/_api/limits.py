@@ -63,6 +63,8 @@ TAG_VALUE = Limit("the value of a tag", "characters", 0, 256, _TAGS)
 RULE_ID = Limit("the id of a rule", "bytes", 0, 255, "internal/bucket/lifecycle/rule.go")
 LIFECYCLE = Limit("a lifecycle", "rules", 0, 1000, "internal/bucket/lifecycle/lifecycle.go")
 REPLICATION = Limit("a replication", "rules", 0, 1000, "internal/bucket/replication/replication.go")
+CORS = Limit("cors", "rules", 0, 100, "minio/pkg, cors/cors.go")
+CORS_SIZE = Limit("cors as XML", "bytes", 0, 64 * 1024, "cmd/bucket-cors.go")
 EXCLUDED = Limit(
     "versioning_excluded_prefixes", "items", 0, 10, "internal/bucket/versioning/versioning.go"
 )

@@ -26,6 +26,8 @@ from .._engine.plan import want
 from .._engine.progress import Progress
 from .._manifest.apply import reconcile
 from .._manifest.snapshot import unpack
+from .._resources.bucket import cors
+from .._resources.bucket.facets import FACETS
 from .._resources.bucket.rules import elements
 from .._resources.group import GROUP
 from .._resources.service_account import SERVICE_ACCOUNT
@@ -250,6 +252,8 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
             *_statuses(client, identities),
             *_buckets(client, archive),
         ]
+        for name, files in buckets.items():
+            problems += _cors(client, name, files)
         for name in replicating:
             problems += _replication(client, name, buckets[name])
         return True, {**value, "problems": problems}
@@ -355,6 +359,17 @@ def _buckets(client: Client, archive: Archive) -> list[str]:
             if error
         ]
     return problems
+
+
+def _cors(client: Client, bucket: str, files: Mapping[str, bytes]) -> list[str]:
+    """The import of a server without CORS rules skips them silently. A write reports that."""
+    facet = FACETS["cors"]
+    try:
+        if facet.file in files:
+            facet.write(client, bucket, cors.decode(files[facet.file]), None)
+    except Problem as problem:
+        return [f"bucket {bucket} cors: {problem}"]
+    return []
 
 
 def _replication(client: Client, bucket: str, files: Mapping[str, bytes]) -> list[str]:

@@ -22,6 +22,7 @@ EMPTY = {
     "default_retention": {},
     "encryption": {},
     "notification": [],
+    "cors": [],
     "replication": [],
 }
 

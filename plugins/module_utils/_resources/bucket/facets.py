@@ -14,7 +14,7 @@ from ..._api.client import Client, as_json
 from ..._api.errors import Rejected
 from ..._engine import canonical
 from ..._engine.source import Source
-from . import lifecycle, notification, protection
+from . import cors, lifecycle, notification, protection
 from .rules import elements, quoted
 
 
@@ -38,6 +38,8 @@ class Facet:
     encode: Callable[[Any, bytes | None], bytes] | None = None
     # Whether the server can remove it. Else an empty document is written.
     removable: bool = True
+    # For a document that not every server knows: the error's text when it answers 501 to a write.
+    unsupported: str = ""
 
     def read(self, source: Source, bucket: str) -> bytes | None:
         """The document, None when there is none."""
@@ -46,17 +48,24 @@ class Facet:
         except Rejected as error:
             if self.absent and error.code == self.absent:
                 return None
+            if self.unsupported and error.status == 501:
+                return None
             raise
         return answer.body
 
     def write(self, client: Client, bucket: str, value: Any, there: bytes | None) -> None:
         """Bring the document to this value. there: the document as it is."""
         query = {self.query: ""}
-        if self.encode is not None and (value or not self.removable):
-            document = self.encode(value, there)
-            client.s3("PUT", bucket, query, document, attempt=f"set the {self.name}")
-        else:
-            client.s3("DELETE", bucket, query, attempt=f"remove the {self.name}")
+        try:
+            if self.encode is not None and (value or not self.removable):
+                document = self.encode(value, there)
+                client.s3("PUT", bucket, query, document, attempt=f"set the {self.name}")
+            else:
+                client.s3("DELETE", bucket, query, attempt=f"remove the {self.name}")
+        except Rejected as error:
+            if self.unsupported and error.status == 501:
+                error.reason = self.unsupported
+            raise
 
 
 def _decode_tags(document: bytes | None) -> dict[str, str]:
@@ -139,6 +148,15 @@ FACETS = {
             decode=notification.decode,
             encode=notification.encode,
             removable=False,
+        ),
+        Facet(
+            "cors",
+            "cors",
+            "cors.xml",
+            absent="NoSuchCORSConfiguration",
+            decode=cors.decode,
+            encode=cors.encode,
+            unsupported=cors.UNSUPPORTED,
         ),
         Facet(
             "replication",

@@ -18,7 +18,7 @@ from ..._engine.model import Field, Observed, Plan, Wanted, filled
 from ..._engine.resource import Resource
 from ..._engine.source import Source
 from ..._engine.written import VALUE
-from . import facets, lifecycle, notification, protection, replication, rules
+from . import cors, facets, lifecycle, notification, protection, replication, rules
 from .facets import FACETS
 
 _READ = ["s3:GetObject"]
@@ -54,6 +54,7 @@ _MOST = {
     "tags": limits.TAGS,
     "lifecycle": limits.LIFECYCLE,
     "replication": limits.REPLICATION,
+    "cors": limits.CORS,
     "versioning_excluded_prefixes": limits.EXCLUDED,
 }
 
@@ -149,6 +150,12 @@ class Bucket(Resource):
         ),
         _rules("notification", notification),
         Field(
+            "cors",
+            {"type": "list", "elements": "dict", "options": cors.SPEC},
+            cors.canonical,
+            translate=cors.translated,
+        ),
+        Field(
             "replication",
             {"type": "list", "elements": "dict", "options": replication.SPEC},
             replication.wish,
@@ -160,7 +167,6 @@ class Bucket(Resource):
         "lifecycle_authoritative": FLAG,
         "notification_authoritative": FLAG,
         "replication_authoritative": FLAG,
-        "cors": {"type": "raw"},
         "force": FLAG,
     }
     unlocked = True
@@ -202,7 +208,7 @@ class Bucket(Resource):
         for facet in FACETS.values():
             needed = wanted.reads(facet.name) or (facet.name == "policy" and wanted.reads("access"))
             if facet.decode is not None and needed:
-                facts[facet.name] = facet.read(source, name)
+                facts[facet.name] = _read_facet(source, wanted, facet)
                 values[facet.name] = facet.decode(facts[facet.name])
         if wanted.reads("replication"):
             wish = wanted.values.get("replication")
@@ -231,12 +237,6 @@ class Bucket(Resource):
     ) -> str | None:
         if not wanted.present:
             return _refuse_removal(wanted, observed)
-        if wanted.options.get("cors"):
-            return (
-                "this server has no CORS rules of a bucket: it answers NotImplemented. Set the "
-                "allowed origins of the whole cluster with MINIO_API_CORS_ALLOW_ORIGIN, or "
-                "cors_allow_origin of the subsystem api of its configuration"
-            )
         ignored = _named_principals(after, observed)
         if ignored:
             return (
@@ -338,6 +338,16 @@ class Bucket(Resource):
         return ["replication.secret_key"] if observed.values["replication"] else []
 
 
+def _read_facet(source: Source, wanted: Wanted, facet: facets.Facet) -> bytes | None:
+    try:
+        return facet.read(source, wanted.name)
+    except Rejected as error:
+        # Accounts that were made to export manifests before 1.2.0 may lack s3:GetBucketCors.
+        if facet.name == "cors" and wanted.all_fields and error.code == "AccessDenied":
+            return None
+        raise
+
+
 def _removal_facts(source: Source, name: str) -> dict[str, Any]:
     """What decides whether a bucket can be removed."""
     empty = facets.is_empty(source, name)
@@ -395,6 +405,8 @@ def _refuse_size(after: Mapping[str, Any], observed: Observed | None) -> str | N
     measured = [limit.problem(len(due[name])) for name, limit in _MOST.items() if name in due]
     if "policy" in due:
         measured.append(limits.POLICY.problem(as_json(due["policy"])))
+    if "cors" in due:
+        measured.append(limits.CORS_SIZE.problem(cors.encode(due["cors"])))
     return next(filter(None, measured), None)
 
 
