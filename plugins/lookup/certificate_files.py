@@ -77,19 +77,20 @@ class LookupModule(LookupBase):
         for name in (_certificates.CERTIFICATE, _certificates.KEY, _certificates.AUTHORITIES):
             path = str(self._templar.template(given.get(name)) or "")
             files[name] = path, self._read(path)
-        shared, endpoints, floating, directory, shown = (
+        shared, endpoints, floating, domain, directory, shown = (
             self._templar.template(given.get(name)) or ""
             for name in (
                 "minio_tls_shared_name",
                 "minio_api_endpoint",
                 "minio_lb_address",
+                "minio_domain",
                 "minio_tls_dir",
                 "minio_lb_certificate",
             )
         )
         if shown and not shown.startswith(directory):
             # Clients of this load balancer see a certificate of its own.
-            endpoints = []
+            endpoints, domain = [], ""
         names, others = _certificates.asked(
             given["inventory_hostname"],
             given["groups"],
@@ -97,6 +98,7 @@ class LookupModule(LookupBase):
             shared,
             [endpoints] if isinstance(endpoints, str) else endpoints,
             floating,
+            str(domain),
         )
         return _certificates.judge(files, names, others)
 

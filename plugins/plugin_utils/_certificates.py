@@ -86,11 +86,12 @@ def asked(
     shared: str,
     endpoints: Sequence[str],
     floating: str = "",
+    domain: str = "",
 ) -> tuple[dict[str, str], dict[str, str]]:
     """What the host's certificate must cover, and what it should, each with who asks for it.
 
-    `shared`, `endpoints` and `floating` are minio_tls_shared_name, minio_api_endpoint and
-    minio_lb_address.
+    `shared`, `endpoints`, `floating` and `domain` are minio_tls_shared_name, minio_api_endpoint,
+    minio_lb_address and minio_domain.
     """
     nodes, balancers, monitors = (
         list(groups.get(name) or ()) for name in ("minio_server", "minio_lb", "minio_monitoring")
@@ -114,6 +115,12 @@ def asked(
                     "where this computer asks (minio_api_endpoint); get a certificate that has it, "
                     "or set minio_api_endpoint to https:// with a name that it has",
                 )
+        for name in (domain, f"*.{domain}") if domain else ():
+            names.setdefault(
+                name,
+                "which clients need for virtual-host style (minio_domain); get a certificate that "
+                "has it",
+            )
     if host in balancers + monitors:
         others[peer_address(hostvars[host])] = (
             "where other hosts ask; mc on the nodes or Prometheus get no answer"

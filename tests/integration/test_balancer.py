@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import base64
 import contextlib
 import http.client
 import http.server
@@ -18,6 +19,7 @@ import subprocess
 import sys
 import threading
 import time
+import zlib
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta, timezone
@@ -297,6 +299,33 @@ def test_a_module_waits_until_there_is_room(nodes, balancer, ask):
         threading.Timer(0.5, busy.pop_all().close).start()
         result = run("bucket", {"name": "full", "retries": 8})
         assert not result.get("failed"), result["msg"]
+
+
+@pytest.mark.parametrize("length", ["Content-Length", "Transfer-Encoding"])
+def test_tiny_aws_chunked_pieces_are_not_too_large(balancer: Server, ask: Any, length: str) -> None:
+    """Their framing makes the body 2.25 times as large as the object."""
+    content = os.urandom(1_000_000)
+    checksum = base64.b64encode(zlib.crc32(content).to_bytes(4, "big"))
+    body = b"".join(b"4\r\n%s\r\n" % content[at : at + 4] for at in range(0, len(content), 4))
+    body += b"0\r\nx-amz-checksum-crc32:%s\r\n\r\n" % checksum
+    headers = {
+        "Content-Encoding": "aws-chunked",
+        "X-Amz-Decoded-Content-Length": str(len(content)),
+        "X-Amz-Trailer": "x-amz-checksum-crc32",
+    }
+    request = AWSRequest("PUT", f"{balancer.direct}/full/{length}", headers)
+    request.context["checksum"] = {"request_algorithm": {"in": "trailer"}}
+    S3SigV4Auth(Credentials(ACCESS_KEY, SECRET_KEY), "s3", balancer.region).add_auth(request)
+    answer = urllib3.request(
+        "PUT",
+        request.url,
+        body=body if length == "Content-Length" else iter([body]),
+        headers=dict(request.headers),
+        retries=False,
+        timeout=60,
+    )
+    assert answer.status == 200, answer.data
+    assert balancer.boto3().get_object(Bucket="full", Key=length)["Body"].read() == content
 
 
 def test_what_the_server_and_the_rules_refuse_is_told_as_before(balancer):

@@ -9,8 +9,8 @@ import json
 from collections.abc import Iterator
 from pathlib import Path
 
-import yaml
-from conftest import ROOT, Server, Wire, execute, start
+from conftest import Server, Wire, execute, start
+from deployment import role_variables
 from test_playbooks import MASTER, play
 
 TEXT = b"what nobody may read on a drive. "
@@ -18,14 +18,6 @@ TEXT = b"what nobody may read on a drive. "
 
 def told(directory: Path, encryption: str, master: str = MASTER) -> dict[str, str]:
     """Write the key as the role does, and return the server's variables about keys."""
-    variables = {
-        name: value
-        for role in ("minio_cluster", "minio_server")
-        for part in ("defaults", "vars")
-        for name, value in yaml.safe_load(
-            (ROOT / f"roles/{role}/{part}/main.yml").read_text(encoding="utf-8")
-        ).items()
-    }
     tasks = [
         {
             "oracle1.minio.host": {
@@ -45,7 +37,7 @@ def told(directory: Path, encryption: str, master: str = MASTER) -> dict[str, st
         None,
         environment={},
         **{
-            **variables,
+            **role_variables(),
             "minio_master_secret": master,
             "minio_server_encryption": encryption,
             "minio_server_hosts": ["localhost"],

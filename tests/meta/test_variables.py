@@ -43,6 +43,7 @@ GROUPS = {
 }
 GROUPS["all"] = [host for hosts in GROUPS.values() for host in hosts]
 SHARED = "minio_cluster"
+DOMAIN = {"minio_domain": "s3.example.com"}
 FACTS: dict[str, Any] = {
     "architecture": "x86_64",
     "os_family": "Debian",
@@ -334,6 +335,14 @@ def certified(authority: str, *names: str) -> dict[str, Any]:
             "__minio_lb_domains",
             {"minio_server_settings": {"MINIO_DOMAIN": "s3.example.com,s3.example.net"}},
             ["s3.example.com", "s3.example.net"],
+        ),
+        ("__minio_lb_domains", {}, []),
+        ("__minio_lb_domains", DOMAIN, ["s3.example.com"]),
+        ("__minio_tls_dns | select('search', 's3')", {}, []),
+        (
+            "__minio_tls_dns | select('search', 's3')",
+            DOMAIN,
+            ["*.s3.example.com", "s3.example.com"],
         ),
     ],
 )

@@ -355,9 +355,7 @@ def restore(cluster: Cluster, _load: Load) -> Iterator[None]:
 
 
 def settings(site: str) -> str:
-    return json.dumps(
-        {"minio_server_settings": {"MINIO_DOMAIN": "s3.oracle1.test", "MINIO_SITE_NAME": site}}
-    )
+    return json.dumps({"minio_server_settings": {"MINIO_SITE_NAME": site}})
 
 
 # -- helpers --------------------------------------------------------------------------------------

@@ -27,7 +27,7 @@ def setting(value: str) -> list[str]:
         "-e",
         "minio_lb_drain_timeout=0",
         "-e",
-        f'{{"minio_server_settings": {{"MINIO_DOMAIN": "s3.oracle1.test", "MINIO_SITE_NAME": "{value}"}}}}',
+        f'{{"minio_server_settings": {{"MINIO_SITE_NAME": "{value}"}}}}',
     ]
 
 

@@ -29,6 +29,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._common.basics impor
 
 from .. import _prometheus as prometheus
 from .. import _tables as tables
+from . import domain
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 # Where Ansible reaches a host.
@@ -158,6 +159,12 @@ TEXTS = (
         r"minio_lb_address",
         lambda value: not value or _is_address(value),
         "give a free IP address of the load balancers' network, without a port",
+    ),
+    Rule(
+        domain.VARIABLE,
+        domain.is_valid,
+        "write one DNS name in lower case, without scheme, port, wildcard or final dot, for "
+        "example s3.example.com",
     ),
     like(
         r"minio_server_(user|group)",

@@ -55,6 +55,7 @@ READERS: dict[str, tuple[str, ...]] = {
         ),
         (_NODES, _MONITORS),
     ),
+    "minio_domain": (_NODES, _BALANCERS),
     **dict.fromkeys(("minio_lb_console_port", "minio_lb_health_path"), (_BALANCERS,)),
     **dict.fromkeys(("minio_prometheus_alertmanager_port", "minio_grafana_port"), (_MONITORS,)),
 }

@@ -17,7 +17,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
 from .._topology.topology import plan
-from . import addresses, credentials, encryption, shared
+from . import addresses, credentials, domain, encryption, shared
 from . import options as preflight_options
 from . import settings as preflight_settings
 
@@ -86,6 +86,9 @@ def judge(
         {entry["host"]: (entry.get("options") or {}).get("default", ()) for entry in entries},
         groups,
     )
+    problems.extend(bad)
+    warnings.extend(doubtful)
+    bad, doubtful = domain.judge(told, groups)
     problems.extend(bad)
     warnings.extend(doubtful)
     _judge_names(servers, problems)

@@ -71,6 +71,9 @@ minio_watchdog_vote_port: 9146
 # A free address that one of the load balancers always holds, so that clients need a single one. Empty: each has its own only.
 minio_lb_address: ""
 
+# Switches on virtual-host style: BUCKET.s3.example.com for s3.example.com. Certificates, servers and load balancers follow it (docs/tls.md).
+minio_domain: ""
+
 # Path of the load balancer's own health answer. It hides the listing of a bucket of that name.
 minio_lb_health_path: /health
 

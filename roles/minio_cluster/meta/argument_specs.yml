@@ -142,6 +142,14 @@ argument_specs:
           - Nothing is read from who connects, and nothing else is told.
         type: int
         default: 9146
+      minio_domain:
+        description:
+          - Domain for virtual-host style requests, such as C(s3.example.com) for C(BUCKET.s3.example.com). Empty for path style only.
+          - The certificates get the domain and its wildcard, the servers get C(MINIO_DOMAIN), and the load balancers follow.
+          - No node or load balancer may have a name below it.
+        type: str
+        default: ""
+        version_added: 1.2.0
       minio_lb_health_path:
         description:
           - Path of the load balancer's health answer. 200 says that a node confirmed write quorum just now, 503 that none did.

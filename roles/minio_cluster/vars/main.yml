@@ -65,6 +65,8 @@ __minio_entries: >-
   else __minio_entry_hosts | map('extract', hostvars) | map('oracle1.minio.peer_address', true) | list if minio_api_proxy_command
   else __minio_entry_hosts | map('extract', hostvars) | map('oracle1.minio.entry_address') | list }}
 __minio_entry_port: "{{ minio_lb_port if __minio_balancers else minio_server_api_port }}"
+# Seconds that a client may pause within an upload or a download.
+__minio_client_timeout: 120
 # Where nginx tells the collector what it counts, on loopback; by UDP, balancers with a shared address tell each other of their clients.
 __minio_lb_status_port: 9145
 # Where requests are held during maintenance, on loopback.

@@ -21,6 +21,9 @@ __minio_lb_fail_timeout: 1
 # Seconds that a reload leaves to transfers that are under way.
 __minio_lb_shutdown_timeout: 3600
 
+# Seconds that a client may go on sending the body of a request that is already rejected.
+__minio_lb_lingering_time: 3600
+
 # Seconds that requests wait at most while no node may be asked: less than clients wait for an answer, which is 60 with most SDKs. All
 # nodes at once are restarted behind that.
 __minio_lb_hold_timeout: 45
@@ -43,7 +46,7 @@ __minio_lb_open_files: "{{ 2 * minio_lb_worker_connections | int + 384 }}"
 __minio_lb_reuseport: false
 __minio_lb_accept_backlog: 4096
 
-# Idle connections to the nodes that each worker keeps, and for how many seconds; the server closes them after 30, and
+# Idle connections to the nodes that each worker keeps, and for how many seconds; the server closes them after 30 or more, and
 # draining waits until they are closed.
 __minio_lb_keepalive_connections: 64
 __minio_lb_keepalive_timeout: 5
@@ -63,7 +66,7 @@ __minio_lb_ignore_client_abort: >-
 __minio_lb_unseen: >-
   {{ __minio_nodes | map('extract', hostvars) | rejectattr('__minio_preflight_host.facts', 'defined') | map(attribute='inventory_hostname') }}
 # Under which a bucket's name is part of the host's.
-__minio_lb_domains: "{{ minio_server_settings.MINIO_DOMAIN | default('') | split(',') | select | list }}"
+__minio_lb_domains: "{{ minio_server_settings.MINIO_DOMAIN | default(minio_domain, true) | default('', true) | split(',') | select | list }}"
 # The roles ask the balancer on 127.0.0.1, whatever clients use.
 __minio_lb_addresses: >-
   {{ minio_lb_listen_addresses + ([] if ['0.0.0.0', '127.0.0.1'] | intersect(minio_lb_listen_addresses) else ['127.0.0.1']) }}

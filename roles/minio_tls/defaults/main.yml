@@ -3,7 +3,7 @@
 minio_tls_validity_days: 365
 minio_tls_renew_before_days: 60
 
-# Names and addresses for the certificates beside each host's own and the floating one: S3 domains, `*.` for virtual-host style.
+# Names and addresses for the certificates beside each host's own, the virtual IP and minio_domain.
 minio_tls_extra_names: []
 
 # Certificates of other authorities that MinIO trusts, as text: of the site to which it replicates, of a tier, of a service for its audit log.

@@ -6,7 +6,9 @@ __minio_tls_packages:
 # Sorted, because the order of names is part of what is compared with the certificate in place.
 __minio_tls_names: >-
   {{ (__minio_tls_own_names + ([minio_tls_shared_name] if __minio_is_server else [])
-  + ([minio_lb_address] if __minio_is_balancer and minio_lb_address else []) + minio_tls_extra_names) | unique | sort }}
+  + ([minio_lb_address] if __minio_is_balancer and minio_lb_address else [])
+  + ([minio_domain, '*.' ~ minio_domain] if minio_domain and (__minio_is_balancer or __minio_is_server) else [])
+  + minio_tls_extra_names) | unique | sort }}
 __minio_tls_own_names: >-
   {{ [inventory_hostname, inventory_hostname_short, ansible_host | default(inventory_hostname),
      hostvars[inventory_hostname] | oracle1.minio.peer_address, 'localhost', '127.0.0.1']

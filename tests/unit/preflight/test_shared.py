@@ -41,6 +41,7 @@ def judge(changed, **more):
         ("minio_lb", "minio_vpn", True),
         ("minio_lb", "minio_tls_shared_name", "s3.example.com"),
         ("minio_monitoring", "minio_prometheus_node_port", 9101),
+        ("minio_lb", "minio_domain", "s3.example.com"),
         ("minio_server", "minio_server_settings", {"MINIO_DOMAIN": "s3.example.com"}),
     ],
 )

@@ -260,6 +260,26 @@ def test_a_certificate_covers_what_others_ask_for():
     ) == (["minio1", "192.0.2.11"], [])
 
 
+@pytest.mark.parametrize(
+    ("covered", "missing"),
+    [
+        (["s3.example.com", "*.s3.example.com"], []),
+        (["*.example.com"], ["*.s3.example.com"]),
+        (["*.s3.example.com"], ["s3.example.com"]),
+    ],
+)
+def test_minio_domain_needs_its_name_and_its_wildcard_where_clients_connect(covered, missing):
+    groups = {"minio_server": ["minio1"], "minio_lb": ["lb1"]}
+    hostvars = {name: {"inventory_hostname": name} for name in ("minio1", "lb1")}
+    node, balancer = (
+        certificates.asked(host, groups, hostvars, "s3.internal", [], domain="s3.example.com")[0]
+        for host in hostvars
+    )
+    assert list(node) == ["minio1", "s3.internal"]
+    problems, _warnings = judge(names=balancer, **issued(names=covered))
+    assert [problem.split("does not cover ")[1].split(",")[0] for problem in problems] == missing
+
+
 @pytest.mark.parametrize("playbook", ["preflight", "role"])
 def test_nothing_is_installed_with_a_certificate_of_no_use(playbook, tmp_path):
     """By preflight, and by the role where a playbook begins with it. The hosts cannot be reached."""
@@ -277,6 +297,7 @@ def test_nothing_is_installed_with_a_certificate_of_no_use(playbook, tmp_path):
         "minio_tls_cert_file": "host.crt",
         "minio_tls_key_file": "host.key",
         "minio_tls_ca_file": "ca.crt",
+        "minio_domain": "s3.example.com",
     }
     inventory, role = tmp_path / "hosts.json", tmp_path / "role.yml"
     hosts = {f"minio{number}": {"ansible_host": f"192.0.2.1{number}"} for number in (1, 2, 3)}
@@ -311,6 +332,7 @@ def test_nothing_is_installed_with_a_certificate_of_no_use(playbook, tmp_path):
         and "host.crt: CN=minio1 ended on 2026-02-21; give one that is valid now"
         in done.stdout + done.stderr
     )
+    assert "does not cover *.s3.example.com, which clients need" in done.stdout + done.stderr
     assert "host_facts" not in done.stdout and "interpreter" not in done.stdout + done.stderr
 
 

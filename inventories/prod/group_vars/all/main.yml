@@ -31,7 +31,10 @@ minio_lb_address: 192.0.2.10
 minio_server_manage_hosts_file: true
 
 # Further names by which clients reach the cluster, for the certificates.
-# minio_tls_extra_names: [s3.example.com, "*.s3.example.com"]
+# minio_tls_extra_names: [storage.example.com]
+
+# Virtual-host style: BUCKET.s3.example.com (docs/tls.md).
+# minio_domain: s3.example.com
 
 # --- Drives ----------------------------------------------------------------------------------------------------------
 # Machines with several drives may find them in another order when they boot. Name them by what stays the same:
@@ -67,7 +70,6 @@ minio_release: RELEASE.2026-02-12T20-18-48Z
 # Further MINIO_* variables, the same on all nodes. What has a variable of its own does not belong here.
 minio_server_settings: {}
 #   MINIO_SITE_REGION: eu-central-1
-#   MINIO_DOMAIN: s3.example.com
 
 # --- Monitoring (docs/monitoring.md) ---------------------------------------------------------------------------------
 # Where alerts go.

@@ -13,9 +13,7 @@ minio_preflight_resources: warn
 minio_server_networks: ["{{ ansible_host | regex_replace('\\.[0-9]+$', '.1') }}"]
 
 # Virtual-host style requests: bucket names as host names under this domain.
-minio_server_settings:
-  MINIO_DOMAIN: s3.oracle1.test
-minio_tls_extra_names: [s3.oracle1.test, "*.s3.oracle1.test"]
+minio_domain: s3.oracle1.test
 
 # Where a lab has a monitoring host: a tenth of every duration, and messages to the tests' own receiver on this machine.
 minio_prometheus_pace: 0.1

@@ -1,0 +1,80 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The domain for virtual-host style requests. Pure functions, no I/O.
+
+The server takes every host name below the domain for a bucket, also its own. A load balancer cannot
+correct that, because the Host header is signed.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
+
+VARIABLE, SETTINGS, SETTING = "minio_domain", "minio_server_settings", "MINIO_DOMAIN"
+_LABEL = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+# Clients accept no wildcard certificate for a single label. A number at the end is an IP address.
+_DOMAIN = re.compile(rf"(?=.{{,253}}\Z)({_LABEL}\.)+(?!\d+\Z){_LABEL}")
+_URL_HOST = re.compile(r"//(?:[^/@]*@)?([\w.-]+)")
+
+Values = Mapping[str, Any]
+
+
+def is_valid(value: Any) -> bool:
+    """Whether minio_domain can have this value. The server compares names case-sensitively."""
+    return value == "" or bool(_DOMAIN.fullmatch(str(value)))
+
+
+def judge(
+    told: Mapping[str, Values], groups: Mapping[str, Sequence[str]]
+) -> tuple[list[str], list[str]]:
+    """Problems and warnings. `told`: values by variable, for each host.
+
+    A domain that only MINIO_DOMAIN names gets warnings: such inventories were valid before.
+    """
+    hosts = [*(groups.get("minio_server") or ()), *(groups.get("minio_lb") or ())]
+    values = next((told[host] for host in hosts if host in told), {})
+    domain = str(values.get(VARIABLE) or "")
+    others = [name for name in str(_settings(values).get(SETTING) or "").split(",") if name]
+    if not is_valid(domain):
+        # The rules in options.py report it.
+        return [], []
+    names = [name for host in hosts for name in _s3_names(host, told.get(host, {}))]
+    problems = _shadowed(f"{VARIABLE} is {domain!r}", domain, names) if domain else []
+    if domain and SETTING in _settings(values) and domain not in others:
+        problems.append(
+            f"{VARIABLE} is {domain!r}, but {SETTING} in {SETTINGS} is {','.join(others)!r}; "
+            f"remove {SETTING}, or add {domain} to its list"
+        )
+    warnings = [
+        warning
+        for other in others
+        if other != domain
+        for warning in _shadowed(f"{SETTINGS}: {SETTING} has {other!r}", other, names)
+    ]
+    return problems, warnings
+
+
+def _settings(values: Values) -> Values:
+    settings = values.get(SETTINGS)
+    return settings if isinstance(settings, Mapping) else {}
+
+
+def _s3_names(host: str, values: Values) -> list[str]:
+    """The names to which the playbooks, mc, the healer and the console send path-style requests."""
+    urls = f"{values.get('minio_api_endpoint')} {_settings(values).get('MINIO_SERVER_URL')}"
+    return [host, str(values.get("minio_address") or ""), *_URL_HOST.findall(urls)]
+
+
+def _shadowed(place: str, domain: str, names: Sequence[str]) -> list[str]:
+    below = [name for name in dict.fromkeys(names) if name.lower().endswith(f".{domain}")]
+    if not below:
+        return []
+    return [
+        f"{place}, so the server would take {join(below)} for buckets; use a domain without hosts "
+        f"below it, for example s3.{domain}"
+    ]

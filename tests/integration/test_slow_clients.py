@@ -1,0 +1,68 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Clients that pause for longer than the defaults of the server and of nginx allow."""
+
+from __future__ import annotations
+
+import contextlib
+import http.client
+import os
+import time
+from pathlib import Path
+
+import pytest
+from conftest import Server, installed
+from deployment import deployed, environment
+from test_balancer import signed
+
+pytestmark = pytest.mark.nightly
+PAUSE = 45
+# More than all buffers between a drive and the client hold.
+SIZE = 96 << 20
+
+
+def begin(balancer: Server, method: str, key: str, **headers: str) -> http.client.HTTPConnection:
+    address = f"127.0.0.1:{balancer.port}"
+    url = signed(balancer, f"{method.lower()}_object", address, Bucket="slow", Key=key)
+    client = http.client.HTTPConnection(address, timeout=120)
+    client.request(method, url.partition(address)[2], headers=headers)
+    return client
+
+
+def test_transfers_survive_a_pause_of_45_seconds(tmp_path: Path) -> None:
+    """An upload, a download, and an upload that the node has rejected, all in the same pause."""
+    content = os.urandom(SIZE)
+    first, rest = content[: SIZE // 16], content[SIZE // 16 :]
+    length = {"Content-Length": str(SIZE)}
+    with deployed(tmp_path, 3, installed()) as balancer, contextlib.ExitStack() as clients:
+        s3 = balancer.boto3()
+        s3.create_bucket(Bucket="slow")
+        for key, body in (("down", content), ("taken", b"x")):
+            s3.put_object(Bucket="slow", Key=key, Body=body)
+        up, rejected, down = (
+            clients.enter_context(contextlib.closing(client))
+            for client in (
+                begin(balancer, "PUT", "up", **length),
+                begin(balancer, "PUT", "taken", **length, **{"If-None-Match": "*"}),
+                begin(balancer, "GET", "down"),
+            )
+        )
+        up.send(first)
+        rejected.send(first)
+        download = down.getresponse()
+        assert download.read(len(first)) == first
+
+        time.sleep(PAUSE)
+
+        assert download.read() == rest
+        up.send(rest)
+        assert up.getresponse().status == 200
+        assert s3.get_object(Bucket="slow", Key="up")["Body"].read() == content
+        rejected.send(rest)
+        assert rejected.getresponse().status == 412
+
+
+def test_an_idle_timeout_in_the_inventory_is_kept(tmp_path: Path) -> None:
+    settings = {"MINIO_IDLE_TIMEOUT": "5m"}
+    assert environment(tmp_path, minio_server_settings=settings) == settings

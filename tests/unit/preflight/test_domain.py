@@ -1,0 +1,97 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""minio_domain: what preflight rejects before any host is touched."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import options, variables
+
+DOMAIN = "s3.example.com"
+
+
+def judge(node="minio1", **values):
+    """The problems and warnings about domains, for a node and a load balancer with these variables."""
+    groups = {"minio_server": [node], "minio_lb": ["lb1"]}
+    found = variables.judge(
+        [{"host": host} for host in (node, "lb1")],
+        [{"host": host, "options": options.collect(values)} for host in (node, "lb1")],
+        groups,
+    )
+    return tuple(
+        [text for text in found[kind] if "_domain" in text.lower()]
+        for kind in ("problems", "warnings")
+    )
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"minio_domain": ""},
+        {"minio_domain": None},
+        {"minio_domain": DOMAIN, "minio_api_endpoint": [f"https://{DOMAIN}:9000"]},
+        {"minio_domain": DOMAIN, "node": "minio1.example.com"},
+        {"minio_domain": DOMAIN, "node": f"my-{DOMAIN}"},
+        {"minio_domain": DOMAIN, "minio_server_settings": {"MINIO_DOMAIN": f"a.test,{DOMAIN}"}},
+        {"minio_server_settings": {"MINIO_DOMAIN": "localhost"}},
+    ],
+)
+def test_valid_domains_pass(values):
+    assert judge(**values) == ([], [])
+
+
+@pytest.mark.parametrize(
+    "value",
+    [
+        f"https://{DOMAIN}",
+        f"{DOMAIN}:9000",
+        f"*.{DOMAIN}",
+        f"{DOMAIN}.",
+        f"{DOMAIN}\n",
+        f"{DOMAIN},s3.example.net",
+        "S3.example.com",
+        "192.0.2.10",
+        "s3",
+        True,
+    ],
+)
+def test_what_is_no_domain_is_rejected_with_its_value_and_the_fix(value):
+    (problem,), _warnings = judge(minio_domain=value)
+    assert problem.startswith(f"minio_domain is {value!r}; write one DNS name in lower case")
+
+
+def test_a_list_is_rejected_once():
+    assert judge(minio_domain=[DOMAIN]) == (["minio_domain is a list; use a text"], [])
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"node": "one.example.com"},
+        {"minio_address": "one.example.com"},
+        {"minio_api_endpoint": ["https://192.0.2.10:9000", "https://one.example.com:9000"]},
+        {"minio_server_settings": {"MINIO_SERVER_URL": "https://one.example.com"}},
+    ],
+)
+def test_a_host_name_below_the_domain_is_rejected(values):
+    assert judge(minio_domain="example.com", **values)[0] == [
+        "minio_domain is 'example.com', so the server would take one.example.com for buckets; use "
+        "a domain without hosts below it, for example s3.example.com"
+    ]
+
+
+def test_a_host_name_below_the_domain_of_an_older_inventory_is_a_warning():
+    problems, (warning,) = judge(
+        "one.example.com", minio_server_settings={"MINIO_DOMAIN": "example.com"}
+    )
+    assert not problems and "would take one.example.com for buckets" in warning
+
+
+@pytest.mark.parametrize("other", ["s3.example.net", ""])
+def test_a_server_setting_that_contradicts_the_domain_is_rejected(other):
+    (problem,), _warnings = judge(
+        minio_domain=DOMAIN, minio_server_settings={"MINIO_DOMAIN": other}
+    )
+    assert f"MINIO_DOMAIN in minio_server_settings is {other!r}; remove MINIO_DOMAIN" in problem
