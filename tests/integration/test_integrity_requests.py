@@ -12,10 +12,12 @@ import os
 import time
 import zlib
 from datetime import datetime, timedelta, timezone
+from pathlib import Path
 
 import pytest
+from conftest import running
 from integrity import fixed_by
-from nodes import DEFAULT_RETENTION, Nodes, Response, must, receive, until
+from nodes import DEFAULT_RETENTION, PROBE, ROOT_USER, Nodes, Response, must, receive, until
 
 WRONG = f'"{"0" * 32}"'
 EITHER = pytest.mark.parametrize("versioned", [False, True], ids=["unversioned", "versioned"])
@@ -85,6 +87,42 @@ def test_delete_honours_conditions_on_size_and_time(nodes: Nodes) -> None:
         )
     ]
     assert statuses == [412, 412, 204]
+
+
+@fixed_by("refused-delete-keeps-tier", own=True)
+def test_refused_bulk_delete_keeps_the_content_on_the_tier(nodes: Nodes, tmp_path: Path) -> None:
+    bucket, s3 = nodes.bucket(locked=True), nodes.s3()
+    with running(tmp_path) as remote:
+        remote.boto3().create_bucket(Bucket="cold")
+        account = ("--access-key", ROOT_USER[0], "--secret-key", ROOT_USER[1])
+        tier = ("minio", "s3", "COLD", "--endpoint", remote.direct, "--bucket", "cold")
+        nodes.mc(1, "ilm", "tier", "add", *tier, *account)
+        rule = ("--transition-days", "0", "--transition-tier", "COLD")
+        nodes.mc(1, "ilm", "rule", "add", f"s3{bucket}", *rule)
+        versions = [
+            {"Key": hold, "VersionId": must(put).version}
+            for hold in ("ON", "OFF")
+            for put in [nodes.put(1, f"{bucket}/{hold}", PROBE, x_amz_object_lock_legal_hold=hold)]
+        ]
+        until("the transition", lambda: nodes.list(1, bucket).all("StorageClass") == ["COLD"] * 2)
+        s3.delete_objects(Bucket=bucket[1:], Delete={"Objects": versions})
+        cold = remote.boto3()
+        until("the tier's cleanup", lambda: cold.list_objects_v2(Bucket="cold")["KeyCount"] < 2)
+        time.sleep(1)
+        assert nodes.get(2, f"{bucket}/ON").body == PROBE
+
+
+@fixed_by("damaged-inline-shard", environment={"MINIO_STORAGE_CLASS_INLINE_BLOCK": None})
+def test_inline_object_is_read_although_one_shard_is_damaged(nodes: Nodes) -> None:
+    bucket, content, unreadable = nodes.bucket(), os.urandom(4000), []
+    for number in range(15):
+        key, node = f"{bucket}/{number}", nodes.all[number % 3]
+        must(nodes.put(1, key, content))
+        metadata = nodes.file(node, f"{key}/xl.meta")
+        metadata.write_bytes(metadata.read_bytes()[:-100] + bytes(100))
+        if nodes.get(node, key).body != content:
+            unreadable.append(key)
+    assert unreadable == []
 
 
 @fixed_by("version-order", environment={"ORACLE1_INLINE_OBJECTS": None})

@@ -584,3 +584,8 @@ integrity_faults:
     title: "SHA512, MD5 and XXHASH checksums are ignored"
     fixed_in: []
     covered_by: []
+  - id: DATA-25
+    severity: critical
+    title: "A refused bulk delete destroys tiered content, even of locked versions"
+    fixed_in: []
+    covered_by: []
