@@ -94,6 +94,11 @@ def demand(source: Source, kind: str, name: str, attempt: str) -> None:
         raise NotPossible(f"{kind} {name} does not exist", attempt=attempt)
 
 
+def absence(kind: str, name: str) -> str:
+    """The reason that missing_reference gives."""
+    return f"{kind.replace('_', ' ')} {name} does not exist"
+
+
 def missing_reference(
     source: Source, wanted: Wanted, planned: Plan, promised: Collection[tuple[str, str]]
 ) -> NotPossible | None:
@@ -106,8 +111,9 @@ def missing_reference(
     with about(wanted.subject):
         for kind, name in wanted.resource.references(planned.before, planned.after):
             if (kind, name) not in promised and not wanted.resource.finds(source, kind, name):
-                reason = f"{kind.replace('_', ' ')} {name} does not exist"
-                return NotPossible(reason, subject=wanted.subject, attempt="refer to it")
+                return NotPossible(
+                    absence(kind, name), subject=wanted.subject, attempt="refer to it"
+                )
     return None
 
 

@@ -22,11 +22,12 @@ from .._api.errors import NotPossible, Problem, Unreachable
 from .._engine.model import Outcome, Plan, Wanted
 from .._engine.plan import plan
 from .._engine.progress import Progress
-from .._engine.references import blocked_removal, missing_reference
+from .._engine.references import absence, blocked_removal, missing_reference
 from .._engine.run import Module, connect, start, warn_of_numbers
 from .._engine.source import Source
 from .._engine.write import observe, settle, verify, write
 from .._engine.written import from_json
+from .._resources.bucket.notification import target_arn
 from .directory import postpone, translate
 from .manifest import IDENTITIES, MANIFEST, arguments, levels, read, wishes_of
 from .prune import PRUNABLE, Pruning
@@ -94,7 +95,7 @@ def reconcile(
         if check_mode:
             _check_removals(source, outcomes)
             each(partial(_note, source), outcomes)
-            postpone(outcomes)
+            _postpone(outcomes)
             return outcomes, source
         progress.begin("written", sum(map(_is_due, outcomes)))
         for due in _rounds(outcomes):
@@ -104,8 +105,23 @@ def reconcile(
             now = survey(client, [outcome.wanted for outcome in written], how)
             each(partial(_verify, now, client), written)
         each(partial(_note, client), outcomes)
-        postpone(outcomes)
+        _postpone(outcomes)
     return outcomes, source
+
+
+def _postpone(outcomes: Sequence[Outcome]) -> None:
+    """Leave to the run after the restart what needs LDAP or a new notification target."""
+    postpone(outcomes)
+    awaited = {
+        absence("notification_target", target_arn(outcome.wanted.name))
+        for outcome in outcomes
+        if outcome.wanted.present
+        and outcome.wanted.name.startswith("notify_")
+        and outcome.notes.get("restart_needed")
+    }
+    for outcome in outcomes:
+        if outcome.error and outcome.error.reason in awaited:
+            outcome.error, outcome.notes = None, {"restart_needed": True}
 
 
 def assume_empty(wishes: Sequence[Wanted]) -> list[Outcome]:

@@ -91,6 +91,12 @@ def without_region(arn: str) -> str:
     return _ARN.sub(r"arn:minio:sqs::\1", arn)
 
 
+def target_arn(config: str) -> str:
+    """The ARN of a target by its name in the server's configuration, such as notify_webhook:app."""
+    kind, _colon, name = config.removeprefix("notify_").partition(":")
+    return f"arn:minio:sqs::{name or '_'}:{'postgresql' if kind == 'postgres' else kind}"
+
+
 def decode(document: bytes | None) -> list[shared.Rule]:
     """Canonical rules of a configuration as the server or any client wrote it."""
     return shared.in_order([_decode_rule(element) for element in _elements(document)])
