@@ -10,7 +10,29 @@ from typing import Any
 import yaml
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.resource import Resource
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest import grants
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import MANIFEST
+
+
+def _short_form(key: str, kind: str) -> dict[str, Any]:
+    """The option that only the manifest has."""
+    becomes = (
+        f"It becomes the policy C(buckets-{kind}-NAME), which is attached beside "
+        f"O(manifest.{key}[].policies), and removed together with the {kind}."
+        if key in grants.ATTACHING
+        else f"It takes the place of O(manifest.{key}[].policy)."
+    )
+    levels = ", ".join(f"V({level})" for level in grants.LEVELS)
+    return {
+        "description": [
+            "Permissions in short form. Each key is C(BUCKET) or C(BUCKET/PREFIX), and each value "
+            f"one of {levels}. Grants add up, and an empty dictionary revokes all of them.",
+            "V(append-only) needs the bucket in the manifest, with versioning or object lock.",
+            becomes,
+        ],
+        "type": "dict",
+        "version_added": "1.2.0",
+    }
 
 
 def _described(key: str, resource: Resource) -> dict[str, Any]:
@@ -48,6 +70,9 @@ def _described(key: str, resource: Resource) -> dict[str, Any]:
         ]
     kind = resource.kind
     said = f"Objects of the kind {kind}, with the options of M(oracle1.minio.{kind})."
+    if key in grants.KEYS:
+        shown[grants.OPTION] = _short_form(key, kind)
+        said += f" They also take C({grants.OPTION}), such as C({{backups: read-write}})."
     if back:
         said += f" Here {', '.join(f'C({old}) is called C({new})' for old, new in back.items())}."
     return {

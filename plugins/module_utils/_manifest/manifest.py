@@ -30,6 +30,7 @@ from .._resources.service_account import SERVICE_ACCOUNT
 from .._resources.site_replication import SITE_REPLICATION
 from .._resources.tier import TIER
 from .._resources.user import USER
+from . import grants
 from .directory import contradictions
 
 # The manifest's keys, in the order in which results are listed.
@@ -62,10 +63,20 @@ def arguments() -> dict[str, dict[str, Any]]:
             "elements": "dict",
             "default": [],
             "no_log": False,
-            "options": resource.spec(),
+            "options": _spec(key),
         }
-        for key, resource in MANIFEST.items()
+        for key in MANIFEST
     }
+
+
+def _spec(key: str) -> dict[str, Any]:
+    """The options of an entry: those of its module, and the short form of permissions."""
+    short = {grants.OPTION: {"type": "dict"}} if key in grants.KEYS else {}
+    return {**MANIFEST[key].spec(), **short}
+
+
+def _subject(key: str, entry: Mapping[str, Any]) -> str:
+    return f"{MANIFEST[key].kind} {entry.get(MANIFEST[key].key) or 'without a name'}"
 
 
 def wishes_of(manifest: Mapping[str, Any]) -> list[Wanted]:
@@ -77,17 +88,47 @@ def wishes_of(manifest: Mapping[str, Any]) -> list[Wanted]:
 
 
 def _wishes(manifest: Mapping[str, Any]) -> tuple[list[Wanted], list[str]]:
-    wishes, problems = [], []
+    expanded, problems = _expanded(manifest)
+    wishes = []
     for key, resource in MANIFEST.items():
-        for entry in manifest.get(key) or []:
+        for entry in expanded[key]:
             try:
                 wishes.append(want(resource, entry))
             except Problem as problem:
                 problems.append(str(problem))
+    problems += [
+        f"{_subject(key, entry)}: {problem}"
+        for key in grants.KEYS
+        for entry in expanded.get(key, [])
+        for problem in grants.unprotected(entry, wishes)
+    ]
     for subject, number in Counter(wanted.subject for wanted in wishes).items():
         if number > 1:
             problems.append(f"{subject}: the manifest names it {number} times")
     return wishes, problems + _contradictions(wishes) + contradictions(wishes)
+
+
+def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, Any]]], list[str]]:
+    """The manifest with policies for its short forms, and what is wrong with those."""
+    expanded: dict[str, list[Mapping[str, Any]]] = {key: [] for key in MANIFEST}
+    written = {entry["name"] for entry in manifest.get("policies") or []}
+    problems = []
+    for key, resource in MANIFEST.items():
+        for entry in manifest.get(key) or []:
+            try:
+                ordinary, policy = grants.expand(key, resource.kind, entry)
+            except NotPossible as problem:
+                problems.append(f"{_subject(key, entry)}: {problem.reason}")
+                continue
+            expanded[key].append(ordinary)
+            if policy and policy["name"] in written:
+                problems.append(
+                    f"{_subject(key, entry)}: {grants.OPTION} makes the policy {policy['name']}, "
+                    "which the manifest also has: remove it from policies"
+                )
+            elif policy:
+                expanded["policies"].append(policy)
+    return expanded, problems
 
 
 def _contradictions(wishes: Sequence[Wanted]) -> list[str]:
@@ -206,6 +247,10 @@ def read(manifest: Any) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
         result[key] = []
         for entry in entries or []:
             found, wrong = understood(MANIFEST[key], entry)
+            if key in grants.KEYS and not isinstance(
+                entry.get(grants.OPTION), (Mapping, type(None))
+            ):
+                wrong.append(f"{_subject(key, entry)}: {grants.SHAPE}")
             result[key] += [] if wrong else [found]
             problems += wrong
     return result, problems
@@ -219,7 +264,7 @@ def problems_of(parts: Mapping[str, Any]) -> list[str]:
     manifest, problems = read(manifest)
     sound: dict[str, list[dict[str, Any]]] = {}
     for key, resource in MANIFEST.items():
-        validator = ArgumentSpecValidator(resource.spec())
+        validator = ArgumentSpecValidator(_spec(key))
         for number, entry in enumerate(manifest.get(key) or [], start=1):
             checked = validator.validate(entry)
             subject = f"{resource.kind} {entry.get(resource.key, f'number {number}')}"

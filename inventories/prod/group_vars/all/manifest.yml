@@ -1,6 +1,6 @@
 ---
 # Buckets, policies, users and service accounts of the cluster, brought about by playbooks/configure.yml in one call.
-# The keys of an entry are the options of oracle1.minio.bucket, policy, user and service_account. What is not named here is
+# The keys of an entry are the options of oracle1.minio.apply for its kind. What is not named here is
 # left alone, and so is what an entry does not mention. `ansible-playbook playbooks/configure.yml --check --diff` shows what
 # differs. Where *_authoritative is true, the entry is the whole truth: what others added is shown and removed.
 # It may be split: every variable whose name begins with minio_configure_manifest is a part of it, for example
@@ -57,110 +57,30 @@ minio_configure_manifest:
         - id: remove-orphaned-delete-markers
           expire_delete_marker: true
 
-  # One policy per service, with no more than it needs.
-  policies:
-    # Reads documents, writes what it made of them under ocr-results/.
-    - name: oracle1-ocr
-      policy:
-        Version: "2012-10-17"
-        Statement:
-          - Effect: Allow
-            Action: [s3:GetBucketLocation, s3:ListBucket]
-            Resource: arn:aws:s3:::oracle1-documents
-          - Effect: Allow
-            Action: s3:GetObject
-            Resource: arn:aws:s3:::oracle1-documents/*
-          - Effect: Allow
-            Action: [s3:PutObject, s3:DeleteObject, s3:AbortMultipartUpload, s3:ListMultipartUploadParts]
-            Resource: arn:aws:s3:::oracle1-documents/ocr-results/*
-
-    # Reads documents, keeps its results in the cache.
-    - name: oracle1-document-analyzer
-      policy:
-        Version: "2012-10-17"
-        Statement:
-          - Effect: Allow
-            Action: [s3:GetBucketLocation, s3:ListBucket]
-            Resource: [arn:aws:s3:::oracle1-documents, arn:aws:s3:::oracle1-cache]
-          - Effect: Allow
-            Action: s3:GetObject
-            Resource: arn:aws:s3:::oracle1-documents/*
-          - Effect: Allow
-            Action: [s3:GetObject, s3:PutObject, s3:DeleteObject, s3:AbortMultipartUpload, s3:ListMultipartUploadParts]
-            Resource: arn:aws:s3:::oracle1-cache/*
-
-    # Keeps knowledge graphs beside the models.
-    - name: oracle1-knowledge
-      policy:
-        Version: "2012-10-17"
-        Statement:
-          - Effect: Allow
-            Action: s3:GetBucketLocation
-            Resource: arn:aws:s3:::oracle1-models
-          - Effect: Allow
-            Action: s3:ListBucket
-            Resource: arn:aws:s3:::oracle1-models
-            Condition:
-              StringLike:
-                s3:prefix: knowledge/*
-          - Effect: Allow
-            Action: [s3:GetObject, s3:PutObject, s3:DeleteObject, s3:AbortMultipartUpload, s3:ListMultipartUploadParts]
-            Resource: arn:aws:s3:::oracle1-models/knowledge/*
-
-    # Stores optimised models.
-    - name: oracle1-genetic
-      policy:
-        Version: "2012-10-17"
-        Statement:
-          - Effect: Allow
-            Action: s3:GetBucketLocation
-            Resource: arn:aws:s3:::oracle1-models
-          - Effect: Allow
-            Action: s3:ListBucket
-            Resource: arn:aws:s3:::oracle1-models
-            Condition:
-              StringLike:
-                s3:prefix: models/*
-          - Effect: Allow
-            Action: [s3:GetObject, s3:PutObject, s3:DeleteObject, s3:AbortMultipartUpload, s3:ListMultipartUploadParts]
-            Resource: arn:aws:s3:::oracle1-models/models/*
-
-    # Reads models, writes nothing.
-    - name: oracle1-edge
-      policy:
-        Version: "2012-10-17"
-        Statement:
-          - Effect: Allow
-            Action: s3:GetBucketLocation
-            Resource: arn:aws:s3:::oracle1-models
-          - Effect: Allow
-            Action: s3:ListBucket
-            Resource: arn:aws:s3:::oracle1-models
-            Condition:
-              StringLike:
-                s3:prefix: models/*
-          - Effect: Allow
-            Action: s3:GetObject
-            Resource: arn:aws:s3:::oracle1-models/models/*
-
   # The services sign in with their user's name as access key. A secret key that is not given here comes from the master secret, and
-  #   ansible-playbook playbooks/credentials.yml -i inventories/prod -e minio_credentials=user:ocr
-  # shows it. To choose it yourself, point secret_key at a variable in the vault.
+  #   ansible-playbook playbooks/credentials.yml -i inventories/prod -e minio_credentials=user:ocr -e minio_credentials_dir=ocr-s3
+  # writes it into a folder for S3 clients. To choose it yourself, point secret_key at a variable in the vault.
+  # `buckets` grants a bucket or a prefix: read-only, write-only, read-write or append-only (docs/applications.md).
   users:
+    # Reads documents, writes what it made of them under ocr-results/.
     - name: ocr
-      policies: [oracle1-ocr]
+      buckets: {oracle1-documents: read-only, oracle1-documents/ocr-results: read-write}
       policies_authoritative: true
+    # Reads documents, keeps its results in the cache.
     - name: document-analyzer
-      policies: [oracle1-document-analyzer]
+      buckets: {oracle1-documents: read-only, oracle1-cache: read-write}
       policies_authoritative: true
+    # Keeps knowledge graphs beside the models.
     - name: knowledge
-      policies: [oracle1-knowledge]
+      buckets: {oracle1-models/knowledge: read-write}
       policies_authoritative: true
+    # Stores optimised models.
     - name: genetic
-      policies: [oracle1-genetic]
+      buckets: {oracle1-models/models: read-write}
       policies_authoritative: true
+    # Reads models, writes nothing.
     - name: edge
-      policies: [oracle1-edge]
+      buckets: {oracle1-models/models: read-only}
       policies_authoritative: true
 
   # Further credentials that act for a user, with an end date or narrower rights, for example for one device:

@@ -1,0 +1,173 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The manifest's short form of permissions: `buckets: {backups: read-write}`.
+
+It is expanded into ordinary IAM policies before anything is planned, so diff, check mode, prune and
+LDAP need to know nothing of it. tests/clients runs real clients with these policies.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from .._api.errors import NotPossible
+from .._engine.model import Wanted
+
+OPTION = "buckets"
+# Keys of the manifest whose entries get a policy of their own, and those that hold a document.
+ATTACHING = ("users", "groups")
+EMBEDDING = ("policies", "service_accounts")
+KEYS = (*ATTACHING, *EMBEDDING)
+SHAPE = (
+    f"{OPTION} is a dictionary of buckets and access levels: write it as "
+    "{backups: read-write, logs/app: write-only}"
+)
+ARN = "arn:aws:s3:::"
+
+
+@dataclass(frozen=True)
+class Access:
+    """The actions of an access level, without "s3:".
+
+    whole_bucket: actions that reveal keys and cannot be limited to a prefix.
+    """
+
+    objects: Sequence[str]
+    whole_bucket: Sequence[str] = ()
+    lists: bool = True
+
+
+_READ = (
+    "GetObject",
+    "GetObjectAttributes",
+    "GetObjectLegalHold",
+    "GetObjectRetention",
+    "GetObjectTagging",
+    "GetObjectVersion",
+    "GetObjectVersionAttributes",
+)
+_WRITE = ("AbortMultipartUpload", "ListMultipartUploadParts", "PutObject")
+# Tags can make a lifecycle rule expire an object.
+_CHANGE = ("DeleteObject", "DeleteObjectTagging", "PutObjectTagging")
+_WATCH, _UPLOADS = "ListenBucketNotification", "ListBucketMultipartUploads"
+# What clients query before they start. HeadBucket spares them ListBucket on the whole bucket.
+_PROBE = (
+    "GetBucketLocation",
+    "GetBucketObjectLockConfiguration",
+    "GetBucketVersioning",
+    "HeadBucket",
+)
+LEVELS = {
+    "read-only": Access(_READ, (_WATCH,)),
+    "write-only": Access(_WRITE, lists=False),
+    "read-write": Access((*_READ, *_WRITE, *_CHANGE), (_WATCH, _UPLOADS)),
+    "append-only": Access((*_READ, *_WRITE), (_WATCH, _UPLOADS)),
+}
+# A policy needs a statement. This one is a part of every policy's guard, so it changes nothing.
+_NO_BUCKETS = {"Sid": "NoBuckets", "Effect": "Deny", "Action": "s3:*", "Resource": f"{ARN}*/.."}
+_BUCKET = re.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")
+
+
+@dataclass(frozen=True)
+class Grant:
+    """An access level on a bucket. prefix: empty, or a folder with its final slash."""
+
+    bucket: str
+    prefix: str
+    level: str
+
+
+def parse(written: Mapping[str, Any]) -> list[Grant]:
+    """The grants of the option. Raises NotPossible."""
+    return [_grant(str(place), level) for place, level in written.items()]
+
+
+def _grant(place: str, level: Any) -> Grant:
+    bucket, *folders = place.removesuffix("/*").removesuffix("/").split("/")
+    if not _BUCKET.fullmatch(bucket):
+        problem = (
+            "write BUCKET or BUCKET/PREFIX, where the bucket has 3 to 63 lowercase letters, "
+            "digits, dots and hyphens"
+        )
+    elif re.search(r"[*?]|\$\{", "/".join(folders)):
+        problem = "a prefix has no wildcards or variables: name a folder, or write an IAM policy"
+    elif {"", ".", ".."} & set(folders):
+        problem = "no key has an empty folder, . or ..: remove it from the prefix"
+    elif not isinstance(level, str) or level not in LEVELS:
+        problem = f"{level!r} is not an access level: use one of {', '.join(LEVELS)}"
+    else:
+        return Grant(bucket, "".join(f"{folder}/" for folder in folders), level)
+    raise NotPossible(f"{OPTION}: {place!r}: {problem}")
+
+
+def document(grants: Sequence[Grant]) -> dict[str, Any]:
+    """The IAM policy of these grants, which add up.
+
+    Resources with the same actions share a statement: a service account's policy has 4 KiB.
+    """
+    resources: dict[tuple[Sequence[str], str], list[str]] = {}
+    for grant in grants:
+        access, bucket = LEVELS[grant.level], ARN + grant.bucket
+        needed = [(_PROBE, "", bucket), (access.objects, "", f"{bucket}/{grant.prefix}*")]
+        if access.lists:
+            further = () if grant.prefix else access.whole_bucket
+            needed.append((("ListBucket", *further), grant.prefix, bucket))
+        for actions, prefix, resource in needed:
+            resources.setdefault((actions, prefix), []).append(resource)
+    statements = [
+        {
+            "Effect": "Allow",
+            "Action": [f"s3:{action}" for action in actions],
+            "Resource": sorted(set(named)),
+            **({"Condition": {"StringLike": {"s3:prefix": f"{prefix}*"}}} if prefix else {}),
+        }
+        for (actions, prefix), named in resources.items()
+    ]
+    return {"Statement": statements or [_NO_BUCKETS]}
+
+
+def expand(
+    key: str, kind: str, entry: Mapping[str, Any]
+) -> tuple[Mapping[str, Any], dict[str, Any] | None]:
+    """An entry in its long form, and the entry of the policy that it needs. Raises NotPossible."""
+    if entry.get(OPTION) is None:
+        return entry, None
+    policy = document(parse(entry[OPTION]))
+    if key in EMBEDDING:
+        if entry.get("policy") is not None:
+            raise NotPossible(f"it has both policy and {OPTION}: remove one of them")
+        return {**entry, "policy": policy}, None
+    name = f"buckets-{kind}-{entry['name']}"
+    attached = {**entry, "policies": [*(entry.get("policies") or []), name]}
+    return attached, {"name": name, "state": entry.get("state"), "policy": policy}
+
+
+def unprotected(entry: Mapping[str, Any], wishes: Sequence[Wanted]) -> list[str]:
+    """The append-only grants of an entry under which an overwrite would destroy an object."""
+    if entry.get("state") == "absent":
+        return []
+    appended = {
+        grant.bucket for grant in parse(entry.get(OPTION) or {}) if grant.level == "append-only"
+    }
+    if appended:
+        appended -= {wanted.name for wanted in wishes if _keeps_versions(wanted)}
+    return [
+        f"{OPTION}: append-only on {bucket} needs versioning, because an overwrite would destroy "
+        f"an object: add {{name: {bucket}, versioning: enabled}} to the manifest's buckets, "
+        "without versioning_excluded_prefixes"
+        for bucket in sorted(appended)
+    ]
+
+
+def _keeps_versions(wanted: Wanted) -> bool:
+    values = wanted.values
+    return (
+        wanted.resource.kind == "bucket"
+        and wanted.present
+        and (values.get("versioning") == "enabled" or bool(values.get("object_lock")))
+        and not values.get("versioning_excluded_prefixes")
+    )
