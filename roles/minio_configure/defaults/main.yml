@@ -16,3 +16,10 @@ minio_configure_prune: []
 # that clients must trust; and a file on the controller for it instead of the screen.
 minio_credentials: root
 minio_credentials_file: ""
+
+# A folder on the controller for that account, with the files that S3 clients read (docs/applications.md).
+minio_credentials_dir: ""
+# Where clients will have that folder, if you copy it elsewhere: its files name each other by absolute paths.
+minio_credentials_install_dir: ""
+# The URL in those files. Empty: the virtual IP, or else the first load balancer or node.
+minio_credentials_endpoint: ""

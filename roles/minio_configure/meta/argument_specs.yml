@@ -42,3 +42,21 @@ argument_specs:
           shows the credential.'
         type: str
         default: ''
+      minio_credentials_dir:
+        description:
+          - A folder on the controller for the account in O(minio_credentials), with the files that S3 clients read. These are the CA, an C(env)
+            file, an AWS profile, C(rclone.conf), an alias for C(mc) and a Kubernetes Secret.
+          - Only its owner can read it. It must be new, empty, or written by an earlier run.
+        type: str
+        default: ''
+        version_added: 1.2.0
+      minio_credentials_install_dir:
+        description: 'The absolute path at which clients will have that folder, if you copy it elsewhere. Empty: where it is written.'
+        type: str
+        default: ''
+        version_added: 1.2.0
+      minio_credentials_endpoint:
+        description: 'The URL in that folder, such as V(https://s3.example.com:9000). Empty: the first of C(minio_api_endpoint).'
+        type: str
+        default: ''
+        version_added: 1.2.0

@@ -9,6 +9,25 @@
       ~ (__minio_configure_logins | list + __minio_configure_accounts | list) | join(', ') }}
   run_once: true
 
+- name: credentials | Write the folder for S3 clients
+  run_once: true
+  when: minio_credentials_dir is truthy
+  block:
+    - name: credentials | Validate the folder's settings
+      ansible.builtin.assert:
+        that: __minio_configure_folder.problems | length == 0
+        quiet: true
+        fail_msg: "{{ __minio_configure_folder.problems | join('; ') }}"
+        success_msg: The folder can be written
+
+    - name: credentials | Write the folder's files
+      oracle1.minio.host:
+        files: "{{ __minio_configure_folder.files }}"
+      delegate_to: localhost
+      vars:
+        ansible_become: false
+        ansible_python_interpreter: "{{ ansible_playbook_python }}"
+
 - name: credentials | Write the credentials to a file
   ansible.builtin.copy:
     content: "{{ __minio_configure_credential if __minio_configure_credential is string else __minio_configure_credential | to_nice_json ~ '\n' }}"
@@ -29,4 +48,6 @@
   ansible.builtin.debug:
     msg: "{{ __minio_configure_credential }}"
   run_once: true
-  when: minio_credentials_file | length == 0
+  when:
+    - minio_credentials_file | length == 0
+    - minio_credentials_dir is falsy

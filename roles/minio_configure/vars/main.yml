@@ -19,3 +19,8 @@ __minio_configure_credential: >-
   {{ __minio_configure_logins[minio_credentials] if minio_credentials in __minio_configure_logins else
   {'endpoint': minio_api_endpoint, 'access_key': minio_credentials | split(':') | last, 'ca': __minio_ca,
   'secret_key': __minio_configure_accounts[minio_credentials] or lookup('oracle1.minio.secret', minio_credentials)} }}
+__minio_configure_region: "{{ minio_server_settings | oracle1.minio.site_region(__minio_configure_parts | combine(__minio_manifest_file)) }}"
+__minio_configure_folder: >-
+  {{ __minio_configure_credential | oracle1.minio.client_files(name=minio_credentials, path=minio_credentials_dir,
+  endpoint=minio_credentials_endpoint or [minio_api_endpoint] | flatten | first, region=__minio_configure_region, ca=__minio_ca,
+  install_dir=minio_credentials_install_dir) }}

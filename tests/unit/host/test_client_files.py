@@ -1,0 +1,102 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The folder that credentials.yml writes. tests/clients gives it to real clients."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+
+import pytest
+from test_surroundings import play
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils import _client_files
+
+SECRET = """a$(b)'c" d{{ e }}"""
+ARGUMENTS = {
+    "credential": {"access_key": "App_1", "secret_key": SECRET},
+    "name": "user:App_1",
+    "endpoint": "https://192.0.2.10:9000",
+    "region": "us-east-1",
+    "ca": "PEM\n",
+    "install_dir": "",
+}
+
+
+def test_playbook_writes_a_private_folder_once_and_shows_no_secret(tmp_path):
+    secret = "a-secret-nobody-may-see"
+    variables = {
+        "minio_configure_manifest": {"users": [{"name": "app", "secret_key": secret}]},
+        "minio_credentials": "user:app",
+        "minio_credentials_dir": "app-s3",
+    }
+    (tmp_path / "variables.json").write_text(json.dumps(variables))
+    for changed in (1, 0):
+        done = play(tmp_path, "credentials.yml", "-e", "@variables.json", "-vvv", "--diff")
+        assert done.returncode == 0 and f"changed={changed}" in done.stdout, done.stdout[-3000:]
+        assert secret not in done.stdout + done.stderr
+    folder = tmp_path / "app-s3"
+    assert not [path for path in (folder, *folder.rglob("*")) if path.stat().st_mode & 0o077]
+    data = json.loads((folder / "kubernetes-secret.json").read_text())["stringData"]
+    assert data["AWS_SECRET_ACCESS_KEY"] == secret
+    assert data["AWS_ENDPOINT_URL"] == "https://192.0.2.11:9000"
+    assert data["ca.crt"] == (folder / "ca.crt").read_text()
+
+
+def written(tmp_path, **arguments):
+    found = _client_files.folder(**{**ARGUMENTS, "path": str(tmp_path), **arguments})
+    return {file["path"].removeprefix(f"{tmp_path}/"): file for file in found["files"]}
+
+
+def test_env_keeps_text_as_text_and_replaces_another_account(tmp_path):
+    env = written(tmp_path, install_dir="/etc/it's $HOME/")["env"]["secret"]
+    shown = 'printf "%s|" "$AWS_SECRET_ACCESS_KEY" "$SSL_CERT_FILE" "$AWS_SESSION_TOKEN"'
+    said = subprocess.check_output(["sh", "-c", f"AWS_SESSION_TOKEN=old\n{env}{shown}"], text=True)
+    assert said == f"{SECRET}|/etc/it's $HOME/ca.crt||"
+
+
+def test_without_tls_no_file_names_a_ca(tmp_path):
+    files = written(tmp_path, ca="", endpoint="http://192.0.2.10:9000/")
+    assert files["ca.crt"]["state"] == files["mc/certs/CAs/ca.crt"]["state"] == "absent"
+    assert not any("ca.crt" in file.get("secret", "") for file in files.values())
+    assert "AWS_ALLOW_HTTP=true" in files["env"]["secret"]
+
+
+def test_kubernetes_secret_has_a_valid_name(tmp_path):
+    secret = json.loads(written(tmp_path)["kubernetes-secret.json"]["secret"])
+    assert secret["metadata"]["name"] == "minio-app-1"
+
+
+@pytest.mark.parametrize(
+    ("arguments", "words"),
+    [
+        ({"credential": "PEM", "name": "ca"}, "minio_credentials is ca: use user:NAME"),
+        ({"credential": {"password": "hidden"}, "name": "grafana"}, "needs an S3 account"),
+        ({"endpoint": "s3.example.com"}, "minio_credentials_endpoint is 's3.example.com': write"),
+        ({"endpoint": "https://app:hidden@s3.example.com"}, "without a path or a password"),
+        ({"install_dir": "s3"}, "minio_credentials_install_dir is 's3': write an absolute path"),
+        ({"install_dir": "/s3\nregion = x"}, "which an AWS profile cannot hold"),
+        ({"credential": {"access_key": "a", "secret_key": "hidden #1"}}, "choose another key"),
+    ],
+)
+def test_invalid_setting_is_rejected_with_its_fix(tmp_path, arguments, words):
+    found = _client_files.folder(**{**ARGUMENTS, "path": str(tmp_path), **arguments})
+    (problem,) = found["problems"]
+    assert words in problem and "hidden" not in problem and found["files"] == []
+
+
+@pytest.mark.parametrize(("path", "words"), [(".", "did not write"), ("env", "not a directory")])
+def test_other_files_are_never_overwritten(tmp_path, path, words):
+    (tmp_path / "env").write_text("MINE=1\n")
+    (problem,) = _client_files.folder(**ARGUMENTS, path=str(tmp_path / path))["problems"]
+    assert words in problem and "Name a new or empty folder" in problem
+
+
+@pytest.mark.parametrize(
+    ("settings", "configured", "region"),
+    [({}, None, "us-east-1"), ({}, "b", "b"), ({"MINIO_SITE_REGION": "a"}, "b", "a")],
+)
+def test_region_is_that_of_the_servers(settings, configured, region):
+    parts = {"part": {"config": [{"name": "site", "settings": {"region": configured}}]}}
+    assert _client_files.site_region(settings, parts) == region
