@@ -79,6 +79,7 @@ SUITES: dict[str, list[list[str]]] = {
         ]
     ],
     "integration": [[*PARALLEL, "tests/integration"]],
+    "clients": [[*PYTEST, "tests/clients"]],
     "upstream": [[*PYTEST, "-rP", "tests/upstream"]],
     "checker": [[*PYTEST, "tests/checker"]],
     "arm64": [[*PYTEST, "tests/arm64"]],

@@ -1,0 +1,240 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Three nodes behind the role's nginx, all with TLS, and the folders that credentials.yml writes."""
+
+from __future__ import annotations
+
+import datetime as dt
+import ipaddress
+import json
+import os
+import re
+import subprocess
+import sys
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+import boto3
+import pytest
+import yaml
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "integration"))
+
+import conftest as integration  # noqa: E402
+from test_balancer import rendered  # noqa: E402
+
+from ansible_collections.oracle1.minio.plugins.action.apply import with_secrets  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils import _authority, _derive  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged  # noqa: E402
+
+MASTER = "a master secret of the client tests alone"
+# Not the default of any client, so each must get it from the folder or from the server.
+REGION = "eu-central-1"
+GUIDE = (integration.ROOT / "docs/applications.md").read_text()
+
+
+def example(heading: str, language: str) -> str:
+    """The first code block of this language below a heading of the guide."""
+    section = re.split(r"\n#+ ", f"\n{GUIDE}".partition(f"# {heading}\n")[2])[0]
+    return re.findall(rf"^```{language}\n(.*?)^```", section, re.M | re.S)[0]
+
+
+MANIFEST = {
+    **yaml.safe_load(example("Applications", "yaml")),
+    **yaml.safe_load(example("Immutable backups and object lock", "yaml")),
+    "minio_configure_manifest_tests": {
+        "users": [
+            # Its key has what a shell, an INI file or a URL could take for syntax.
+            {
+                "name": "prefix",
+                "secret_key": """a$b'c"d#e;f%g\\h/i+j=k@l:m`n""",
+                "buckets": {"data/app": "read-write"},
+            },
+            {"name": "reader", "buckets": {"data": "read-only"}},
+            {"name": "writer", "buckets": {"data/app": "write-only"}},
+        ]
+    },
+}
+
+
+def issue_certificate(folder: Path) -> None:
+    """MinIO's --certs-dir, with one certificate of the cluster's CA for all nodes and nginx."""
+    authority = _authority.authority(MASTER, "oracle1", 1)
+    issuer = x509.load_pem_x509_certificate(authority.certificate.encode())
+    key, now = ec.generate_private_key(ec.SECP256R1()), dt.datetime.now(dt.timezone.utc)
+    names = [x509.DNSName("localhost"), x509.DNSName("oracle1.minio.internal")]
+    names += [x509.IPAddress(ipaddress.ip_address(f"127.0.0.{node}")) for node in (1, 2, 3)]
+    certificate = (
+        x509.CertificateBuilder(
+            issuer.subject,
+            x509.Name.from_rfc4514_string("CN=minio1"),
+            key.public_key(),
+            x509.random_serial_number(),
+            now.replace(tzinfo=None) - dt.timedelta(days=1),
+            now.replace(tzinfo=None) + dt.timedelta(days=30),
+        )
+        .add_extension(x509.SubjectAlternativeName(names), False)
+        .add_extension(
+            x509.AuthorityKeyIdentifier.from_issuer_public_key(issuer.public_key()), False
+        )
+        .sign(serialization.load_pem_private_key(authority.key.encode(), None), hashes.SHA256())
+    )
+    pem = serialization.Encoding.PEM
+    (folder / "CAs").mkdir()
+    (folder / "CAs/ca.crt").write_text(authority.certificate)
+    (folder / "public.crt").write_bytes(certificate.public_bytes(pem))
+    (folder / "private.key").write_bytes(
+        key.private_bytes(pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
+    )
+
+
+@dataclass
+class Site:
+    """The cluster as its administrator sees it."""
+
+    directory: Path
+    port: int
+    ca: Path
+    folders: dict[str, Path] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        self.endpoint = f"https://127.0.0.1:{self.port}"
+        self.root = boto3.client(
+            "s3",
+            endpoint_url=self.endpoint,
+            aws_access_key_id=integration.ACCESS_KEY,
+            aws_secret_access_key=integration.SECRET_KEY,
+            region_name=REGION,
+            verify=str(self.ca),
+        )
+
+    def module(self, name: str, **params: Any) -> dict[str, Any]:
+        connection = {
+            "endpoint": self.endpoint,
+            "access_key": integration.ACCESS_KEY,
+            "secret_key": integration.SECRET_KEY,
+            "ca_path": str(self.ca),
+        }
+        result = integration.execute(name, {**connection, **params}, check=False)
+        assert not result.get("failed"), result["msg"]
+        return result
+
+    def apply(self, parts: dict[str, Any]) -> dict[str, Any]:
+        secrets = _derive.Secrets(MASTER, "oracle1")
+        return self.module("apply", manifest=with_secrets(merged(parts), secrets))
+
+    def write_folder(self, account: str, folder: Path, **variables: str) -> Path:
+        """Run credentials.yml."""
+        settings = {
+            "minio_master_secret": MASTER,
+            "minio_lb_address": "127.0.0.1",
+            "minio_lb_port": self.port,
+            "minio_server_settings": {"MINIO_SITE_REGION": REGION},
+            **MANIFEST,
+        }
+        hosts = {"hosts": {"minio1": {"ansible_connection": "local"}}}
+        inventory = self.directory / "hosts.json"
+        inventory.write_text(
+            json.dumps({"minio_server": hosts, "minio_lb": hosts, "all": {"vars": settings}})
+        )
+        chosen = {"minio_credentials": f"user:{account}", "minio_credentials_dir": str(folder)}
+        playbook = [Path(sys.executable).with_name("ansible-playbook"), "playbooks/credentials.yml"]
+        output([*playbook, "-i", inventory, "-e", json.dumps(chosen | variables)], integration.ROOT)
+        return folder
+
+    def folder(self, account: str) -> Path:
+        if account not in self.folders:
+            self.folders[account] = self.write_folder(account, self.directory / f"{account}'s s3")
+        return self.folders[account]
+
+    def listing(self, bucket: str = "data") -> list[str]:
+        listed = self.root.list_objects_v2(Bucket=bucket)
+        return [found["Key"] for found in listed.get("Contents", [])]
+
+    def read(self, key: str) -> bytes:
+        return self.root.get_object(Bucket="data", Key=key)["Body"].read()
+
+
+def output(command: list[Any], cwd: Path, **options: Any) -> str:
+    """What a command prints. It must succeed."""
+    done = subprocess.run(
+        command,
+        cwd=cwd,
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        timeout=600,
+        check=False,
+        **options,
+    )
+    assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
+    return done.stdout
+
+
+@dataclass
+class Shell:
+    """An application's shell: an empty environment and home, and the folder's env."""
+
+    folder: Path
+    home: Path
+
+    def command(self, script: str, *programs: str | Path) -> list[str]:
+        """programs: paths of what the script calls by name."""
+        places = [*(str(Path(program).parent) for program in programs), os.environ["PATH"]]
+        return [
+            *("env", "-i", f"PATH={':'.join(places)}", f"HOME={self.home}"),
+            "AWS_EC2_METADATA_DISABLED=true",
+            *("sh", "-ec", f'. "$0"\n{script}', str(self.folder / "env")),
+        ]
+
+    def run(self, script: str, *programs: str | Path, **options: Any) -> str:
+        return output(self.command(script, *programs), self.home, **options)
+
+    def python(self, code: str, interpreter: str | Path = sys.executable) -> str:
+        (self.home / "example.py").write_text(code)
+        return self.run("python example.py", interpreter)
+
+
+@pytest.fixture(scope="session")
+def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+    certs, nodes, balancer = map(tmp_path_factory.mktemp, ("certs", "nodes", "balancer"))
+    issue_certificate(certs)
+    with integration.cluster(nodes, certs=certs, MINIO_SITE_REGION=REGION) as addresses:
+        port = integration.free_port()
+        tls = {
+            "minio_tls_source": "private_ca",
+            "minio_tls_dir": str(certs),
+            "minio_master_secret": MASTER,
+        }
+        text = rendered(balancer, addresses, port, integration.installed(), **tls)
+        with integration.nginx(balancer, text, port):
+            started = Site(tmp_path_factory.mktemp("controller"), port, certs / "CAs/ca.crt")
+            started.apply(MANIFEST)
+            yield started
+
+
+@pytest.fixture
+def report(tmp_path: Path) -> bytes:
+    """The file of the examples: large enough for multipart uploads, and above one 16 MiB chunk."""
+    content = os.urandom(20 << 20)
+    (tmp_path / "files").mkdir()
+    (tmp_path / "files/report.pdf").write_bytes(content)
+    return content
+
+
+@pytest.fixture(autouse=True)
+def empty_bucket(site: Site) -> None:
+    for key in site.listing():
+        site.root.delete_object(Bucket="data", Key=key)
+
+
+@pytest.fixture(params=["app", "prefix"])
+def shell(request: pytest.FixtureRequest, site: Site, tmp_path: Path) -> Shell:
+    """With read-write on the bucket, and on the prefix alone."""
+    return Shell(site.folder(request.param), tmp_path)

@@ -1,0 +1,372 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The examples of docs/applications.md, run as they are printed, each with its real client."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+import gzip
+import hashlib
+import http.server
+import io
+import json
+import os
+import pwd
+import shutil
+import subprocess
+import sys
+import tarfile
+import tempfile
+import threading
+import urllib.request
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+import yaml
+from conftest import ROOT, Receiver, binary, eventually, free_port
+from packages import CACHE, program
+
+from tests.checker.conftest import go  # noqa: F401
+from tests.clients.conftest import Shell, example, output
+
+HERE = Path(__file__).resolve().parent
+REPORT = "app/files/report.pdf"
+PYPI = ("awscli==1.46.3", "deltalake==1.7.0", "pyarrow==27.0.0")
+# The last release for Debian 12's Node.js 18.
+NPM = "@aws-sdk/client-s3@3.967.0"
+nightly = pytest.mark.nightly
+
+
+def installed(name: str, *packages: str) -> str:
+    """The path of a program, from Debian's packages if the machine lacks it."""
+    if not shutil.which(name):
+        script = "import sys, bootstrap; bootstrap.install(sys.argv[1:])"
+        output([sys.executable, "-c", script, *packages], ROOT / "lab")
+    return str(shutil.which(name))
+
+
+@pytest.fixture(scope="module")
+def pypi() -> Path:
+    """The Python of a virtual environment with the clients from PyPI."""
+    home = CACHE / "clients"
+    if not (home / "bin/pip").exists():
+        output([sys.executable, "-m", "venv", "--clear", home], HERE)
+    output([home / "bin/pip", "install", "-q", *PYPI], HERE)
+    return home / "bin/python"
+
+
+@contextlib.contextmanager
+def background(command: list[str], cwd: Path) -> Iterator[Path]:
+    """Run a program while the context lasts. Yields its log."""
+    with open(cwd / "background.log", "wb") as log:
+        process = subprocess.Popen(
+            command, cwd=cwd, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+        )
+    try:
+        yield cwd / "background.log"
+    finally:
+        process.terminate()
+        process.wait(60)
+
+
+def assert_round_trip(site, shell, report):
+    assert site.read(REPORT) == report
+    assert (shell.home / "copy.pdf").read_bytes() == report
+
+
+def assert_syncs(site, shell, report, heading, client):
+    site.root.put_object(Bucket="data", Key="app/files/stale", Body=b"x")
+    shell.run(example(heading, "bash"), client)
+    assert_round_trip(site, shell, report)
+    assert site.listing() == [REPORT]
+
+
+@nightly
+def test_aws_cli_syncs(site, shell, report, pypi):
+    assert_syncs(site, shell, report, "AWS CLI", pypi)
+
+
+def test_mc_syncs(site, shell, report):
+    assert_syncs(site, shell, report, "mc", binary("MC_BINARY", "mc"))
+
+
+def test_rclone_syncs(site, shell, report):
+    assert_syncs(site, shell, report, "rclone", program("rclone", "rclone"))
+
+
+@pytest.mark.parametrize("heading", ["boto3", "MinIO SDK for Python"])
+def test_python_sdk_uploads_and_downloads(site, shell, report, heading):
+    shell.python(example(heading, "python"))
+    assert_round_trip(site, shell, report)
+
+
+def test_aws_profile_works_without_the_other_variables(site, shell, report):
+    (shell.home / "example.py").write_text(example("boto3", "python"))
+    alone = 'env -i AWS_EC2_METADATA_DISABLED=true AWS_CONFIG_FILE="$AWS_CONFIG_FILE"'
+    endpoint = "import boto3; print(boto3.client('s3').meta.endpoint_url)"
+    assert shell.run(f'{alone} {sys.executable} -c "{endpoint}"').strip() == site.endpoint
+    shell.run(f"{alone} {sys.executable} example.py")
+    assert_round_trip(site, shell, report)
+
+
+def test_write_only_account_uploads_with_rclone_and_boto3(site, report, tmp_path):
+    shell = Shell(site.folder("writer"), tmp_path)
+    shell.python(example("boto3", "python").partition("s3.download_file")[0])
+    blind = "rclone copyto --no-check-dest --s3-no-head --s3-no-head-object"
+    shell.run(f"{blind} files/report.pdf minio:data/app/second.pdf", program("rclone", "rclone"))
+    assert site.read(REPORT) == site.read("app/second.pdf") == report
+
+
+@nightly
+def test_mc_mirror_watch_copies_new_objects_with_a_read_only_account(site, tmp_path):
+    shell, names = Shell(site.folder("reader"), tmp_path), iter(range(1000))
+    site.root.put_object(Bucket="data", Key="first", Body=b"x")
+    (tmp_path / "mirror").mkdir()
+    watch = shell.command("exec mc mirror --watch minio/data mirror", binary("MC_BINARY", "mc"))
+
+    def copied_a_new_one() -> bool:
+        site.root.put_object(Bucket="data", Key=f"new-{next(names)}", Body=b"x")
+        return any(tmp_path.glob("mirror/new-*"))
+
+    with background(watch, tmp_path) as log:
+        assert eventually((tmp_path / "mirror/first").exists), log.read_text()
+        assert eventually(copied_a_new_one), log.read_text()
+
+
+def test_restic_backs_up_and_restores_but_cannot_delete_a_snapshot(site, report, tmp_path):
+    shell, restic = Shell(site.folder("restic"), tmp_path), program("restic", "restic")
+    password = "export RESTIC_PASSWORD=of-this-test\n"
+    shell.run(password + example("restic", "bash"), restic)
+    assert (tmp_path / "restored/files/report.pdf").read_bytes() == report
+    stored = site.listing("backups")
+    assert any(key.startswith("snapshots/") for key in stored)
+    assert not any(key.startswith("locks/") for key in stored)
+    # With mc, because restic retries a denied delete for a minute.
+    said = shell.run("! mc rm -r --force minio/backups 2>&1", binary("MC_BINARY", "mc"))
+    assert "Access Denied" in said and site.listing("backups") == stored
+
+
+@pytest.fixture(scope="module")
+def go_program(go, tmp_path_factory) -> Path:
+    folder = tmp_path_factory.mktemp("go")
+    for name in ("go.mod", "go.sum"):
+        shutil.copy(HERE / name, folder)
+    modules = [f"github.com/aws/aws-sdk-go-v2/{name}" for name in ("aws", "config", "service/s3")]
+    (folder / "main.go").write_text(
+        "package main\n"
+        + "".join(f'import "{name}"\n' for name in ("context", "os", *modules))
+        + "func check(err error) { if err != nil { panic(err) } }\n"
+        + f"func main() {{\nctx := context.Background()\n{example('AWS SDK for Go', 'go')}}}\n"
+    )
+    go("-C", str(folder), "build", "-o", "example", ".")
+    return folder / "example"
+
+
+@nightly
+def test_go_sdk_puts_more_than_16_mib(site, shell, report, go_program):
+    shell.run("example", go_program)
+    assert site.read(REPORT) == report
+
+
+@pytest.fixture(scope="module")
+def node_modules(tmp_path_factory) -> Path:
+    folder = tmp_path_factory.mktemp("npm")
+    output([installed("npm", "npm"), "install", "--prefix=.", "--ignore-scripts", NPM], folder)
+    return folder / "node_modules"
+
+
+@nightly
+def test_javascript_sdk_uploads_and_downloads(site, shell, report, node_modules):
+    (shell.home / "node_modules").symlink_to(node_modules)
+    (shell.home / "example.mjs").write_text(example("AWS SDK for JavaScript", "javascript"))
+    shell.run("node example.mjs")
+    assert_round_trip(site, shell, report)
+
+
+@pytest.fixture(scope="module")
+def jars(tmp_path_factory) -> Path:
+    folder = tmp_path_factory.mktemp("maven")
+    installed("javac", "default-jdk-headless")
+    shutil.copy(HERE / "pom.xml", folder)
+    output([installed("mvn", "maven"), "-q", "-B", "dependency:copy-dependencies"], folder)
+    return folder / "target/dependency"
+
+
+@nightly
+def test_java_sdk_uploads_and_downloads(site, shell, report, jars):
+    (shell.home / "Example.java").write_text(
+        "import java.nio.file.Path; import software.amazon.awssdk.services.s3.S3Client;\n"
+        "class Example { public static void main(String[] arguments) {\n"
+        f"{example('AWS SDK for Java', 'java')}}} }}\n"
+    )
+    shell.run(example("AWS SDK for Java", "bash") + f"java -cp '{jars}/*' Example.java")
+    assert_round_trip(site, shell, report)
+
+
+@nightly
+def test_pyarrow_writes_and_reads_a_dataset(site, shell, pypi):
+    assert shell.python(example("pyarrow", "python"), pypi) == "3\n"
+    assert site.read("app/numbers/part-0.parquet").startswith(b"PAR1")
+
+
+@nightly
+def test_deltalake_commits_two_versions(site, shell, pypi):
+    versions = [shell.python(example("Delta Lake", "python"), pypi) for _commit in range(2)]
+    assert versions == ["0\n", "1\n"]
+    assert b'"add"' in site.read(f"app/table/_delta_log/{1:020}.json")
+
+
+POSTGRES = """
+export PGDATA=$PWD/db PGHOST=$PWD PGDATABASE=postgres PGBACKREST_CONFIG=$PWD/pgbackrest.conf PGBACKREST_STANZA=main
+cat >> pgbackrest.conf <<END
+lock-path=$PWD/lock
+spool-path=$PWD/spool
+log-level-file=off
+start-fast=y
+repo1-bundle=y
+[main]
+pg1-path=$PGDATA
+pg1-socket-path=$PGHOST
+END
+initdb >&2
+trap 'pg_ctl stop -m immediate >&2' EXIT
+options="-k $PGHOST -c listen_addresses= -c archive_mode=on -c archive_command='pgbackrest archive-push %p'"
+pg_ctl start -l log -o "$options" >&2
+pgbackrest stanza-create
+pgbackrest backup --type=full >&2
+psql -qc "create table kept as select 'from the WAL archive' as text"
+pgbackrest check
+pg_ctl stop >&2
+rm -r db
+pgbackrest restore
+pg_ctl start -l log -o "$options" >&2
+until [ "$(psql -Atc 'select pg_is_in_recovery()')" = f ]; do pg_ctl status >&2; sleep 0.2; done
+psql -Atc 'select text from kept'
+"""
+
+
+@nightly
+def test_pgbackrest_restores_a_database_with_a_folder_that_was_copied(site, tmp_path):
+    installed("pgbackrest", "pgbackrest")
+    if not any(Path("/usr/lib/postgresql").glob("*/bin/initdb")):
+        installed("initdb", "postgresql")
+    initdb = max(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
+    # PostgreSQL does not run as root.
+    account = pwd.getpwnam("nobody") if os.geteuid() == 0 else pwd.getpwuid(os.geteuid())
+    with tempfile.TemporaryDirectory() as name:
+        shell = Shell(Path(name, "s3"), Path(name))
+        site.write_folder(
+            "prefix",
+            tmp_path / "s3",
+            minio_credentials_install_dir=str(shell.folder),
+            minio_credentials_endpoint=f"https://localhost:{site.port}",
+        )
+        shutil.move(tmp_path / "s3", shell.folder)
+        output(["chown", "-R", account.pw_name, name], tmp_path)
+        script = example("pgBackRest", "bash") + POSTGRES
+        assert shell.run(script, initdb, user=account.pw_uid) == "from the WAL archive\n"
+    assert "app/postgres/backup/main/backup.info" in site.listing()
+
+
+def write_image(folder: Path, content: bytes) -> str:
+    """An image with one file, in skopeo's format dir. Returns the file name of its layer."""
+
+    def blob(kind: str, data: bytes) -> dict[str, object]:
+        digest = hashlib.sha256(data).hexdigest()
+        (folder / digest).write_bytes(data)
+        media = f"application/vnd.oci.image.{kind}"
+        return {"mediaType": media, "digest": f"sha256:{digest}", "size": len(data)}
+
+    folder.mkdir()
+    archive, member = io.BytesIO(), tarfile.TarInfo("report.pdf")
+    member.size = len(content)
+    with tarfile.open(fileobj=archive, mode="w") as tar:
+        tar.addfile(member, io.BytesIO(content))
+    layers = [f"sha256:{hashlib.sha256(archive.getvalue()).hexdigest()}"]
+    config = {
+        "os": "linux",
+        "architecture": "amd64",
+        "rootfs": {"type": "layers", "diff_ids": layers},
+    }
+    layer = blob("layer.v1.tar+gzip", gzip.compress(archive.getvalue(), 1))
+    manifest = {
+        "schemaVersion": 2,
+        "config": blob("config.v1+json", json.dumps(config).encode()),
+        "layers": [layer],
+    }
+    (folder / "manifest.json").write_text(json.dumps(manifest))
+    return str(layer["digest"]).removeprefix("sha256:")
+
+
+@nightly
+def test_registry_stores_an_image_that_skopeo_pushes_and_pulls(site, report, tmp_path):
+    shell, address = Shell(site.folder("app"), tmp_path), f"127.0.0.1:{free_port()}"
+    layer = write_image(tmp_path / "pushed", report)
+    script = example("Container registry", "bash").replace("127.0.0.1:5000", address)
+    copy = [installed("skopeo", "skopeo"), "--insecure-policy", "copy"]
+    image = f"docker://{address}/app:1"
+
+    def serves() -> bool:
+        with contextlib.suppress(OSError), urllib.request.urlopen(f"http://{address}/v2/"):
+            return True
+        return False
+
+    registry = shell.command(script, program("docker-registry", "docker-registry"))
+    with background(registry, tmp_path) as log:
+        assert eventually(serves), log.read_text()
+        output([*copy, "--dest-tls-verify=false", "dir:pushed", image], tmp_path)
+        output([*copy, "--src-tls-verify=false", image, "dir:pulled"], tmp_path)
+    pushed = (tmp_path / "pushed" / layer).read_bytes()
+    assert (tmp_path / "pulled" / layer).read_bytes() == pushed
+    assert site.read(f"registry/docker/registry/v2/blobs/sha256/{layer[:2]}/{layer}/data") == pushed
+
+
+@nightly
+def test_browser_uploads_to_a_presigned_url_from_another_origin(site, shell):
+    url, results = shell.python(example("Browser", "python")).strip(), Receiver()
+    (shell.home / "page").mkdir()
+    (shell.home / "page/index.html").write_text(
+        f"""<script type="module">
+        const url = {json.dumps(url)}, file = new File(["from a browser"], "upload.txt");
+        const tell = (result) => fetch("{results.url}", {{method: "POST", mode: "no-cors", body: JSON.stringify(result)}});
+        try {{ {example("Browser", "javascript")} tell(response.status) }} catch (error) {{ tell(String(error)) }}
+        </script>"""
+    )
+    trust = 'mkdir -p .pki/nssdb; certutil -d sql:.pki/nssdb -A -t C -n minio -i "$SSL_CERT_FILE"'
+    shell.run(trust, installed("certutil", "libnss3-tools"))
+    flags = (
+        "--headless --disable-gpu --disable-quic --no-first-run --disable-background-networking "
+        "--disable-component-update --disable-sync --user-data-dir=profile"
+    ) + " --no-sandbox" * (os.geteuid() == 0)
+    files = functools.partial(http.server.SimpleHTTPRequestHandler, directory=shell.home / "page")
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), files) as pages:
+        threading.Thread(target=pages.serve_forever, daemon=True).start()
+        browser = f"exec chromium {flags} http://127.0.0.1:{pages.server_port}/"
+        with background(
+            shell.command(browser, installed("chromium", "chromium")), shell.home
+        ) as log:
+            assert eventually(lambda: bool(results.events), 120), log.read_text()
+        pages.shutdown()
+    assert results.events == [200]
+    assert site.read("app/upload.txt") == b"from a browser"
+
+
+def test_webhook_receives_events_after_one_run_of_the_manifest(site, report, tmp_path):
+    """By the steps of the role minio_configure: apply, restart, apply."""
+    webhook = Receiver()
+    text = example("Bucket notifications", "yaml").replace(
+        "https://app.example.com/events", webhook.url
+    )
+    parts = yaml.safe_load(text.replace("{{ vault_webhook_token }}", "a-token-of-this-test"))
+    assert all(result["restart_needed"] for result in site.apply(parts)["results"])
+    site.module("service", action="restart")
+    assert site.apply(parts)["counts"]["updated"] == 1
+    site.root.put_object(Bucket="data", Key="app/no-report.txt", Body=b"x")
+    Shell(site.folder("app"), tmp_path).python(example("boto3", "python"))
+    assert eventually(lambda: bool(webhook.events))
+    (event,) = webhook.events
+    assert event["Key"] == f"data/{REPORT}" and event["EventName"].startswith("s3:ObjectCreated:")
+    assert event["Records"][0]["s3"]["object"]["size"] == len(report)
