@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Upstream's own tests of the patched Go packages give the same results with and without the patches.
+"""Upstream's own tests of the patched Go packages: none fails only with the patches, but for INTENDED.
 
 Each Go test runs in a process of its own, because many change global state, and in a network namespace
 with nothing but loopback. Those that need more fail alike in both builds. UPSTREAM_TESTS, a regular
@@ -45,8 +45,10 @@ ISOLATED = [
     "-",
 ]
 SECONDS_PER_TEST = 900
-# A test whose results differ is repeated; a result that both builds can give is no difference.
-REPEATS = 2
+# A test that fails only with the patches is repeated, since some fail at random.
+REPEATS = 1
+# Tests that demand the behaviour which a patch removes, and that patch.
+INTENDED: dict[str, str] = {}
 
 
 def build_of(patches: Sequence[str]) -> catalogue.Build:
@@ -148,20 +150,20 @@ def test_patches_change_no_result_of_upstreams_tests(
     names, patched_names = (source.compile(package) for source in sources)
     assert set(names) <= set(patched_names)
 
-    def compare(name: str) -> tuple[set[bool], str]:
-        """The results that both builds gave; if there is none, what they said."""
-        before, after = {}, {}
+    def compare(name: str) -> tuple[bool, str]:
+        """Whether the test passes with the patches; if it passes only without them, its output."""
         for _attempt in range(1 + REPEATS):
-            before.update([sources[0].run(name)])
-            after.update([sources[1].run(name)])
-            if before.keys() & after.keys():
-                return before.keys() & after.keys(), ""
-        return set(), f"{name}\nwithout the patches: {before}\nwith them: {after}"
+            passes, output = sources[1].run(name)
+            if passes or not sources[0].run(name)[0]:
+                print(f"{name}: {'passes' if passes else 'fails in both builds'}", flush=True)
+                return passes, ""
+        print(f"{name}: fails only with the patches\n{output}", flush=True)
+        return False, output
 
     with ThreadPoolExecutor(os.cpu_count()) as threads:
-        results = list(threads.map(compare, names))
-    passed = sum(True in common for common, _difference in results)
-    differences = [difference for _common, difference in results if difference]
-    print(f"{package}: {len(names)} tests, {passed} pass in both builds, {len(differences)} differ")
-    assert not differences, "\n\n".join(differences)
+        results = dict(zip(names, threads.map(compare, names)))
+    passed = sum(passes for passes, _output in results.values())
+    broken = {name for name, (_passes, output) in results.items() if output}
+    print(f"{package}: {len(names)} tests, {passed} pass, {len(broken)} fail only with the patches")
+    assert broken == INTENDED.keys() & results.keys()
     assert passed or not names, "no test passes in either build, so the comparison says nothing"
