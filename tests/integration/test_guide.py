@@ -13,6 +13,7 @@ from conftest import ROOT
 from test_playbooks import MASTER, play
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged
 
 # Those that end by themselves, and that any server takes: only one that encrypts lets an object be copied onto itself.
 MC = sorted(
@@ -36,9 +37,13 @@ def test_the_examples_of_the_guide_run(server, tmp_path):
     blocks = re.findall(
         r"^```yaml\n(.*?)^```", (ROOT / "docs/configuration.md").read_text(), re.M | re.S
     )
-    manifest, *examples = map(yaml.safe_load, blocks)
+    loaded = list(map(yaml.safe_load, blocks))
+    examples = [block for block in loaded if isinstance(block, list)]
+    parts = {
+        name: part for block in loaded if block not in examples for name, part in block.items()
+    }
     # As minio_configure brings it about.
-    apply = {"manifest": manifest["minio_configure_manifest_reports"], "derive_secrets": True}
+    apply = {"manifest": merged(parts), "derive_secrets": True}
     tasks = [{"oracle1.minio.apply": apply}, *(task for tasks in examples for task in tasks)]
     assert len(tasks) > 6
     output = play(

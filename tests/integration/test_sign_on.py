@@ -140,6 +140,14 @@ def test_an_application_keeps_its_key_and_its_policies(with_directory):
     assert reads_reports_alone(key)
 
 
+def test_an_application_gets_the_grants_of_the_short_form(with_directory):
+    user = {**APPLICATION, "name": "short", "buckets": {"reports": "read-only"}}
+    for changed in (True, False):
+        result = runner(with_directory)("apply", {"manifest": {"users": [user]}})
+        assert not result.get("failed") and result["changed"] is changed, result
+    assert reads_reports_alone(with_directory.boto3("short", APPLICATION["secret_key"]))
+
+
 def test_the_directory_is_reached_by_starttls_with_its_own_authority(with_directory, directory):
     """The server tries the connection before it stores it."""
     secure = {**directory.wish, "server_insecure": False, "server_starttls": True}
