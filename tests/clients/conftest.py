@@ -36,6 +36,8 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import mer
 MASTER = "a master secret of the client tests alone"
 # Not the default of any client, so each must get it from the folder or from the server.
 REGION = "eu-central-1"
+# As after a rotation: the bundle has two CAs, and the second one signs.
+CA_GENERATION = 2
 GUIDE = (integration.ROOT / "docs/applications.md").read_text()
 
 
@@ -65,7 +67,7 @@ MANIFEST = {
 
 def issue_certificate(folder: Path) -> None:
     """MinIO's --certs-dir, with one certificate of the cluster's CA for all nodes and nginx."""
-    authority = _authority.authority(MASTER, "oracle1", 1)
+    authority = _authority.authority(MASTER, "oracle1", CA_GENERATION)
     issuer = x509.load_pem_x509_certificate(authority.certificate.encode())
     key, now = ec.generate_private_key(ec.SECP256R1()), dt.datetime.now(dt.timezone.utc)
     names = [x509.DNSName("localhost"), x509.DNSName("oracle1.minio.internal")]
@@ -133,6 +135,7 @@ class Site:
         """Run credentials.yml."""
         settings = {
             "minio_master_secret": MASTER,
+            "minio_tls_ca_generation": CA_GENERATION,
             "minio_lb_address": "127.0.0.1",
             "minio_lb_port": self.port,
             "minio_server_settings": {"MINIO_SITE_REGION": REGION},
@@ -234,7 +237,7 @@ def empty_bucket(site: Site) -> None:
         site.root.delete_object(Bucket="data", Key=key)
 
 
-@pytest.fixture(params=["app", "prefix"])
+@pytest.fixture(params=[pytest.param("app", marks=pytest.mark.nightly), "prefix"])
 def shell(request: pytest.FixtureRequest, site: Site, tmp_path: Path) -> Shell:
     """With read-write on the bucket, and on the prefix alone."""
     return Shell(site.folder(request.param), tmp_path)

@@ -103,6 +103,7 @@ def test_python_sdk_uploads_and_downloads(site, shell, report, heading):
     assert_round_trip(site, shell, report)
 
 
+@nightly
 def test_aws_profile_works_without_the_other_variables(site, shell, report):
     (shell.home / "example.py").write_text(example("boto3", "python"))
     alone = 'env -i AWS_EC2_METADATA_DISABLED=true AWS_CONFIG_FILE="$AWS_CONFIG_FILE"'
@@ -112,6 +113,7 @@ def test_aws_profile_works_without_the_other_variables(site, shell, report):
     assert_round_trip(site, shell, report)
 
 
+@nightly
 def test_write_only_account_uploads_with_rclone_and_boto3(site, report, tmp_path):
     shell = Shell(site.folder("writer"), tmp_path)
     shell.python(example("boto3", "python").partition("s3.download_file")[0])
@@ -210,6 +212,15 @@ def test_java_sdk_uploads_and_downloads(site, shell, report, jars):
 def test_pyarrow_writes_and_reads_a_dataset(site, shell, pypi):
     assert shell.python(example("pyarrow", "python"), pypi) == "3\n"
     assert site.read("app/numbers/part-0.parquet").startswith(b"PAR1")
+
+
+@nightly
+def test_pyarrow_adds_to_a_dataset_in_a_bucket_with_default_retention(site, tmp_path, pypi):
+    shell = Shell(site.folder("restic"), tmp_path)
+    code = example("pyarrow", "python").replace("s3://data/", "s3://backups/")
+    adding = 'basename_template="more-{i}", existing_data_behavior="overwrite_or_ignore", format='
+    assert shell.python(code, pypi) == "3\n"
+    assert shell.python(code.replace("format=", adding), pypi) == "6\n"
 
 
 @nightly
@@ -335,7 +346,8 @@ def test_browser_uploads_to_a_presigned_url_from_another_origin(site, shell):
         try {{ {example("Browser", "javascript")} tell(response.status) }} catch (error) {{ tell(String(error)) }}
         </script>"""
     )
-    trust = 'mkdir -p .pki/nssdb; certutil -d sql:.pki/nssdb -A -t C -n minio -i "$SSL_CERT_FILE"'
+    trust = """mkdir -p .pki/nssdb; csplit -sz -f ca- "$SSL_CERT_FILE" /-BEGIN/ '{*}'
+        for ca in ca-*; do certutil -d sql:.pki/nssdb -A -t C -n $ca -i $ca; done"""
     shell.run(trust, installed("certutil", "libnss3-tools"))
     flags = (
         "--headless --disable-gpu --disable-quic --no-first-run --disable-background-networking "
@@ -365,7 +377,7 @@ def test_webhook_receives_events_after_one_run_of_the_manifest(site, report, tmp
     site.module("service", action="restart")
     assert site.apply(parts)["counts"]["updated"] == 1
     site.root.put_object(Bucket="data", Key="app/no-report.txt", Body=b"x")
-    Shell(site.folder("app"), tmp_path).python(example("boto3", "python"))
+    Shell(site.folder("prefix"), tmp_path).python(example("boto3", "python"))
     assert eventually(lambda: bool(webhook.events))
     (event,) = webhook.events
     assert event["Key"] == f"data/{REPORT}" and event["EventName"].startswith("s3:ObjectCreated:")
