@@ -375,7 +375,7 @@ def unconverted_switches(value: Any, switches: Collection[str], key: str = "") -
     if not isinstance(value, str):
         return []
     tree = _parse("{{ " + value + " }}" if key in CONDITIONS else value)
-    converted = set()
+    converted = {id(node.node) for node in tree.find_all(nodes.Test) if node.name == "none"}
     for node in tree.find_all(nodes.Filter):
         if node.name == "bool":
             inner = node.node

@@ -90,7 +90,7 @@ __minio_server_own:
   MINIO_VOLUMES: "{{ none if __minio_server_uses_config else __minio_topology.volumes | join(' ') }}"
   MINIO_OPTS: "{{ __minio_server_opts | select | join(' ') }}"
   MINIO_STORAGE_CLASS_STANDARD: "{{ none if minio_server_parity is none else 'EC:' ~ minio_server_parity }}"
-  MINIO_STORAGE_CLASS_INLINE_BLOCK: "{{ none if minio_server_inline_objects | default(false, true) | bool else '0' }}"
+  MINIO_STORAGE_CLASS_INLINE_BLOCK: "{{ none if minio_server_inline_objects is not none and minio_server_inline_objects | bool else '0' }}"
   # Only builds with the fix of DATA-5 read it, and then ignore that 0. So a rollback switches inline data off by itself.
   ORACLE1_INLINE_OBJECTS: "{{ 'on' if minio_server_inline_objects is none or minio_server_inline_objects | bool else 'off' }}"
   MINIO_KMS_SECRET_KEY_FILE: "{{ __minio_server_key_file if __minio_server_has_key else none }}"
