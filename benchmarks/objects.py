@@ -32,7 +32,7 @@ from nodes import ROOT_USER, Nodes, must  # noqa: E402
 
 WORKERS = 9
 SIZES = {"4 KiB": 4 << 10, "64 KiB": 64 << 10, "4 MiB": 4 << 20}
-# The method, and whether each request has a new key. The overwrites leave the objects for GET.
+# The method, and whether each request has a new key.
 REQUESTS = {"PUT, overwrite": ("PUT", False), "GET": ("GET", False), "PUT, new key": ("PUT", True)}
 # Both store small objects inline. The scanner would run at times that the pairs do not share.
 DEFAULTS = {"MINIO_STORAGE_CLASS_INLINE_BLOCK": None, "_MINIO_SCANNER": "off"}
@@ -68,6 +68,9 @@ def load(
         "workers": WORKERS,
         "seconds": seconds,
     }
+    # Each run cuts its last requests off, and that can destroy an object on the other server (DATA-1).
+    for worker in range(0 if fresh else WORKERS):
+        must(nodes.put(1, f"/bench/{size}/{worker}", bytes(size)))
     os.sync()
     before = cpu_seconds(nodes)
     command = [str(program), *(f"-{name}={value}" for name, value in options.items())]
