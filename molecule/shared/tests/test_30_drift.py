@@ -16,7 +16,9 @@ def drift(cluster_by_hand):
     """Five changes behind the manifest's back; what the manifest's owner should be told of."""
     cluster_by_hand.mc("version", "suspend", "oracle1/oracle1-backups")
     cluster_by_hand.mc("anonymous", "set", "none", "oracle1/oracle1-documents")
-    cluster_by_hand.mc("admin", "policy", "detach", "oracle1", "buckets-user-edge", "--user", "edge")
+    cluster_by_hand.mc(
+        "admin", "policy", "detach", "oracle1", "buckets-user-edge", "--user", "edge"
+    )
     cluster_by_hand.mc(*FOREIGN_RULE)
     cluster_by_hand.mc("tag", "set", "oracle1/oracle1-models", "service=theirs&visibility=private")
     return {
