@@ -48,7 +48,17 @@ SECONDS_PER_TEST = 900
 # A test that fails only with the patches is repeated, since some fail at random.
 REPEATS = 1
 # Tests that demand the behaviour which a patch removes, and that patch.
-INTENDED: dict[str, str] = {}
+INTENDED = {
+    "Test_decodeMinIOStringURL": "SN-2026-014",
+    "TestJWTHMACType": "CVE-2026-33322",
+    "TestListMultipartUploadsHandler": "list-uploads-by-prefix",
+    # These add x-amz-copy-source to a request that is signed already.
+    "TestAPICopyObjectHandler": "SN-2026-011",
+    "TestAPICopyObjectPartHandler": "SN-2026-011",
+    "TestAPICopyObjectPartHandlerSanity": "SN-2026-011",
+}
+# In both builds these wait for a network until their time is up.
+NEED_NETWORK = {"TestCreateServerEndpoints", "TestGetLocalPeer", "TestGetRemotePeers"}
 
 
 def build_of(patches: Sequence[str]) -> catalogue.Build:
@@ -106,7 +116,8 @@ class Source:
         self.folder = copy / Path(folder).relative_to(module)
         listed = self._run(f"-test.list={os.environ.get('UPSTREAM_TESTS', '.')}")
         assert listed.returncode == 0, listed.stdout
-        return [name for name in listed.stdout.splitlines() if name.startswith("Test")]
+        names = listed.stdout.splitlines()
+        return [name for name in names if name.startswith("Test") and name not in NEED_NETWORK]
 
     def _run(self, *flags: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
