@@ -10,8 +10,10 @@ from __future__ import annotations
 
 import contextlib
 import os
+import re
 import shutil
 import tempfile
+import uuid
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -72,3 +74,9 @@ def missed(nodes: Nodes, path: str, *absent: int) -> Iterator[None]:
             shutil.rmtree(nodes.file(node, path), ignore_errors=True)
             if Path(saved, str(node)).exists():
                 Path(saved, str(node)).rename(nodes.file(node, path))
+
+
+def data_directories(folder: Path) -> list[Path]:
+    """One for each version in an object's folder. That of an inline object does not exist."""
+    names = re.findall(rb"(?s)DDir\xc4\x10(.{16})", (folder / "xl.meta").read_bytes())
+    return [folder / str(uuid.UUID(bytes=name)) for name in names]

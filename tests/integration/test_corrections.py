@@ -1187,7 +1187,12 @@ def token(algorithm: str, sign: Callable[[bytes], bytes], key: str = "", **claim
 def signs_on(url: str, how: str, **what: str) -> str:
     """What the server answers: a credential, or why there is none."""
     form = {"Action": f"AssumeRoleWith{how}Identity", "Version": "2011-06-15", **what}
-    answer = requests.post(url, data=form, timeout=60)
+    for _attempt in range(60):
+        answer = requests.post(url, data=form, timeout=60)
+        # An unpatched server reports health before it has loaded its providers and policies.
+        if not re.search("not initialized|None of the given policies", answer.text):
+            break
+        time.sleep(0.5)
     found = re.search("<(AccessKeyId|Message)>(.*?)</", answer.text, re.DOTALL)
     return found[1] if answer.ok else found[2]
 

@@ -6,18 +6,16 @@
 from __future__ import annotations
 
 import random
-import re
 import shutil
 import statistics
 import time
-import uuid
 from collections import Counter
 from collections.abc import Callable
 from socket import socket
 
 import pytest
 from conftest import eventually
-from drives import missed
+from drives import data_directories, missed
 from integrity import fixed_by
 from nodes import TAGS, VERSIONING, Nodes, Response, must, receive
 
@@ -77,9 +75,8 @@ def test_overwrite_without_quorum_restores_the_old_object(nodes: Nodes, suspende
         must(nodes.put(1, key, b"old"))
         # The other drives fail: a folder is where they would save the old xl.meta.
         for node in set(nodes.all) - {good}:
-            folder = nodes.file(node, key)
-            for data in re.findall(rb"(?s)DDir\xc4\x10(.{16})", (folder / "xl.meta").read_bytes()):
-                (folder / str(uuid.UUID(bytes=data)) / "xl.meta.bkp/obstacle").mkdir(parents=True)
+            for data in data_directories(nodes.file(node, key)):
+                (data / "xl.meta.bkp/obstacle").mkdir(parents=True)
         meta = nodes.file(good, key) / "xl.meta"
         before = meta.read_bytes()
         must(nodes.put(1, key, b"new"), 400, 500, 503)
@@ -108,7 +105,8 @@ def interrupt_overwrite(nodes: Nodes, key: str) -> None:
     shutil.copytree(nodes.file(1, key), saved)
     with missed(nodes, key, 2, 3):
         must(nodes.put(1, key, b"never acknowledged"))
-    (data,) = (path for path in saved.iterdir() if path.is_dir())
+    (data,) = data_directories(saved)
+    data.mkdir(exist_ok=True)
     (saved / "xl.meta").rename(data / "xl.meta.bkp")
     data.rename(nodes.file(1, key) / data.name)
     saved.rmdir()

@@ -14,7 +14,7 @@ import pytest
 from conftest import eventually
 from drives import differing, missed
 from integrity import fixed_by, unpatched
-from nodes import Nodes, SetupError, must
+from nodes import Nodes, SetupError, must, until
 
 # Seconds from a node's return in which 300 missed changes must be repaired.
 PROMISE = 60
@@ -125,6 +125,7 @@ def test_health_endpoints_report_pending_repairs(nodes: Nodes) -> None:
     nodes.start(1)
     if not obstacle.is_file():
         raise SetupError("the server has removed the obstacle")
+    until("node 1 to load its accounts and buckets", lambda: may_stop(1) != 503)
     assert [may_stop(node) for node in nodes.all] == [412] * 3
     ignoring = nodes.get(2, "/minio/health/cluster", maintenance="true", repairs="ignore")
     assert ignoring.status == 200
