@@ -119,6 +119,14 @@ def test_key_with_too_many_bytes_between_slashes_gets_400(nodes: Nodes) -> None:
 
 
 @fixed_by("s3-details")
+def test_aws_chunked_is_not_stored_as_the_content_encoding(nodes: Nodes) -> None:
+    key = f"{nodes.bucket()}/key"
+    for encoding in ("gzip, aws-chunked", "aws-chunked, gzip"):
+        must(nodes.put(1, key, b"x", content_encoding=encoding))
+        assert nodes.get(2, key).headers["content-encoding"] == "gzip"
+
+
+@fixed_by("s3-details")
 def test_every_listing_of_a_missing_bucket_gets_404(nodes: Nodes) -> None:
     for query in ({"prefix": "/"}, {"max-keys": "0"}):
         assert nodes.list(1, "/absent", **query).status == 404

@@ -112,11 +112,11 @@ def test_full_object_checksum_needs_none_of_the_parts(nodes: Nodes, sent: bool) 
         response = nodes.request(1, "PUT", key, query, header, content)
         assert response.headers.get("x-amz-checksum-crc32") == crc32(content)
         parts += part(response, number)
-    statuses = [
-        complete(nodes, key, upload, parts, x_amz_checksum_crc32=crc32(content)).status
+    wrong, right = (
+        complete(nodes, key, upload, parts, x_amz_checksum_crc32=crc32(content))
         for content in (b"other", b"".join(contents))
-    ]
-    assert statuses == [400, 200]
+    )
+    assert (wrong.status, right.status, right.one("ChecksumType")) == (400, 200, "FULL_OBJECT")
 
 
 @fixed_by("computed-checksums", environment=COMPRESSED)
