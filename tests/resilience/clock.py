@@ -9,9 +9,11 @@ It is the catalogue's release, built from the same source, with the same stamps,
 
 from __future__ import annotations
 
+import dataclasses
 import hashlib
 import json
 import platform
+import shutil
 import subprocess
 import tempfile
 from pathlib import Path
@@ -89,18 +91,13 @@ def server(release: str) -> Path:
 
 def build(entry: catalogue.Entry, arch: str, go: golang.Go, cache: Path, work: Path) -> Path:
     environment = golang.build_environment(go, arch, cache, work / "gopath", True)
-    library = (
-        Path(
-            subprocess.run(
-                [go.executable, "env", "GOROOT"],
-                env=environment,
-                text=True,
-                check=True,
-                stdout=subprocess.PIPE,
-            ).stdout.strip()
-        )
-        / "src/time"
-    )
+    # Go allows no overlay inside its module cache, where a fetched toolchain is.
+    root = work / "goroot"
+    real = subprocess.check_output([go.executable, "env", "GOROOT"], env=environment, text=True)
+    shutil.copytree(real.strip(), root, copy_function=shutil.copy)
+    subprocess.run(["chmod", "-R", "u+w", root], check=True)
+    go = dataclasses.replace(go, executable=str(root / "bin/go"))
+    library = root / "src/time"
     source = (library / "time.go").read_text(encoding="utf-8")
     head, _, tail = source.partition("\nfunc Now() Time {\n")
     if not tail.startswith(READ):
