@@ -14,3 +14,4 @@ bugfixes:
   - Uploads slower than 35 kB/s no longer fail on a cluster with the patched server.
   - A folder marker in a bucket with default retention can be written again, which pyarrow does for each file.
   - The patched server rejects a new policy with a misspelt key, such as ``Conditions``, instead of dropping the key.
+  - With a node down, a 503 for one key no longer makes the load balancer fail all other requests for a second.

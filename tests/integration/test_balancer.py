@@ -46,6 +46,8 @@ from conftest import (
     nginx,
     runner,
 )
+from drives import missed
+from nodes import Nodes, must
 
 ROLE = ROOT / "roles/minio_lb"
 # How many requests a node takes at once.
@@ -442,6 +444,22 @@ def test_a_proxy_in_front_names_its_clients_and_nobody_else_does(balancer, ask, 
     assert eventually(lambda: "itself" in clients())
     found = [clients()[name] for name in ("behind", "beside", "itself")]
     assert found == [CLIENT, CLIENT, "203.0.113.9"]
+
+
+def test_503_for_one_key_does_not_fail_the_other_keys(tmp_path):
+    with Nodes(tmp_path / "nodes") as three:
+        bucket, port = three.bucket(), free_port()
+        # Drives 2 and 3 disagree about one key, and node 1 cannot decide.
+        with missed(three, bucket, 3):
+            must(three.put(1, f"{bucket}/bad", b"x"))
+            three.kill(1)
+        must(three.put(2, f"{bucket}/good", b"x"))
+        hosts = [three.address(node).replace(".1:", f".{node}:") for node in three.all]
+        text = re.sub(r"server 127.0.0.\d:", "server 127.0.0.1:", rendered(tmp_path, hosts, port))
+        with nginx(tmp_path, text, port) as server:
+            urls = [server.minio().presigned_get_object(bucket[1:], key) for key in ("bad", "good")]
+            statuses = [urllib3.request("GET", url, retries=False).status for url in urls * 3]
+    assert statuses[1::2] == [200] * 3 and set(statuses[::2]) <= {502, 503}
 
 
 def test_a_heal_goes_on_at_its_node_whichever_is_asked(balancer, nodes, ask):
