@@ -112,7 +112,9 @@ def test_locked_folder_marker_can_be_written_again_and_stays(nodes: Nodes) -> No
 @fixed_by("s3-details")
 def test_key_with_too_many_bytes_between_slashes_gets_400(nodes: Nodes) -> None:
     bucket = nodes.bucket()
-    assert [nodes.put(1, f"{bucket}/{'漢' * count}", b"x").status for count in (85, 86)] == [
+    assert [
+        nodes.put(1, f"{bucket}/new{count}/{'漢' * count}", b"x").status for count in (85, 86)
+    ] == [
         200,
         400,
     ]
