@@ -1,5 +1,5 @@
 <!-- The AWS SDK for Java, for test_clients.py. -->
-<project xmlns="http://maven.apache.org/POM/4.0.0">
+<project>
   <modelVersion>4.0.0</modelVersion>
   <groupId>example</groupId>
   <artifactId>example</artifactId>
