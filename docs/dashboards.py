@@ -47,6 +47,13 @@ VARIABLES = {
     "bucket": 'label_values(minio_bucket_usage_total_bytes{cluster=~"$cluster"}, bucket)',
 }
 JOB = re.compile(r'\bjob="([^"]+)"')
+# Without this mapping Grafana paints a tile without data in the colour of its lowest values, mostly green.
+NO_DATA = models.SpecialValueMap(
+    models.DashboardSpecialValueMapOptions(
+        models.SpecialValueMatch.NULL_AND_NAN,
+        models.ValueMappingResult(text="no data", color="#6e6e6e"),
+    )
+)
 EVERYTHING = {name: ".*" for name in VARIABLES}
 
 
@@ -56,7 +63,7 @@ def _graph() -> timeseries.Panel:
         .line_width(1)
         .fill_opacity(8)
         .show_points(kinds.VisibilityMode.NEVER)
-        .min(0)
+        .axis_soft_min(0)
         .legend(
             common.VizLegendOptions()
             .show_legend(True)
@@ -76,7 +83,7 @@ def _stat() -> stat.Panel:
     return (
         stat.Panel()
         .color_mode(kinds.BigValueColorMode.BACKGROUND)
-        .graph_mode(kinds.BigValueGraphMode.AREA)
+        .graph_mode(kinds.BigValueGraphMode.NONE)
         .reduce_options(_last())
     )
 
@@ -119,15 +126,12 @@ MAKERS: dict[str, Callable[[], Any]] = {
 
 
 def _panel(row: panels.Panel) -> Any:
-    width, height = SIZES[row.kind]
     built = (
         MAKERS[row.kind]()
         .title(row.title)
         .description(row.description)
         .unit(row.unit)
         .datasource(SOURCE)
-        .span(width)
-        .height(height)
     )
     steps = [models.Threshold(value, colour) for value, colour in row.steps]
     if not row.steps or row.steps[0][0] is not None:
@@ -137,19 +141,15 @@ def _panel(row: panels.Panel) -> Any:
         built.thresholds_style(
             common.GraphThresholdsStyleConfig().mode(kinds.GraphTresholdsStyleMode.DASHED)
         )
-    if row.kind in ("stat", "bars"):
+    if row.kind == "table" and row.steps:
+        cells = models.DynamicConfigValue("custom.cellOptions", {"type": "color-background"})
+        built.override_by_name("Value", [cells])
+    if row.kind != "graph":
         built.color_scheme(dashboard.FieldColor().mode(models.FieldColorModeId.THRESHOLDS))
-    if row.names:
-        built.mappings(
-            [
-                models.ValueMap(
-                    options={
-                        value: models.ValueMappingResult(text=text)
-                        for value, text in row.names.items()
-                    }
-                )
-            ]
-        )
+    names = {value: models.ValueMappingResult(text=text) for value, text in row.names.items()}
+    mappings = [models.ValueMap(names)] * bool(names) + [NO_DATA] * (row.kind == "stat")
+    if mappings:
+        built.mappings(mappings)
     for letter, (legend, query) in zip("ABCDEFGH", row.queries.items()):
         target = (
             prometheus.Dataquery()
@@ -157,7 +157,8 @@ def _panel(row: panels.Panel) -> Any:
             .legend_format(legend or "__auto")
             .ref_id(letter)
         )
-        if row.kind in ("bars", "table"):
+        # Of a range query a tile would show the last value before an outage, for hours.
+        if row.kind != "graph":
             target.instant().format(
                 prometheus.prometheus.PromQueryFormat.TABLE
                 if row.kind == "table"
@@ -180,6 +181,18 @@ def _variable(name: str, query: str) -> Any:
         .all_value(".*")
         .current(models.VariableOption(selected=True, text="All", value="$__all"))
     )
+
+
+def _places(board: panels.Board) -> Iterator[models.GridPos]:
+    """Of each row's title and panels. The SDK lets a panel reach past the last column."""
+    bottom = 0
+    for row in board.rows.values():
+        left, top = 0, bottom
+        for width, height in [(GRID, 1), *(SIZES[panel.kind] for panel in row)]:
+            if left + width > GRID:
+                left, top = 0, bottom
+            yield models.GridPos(h=height, w=width, x=left, y=top)
+            left, bottom = left + width, max(bottom, top + height)
 
 
 def build(board: panels.Board) -> models.Dashboard:
@@ -220,8 +233,8 @@ def build(board: panels.Board) -> models.Dashboard:
         for panel in row:
             result.with_panel(_panel(panel))
     built = result.build()
-    for number, panel in enumerate(built.panels, start=1):
-        panel.id_val = number
+    for number, (panel, place) in enumerate(zip(built.panels, _places(board)), start=1):
+        panel.id_val, panel.grid_pos = number, place
     return built
 
 

@@ -9,7 +9,7 @@
 
 As the real one it ends when it cannot read its settings, its certificate or a data source, or finds two default data sources.
 GET /api/health is open. With the administrator's password: /api/search, /api/dashboards/home and
-/api/datasources/uid/UID/health, which asks the data source.
+/api/datasources/uid/UID/health, which asks the data source and answers 400 if that fails.
 """
 
 from __future__ import annotations
@@ -89,10 +89,11 @@ def ask(source: dict[str, Any]) -> dict[str, str]:
         urllib.parse.urlencode({"query": "up"}).encode(),
         {"Authorization": f"Basic {given}"},
     )
+    context = ssl.create_default_context(cadata=secrets.get("tlsCACert"))
+    # Python 3.13 checks more than Go does.
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     try:
-        with urllib.request.urlopen(
-            request, timeout=10, context=ssl.create_default_context(cadata=secrets.get("tlsCACert"))
-        ) as answer:
+        with urllib.request.urlopen(request, timeout=10, context=context) as answer:
             return {"status": "OK", "message": f"{len(json.load(answer)['data']['result'])} series"}
     except OSError as error:
         return {"status": "ERROR", "message": str(error)}
@@ -131,9 +132,13 @@ def serve() -> None:
 
         def do_GET(self) -> None:  # noqa: N802 the name that http.server calls
             said = self.answer()
-            self.send_response(401 if said is None else 200)
+            failed = isinstance(said, dict) and said.get("status") == "ERROR"
+            body = json.dumps({"message": "Unauthorized"} if said is None else said).encode()
+            self.send_response(401 if said is None else 400 if failed else 200)
+            self.send_header("Content-Type", "application/json")
+            self.send_header("Content-Length", str(len(body)))
             self.end_headers()
-            self.wfile.write(json.dumps(said).encode())
+            self.wfile.write(body)
 
     server = http.server.ThreadingHTTPServer(
         (ini["server"]["http_addr"], int(ini["server"]["http_port"])), Handler

@@ -8,6 +8,7 @@ from __future__ import annotations
 import contextlib
 import json
 import re
+import socket
 import subprocess
 import sys
 import time
@@ -20,13 +21,15 @@ from typing import Any, Callable
 import pytest
 import yaml
 from conftest import ROOT, Server, cluster, eventually, execute, free_port, nginx
+from nodes import Nodes
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _prometheus
 
-sys.path[:0] = [str(ROOT / "docs"), str(ROOT / "tests")]
+sys.path[:0] = [str(ROOT / "docs"), str(ROOT / "tests"), str(ROOT / "tests/unit/prometheus")]
 import dashboards  # noqa: E402
 from dashboards import EVERYTHING, panels  # noqa: E402
 from packages import program  # noqa: E402
+from test_tiles import TILES, is_coloured  # noqa: E402
 
 NODES = ["127.0.0.1", "127.0.0.2", "127.0.0.3"]
 
@@ -230,6 +233,32 @@ def test_a_wrong_query_and_an_unknown_metric_are_found(
     assert "parse error" in broken
 
 
+@pytest.mark.nightly
+def test_no_tile_is_green_while_real_nodes_are_down(tmp_path: Path) -> None:
+    """tests/unit/prometheus/test_tiles.py has more outages, with samples that are written down."""
+    public = {"MINIO_PROMETHEUS_AUTH_TYPE": "public"}
+    with (
+        Nodes(tmp_path / "nodes", environment=public) as nodes,
+        scraping(tmp_path, [nodes.address(node) for node in nodes.all], None) as url,
+    ):
+
+        def green() -> Iterator[str]:
+            for name, tile in TILES.items():
+                (found,) = dashboards.Prometheus(url).query(is_coloured(tile, "green"))
+                yield from [name] * int(found["value"][1])
+
+        def serves() -> bool:
+            with contextlib.suppress(dashboards.PrometheusError):
+                return {"minio-overview: Cluster", "minio-overview: Versions"} <= set(green())
+            return False
+
+        assert eventually(serves, 120)
+        nodes.kill(1, 2)
+        assert wrong(green, 180) == []
+        nodes.stop(3)
+        assert wrong(green) == []
+
+
 PLAY = """
 - hosts: localhost
   connection: local
@@ -237,13 +266,16 @@ PLAY = """
   gather_subset: ['!all', min]
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
-  roles: [oracle1.minio.minio_grafana]
+  tasks:
+    - ansible.builtin.import_role: {name: oracle1.minio.minio_grafana, tasks_from: TASKS}
 """
 
 
-def provisioned(directory: Path, *arguments: str, **variables: Any) -> dict[str, Any]:
+def provisioned(
+    directory: Path, *arguments: str, tasks: str = "main", **variables: Any
+) -> dict[str, Any]:
     """The result of the role on this machine, its files under the directory."""
-    (directory / "play.yml").write_text(PLAY)
+    (directory / "play.yml").write_text(PLAY.replace("TASKS", tasks))
     settings = {
         "minio_grafana_install": False,
         "minio_grafana_provisioning_dir": f"{directory}/provisioning",
@@ -353,6 +385,67 @@ def test_a_host_that_needs_no_grafana_goes_on_without(tmp_path: Path) -> None:
     assert (result["failures"], result["changed"]) == (0, 0), result["text"]
     assert "No Grafana on localhost: its packages cannot be reached." in result["text"]
     assert not (tmp_path / "provisioning").exists()
+
+
+# The stand-in for Grafana, with its files in a folder.
+GRAFANA = """
+import pathlib, server, sys
+folder = pathlib.Path(sys.argv[1])
+server.CONFIG, server.PROVISIONING, server.PASSWORD = folder / "ini", folder / "provisioning", folder / "password"
+server.serve()
+"""
+
+
+@pytest.mark.parametrize(
+    ("path", "password", "failures", "said"),
+    [
+        ("", "the password of the test", 0, '"status": "OK"'),
+        ("/absent", "the password of the test", 1, "are empty: HTTP Error 404"),
+        ("", "changed in Grafana", 0, "The data source was not checked: Grafana answers 401"),
+    ],
+)
+def test_the_role_asks_grafana_whether_the_data_source_works(
+    prometheus: str, tmp_path: Path, path: str, password: str, failures: int, said: str
+) -> None:
+    port = free_port()
+    (tmp_path / "ini").write_text(
+        f"[server]\nhttp_addr = 127.0.0.1\nhttp_port = {port}\nprotocol = http\n"
+        f"[security]\nadmin_user = admin\nadmin_password = {password}\n"
+    )
+    source = {
+        "uid": "minio-prometheus",
+        "url": prometheus + path,
+        "isDefault": True,
+        "basicAuthUser": "oracle1",
+        "secureJsonData": {"basicAuthPassword": "none is asked for"},
+    }
+    (tmp_path / "provisioning/datasources").mkdir(parents=True)
+    (tmp_path / "provisioning/datasources/minio.yml").write_text(
+        json.dumps({"datasources": [source]})
+    )
+    grafana = subprocess.Popen(
+        [sys.executable, "-B", "-c", GRAFANA, tmp_path], cwd=ROOT / "tests/grafana"
+    )
+
+    def listens() -> bool:
+        with socket.socket() as probe:
+            return probe.connect_ex(("127.0.0.1", port)) == 0
+
+    try:
+        assert eventually(listens)
+        result = provisioned(
+            tmp_path,
+            tasks="source",
+            minio_tls_source="none",
+            minio_grafana_port=port,
+            minio_grafana_admin_password="the password of the test",
+            __minio_grafana_source_retries=1,
+        )
+    finally:
+        grafana.terminate()
+        grafana.wait()
+    assert result["failures"] == failures and said in result["text"], result["text"]
+    assert "the password of the test" not in result["text"]
 
 
 class Shape(HTMLParser):

@@ -78,6 +78,26 @@ def test_no_two_are_alike() -> None:
         assert len(set(titles)) == len(titles)
 
 
+@pytest.mark.parametrize("path", FILES)
+def test_panels_fit_the_grid_and_do_not_overlap(path: str) -> None:
+    cells = [
+        (x, y)
+        for place in (panel["gridPos"] for panel in loaded(path)["panels"])
+        for x in range(place["x"], place["x"] + place["w"])
+        for y in range(place["y"], place["y"] + place["h"])
+    ]
+    assert len(set(cells)) == len(cells) and max(cells)[0] < dashboards.GRID
+
+
+@pytest.mark.parametrize("path", FILES)
+def test_graphs_show_negative_values_and_tables_show_their_thresholds(path: str) -> None:
+    for panel in loaded(path)["panels"]:
+        if panel["type"] == "timeseries":
+            assert "min" not in panel["fieldConfig"]["defaults"], panel["title"]
+        if panel["type"] == "table" and panel["fieldConfig"]["defaults"]["thresholds"]["steps"][1:]:
+            assert "color-background" in str(panel["fieldConfig"]["overrides"]), panel["title"]
+
+
 def test_every_panel_is_explained_and_has_a_unit() -> None:
     agree(
         [

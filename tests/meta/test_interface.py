@@ -23,6 +23,8 @@ CORRECTED: dict[str, str] = {
             "/allowed_origins needed",
         )
     },
+    'variable/minio_grafana_prometheus_url default: "{{ __minio_scheme }}://127.0.0.1:{{ minio_prometheus_port }}" is '
+    '"{{ __minio_grafana_own_prometheus }}"': "the same, unless the certificate, the listen address or the path of Prometheus ruled it out",
     'variable/minio_awx_inventory default: "inventories/prod/hosts.yml" is ""': "templates for staging got the hosts of production",
     "variable/minio_api_endpoint default: \"{{ __minio_entries | map('oracle1.minio.url', __minio_scheme, __minio_entry_port) | list }}\" is "
     "\"{{ [minio_configure_endpoint] if minio_configure_endpoint is defined else __minio_entries | map('oracle1.minio.url', __minio_scheme, "

@@ -272,6 +272,16 @@ def certified(authority: str, *names: str) -> dict[str, Any]:
             {"__minio_awx_found": {"groups": [{"name": "default", "is_container_group": True}]}},
             {"name": "default", "is_container_group": True},
         ),
+        ("minio_grafana_prometheus_url", {}, "https://127.0.0.1:9090"),
+        (
+            "minio_grafana_prometheus_url",
+            {
+                "minio_prometheus_listen_address": "[2001:db8::13]",
+                "minio_prometheus_external_url": "https://example.com/prometheus/",
+            },
+            "https://[2001:db8::13]:9090/prometheus",
+        ),
+        ("minio_grafana_prometheus_url", {"minio_tls_source": "files"}, "https://192.0.2.14:9090"),
         ("__minio_ca_file", {"minio_tls_dir": "/srv/certs"}, "/srv/certs/CAs/ca.crt"),
         ("minio_api_endpoint", {}, ["https://192.0.2.14:9000"]),
         ("minio_api_endpoint", {"minio_lb_address": "192.0.2.10"}, ["https://192.0.2.10:9000"]),

@@ -44,6 +44,18 @@ def test_a_date_in_ansible_managed_does_not_restart_it(tmp_path):
 
 
 @pytest.mark.nightly
+def test_a_data_source_that_does_not_work_fails_the_run():
+    wrong = {
+        "minio_grafana_prometheus_url": "https://127.0.0.1:1",
+        "__minio_grafana_source_retries": 1,
+    }
+    failed = play("monitoring", *GRAFANA, "-e", json.dumps(wrong))
+    repaired = play("monitoring", *GRAFANA)
+    assert failed.status != 0 and "cannot query Prometheus" in failed.text, failed.text[-3000:]
+    assert repaired.status == 0, repaired.text[-3000:]
+
+
+@pytest.mark.nightly
 def test_a_grafana_that_somebody_else_installed_is_left_alone():
     mark = "/etc/grafana/minio_admin_password"
     ssh(MONITOR, "mv", mark, "/root/")

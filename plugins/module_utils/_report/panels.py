@@ -117,9 +117,23 @@ def metrics(query: str) -> set[str]:
     return {found[1] for found in METRIC.finditer(query)}
 
 
-def stat(title: str, unit: str, query: str, **more: Any) -> Panel:
-    """A panel that shows one number."""
-    return Panel(title, unit, {"": query}, kind="stat", **more)
+# 1 while every cluster takes writes, 0 without write quorum, -1 when one delivers no metrics.
+SERVING = (
+    "min(min by (cluster) (minio_cluster_health_status@cluster) "
+    "or max by (cluster) (up@cluster) * 0 - 1)"
+)
+
+
+def stat(title: str, unit: str, query: str, steps: Steps = (), **more: Any) -> Panel:
+    """A panel that shows one number.
+
+    It has no value in place of a green one while the cluster does not serve: rates, the last node
+    and the hosts' collectors go on reporting good numbers in an outage.
+    """
+    if steps and SERVING not in query and (steps[0][0] is not None or steps[-1][1] == "green"):
+        bad = f"< {steps[-1][0]}" if steps[-1][1] == "green" else f">= {steps[0][0]}"
+        query = f"({query}) {bad} or ({query}) and on () {SERVING} == 1"
+    return Panel(title, unit, {"": query}, steps=steps, kind="stat", **more)
 
 
 def quantile(part: str, by: str, query: str) -> str:
@@ -164,12 +178,12 @@ OVERVIEW = Board(
             stat(
                 "Cluster",
                 "none",
-                "min(minio_cluster_health_status@cluster)",
+                SERVING,
                 steps=UP,
                 says="Whether the cluster takes writes.",
-                advice="Too many drives or nodes are missing. Bring them back: see the alert "
-                "MinioWriteQuorumLost.",
-                names={"0": "DOWN", "1": "serving"},
+                advice="Too many drives or nodes are missing, or Prometheus does not reach them. "
+                "See the alerts MinioWriteQuorumLost and MinioClusterMetricsMissing.",
+                names={"-1": "NO ANSWER", "0": "DOWN", "1": "serving"},
             ),
             stat(
                 "Drives that may still fail",
@@ -228,8 +242,8 @@ OVERVIEW = Board(
                 'count(ALERTS@all{alertstate="firing",severity!~"none|info"}) or vector(0)',
                 steps=ANY_IS_RED,
                 says="Alerts that fire now.",
-                advice='Open the dashboard "MinIO: errors and alerts". Each alert links to what '
-                "you can do.",
+                advice='Open the dashboard "MinIO: errors and alerts". docs/alerts.md says what '
+                "to do for each alert.",
             ),
             stat(
                 "Targets down",
@@ -616,7 +630,7 @@ ERRORS_BOARD = Board(
                 {
                     "": 'max by (alertname, severity, node, bucket) (ALERTS@all{alertstate="firing"})'
                 },
-                says="The link of each alert tells you what to do.",
+                says="docs/alerts.md says what to do for each alert.",
                 kind="table",
                 seldom=SELDOM["ALERTS"],
             ),
@@ -921,8 +935,8 @@ NODES = Board(
             Panel(
                 "Clock",
                 "s",
-                {"{{node}}": "node_timex_offset_seconds@host"},
-                says="How far the clock is from its time server.",
+                {"{{node}}": "abs(node_timex_offset_seconds@host)"},
+                says="How far the clock is ahead of its time server, or behind it.",
                 advice="Repair the time service: see the alert MinioClockSkew.",
                 steps=((0.05, "orange"), (0.5, "red")),
             ),
@@ -1163,17 +1177,20 @@ BALANCER = Board(
             stat(
                 "nginx",
                 "none",
-                "min(nginx_up@lb)",
-                steps=UP,
-                says="Whether nginx works.",
-                advice="Clients get no answer from this load balancer. Run site.yml.",
-                names={"0": "DOWN", "1": "serving"},
+                # A load balancer whose host is down reports nothing.
+                "min(nginx_up@lb or last_over_time(nginx_up@lb[7d]) * 0 and on (cluster, node) "
+                f"up@hosts == 0) * (1 + scalar({SERVING} == bool 1))",
+                steps=((None, "red"), (1, "orange"), (2, "green")),
+                says="Whether nginx works on every load balancer, and has a cluster to ask.",
+                advice="DOWN: start the load balancer's host, and run site.yml. No cluster: see "
+                '"MinIO: overview and health".',
+                names={"0": "DOWN", "1": "no cluster", "2": "serving"},
             ),
             stat(
                 "Open connections",
                 "short",
                 "sum(nginx_connections_active@lb)",
-                steps=((12000, "orange"), (15000, "red")),
+                steps=((None, "blue"), (12000, "orange"), (15000, "red")),
                 says="Open connections of clients.",
                 advice="Raise minio_lb_worker_connections, or find the client that leaves them "
                 "open.",
@@ -1188,7 +1205,7 @@ BALANCER = Board(
                 "Refused connections",
                 "short",
                 "sum(increase(nginx_connections_accepted_total@lb[1h]) - increase(nginx_connections_handled_total@lb[1h]))",
-                steps=ANY_IS_RED,
+                steps=((None, "blue"), *ANY_IS_RED),
                 says="Connections that nginx has refused in the last hour, because it had too "
                 "many.",
                 advice="Raise minio_lb_worker_connections.",

@@ -17,7 +17,7 @@ minio_grafana_admin_password: "{{ lookup('oracle1.minio.secret', 'grafana') }}"
 minio_grafana_settings: {}
 
 # Prometheus as Grafana reaches it; by default the one that minio_prometheus runs on the same host.
-minio_grafana_prometheus_url: "{{ __minio_scheme }}://127.0.0.1:{{ minio_prometheus_port }}"
+minio_grafana_prometheus_url: "{{ __minio_grafana_own_prometheus }}"
 
 # Certificate of the authority that Prometheus has its own from, as text; by default the cluster's. Empty: Grafana's host trusts it already.
 minio_grafana_prometheus_authority: "{{ __minio_ca }}"

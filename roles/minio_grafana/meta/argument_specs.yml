@@ -35,7 +35,7 @@ argument_specs:
         type: dict
         default: {}
       minio_grafana_prometheus_url:
-        description: Where Grafana asks Prometheus. By default the same host, minio_prometheus_port, with TLS unless minio_tls_source is none.
+        description: Where Grafana asks Prometheus. By default the Prometheus on the same host.
         type: str
       minio_grafana_prometheus_authority:
         description: >-

@@ -18,3 +18,8 @@
 - name: Run Grafana
   ansible.builtin.include_tasks: service.yml
   when: __minio_grafana_present
+
+# The role knows no login of a Grafana that others installed.
+- name: Check the data source
+  ansible.builtin.include_tasks: source.yml
+  when: minio_grafana_install | bool and __minio_grafana_present and not ansible_check_mode

@@ -11,7 +11,7 @@
 
 - name: service | Wait until it answers (journalctl --unit grafana-server says why it does not)
   ansible.builtin.uri:
-    url: "{{ __minio_grafana_health }}"
+    url: "{{ __minio_grafana_api }}/health"
     validate_certs: false
     use_proxy: false
   register: __minio_grafana_answer

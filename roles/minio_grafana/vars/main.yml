@@ -52,11 +52,23 @@ __minio_grafana_units:
       - files: "{{ [__minio_grafana_sources, __minio_grafana_provider] + ([minio_tls_dir ~ '/public.crt'] if __minio_tls else [])
           + (['/etc/grafana/grafana.ini'] if minio_grafana_install | bool else []) }}"
 
+# Where this host's Prometheus listens, by a name in its certificate: only the private CA adds 127.0.0.1. It serves below its external URL's path.
+__minio_grafana_own_prometheus: >-
+  {%- set listens = minio_prometheus_listen_address | default('', true) | trim('[]') -%}
+  {%- set local = '127.0.0.1' if listens in ['', '0.0.0.0', '::'] else listens -%}
+  {%- set address = hostvars[inventory_hostname] | oracle1.minio.peer_address if minio_tls_source == 'files' else local -%}
+  {%- set path = minio_prometheus_external_url | default('', true) | urlsplit('path') -%}
+  {{ address | oracle1.minio.url(__minio_scheme, minio_prometheus_port) }}{{ path.rstrip('/') }}
+
 # Of all that is set, so that settings of the operator count.
-__minio_grafana_health: >-
+__minio_grafana_api: >-
   {%- set server = __minio_grafana_ini.server | combine(minio_grafana_settings.server | default({})) -%}
   {%- set address = server.http_addr if server.http_addr not in ['', '0.0.0.0', '::'] else '127.0.0.1' -%}
-  {{ address | oracle1.minio.url(server.protocol, server.http_port) }}/api/health
+  {{ address | oracle1.minio.url(server.protocol, server.http_port) }}/api
+# Responses to a login that is not ours any more: a password that was changed in Grafana, SSO only, or another domain.
+__minio_grafana_no_login: [301, 302, 401, 403]
+# Attempts, two seconds apart: Prometheus reads its log of samples before it answers.
+__minio_grafana_source_retries: 60
 
 # Grafana reads $__file{} itself, so the password passes through no task of the other role.
 __minio_grafana_ini:
