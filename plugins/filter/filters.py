@@ -52,6 +52,7 @@ FILTERS = {
     "preflight_variables": "plugin_utils._preflight.variables.judge",
     "preload": "plugin_utils._preload.preload",
     "prometheus": "plugin_utils._prometheus.config",
+    "quoted": "plugin_utils._quoting.quoted",
     "refused_variables": "plugin_utils._preflight.options.refused_variables",
     "release_builds": "plugin_utils._releases.builds",
     "release_rules": "plugin_utils._releases.rules",

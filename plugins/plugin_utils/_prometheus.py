@@ -80,9 +80,9 @@ def bcrypt_hash(password: str, salt: str) -> str:
     return bcrypt.hashpw(password.encode()[:72], f"$2b$10${salt}".encode()).decode()
 
 
-def seconds(base: float, pace: float, least: int = 1) -> str:
+def seconds(base: float | str, pace: float | str, least: int = 1) -> str:
     """A duration at the pace, for example "15s"."""
-    return f"{max(least, round(base * pace))}s"
+    return f"{max(least, round(float(base) * float(pace)))}s"
 
 
 def join(address: str, port: int | str) -> str:
@@ -197,11 +197,11 @@ def config(inputs: Data) -> dict[str, Any]:
         }
     for name in ("minio-bucket", "minio-usage"):
         # The server computes these again once a minute.
-        jobs[name]["scrape_interval"] = seconds(4 * inputs["interval"], inputs["pace"], 5)
+        jobs[name]["scrape_interval"] = seconds(4 * float(inputs["interval"]), inputs["pace"], 5)
     return {
         "global": {
             "scrape_interval": interval,
-            "scrape_timeout": seconds(min(10, inputs["interval"]), inputs["pace"], 2),
+            "scrape_timeout": seconds(min(10, float(inputs["interval"])), inputs["pace"], 2),
             "evaluation_interval": interval,
             "external_labels": {"cluster": cluster},
         },

@@ -118,7 +118,8 @@ def _judge_written(host: str, values: Told, problems: list[str]) -> None:
         "brackets, port or network, for example 192.0.2.11 or 2001:db8::11"
         for variable, possible in ((OWN, _NAME), (REACHED, _ALIAS))
         if values.get(variable)
-        and not _ip(values[variable])
+        # nginx and nftables take no zone, as in fe80::1%eth0.
+        and (not _ip(values[variable]) or "%" in str(values[variable]))
         and not possible.fullmatch(str(values[variable]))
     ]
 

@@ -89,6 +89,8 @@ def _judge_user(user: Any) -> list[str]:
         problems.append(
             f"{USER} is {user!r}; use no blank, no '=' and no ',', which the server reserves"
         )
+    elif fault := environment.fault(USER, user):
+        problems.append(fault)
     return problems
 
 

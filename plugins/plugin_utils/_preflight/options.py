@@ -94,8 +94,21 @@ def _is_address(value: Any) -> bool:
         address = ipaddress.ip_address(str(value))
     except ValueError:
         return False
-    return not (address.is_loopback or address.is_unspecified or address.is_multicast)
+    special = address.is_loopback or address.is_unspecified or address.is_multicast
+    return not special and "%" not in str(value)
 
+
+def _is_network(value: Any) -> bool:
+    try:
+        ipaddress.ip_network(str(value), strict=False)
+    except ValueError:
+        return False
+    # Python takes any text as the zone of an IPv6 address.
+    return "%" not in str(value)
+
+
+# Characters that no configuration file can hold, for a character class.
+_CONTROL = r"\x00-\x1f\x7f-\x9f\u2028\u2029"
 
 RULES = (
     between(r"minio_\w+_port", 1, 65535),
@@ -125,8 +138,14 @@ TEXTS = (
         "write NAME:KEY, where the key is 32 bytes as base64",
     ),
     like(
+        r"minio_prometheus_runbook_url",
+        rf"|https?://(?!/)(\{{\{{[$.][\w.]+\}}\}}|(?!\{{\{{)[^\s{_CONTROL}])+",
+        "begin it with http:// or https:// and the host's name. Prometheus reads two opening "
+        "braces as a template",
+    ),
+    like(
         r"minio_\w+_(url|endpoint)",
-        r"|https?://[^\s/]+\S*",
+        rf"|https?://(?!/)[^\s{_CONTROL}]+",
         "begin it with http:// or https:// and the host's name, for example https://192.0.2.21:9000",
     ),
     Rule(
@@ -182,9 +201,64 @@ TEXTS = (
         "name buckets: 3 to 63 small letters, digits, dots and hyphens",
     ),
     like(
-        r"minio_prometheus_extra_rule_files|minio_(tls|grafana_provisioning|grafana_dashboards)_dir",
+        r"minio_prometheus_extra_rule_files|minio_grafana_(provisioning|dashboards)_dir",
         r"/\S+",
         "give an absolute path",
+    ),
+    like(
+        r"minio_tls_dir",
+        rf"""/[^\s{_CONTROL}"'`\\$%;&|<>(){{]+""",
+        "give an absolute path without spaces, quotes, backslashes or any of $%;&|<>(){",
+    ),
+    like(
+        r"minio_backup_dir",
+        rf"/[^{_CONTROL}]+",
+        "give an absolute path without line breaks",
+    ),
+    like(
+        r"minio_lb_access_log",
+        rf"|/[^{_CONTROL}$]+",
+        'give an absolute path without $ or line breaks, or "" for no log',
+    ),
+    like(
+        r"minio_lb_certificate(_key)?",
+        rf"([^{_CONTROL}$]|\$ssl_server_name\b)*",
+        "give a path without $ or line breaks",
+    ),
+    like(
+        r"minio_lb_health_path",
+        r"/((?![?#%])[!-~])*",
+        "give the path of a URL without spaces, ?, # or %, for example /health",
+    ),
+    like(
+        r"minio_lb_listen_addresses",
+        r"[0-9.]+|\[[0-9A-Fa-f:.]+\]",
+        'list IP addresses without ports, IPv6 in brackets, for example 192.0.2.21 or "[::]"',
+    ),
+    like(
+        r"minio_(server|prometheus)_listen_address",
+        r"[\w.-]*|\[[0-9A-Fa-f:.]+(%[\w.-]+)?\]",
+        'give one address without a port, IPv6 in brackets, or "" for all addresses',
+    ),
+    like(
+        r"minio_grafana_listen_address",
+        r"[\w.:%\[\]-]*",
+        "give one address without a port, for example 0.0.0.0",
+    ),
+    like(
+        r"minio_lb_interface",
+        r"[\w.:@+=,-]*",
+        "name one network interface, for example eth0",
+    ),
+    like(
+        r"minio_tls_shared_name",
+        r"[\w.:*-]*",
+        "give one DNS name, for example s3.example.com",
+    ),
+    like(
+        r"minio_backup_schedule",
+        r"[\w \t:*,./~+@-]+\n?",
+        'give one calendar event of systemd on one line, for example "*-*-* 02:30:00"',
     ),
     like(r"minio_report_path|minio_diagnose_path", r".*[^/]", "name a file, not a directory"),
 )
@@ -352,6 +426,12 @@ def judge(
         limits = found["values"].get(LIMITS)
         values = {
             **found["values"],
+            # Each limit had a variable of its own in release 0.1.0.
+            **{
+                f"{LIMITS}.{name.removeprefix('minio_prometheus_')}": value
+                for name, value in found["former"].items()
+                if former()["renamed"].get(name) == LIMITS and value != ""
+            },
             **{
                 f"{LIMITS}.{name}": value
                 for name, value in (limits if isinstance(limits, dict) else {}).items()
@@ -403,7 +483,7 @@ def _judge_value(place: str, value: Any, option: Data, problems: list[str]) -> b
                 f"{place} is empty; {FIXES[kind]}, or remove the line for the "
                 f"default{_example(option)}"
             )
-    elif not _is(kind, value):
+    elif not _is(kind, value) or (place.endswith("_port") and re.search(r"\s", str(value))):
         problems.append(f"{place} is {_shown(value, option)}; {FIXES[kind]}{_example(option)}")
     elif option.get("choices"):
         wrong = [
@@ -442,11 +522,10 @@ def _judge_value(place: str, value: Any, option: Data, problems: list[str]) -> b
 def _is(kind: str, value: Any) -> bool:
     text = str(value).strip()
     if kind == "bool":
-        return isinstance(value, bool) or (
-            not isinstance(value, (list, dict)) and text.lower() in TRUTHS
-        )
+        # The filter `bool` reads a true with white space around it as false.
+        return text.lower() in TRUTHS and (text == str(value) or not boolean(text, strict=False))
     if kind in ("int", "float"):
-        pattern = r"[+-]?\d+" if kind == "int" else r"[+-]?\d+(\.\d*)?"
+        pattern = r"[+-]?[0-9]+" if kind == "int" else r"[+-]?[0-9]+(\.[0-9]*)?"
         return not isinstance(value, (bool, list, dict)) and bool(re.fullmatch(pattern, text))
     if kind in ("str", "path"):
         return not isinstance(value, (list, dict))
@@ -527,9 +606,7 @@ def _judge_networks(sound: Sequence[str], values: Data, problems: list[str]) -> 
         lists = values[name] if isinstance(values[name], dict) else {"": values[name]}
         for key, networks in lists.items():
             for network in networks or ():
-                try:
-                    ipaddress.ip_network(str(network), strict=False)
-                except ValueError:
+                if not _is_network(network):
                     place = f"{name}.{key}" if key else name
                     problems.append(
                         f"{place} has {network!r}; give a network such as 192.0.2.0/24, or an "

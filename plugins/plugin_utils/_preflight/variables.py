@@ -43,7 +43,7 @@ VARIABLES = {
     "user": credentials.USER,
     "password": credentials.PASSWORD,
 }
-_CLUSTER_NAME = re.compile(r"^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$")
+_CLUSTER_NAME = re.compile(r"^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\Z")
 
 Input = Mapping[str, Any]
 

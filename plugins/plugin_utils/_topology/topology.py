@@ -28,8 +28,8 @@ WIDEST_LABEL = "drives that may be lost per set"
 
 _DIGITS = re.compile(r"(\d+)")
 _LABEL = r"[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?"
-_HOST = re.compile(rf"^(?=.{{1,253}}$){_LABEL}(\.{_LABEL})*$")
-_PATH = re.compile(r"^(/[A-Za-z0-9._+@=-]+)+$")
+_HOST = re.compile(rf"^(?=.{{1,253}}$){_LABEL}(\.{_LABEL})*\Z")
+_PATH = re.compile(r"^(/[A-Za-z0-9._+@=-]+)+\Z")
 
 
 @dataclass

@@ -205,6 +205,11 @@ argument_specs:
             description: Least percent of free inodes.
             type: int
             default: 10
+          system_free_percent:
+            description: Least percent of free space in C(/) and C(/var).
+            type: int
+            default: 10
+            version_added: 1.2.0
           error_percent:
             description: Percent of all requests that fail.
             type: int

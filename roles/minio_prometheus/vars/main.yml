@@ -300,6 +300,7 @@ __minio_prometheus_usual_limits:
   capacity_critical_percent: 90
   days_until_full: 14
   inodes_free_percent: 10
+  system_free_percent: 10
   error_percent: 1
   api_error_percent: 5
   slow_seconds: 1

@@ -22,7 +22,9 @@ def judge(**values: Any) -> tuple[list[str], list[str]]:
 
 @pytest.mark.parametrize(("old", "new"), TABLE["renamed"].items())
 def test_another_name_is_said(old: str, new: str) -> None:
-    ((), (warning,)) = map(tuple, judge(**{old: "a value"}))
+    limit = options.known().get(f"{new}.{old.removeprefix('minio_prometheus_')}")
+    value = limit["default"] if limit else "a value"
+    ((), (warning,)) = map(tuple, judge(**{old: value}))
     assert f"{old} is called {new} today" in warning
 
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 from typing import Any
 
@@ -28,6 +29,7 @@ def text(**more: Any) -> str:
         trim_blocks=True, undefined=StrictUndefined, keep_trailing_newline=True, **options
     )
     environment.filters["comment"] = lambda value: f"# {value}"
+    environment.filters |= {"from_yaml": yaml.safe_load, "to_json": json.dumps, "zip": zip}
     defaults, internal = (
         yaml.safe_load((ROLE / name / "main.yml").read_text(encoding="utf-8"))
         for name in ("defaults", "vars")

@@ -63,6 +63,10 @@ def node(name: str = "minio1") -> str:
     return c("minio-node", node=name)
 
 
+def space(kind: str, mountpoint: str) -> str:
+    return f"node_filesystem_{kind}_bytes" + c("node", node="lb1", mountpoint=mountpoint)
+
+
 SET = {"cluster": "one", "pool": "0", "set": "0"}
 ONLINE = "minio_cluster_health_erasure_set_online_drives" + c("minio-cluster", pool="0", set="0")
 QUORUM = "minio_cluster_health_erasure_set_write_quorum" + c("minio-cluster", pool="0", set="0")
@@ -246,6 +250,12 @@ CASES: dict[str, Case] = {
     "MinioCertificateUnreadable": Case(
         {"oracle1_minio_certificate_readable" + c("node", node="minio1", endpoint="minio"): (1, 0)},
         labels=CERTIFICATE,
+    ),
+    "MinioSystemDiskFull": Case(
+        {space("avail", "/var"): (10, 9)},
+        # A full drive has alerts of its own.
+        steady={space("size", "/var"): 100, space("size", "/d"): 100, space("avail", "/d"): 1},
+        labels={"job": "node", "cluster": "one", "node": "lb1", "mountpoint": "/var"},
     ),
     "MinioClockSkew": Case(
         {"node_time_seconds" + c("node", node="minio1"): ("1+{step}", "4+{step}")},
@@ -439,6 +449,12 @@ def check(name, told, tmp_path):
 @pytest.mark.parametrize("name", sorted(CASES))
 def test_it_is_quiet_waits_fires_and_resolves(name, tmp_path):
     check(name, story(name), tmp_path)
+
+
+@pytest.mark.parametrize("mountpoint", ["/", "/var/log", "/var/lib/prometheus"])
+def test_other_file_systems_of_the_system_are_watched(mountpoint, tmp_path):
+    told = json.dumps(story("MinioSystemDiskFull")).replace("/var", mountpoint)
+    check("MinioSystemDiskFull", json.loads(told), tmp_path)
 
 
 def test_a_node_that_is_down_does_not_look_like_a_cluster_that_fills(tmp_path):
