@@ -9,6 +9,7 @@ import contextlib
 import json
 import subprocess
 import threading
+import time
 import uuid
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -17,7 +18,7 @@ import pytest
 from conftest import eventually
 from drives import differing, missed
 from integrity import fixed_by
-from nodes import DEFAULT_RETENTION, TAGS, VERSIONING, Nodes, must, receive, until
+from nodes import DEFAULT_RETENTION, TAGS, VERSIONING, Nodes, Response, must, receive, until
 
 
 def stored(bucket: str) -> str:
@@ -192,3 +193,29 @@ def test_node_that_was_cut_off_learns_of_settings_users_and_policies(nodes: Node
     nodes.settle()
     # Upstream reloads users after about ten minutes, and buckets after fifteen.
     assert eventually(lambda: not stale()), stale()
+
+
+@fixed_by("settings-after-partition", own=True, passes_unpatched=True)
+def test_starting_node_never_shows_default_server_settings(nodes: Nodes) -> None:
+    """The window is short, so a server without the patch can pass."""
+
+    def read(node: int) -> Response:
+        return nodes.request(node, "GET", "/minio/admin/v3/get-config-kv", {"key": "scanner"})
+
+    default = len(must(read(1)).body)
+    nodes.mc(1, "admin", "config", "set", "s3", "scanner", "alert_excess_folders=123456789")
+    # The response is encrypted. Its length tells the value from the default.
+    assert len(must(read(1)).body) != default
+
+    def first_response(node: int) -> int:
+        for _try in range(30_000):
+            if (response := read(node)).status == 200:
+                return len(response.body)
+            time.sleep(0.002)
+        raise AssertionError(f"node {node} does not start")
+
+    for _round in range(2):
+        nodes.kill(1, 2, 3)
+        nodes.start(1, 2, 3, wait=False)
+        with ThreadPoolExecutor(3) as pool:
+            assert default not in list(pool.map(first_response, (1, 2, 3)))
