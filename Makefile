@@ -5,7 +5,7 @@ SCENARIO ?= default
 # Images for CI often set it. .venv is installed without compiled code, so each start of Ansible would compile all of it again.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help demo demo-down test test-nightly test-fast lint sanity unit meta integration clients checker upstream arm64 molecule resilience tools lab docs reference module release certify lock bundle execution-environment venv
+.PHONY: help demo demo-down test test-nightly test-fast lint sanity unit meta integration clients sso checker upstream arm64 molecule resilience tools lab docs reference module release certify lock bundle execution-environment venv
 
 help:  ## Show the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 14
@@ -21,7 +21,7 @@ test: lab  ## What every change must pass, and what CI runs: all tests but those
 		integration clients checker molecule-default molecule-ordinary
 
 test-nightly: tools  ## Every test, and the scenarios that take long: some hours
-	@$(RUN) python tests/run.py lint+docs+sanity+unit+meta binaries integration clients checker molecule-default molecule-ordinary upstream arm64 \
+	@$(RUN) python tests/run.py lint+docs+sanity+unit+meta binaries integration clients sso checker molecule-default molecule-ordinary upstream arm64 \
 		molecule-images molecule-debian13 molecule-tls molecule-operations molecule-topology molecule-adopt molecule-offline molecule-releases molecule-sites molecule-vm
 
 test-fast: venv  ## Lint, unit and meta tests, a few minutes
@@ -30,7 +30,7 @@ test-fast: venv  ## Lint, unit and meta tests, a few minutes
 lint sanity unit meta: venv  ## One suite by itself
 	@$(RUN) python tests/run.py $@
 
-integration clients upstream arm64: tools
+integration clients sso upstream arm64: tools
 	@$(RUN) python tests/run.py binaries $@
 
 checker: lab  ## Clients under random faults, judged for linearizability: 2 minutes, and an hour of nightly tests

@@ -80,6 +80,7 @@ SUITES: dict[str, list[list[str]]] = {
     ],
     "integration": [[*PARALLEL, "tests/integration"]],
     "clients": [[*PYTEST, "tests/clients"]],
+    "sso": [[*PYTEST, "tests/sso"]],
     "upstream": [[*PYTEST, "-rP", "tests/upstream"]],
     "checker": [[*PYTEST, "tests/checker"]],
     "arm64": [[*PYTEST, "tests/arm64"]],

@@ -16,7 +16,7 @@ description:
   - An interrupted run is finished by the next one.
   - A server that takes its people from LDAP has no users of its own. There the users of the
     manifest are access keys of the account that runs this, with the same names, secret keys and
-    policies.
+    permissions. LDAP is not switched on while an account of the server would lose permissions.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:

@@ -22,8 +22,8 @@ options:
     description:
       - Who has the policies, as its type, a colon and its name - V(user:NAME), V(group:NAME),
         V(ldap_user:DN) or V(ldap_group:DN).
-      - LDAP knows users and groups by their distinguished names. Their attributes may be in either
-        case, with spaces after commas.
+      - LDAP knows users and groups by their distinguished names. Case and spaces after commas do
+        not matter. In a value, a comma or a plus sign needs a backslash before it.
       - The user or the group must exist. Whether a group of LDAP exists can only be found out by
         attaching to it, so that check mode does not tell.
     type: str

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An OpenLDAP server, on loopback by default, with three people, three groups, and the account that may look."""
+"""An OpenLDAP server, on loopback by default, with a few people and groups, and the account that may look."""
 
 from __future__ import annotations
 
@@ -17,7 +17,10 @@ from tests.packages import program
 BASE = "dc=example,dc=com"
 READER = f"cn=reader,{BASE}"
 PEOPLE, GROUPS = f"ou=people,{BASE}", f"ou=groups,{BASE}"
+# Groups whose names the server spells in several ways.
+ODD = (r"Sales\, Europe", r"R&D \+ QA/Test", r"a\,region=north", "Büro")
 MEMBERS = {"readers": ("alice", "bob"), "writers": ("alice", "bob"), "staff": ("carol",)}
+MEMBERS |= dict.fromkeys(ODD, ("dave",))
 
 
 def entries(password: str) -> str:
@@ -52,10 +55,10 @@ def entries(password: str) -> str:
     return "\n".join(lines) + "\n"
 
 
-def certificates(folder: Path) -> None:
+def certificates(folder: Path, address: str = "127.0.0.1") -> None:
     """A CA (ca.crt), and what it has signed for this machine (server.crt, server.key)."""
     key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "2"]
-    names = "subjectAltName=DNS:localhost,IP:127.0.0.1"
+    names = f"subjectAltName=DNS:localhost,IP:{address}"
     for command in (
         [*key, "-subj", "/CN=The directory's CA", "-keyout", "ca.key", "-out", "ca.crt"],
         [*key, "-subj", "/CN=localhost", "-addext", names, "-addext", "basicConstraints=CA:FALSE"]

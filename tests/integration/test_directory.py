@@ -12,10 +12,12 @@ from typing import Any
 
 import pytest
 from conftest import pairs, round_trip, running
+from directory import GROUPS, ODD
 
 SECRET = "one-account-secret-nobody-may-see"
 ALICE, NOBODY = "uid=alice,ou=people,dc=example,dc=com", "uid=nobody,ou=people,dc=example,dc=com"
 READERS = "cn=readers,ou=groups,dc=example,dc=com"
+READ = {"Statement": {"Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::a/*"}}
 ATTACHMENTS: list[dict[str, Any]] = [
     {"policies": ["readonly"], "authoritative": True},
     {"policies": ["readwrite", "writeonly"]},
@@ -116,6 +118,44 @@ def test_what_mc_attached_is_the_same_wish(run, server):
             )
 
 
+def changes(result):
+    assert not result.get("failed"), result["msg"]
+    return [(entry["action"], entry["name"]) for entry in result["results"] if entry["changed"]]
+
+
+@pytest.mark.nightly
+def test_dns_with_special_characters_are_exported_kept_and_pruned(run, server):
+    names, policy = sorted(f"cn={name},{GROUPS}" for name in ODD), server.new("policy")
+    entries = [{"entity": f"ldap_group:{name}", "policies": [policy]} for name in names]
+    manifest = {"policies": [{"name": policy, "policy": READ}], "policy_attachments": entries}
+    changes(run("apply", {"manifest": manifest}))
+    exported = run("manifest_info", {"kinds": ["policy_attachments"]})["manifest"]
+    assert all(entry in exported["policy_attachments"] for entry in entries)
+
+    def removed(attachments, keep=(), check=True):
+        kinds = ["policies", "policy_attachments"]
+        options = {"prune": kinds, "prune_empty": kinds, "prune_keep": list(keep)}
+        manifest = {"policy_attachments": attachments}
+        done = changes(run("apply", {"manifest": manifest, **options}, check=check))
+        ours = {policy.lower(), *(entry["entity"].lower() for entry in entries)}
+        return [action for action, name in done if name.lower() in ours]
+
+    # In another spelling they are the same, in the manifest and in prune_keep.
+    upper = [f"ldap_group:{name.upper()}" for name in names]
+    assert removed([{"entity": name, "policies": [policy]} for name in upper[1:]], upper[:1]) == []
+    for check in (True, False):
+        assert removed([{"entity": upper[0], "state": "absent"}], check=check) == ["removed"] * 5
+
+
+def test_prune_keeps_the_policy_that_a_users_access_key_is_built_from(run, server):
+    policy = server.new("policy")
+    run("policy", {"name": policy, "policy": READ})
+    manifest = {"users": [{"name": "built", "secret_key": SECRET, "policies": [policy]}]}
+    prune = dict.fromkeys(("prune", "prune_empty"), ["policies"])
+    result = run("apply", {"manifest": manifest, **prune}, check=True)
+    assert ("removed", policy) not in changes(result)
+
+
 def test_nothing_is_attached_to_who_does_not_exist(run):
     result = run("policy_attachment", {"entity": f"ldap_user:{NOBODY}", "policies": ["readonly"]})
     assert result["msg"] == (
@@ -126,7 +166,10 @@ def test_nothing_is_attached_to_who_does_not_exist(run):
         "policy_attachment",
         {"entity": "ldap_group:cn=nothing,ou=groups,dc=example,dc=com", "policies": ["readonly"]},
     )
-    assert "cannot attach readonly: " in result["msg"] and "group does not exist" in result["msg"]
+    assert (
+        "cannot attach readonly: " in result["msg"]
+        and "below group_search_base_dn" in result["msg"]
+    )
 
 
 def test_a_policy_of_somebody_in_the_directory_is_not_removed(run, server):

@@ -12,12 +12,13 @@ import subprocess
 import sys
 import urllib.parse
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
 import requests
-from conftest import Server, execute, free_port, nginx, runner, running
+from conftest import ACCESS_KEY, Server, execute, free_port, nginx, runner, running
 from directory import GROUPS
 from test_balancer import rendered
 
@@ -160,6 +161,93 @@ def test_people_of_the_directory_use_the_console(with_directory, directory):
         login = {"accessKey": name, "secretKey": directory.password}
         answer = requests.post(f"{with_directory.console}/api/v1/login", json=login, timeout=30)
         assert answer.status_code == status, answer.text
+
+
+def permissions(server: Server, name: str) -> list[bool]:
+    """Which of some requests a user may make: in each folder of `home`, and as a replication."""
+    from botocore.exceptions import ClientError
+
+    def replica(request: Any, **_more: Any) -> None:
+        request.headers["X-Amz-Replication-Status"] = "REPLICA"
+
+    s3, source = (server.boto3(name, APPLICATION["secret_key"]) for _client in range(2))
+    source.meta.events.register("before-sign.s3.PutObject", replica)
+    calls = [partial(source.put_object, Key=f"{name}/replica", Body=b"")]
+    for folder in ("one", "two", ACCESS_KEY):
+        calls += [partial(s3.put_object, Key=f"{folder}/a", Body=b"")]
+        calls += [partial(s3.list_objects_v2, Prefix=f"{folder}/")]
+    allowed = []
+    for call in calls:
+        try:
+            allowed.append(bool(call(Bucket="home")))
+        except ClientError as error:
+            assert error.response["Error"]["Code"] == "AccessDenied"
+            allowed.append(False)
+    return allowed
+
+
+def test_switching_ldap_on_changes_no_permission(tmp_path, directory):
+    own = [
+        {"Effect": "Allow", "Action": "s3:*", "Resource": "arn:aws:s3:::home/${aws:username}/*"},
+        {
+            "Effect": "Allow",
+            "Action": "s3:ListBucket",
+            "Resource": "arn:aws:s3:::home",
+            "Condition": {"StringLike": {"s3:prefix": "${aws:userid}/*"}},
+        },
+    ]
+    held = {"one": "own", "two": "own", "replicator": "readwrite"}
+    manifest = {
+        "buckets": [{"name": "home"}],
+        "policies": [{"name": "own", "policy": {"Statement": own}}],
+        "users": [{**APPLICATION, "name": name, "policies": [held[name]]} for name in held],
+    }
+    with running(tmp_path) as server:
+        runner(server)("apply", {"manifest": manifest})
+        before = {name: permissions(server, name) for name in held}
+        assert before["one"] == [False, True, True, False, False, False, False]
+        assert all(before["replicator"])
+        applied(server, {**manifest, "ldap": [directory.wish]})
+        assert {name: permissions(server, name) for name in held} == before
+
+
+def test_sso_is_not_stored_while_an_account_would_lose_by_it(tmp_path, directory):
+    def user(name: str, **more: Any) -> dict[str, Any]:
+        return {**APPLICATION, "name": name, **more}
+
+    names = ("stray", "kept", "member", "parent", "rotated", "secretless")
+    there = {
+        "users": [*map(user, names), user("more", policies=["readonly"])]
+        + [user("disabled", status="disabled")],
+        "groups": [{"name": "crew", "members": ["member"], "policies": ["writeonly"]}],
+        "service_accounts": [{"access_key": "device", "secret_key": PASSWORD, "user": "parent"}],
+    }
+    careless = [*map(user, ("member", "parent", "more")), {"name": "secretless"}]
+    careless += [user("rotated", secret_key=PASSWORD)]
+    cured = [user("member", policies=["writeonly"]), user("more", policies=["readonly"])]
+    cured += [user("parent"), user("secretless"), {"name": "stray", "state": "absent"}]
+    cured += [user("rotated", secret_key=PASSWORD, update_secret="when_different")]
+    with running(tmp_path) as server:
+
+        def switch(check: bool, **manifest: Any) -> dict[str, Any]:
+            options = {"manifest": {"ldap": [directory.wish], **manifest}, "prune_keep": ["kept"]}
+            return runner(server)("apply", options, check=check)
+
+        assert not runner(server)("apply", {"manifest": there}).get("failed")
+        for check in (True, False):
+            message = switch(check, users=careless)["msg"]
+            assert re.findall(r"(?:on: |; )(\w+ \w+)", message) == [
+                *("user stray", "user more", "user secretless", "user rotated", "user member"),
+                "service_account device",
+            ], message
+        keycloak = {"config_url": "https://127.0.0.1:1", "client_id": "minio", "vendor": "keycloak"}
+        openid = {"openid": [{**keycloak, "client_secret": CLIENT_SECRET}]}
+        message = runner(server)("apply", {"manifest": openid}, check=True)["msg"]
+        assert "deletes user parent, because it has the service_account device" in message
+        assert runner(server)("manifest_info", {"kinds": ["ldap"]})["manifest"] == {"ldap": []}
+        gone = [{"access_key": "device", "state": "absent"}]
+        result = switch(False, users=cured, service_accounts=gone)
+        assert not result.get("failed"), result["msg"]
 
 
 class Provider:

@@ -9,6 +9,7 @@ from collections.abc import Collection
 from typing import Callable
 
 from .._api.errors import NotPossible, Rejected, about
+from .dn import comparable
 from .model import Plan, Wanted
 from .source import Source
 
@@ -122,11 +123,13 @@ def blocked_removal(
 ) -> NotPossible | None:
     """What still uses an object that is to be removed, if anything does.
 
-    released: what will no longer use it by then, as kind:name.
+    released: what will no longer use it by then, as kind:name, and comparable.
     """
     if not planned.changed or planned.after:
         return None
-    holders = [name for name in wanted.resource.holders(source, wanted) if name not in released]
+    holders = [
+        name for name in wanted.resource.holders(source, wanted) if comparable(name) not in released
+    ]
     if not holders:
         return None
     reason = f"it is attached to {', '.join(holders)}: detach it first"

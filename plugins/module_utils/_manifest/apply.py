@@ -19,6 +19,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._api.client import Client
 from .._api.errors import NotPossible, Problem, Unreachable
+from .._engine.dn import comparable
 from .._engine.model import Outcome, Plan, Wanted
 from .._engine.plan import plan
 from .._engine.progress import Progress
@@ -28,7 +29,7 @@ from .._engine.source import Source
 from .._engine.write import observe, settle, verify, write
 from .._engine.written import from_json
 from .._resources.bucket.notification import target_arn
-from .directory import postpone, translate
+from .directory import guard_switch, postpone, translate
 from .manifest import IDENTITIES, MANIFEST, arguments, levels, read, wishes_of
 from .prune import PRUNABLE, Pruning
 from .snapshot import Snapshot
@@ -86,6 +87,7 @@ def reconcile(
             removals = [Outcome(wanted, NOTHING) for wanted in unlisted]
             each(partial(_plan, source), removals)
             outcomes += removals
+        guard_switch(source, outcomes, pruning.keep if pruning else ())
         promised = {
             (outcome.wanted.resource.kind, outcome.wanted.name)
             for outcome in outcomes
@@ -175,7 +177,7 @@ def _check_removals(source: Source, outcomes: Sequence[Outcome]) -> None:
     for outcome in due:
         kind, name = outcome.wanted.resource.kind, outcome.wanted.name
         # The name of an attachment is that of who has the policies.
-        released |= {f"{kind}:{name}", name} if kind == "policy_attachment" else {f"{kind}:{name}"}
+        released.add(comparable(name) if kind == "policy_attachment" else f"{kind}:{name}")
     for outcome in due:
         _stop_if(outcome, partial(blocked_removal, source, outcome.wanted, outcome.plan, released))
 

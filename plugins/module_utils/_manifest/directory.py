@@ -1,26 +1,30 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a manifest means to servers whose people are in an LDAP directory.
+"""What a manifest means to servers whose people are in an LDAP directory, or in Keycloak.
 
-Such a server has no users of its own. A user of the manifest, which is an application there, is an
-access key of the administrator instead: with the same name and secret key, and with the rights of
-its policies.
+A server with LDAP has no users of its own. A user of the manifest, which is an application there,
+is an access key of the administrator instead, with the same name, secret key and permissions.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+import contextlib
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from .._api.errors import NotPossible, Problem, Rejected
-from .._engine import canonical
-from .._engine.model import Outcome, Wanted
-from .._engine.plan import want
+from .._engine import canonical, dn
+from .._engine.model import Outcome, Plan, Wanted, everything_of
+from .._engine.plan import plan, want
+from .._engine.resource import Resource
 from .._engine.source import Source
+from .._engine.write import observe
 from .._resources.group import GROUP
-from .._resources.iam import look_up, unguarded
-from .._resources.identity import LDAP
+from .._resources.iam import BEYOND, guarded, look_up, refuses_secret, unguarded
+from .._resources.identity import LDAP, OPENID
 from .._resources.policy import POLICY
 from .._resources.policy_attachment import POLICY_ATTACHMENT
 from .._resources.service_account import SERVICE_ACCOUNT
@@ -28,28 +32,105 @@ from .._resources.user import USER
 
 # For a user without policies: an account without one would have all rights of the administrator.
 NOTHING = {"Effect": "Deny", "Action": ["s3:*"], "Resource": ["arn:aws:s3:::*"]}
+# Keys of policies that the server answers with the owner of an access key, not with the key.
+_NAME_KEYS = ("aws:username", "aws:userid", "ldap:username")
+_TYPE_KEY = "aws:principaltype"
+_BASES = {"ldap_user": "user_dn_search_base_dn", "ldap_group": "group_search_base_dn"}
+_INSTEAD = "remove the service account, and add a user in its place"
+_DELETED = (
+    "with vendor: keycloak the server deletes user {user}, because it has the service_account "
+    "{account}: " + _INSTEAD
+)
+Statements = list[Mapping[str, Any]]
+
+
+def _enables(wanted: Wanted) -> bool:
+    return wanted.resource is LDAP and wanted.present and wanted.values.get("enabled", True)
+
+
+def _purges(openid: Mapping[str, Any]) -> bool:
+    """Whether the server looks up the owner of every access key in Keycloak, its own users too."""
+    return bool(
+        openid.get("vendor") and openid.get("enabled", True) and not openid.get("role_policy")
+    )
 
 
 def contradictions(wishes: Sequence[Wanted]) -> list[str]:
-    """What the servers will not have any more when this manifest has switched LDAP on."""
+    """What cannot work with the manifest's SSO, as far as no server is needed."""
     present = [wanted for wanted in wishes if wanted.present]
-    if not any(
-        wanted.resource is LDAP and wanted.values.get("enabled", True) for wanted in present
-    ):
-        return []
     users = {wanted.name for wanted in present if wanted.resource is USER}
-    problems = []
+    problems = _spelt_twice(wishes) + _harmed_by_lookup(present, users)
+    ldap = next(filter(_enables, wishes), None)
+    if ldap is None:
+        return problems
+    policies = _policies(wishes)
     for wanted in present:
-        if wanted.resource is GROUP or (
-            wanted.resource is POLICY_ATTACHMENT and not wanted.name.startswith("ldap_")
-        ):
+        remedy = None
+        if wanted.resource is USER:
+            # Preflight has no derived secrets, and knows no policies of the server.
+            known = replace(wanted, secret=wanted.secret or "a derived secret")
+            problems += _unfit(known, policies, lambda _name: [])
+        elif wanted.resource is POLICY_ATTACHMENT and wanted.name.startswith("ldap_"):
+            problems += _out_of_reach(wanted, ldap)
+        elif wanted.resource in (GROUP, POLICY_ATTACHMENT):
             remedy = "name the policies at the users, or attach them to ldap_group:..."
         elif wanted.resource is SERVICE_ACCOUNT and wanted.values.get("user") in users:
             remedy = "make it one of the users, which are access keys themselves then"
-        else:
-            continue
-        problems.append(f"{wanted.subject}: with ldap the servers have no such thing: {remedy}")
+        if remedy:
+            problems.append(f"{wanted.subject}: with ldap the servers have no such thing: {remedy}")
     return problems
+
+
+def _harmed_by_lookup(present: Sequence[Wanted], users: Collection[str]) -> list[str]:
+    """What the server's hourly lookup of users in Keycloak would destroy."""
+    providers = [
+        wanted
+        for wanted in present
+        if wanted.resource is OPENID and wanted.values.get("enabled", True)
+    ]
+    problems = [
+        f"{provider.subject}: " + _DELETED.format(account=wanted.name, user=wanted.values["user"])
+        for provider in providers
+        if _purges(provider.values)
+        for wanted in present
+        if wanted.resource is SERVICE_ACCOUNT and wanted.values.get("user") in users
+    ]
+    others = [provider.name for provider in providers if not provider.values.get("vendor")]
+    if 0 < len(others) < len(providers):
+        problems.append(
+            f"openid {', '.join(others)}: the server crashes when only some providers have "
+            "vendor: keycloak: set it for all of them, or for none"
+        )
+    return problems
+
+
+def _spelt_twice(wishes: Sequence[Wanted]) -> list[str]:
+    """Attachments to one DN in two spellings, of which one would undo the other in every run."""
+    problems = []
+    seen: dict[str, Wanted] = {}
+    for wanted in (wanted for wanted in wishes if wanted.resource is POLICY_ATTACHMENT):
+        first = seen.setdefault(dn.comparable(wanted.name), wanted)
+        detaches = any(not one.present or one.options["authoritative"] for one in (first, wanted))
+        if first.name != wanted.name and detaches:
+            problems.append(f"{wanted.subject}: to LDAP it is {first.name}: make one entry of both")
+    return problems
+
+
+def _out_of_reach(attachment: Wanted, ldap: Wanted) -> list[str]:
+    """The server would say that the user or the group does not exist."""
+    kind, _colon, name = attachment.name.partition(":")
+    bases = ldap.values.get(_BASES[kind])
+    # A base that is no DN is the server's to refuse.
+    with contextlib.suppress(NotPossible):
+        if bases and not dn.is_below(name, bases):
+            return [
+                f"{attachment.subject}: it is not below {_BASES[kind]} ({'; '.join(bases)}): "
+                "correct the name, or add a base"
+            ]
+    return []
+
+
+# -- users as access keys --------------------------------------------------------------------------
 
 
 def translate(source: Source, outcomes: Iterable[Outcome]) -> None:
@@ -60,15 +141,12 @@ def translate(source: Source, outcomes: Iterable[Outcome]) -> None:
         return
     answer = source.admin("GET", "accountinfo", attempt="ask which account this is")
     owner = answer.json()["AccountName"]
-    documents = {
-        outcome.wanted.name: outcome.wanted.values.get("policy", {})
-        for outcome in outcomes
-        if outcome.wanted.resource is POLICY and outcome.wanted.present
-    }
+    policies = _policies(outcome.wanted for outcome in outcomes)
     for outcome in users:
         try:
-            outcome.wanted = _access_key(source, outcome.wanted, owner, documents)
+            outcome.wanted = _access_key(outcome.wanted, owner, policies, partial(_stored, source))
         except Problem as problem:
+            problem.subject = outcome.wanted.subject
             outcome.error = problem
 
 
@@ -82,36 +160,176 @@ def _has_directory(source: Source) -> bool:
     return True
 
 
-def _access_key(
-    source: Source, wanted: Wanted, owner: str, documents: Mapping[str, Mapping[str, Any]]
-) -> Wanted:
-    entry: dict[str, Any] = {"access_key": wanted.name, "secret_key": wanted.secret}
-    if not wanted.present:
-        return want(SERVICE_ACCOUNT, {**entry, "state": "absent"})
-    statements = []
-    for name in wanted.values.get("policies", ()):
-        document = documents.get(name) or _document(source, wanted, name)
-        statements += document["Statement"]
-    return want(
-        SERVICE_ACCOUNT,
-        {
-            **entry,
-            "user": owner,
-            "status": wanted.values.get("status"),
-            "policy": {"Statement": statements or [NOTHING]},
-            "update_secret": wanted.options.get("update_secret"),
-        },
-    )
+def _policies(wishes: Iterable[Wanted]) -> dict[str, Statements]:
+    """The statements of the manifest's policies, as the server gets them."""
+    return {
+        wanted.name: guarded({"guard": True, **wanted.values})["Statement"]
+        for wanted in wishes
+        if wanted.resource is POLICY and wanted.present and wanted.values.get("policy")
+    }
 
 
-def _document(source: Source, wanted: Wanted, name: str) -> Mapping[str, Any]:
+def _stored(source: Source, name: str) -> Statements:
+    """The statements of a policy that only the server has."""
     query = {"name": name, "v": "2"}
     answer = look_up(source, "info-canned-policy", query, ["XMinioAdminNoSuchPolicy"])
     if answer is None:
-        reason = f"policy {name} does not exist"
-        raise NotPossible(reason, subject=wanted.subject, attempt="refer to it")
-    document: Mapping[str, Any] = unguarded(canonical.policy(answer["Policy"], principals=False))
-    return document["policy"]
+        raise NotPossible(f"policy {name} does not exist", attempt="refer to it")
+    # No legitimate request is denied by this part of the guard.
+    return [*canonical.policy(answer["Policy"], principals=False)["Statement"], BEYOND]
+
+
+def _access_key(
+    wanted: Wanted,
+    owner: str,
+    policies: Mapping[str, Statements],
+    stored: Callable[[str], Statements],
+) -> Wanted:
+    """The access key that may do what the user may. stored: asked for what policies lacks."""
+    entry: dict[str, Any] = {"access_key": wanted.name, "secret_key": wanted.secret}
+    if not wanted.present:
+        return want(SERVICE_ACCOUNT, {**entry, "state": "absent"})
+    names = wanted.values.get("policies", ())
+    statements = [
+        _personal(statement, wanted.name, name)
+        for name in names
+        for statement in policies.get(name) or stored(name)
+    ]
+    document = canonical.policy({"Statement": statements or [NOTHING, BEYOND]}, principals=False)
+    key = want(
+        SERVICE_ACCOUNT,
+        {
+            **entry,
+            **unguarded(document),
+            "user": owner,
+            "status": wanted.values.get("status"),
+            "update_secret": wanted.options.get("update_secret"),
+        },
+    )
+    return replace(key, options={**key.options, "built_from": names})
+
+
+def _personal(statement: Mapping[str, Any], user: str, policy: str) -> dict[str, Any]:
+    """The statement with the values that its policy variables have for this user."""
+    known = {**dict.fromkeys(_NAME_KEYS, user), _TYPE_KEY: "User"}
+    for tests in statement.get("Condition", {}).values():
+        for key in sorted(known.keys() & tests.keys()):
+            raise NotPossible(
+                f"policy {policy} has a condition on {key}, which would test the key's owner: give "
+                "the user a policy without this condition"
+            )
+
+    def filled(value: Any) -> Any:
+        if isinstance(value, Mapping):
+            return {name: filled(item) for name, item in value.items()}
+        if isinstance(value, list):
+            return [filled(item) for item in value]
+        for key, content in known.items():
+            value = value.replace(f"${{{key}}}", content)
+        return value
+
+    return dict(filled(statement))
+
+
+def _unfit(
+    user: Wanted, policies: Mapping[str, Statements], stored: Callable[[str], Statements]
+) -> list[str]:
+    """Why the server would not create the user's access key."""
+    try:
+        if user.secret is None:
+            raise NotPossible("it needs a secret_key for that")
+        plan(_access_key(user, "", policies, stored), None)
+    except NotPossible as problem:
+        return [f"{user.subject}: with ldap it becomes an access key, and {problem.reason}"]
+    return []
+
+
+# -- switching SSO on ------------------------------------------------------------------------------
+
+
+def guard_switch(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) -> None:
+    """Do not switch on LDAP or Keycloak's user lookup while an account would lose by it.
+
+    outcomes: as planned, with what is pruned; keep: accounts that other tasks manage.
+    """
+    for outcome in (outcome for outcome in outcomes if outcome.wanted.resource in (LDAP, OPENID)):
+        before, losses = outcome.plan.before, []
+        there = outcome.observed.values if outcome.observed else {}
+        try:
+            if not outcome.error and _enables(outcome.wanted) and not _has_directory(source):
+                losses = list(_losses(source, outcomes, keep))
+            elif _purges({**there, **outcome.plan.after}) and not _purges(there):
+                losses = [] if _has_directory(source) else list(_deletions(source, outcomes))
+            if losses:
+                raise NotPossible("; ".join(losses), attempt="switch it on")
+        except Problem as problem:
+            problem.subject = outcome.wanted.subject
+            outcome.plan, outcome.error = Plan(before, before), problem
+
+
+def _losses(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) -> Iterator[str]:
+    """What works today and would not with LDAP, each with its remedy."""
+    planned = {(outcome.wanted.resource, outcome.wanted.name): outcome for outcome in outcomes}
+    policies = _policies(outcome.wanted for outcome in outcomes)
+    users = _working(source, outcomes, USER)
+    for name in sorted(users.keys() - set(keep)):
+        if (USER, name) not in planned:
+            yield f"user {name} would be locked out: add it to the manifest, disable or remove it"
+    for outcome in outcomes:
+        user = outcome.wanted
+        if user.resource is USER and user.present:
+            yield from _unfit(user, policies, partial(_stored, source))
+        if user.resource is not USER or user.name not in users:
+            continue
+        lost = sorted({*users[user.name]["policies"]} - {*user.values.get("policies", ())})
+        if lost:
+            yield f"{user.subject} would lose {', '.join(lost)}: add that to its policies"
+        asking = replace(user, options={"update_secret": "when_different"})
+        if not outcome.plan.send_secret and refuses_secret(source, asking):
+            yield f"{user.subject} would get another secret key: write its own as secret_key"
+    for name, group in _working(source, outcomes, GROUP).items():
+        for member in (member for member in group["members"] if member in users):
+            held = planned[USER, member].wanted.values if (USER, member) in planned else group
+            lost = sorted({*group["policies"]} - {*held.get("policies", ())})
+            if lost:
+                yield (
+                    f"user {member} would lose {', '.join(lost)}, from group {name}: add that to "
+                    "its policies"
+                )
+    for name, owner in _owned(source, outcomes, users).items():
+        yield f"service_account {name} of user {owner} would stop working: {_INSTEAD}"
+
+
+def _deletions(source: Source, outcomes: Sequence[Outcome]) -> Iterator[str]:
+    """The users that the server would delete because Keycloak does not know them."""
+    for name, owner in _owned(source, outcomes, _remaining(source, outcomes, USER)).items():
+        yield _DELETED.format(account=name, user=owner)
+
+
+def _remaining(
+    source: Source, outcomes: Sequence[Outcome], resource: Resource
+) -> dict[str, Mapping[str, Any]]:
+    """The objects of a kind that the server has and keeps, as they are after this run."""
+    planned = {item.wanted.name: item for item in outcomes if item.wanted.resource is resource}
+    found: dict[str, Mapping[str, Any]] = {}
+    for name in resource.names(source):
+        observed, outcome = observe(source, everything_of(resource, name)), planned.get(name)
+        if observed and (outcome is None or outcome.wanted.present):
+            found[name] = {**observed.values, **(outcome.plan.after if outcome else {})}
+    return found
+
+
+def _working(
+    source: Source, outcomes: Sequence[Outcome], resource: Resource
+) -> dict[str, Mapping[str, Any]]:
+    remaining = _remaining(source, outcomes, resource)
+    return {name: values for name, values in remaining.items() if values["status"] == "enabled"}
+
+
+def _owned(source: Source, outcomes: Sequence[Outcome], users: Collection[str]) -> dict[str, str]:
+    """The service accounts of these users, each with its user."""
+    accounts = _remaining(source, outcomes, SERVICE_ACCOUNT)
+    return {name: values["user"] for name, values in accounts.items() if values["user"] in users}
 
 
 def postpone(outcomes: Sequence[Outcome]) -> None:

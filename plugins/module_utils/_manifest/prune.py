@@ -15,6 +15,7 @@ from typing import Any, Callable
 
 from .._api.client import Client
 from .._api.errors import NotPossible
+from .._engine.dn import comparable
 from .._engine.model import Outcome, Wanted, everything_of
 from .._engine.plan import want
 from .._engine.source import Source
@@ -121,11 +122,12 @@ class Pruning:
     ) -> dict[Object, Wanted]:
         """What the server has of these kinds and the manifest does not."""
         result = {}
+        keep = {comparable(name) for name in self.keep}
         for key in [key for key in MANIFEST if key in self.kinds]:
-            for name in MANIFEST[key].names(source):
+            for name in _names(source, key, planned):
                 wanted = self._absent(key, name)
                 candidate = wanted.resource.kind, wanted.name
-                stays = name in self.keep or (key == "policies" and name in BUILT_IN)
+                stays = comparable(name) in keep or (key == "policies" and name in BUILT_IN)
                 if candidate not in planned and not stays:
                     result[candidate] = wanted
         return result
@@ -140,7 +142,12 @@ class Pruning:
         keys = {needy for key in self.kinds for needy in _NEEDED_BY.get(key, ())}
         asked = [(key, name) for key in keys for name in _all_names(source, key, planned)]
         needs = each(lambda item: _needs(source, item[0], item[1], planned), asked)
-        return {(MANIFEST[key].kind, name): found for (key, name), found in zip(asked, needs)}
+        result = {(MANIFEST[key].kind, name): found for (key, name), found in zip(asked, needs)}
+        for who, outcome in planned.items():
+            # With LDAP, a user's access key is built from its policies in every run.
+            for policy in outcome.wanted.options.get("built_from", ()):
+                result.setdefault(who, set()).add(("policy", policy))
+        return result
 
     def _absent(self, key: str, name: str) -> Wanted:
         resource = MANIFEST[key]
@@ -176,10 +183,18 @@ def _is_own(source: Source, wanted: Wanted, own: set[str]) -> bool:
     return wanted.resource.kind in ("user", "service_account") and wanted.name in own
 
 
+def _names(source: Source, key: str, planned: Mapping[Object, Outcome]) -> list[str]:
+    """The names of the server's objects of a kind, spelt as in the manifest where it has them."""
+    resource = MANIFEST[key]
+    spelt = {comparable(name): name for kind, name in planned if kind == resource.kind}
+    return [spelt.get(comparable(name), name) for name in resource.names(source)]
+
+
 def _all_names(source: Source, key: str, planned: Mapping[Object, Outcome]) -> list[str]:
     """The names of all objects of a kind, on the server and in the manifest."""
     resource = MANIFEST[key]
-    there = [_PLUGIN] if key == "config" else map(resource.canonical_name, resource.names(source))
+    listed = [_PLUGIN] if key == "config" else _names(source, key, planned)
+    there = map(resource.canonical_name, listed)
     return sorted({*there, *(name for kind, name in planned if kind == resource.kind)})
 
 

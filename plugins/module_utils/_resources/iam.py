@@ -15,7 +15,7 @@ from typing import Any, Callable
 from .._api import limits
 from .._api.client import Client, as_json
 from .._api.errors import Rejected
-from .._engine import canonical
+from .._engine import canonical, dn
 from .._engine.model import Observed, Wanted
 from .._engine.source import Source
 
@@ -201,14 +201,16 @@ def disabled(kind: str) -> str:
     )
 
 
-def _provider(kind: str) -> tuple[str, str]:
-    """Who knows the entity, and what it is there. kind: user, group, ldap_user or ldap_group."""
-    return ("ldap", kind[len("ldap_") :]) if kind.startswith("ldap_") else ("builtin", kind)
+def _provider(kind: str, name: str) -> tuple[str, str, str]:
+    """Who knows the entity, and its kind and name there. kind: [ldap_]user or [ldap_]group."""
+    if kind.startswith("ldap_"):
+        return "ldap", kind[len("ldap_") :], dn.stored(name)
+    return "builtin", kind, name
 
 
 def attached(source: Source, kind: str, name: str) -> list[str]:
     """The policies that are attached to one entity itself."""
-    provider, holder = _provider(kind)
+    provider, holder, name = _provider(kind, name)
     answer = source.admin(
         "GET",
         f"idp/{provider}/policy-entities",
@@ -241,8 +243,16 @@ def attachments(source: Source, policy: str | None = None) -> dict[str, list[str
         for mapping in (answer or {}).get("policyMappings") or []:
             for kind in ("user", "group"):
                 for name in mapping.get(f"{kind}s") or []:
-                    result.setdefault(f"{prefix}{kind}:{name}", set()).add(mapping["policy"])
+                    entity = _entity(source, prefix + kind, name)
+                    result.setdefault(entity, set()).add(mapping["policy"])
     return {entity: sorted(policies) for entity, policies in sorted(result.items())}
+
+
+def _entity(source: Source, kind: str, listed: str) -> str:
+    """The entity behind a name in the server's listing, which drops the escapes of LDAP."""
+    names = dn.readings(listed) if kind.startswith("ldap_") else [listed]
+    found = (name for name in names if len(names) == 1 or attached(source, kind, name))
+    return f"{kind}:{next(found, names[0])}"
 
 
 def reaching_further(source: Source) -> list[str]:
@@ -274,7 +284,7 @@ def _deletes_in_some(statement: Mapping[str, Any]) -> bool:
 
 def attach(client: Client, kind: str, name: str, there: set[str], wished: set[str]) -> None:
     """Attach the policies that an entity lacks, and detach those that it should not have."""
-    provider, holder = _provider(kind)
+    provider, holder, name = _provider(kind, name)
     for operation, policies in (
         ("attach", sorted(wished - there)),
         ("detach", sorted(there - wished)),

@@ -5,14 +5,13 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
 from .._api.client import Client
 from .._api.errors import NotPossible, Rejected
-from .._engine import canonical
+from .._engine import canonical, dn
 from .._engine.model import Field, Observed, Plan, Wanted
 from .._engine.resource import Resource
 from .._engine.source import Source
@@ -22,34 +21,19 @@ from .user import USER
 
 ENTITIES = ("user", "group", "ldap_user", "ldap_group")
 NO_LDAP = "LDAP is not enabled on this server, or it was not restarted since"
-# The parts of a distinguished name end at a comma, unless it is escaped.
-_PART = re.compile(r"(?:\\.|[^,\\])+")
 
 
 def entity(written: str) -> str:
     """The one form of an entity's name: its type, a colon, and its name there.
 
-    The type belongs to the name because a user and a group may be called the same. Distinguished
-    names are compared as LDAP does it: the case of attributes and spaces between parts mean
-    nothing.
+    The type belongs to the name because a user and a group may be called the same. The values of a
+    distinguished name keep their case: compare two names by dn.comparable.
     """
     kind, _colon, name = written.partition(":")
     if kind not in ENTITIES or not name.strip():
         forms = ", ".join(f"{item}:NAME" for item in ENTITIES)
         raise NotPossible(f"an entity is written as one of {forms}")
-    if not kind.startswith("ldap_"):
-        return written
-    parts = []
-    for attribute, equals, value in (part.partition("=") for part in _PART.findall(name)):
-        if not attribute.strip() or not equals:
-            raise NotPossible(
-                f"an {kind} is known by its distinguished name, such as "
-                "uid=edge,ou=people,dc=example,dc=com"
-            )
-        # A space at the end counts when it is escaped.
-        trimmed = re.sub(r"(?<!\\) +$", "", value.lstrip())
-        parts.append(f"{attribute.strip().lower()}={trimmed}")
-    return f"{kind}:{','.join(parts)}"
+    return f"{kind}:{dn.normal(name)}" if kind.startswith("ldap_") else written
 
 
 def _parts(wanted: Wanted) -> tuple[str, str]:
@@ -115,7 +99,13 @@ class PolicyAttachment(Resource):
         self, client: Client, wanted: Wanted, observed: Observed | None, plan: Plan, secret: Any
     ) -> None:
         there = set(observed.values["policies"]) if observed else set()
-        attach(client, *_parts(wanted), there, set(plan.after["policies"]))
+        kind, name = _parts(wanted)
+        try:
+            attach(client, kind, name, there, set(plan.after["policies"]))
+        except Rejected as error:
+            if kind == "ldap_group" and error.code == "XMinioAdminNoSuchGroup":
+                error.reason = "the group does not exist in LDAP below group_search_base_dn"
+            raise
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
         attach(client, *_parts(wanted), set(observed.values["policies"]), set())

@@ -12,7 +12,7 @@ from hypothesis import assume, given
 from hypothesis import strategies as st
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import NotPossible
-from ansible_collections.oracle1.minio.plugins.module_utils._engine import canonical
+from ansible_collections.oracle1.minio.plugins.module_utils._engine import canonical, dn
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.model import (
     Observed,
     Outcome,
@@ -49,6 +49,9 @@ READ = canonical.policy(
         (r"ldap_group:cn=a\\, DC=example", r"ldap_group:cn=a\\,dc=example"),
         (r"ldap_group:cn=a\ , dc=example", r"ldap_group:cn=a\ ,dc=example"),
         ("ldap_group:cn=a=b,dc=example", "ldap_group:cn=a=b,dc=example"),
+        (r"ldap_group:CN=a\2C b\3dc;dc=example", r"ldap_group:cn=a\, b=c,dc=example"),
+        (r"ldap_group:cn=B\C3\BCro,dc=example", "ldap_group:cn=Büro,dc=example"),
+        ("ldap_user:UID=a + CN=b,dc=example", "ldap_user:cn=b+uid=a,dc=example"),
     ],
 )
 def test_an_entity_has_one_name(written, name):
@@ -57,11 +60,34 @@ def test_an_entity_has_one_name(written, name):
 
 @pytest.mark.parametrize(
     "written",
-    ["edge", "user:", "role:edge", "ldap_user:edge", "ldap_group:cn=a,b", "ldap_user: ", ":x"],
+    ["edge", "user:", "role:edge", "ldap_user:edge", "ldap_group:cn=a,b", "ldap_user: ", ":x"]
+    + ["ldap_group:cn=R&D + QA,dc=example", r"ldap_user:cn=EXAMPLE\jane,dc=example"],
 )
 def test_what_is_no_entity_is_refused(written):
     with pytest.raises(NotPossible):
         entity(written)
+
+
+@given(st.text(' ,+;=#\\"<aü/', min_size=1, max_size=8))
+def test_a_dn_survives_the_servers_listing_which_drops_its_escapes(value):
+    escaped = "".join(f"\\{byte:02x}" for byte in value.encode())
+    name = dn.normal(f"CN={escaped},OU=People,DC=example")
+    assert name in dn.readings(f"cn={value},ou=People,dc=example")
+    assert dn.normal(dn.stored(name)) == name and dn.stored(name).isascii()
+
+
+@pytest.mark.parametrize(
+    ("one", "other", "same"),
+    [
+        ("ldap_group:CN=Team  A, OU=Groups", "ldap_group:cn=team a,ou=groups", True),
+        ("ldap_group:cn=BÜRO", "ldap_group:cn=bu\u0308ro", True),
+        (r"ldap_group:cn=a\,ou=b", "ldap_group:cn=a,ou=b", False),
+        ("ldap_group:cn=a", "ldap_user:cn=a", False),
+        ("user:Edge", "user:edge", False),
+    ],
+)
+def test_entities_are_compared_as_ldap_compares_them(one, other, same):
+    assert (dn.comparable(one) == dn.comparable(other)) is same
 
 
 @pytest.mark.parametrize(
@@ -141,6 +167,6 @@ def test_with_ldap_a_user_is_an_access_key_with_no_more_than_its_policies():
         "service_account",
         "service_account",
     ]
-    assert reader.values == {"user": "root", "policy": READ}
+    assert reader.values == {"user": "root", "policy": READ, "guard": True}
     (statement,) = nobody.values["policy"]["Statement"]
     assert statement["Effect"] == "Deny"

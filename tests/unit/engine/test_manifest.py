@@ -329,6 +329,12 @@ LDAP = {
     "user_dn_search_filter": "(uid=%s)",
     "lookup_bind_password": SECRET,
 }
+NOT_FOR_OCR = {
+    "Effect": "Deny",
+    "Action": "s3:*",
+    "Resource": "arn:aws:s3:::*",
+    "Condition": {"StringEquals": {"aws:username": "ocr"}},
+}
 
 
 @pytest.mark.parametrize(
@@ -340,6 +346,53 @@ LDAP = {
         ({"openid": [{"config_url": "login.example.com"}]}, "write the whole address"),
         ({"openid": [{"role_policy": "a", "claim_name": "b"}]}, "exclude each other"),
         ({"ldap": [LDAP], "groups": [{"name": "crew"}]}, "group crew: with ldap the servers have"),
+        (
+            {
+                "openid": [{"vendor": "keycloak"}],
+                "users": [{"name": "ocr"}],
+                "service_accounts": [{"access_key": "device", "user": "ocr"}],
+            },
+            "the server deletes user ocr, because it has the service_account device",
+        ),
+        ({"openid": [{"vendor": "keycloak"}, {"name": "entra"}]}, "openid entra: the server crash"),
+        ({"ldap": [LDAP], "users": [{"name": "a" * 21}]}, "has 3 to 20 bytes, not 21"),
+        ({"ldap": [LDAP], "users": [{"name": "ocr", "secret_key": SECRET * 9}]}, "8 to 40 bytes"),
+        (
+            {
+                "ldap": [LDAP],
+                "users": [
+                    {"name": "ocr", "buckets": {f"bucket-{n}": "read-only" for n in range(99)}}
+                ],
+            },
+            "user ocr: with ldap it becomes an access key, and the policy of a service account has",
+        ),
+        (
+            {
+                "ldap": [LDAP],
+                "policies": [{"name": "named", "policy": {"Statement": NOT_FOR_OCR}}],
+                "users": [{"name": "ocr", "policies": ["named"]}],
+            },
+            "policy named has a condition on aws:username",
+        ),
+        (
+            {
+                "ldap": [{**LDAP, "group_search_base_dn": ["OU=Groups,DC=example"]}],
+                "policy_attachments": [
+                    {"entity": f"ldap_group:cn=a,ou={unit},dc=example", "policies": ["readonly"]}
+                    for unit in ("groups", "teams")
+                ],
+            },
+            "ou=teams,dc=example: it is not below group_search_base_dn (OU=Groups,DC=example)",
+        ),
+        (
+            {
+                "policy_attachments": [
+                    {"entity": f"ldap_group:cn={name}", "policies": [name], "authoritative": True}
+                    for name in ("Team", "team")
+                ]
+            },
+            "to LDAP it is ldap_group:cn=Team: make one entry of both",
+        ),
         (
             {
                 "ldap": [LDAP],

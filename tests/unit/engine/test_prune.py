@@ -12,10 +12,11 @@ import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Answer
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import NotPossible, Rejected
-from ansible_collections.oracle1.minio.plugins.module_utils._engine.model import Outcome
+from ansible_collections.oracle1.minio.plugins.module_utils._engine.model import Outcome, Plan
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.plan import plan
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.write import observe
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.apply import NOTHING
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest.directory import guard_switch
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import wishes_of
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.prune import PRUNABLE, Pruning
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.snapshot import Snapshot
@@ -298,6 +299,54 @@ STAYS: list[tuple[list[str], dict[str, Any], str, bool]] = [
 def test_it_depends_on_what_the_manifest_leaves_of_it(kinds, manifest, subject, stays):
     goes, kept = unlisted(kinds, manifest)
     assert (subject in kept, subject in goes) == (stays, not stays)
+
+
+def test_an_attachment_in_another_case_is_the_manifests():
+    manifest = {"policy_attachments": [{"entity": f"ldap_user:{ALICE.upper()}", "policies": []}]}
+    assert not unlisted(["policy_attachments"], manifest)[0]
+
+
+def test_a_dn_that_the_server_lists_without_escapes_is_pruned_by_its_real_name():
+    class Unescaping(Told):
+        def admin(self, *question: Any, **more: Any) -> Answer:
+            answer = super().admin(*question, **more)
+            return Answer(200, answer.headers, answer.body.replace(b"=alice", b"=Doe, Jane + Co"))
+
+    escaped = ALICE.replace("=alice", r"=Doe\, Jane \+ Co")
+    goes, _kept = unlisted(["policy_attachments"], client=Unescaping())
+    assert list(goes) == [f"policy_attachment ldap_user:{escaped}"]
+
+
+@pytest.mark.parametrize(
+    ("manifest", "words"),
+    [
+        ({"ldap": [{"name": "_"}]}, "user parent would be locked out"),
+        ({"ldap": [{"name": "_"}]}, "service_account account of user parent would stop working"),
+        (
+            {"ldap": [{"name": "_"}], "users": [{"name": "parent"}]},
+            "user parent would lose of-user",
+        ),
+        (
+            {"ldap": [{"name": "_"}], "users": [{"name": "stray"}]},
+            "would lose of-group, from group strays",
+        ),
+        (
+            {"ldap": [{"name": "_"}], "users": [{"name": "stray"}]},
+            "access key, and it needs a secret_key",
+        ),
+        ({"openid": [{"name": "_", "vendor": "keycloak"}]}, "the server deletes user parent"),
+    ],
+)
+def test_sso_is_not_switched_on_at_the_cost_of_an_account(manifest, words):
+    class WithoutLdap(Told):
+        def admin(self, method: str, command: str, *query: Any, **more: Any) -> Answer:
+            if command.startswith("idp/ldap"):
+                raise Rejected("there is no LDAP", "XMinioIAMActionNotAllowed", 403)
+            return super().admin(method, command, *query, **more)
+
+    outcomes = [Outcome(wanted, Plan({}, wanted.values)) for wanted in wishes_of(manifest)]
+    guard_switch(Snapshot(WithoutLdap(), {}, IDENTITIES), outcomes, ())
+    assert words in str(outcomes[0].error) and not outcomes[0].plan.changed
 
 
 def test_somebody_of_ldap_prunes_no_attachments():

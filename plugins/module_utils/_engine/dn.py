@@ -1,0 +1,105 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Distinguished names of LDAP (RFC 4514): as people write them, and as the server has them."""
+
+from __future__ import annotations
+
+import contextlib
+import itertools
+import re
+import unicodedata
+from collections.abc import Iterable
+
+from .._api.errors import NotPossible
+
+_TYPE = r"[A-Za-z][A-Za-z0-9-]*|\d+(?:\.\d+)+"
+_ESCAPED = r'\\[0-9A-Fa-f]{2}|\\[ "#+,;<=>\\]'
+# A type, its value without the spaces around it, and what follows: + within one RDN, or a comma.
+_PAIR = re.compile(rf" *({_TYPE}) *= *((?:{_ESCAPED}|[^\\,;+])*?) *([,;+]|\Z)")
+# In the server's listings types are in lower case, and no space follows a separator.
+_LISTED = re.compile(rf"([,+])({_TYPE.replace('A-Z', '')})=")
+_USUAL = frozenset(("cn", "uid", "ou", "dc", "o", "c", "l", "st"))
+
+
+def _escape(value: str) -> str:
+    return re.sub(r'["+,;<>\\]|\A[ #]| \Z', r"\\\g<0>", value)
+
+
+def _unescape(value: str) -> str:
+    def byte(found: re.Match[bytes]) -> bytes:
+        escaped = found[0][1:]
+        return escaped if len(escaped) == 1 else bytes.fromhex(escaped.decode())
+
+    return re.sub(_ESCAPED.encode(), byte, value.encode()).decode(errors="replace")
+
+
+def _rdns(name: str) -> list[str]:
+    rdns: list[list[str]] = [[]]
+    position, separator = 0, ","
+    while separator:
+        found = _PAIR.match(name, position)
+        if not found:
+            raise NotPossible(
+                "LDAP knows users and groups by a distinguished name, such as uid=edge,ou=people,"
+                "dc=example,dc=com. In a value, write a backslash before , + ; and \\"
+            )
+        rdns[-1].append(f"{found[1].lower()}={_escape(_unescape(found[2]))}")
+        position, separator = found.end(), found[3]
+        rdns += [] if separator == "+" else [[]]
+    return ["+".join(sorted(pairs)) for pairs in rdns if pairs]
+
+
+def normal(name: str) -> str:
+    """Types in lower case, no spaces between parts, one way to escape. Raises NotPossible."""
+    return ",".join(_rdns(name))
+
+
+def stored(name: str) -> str:
+    """A normal name as the server stores it. Only this form finds what has left the directory."""
+    return "".join(chr(byte) if 32 <= byte < 127 else f"\\{byte:02x}" for byte in name.encode())
+
+
+def _folded(text: str) -> str:
+    return re.sub(" +", " ", unicodedata.normalize("NFKC", text).casefold())
+
+
+def comparable(entity: str) -> str:
+    """Equal for all spellings of ldap_user:DN or ldap_group:DN that a directory takes for one.
+
+    Other names stay as they are.
+    """
+    kind, _colon, name = entity.partition(":")
+    if kind in ("ldap_user", "ldap_group"):
+        with contextlib.suppress(NotPossible):
+            return f"{kind}:{_folded(normal(name))}"
+    return entity
+
+
+def is_below(name: str, bases: Iterable[str]) -> bool:
+    """Whether the name is in the subtree of one of these. Raises NotPossible."""
+    rdns, *above = ([_folded(rdn) for rdn in _rdns(item)] for item in (name, *bases))
+    return any(rdns[-len(base) :] == base for base in above)
+
+
+def readings(listed: str) -> list[str]:
+    """The normal names that a name in the server's listings may stand for, the likeliest first.
+
+    The server lists names without their backslashes, so cn=a,b=c may have one value or two.
+    """
+    first, *rest = _LISTED.split(listed)
+    splits = list(zip(rest[::3], rest[1::3], rest[2::3]))
+    choices = [
+        (True,) if separator == "," and kind in _USUAL else (True, False)
+        for separator, kind, _value in splits
+    ]
+    names = []
+    for chosen in itertools.islice(itertools.product(*choices), 16):
+        pairs = [list(first.partition("=")[::2])]
+        for separates, (separator, kind, value) in zip(chosen, splits):
+            if separates:
+                pairs.append([separator + kind, value])
+            else:
+                pairs[-1][1] += f"{separator}{kind}={value}"
+        names.append("".join(f"{kind}={_escape(value)}" for kind, value in pairs))
+    return names
