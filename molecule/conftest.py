@@ -66,6 +66,7 @@ APPLIES = {
     "test_04_rules.py": SCENARIO == "default",
     "test_37_awx.py": SCENARIO == "default",
     "test_25_address.py": "minio_lb_address" in VARIABLES,
+    "test_75_changes.py": SCENARIO == "default",
     "test_26_vpn.py": "minio_vpn" in VARIABLES,
     "test_36_ansible_versions.py": SCENARIO in ("default", "debian13"),
     # What neither the distribution nor the network changes is tested on `default`.
@@ -327,7 +328,9 @@ def play(
         env=environment(checkout, ANSIBLE_STDOUT_CALLBACK="ansible.posix.json", **variables),
     )
     document = (
-        json.loads(done.stdout[done.stdout.index("{") :]) if "{" in done.stdout else {"plays": []}
+        json.JSONDecoder().raw_decode(done.stdout, done.stdout.index("{"))[0]
+        if "{" in done.stdout
+        else {"plays": []}
     )
     tasks = [task for play in document["plays"] for task in play["tasks"]]
     # What went wrong stands at the end, where a failed assertion shows it.
@@ -345,7 +348,7 @@ def interrupt(playbook: str, due: Callable[[list[str]], bool], *arguments: str) 
     process = subprocess.Popen(
         command(playbook, *arguments),
         cwd=ROOT,
-        env=environment(),
+        env=environment(ANSIBLE_STDOUT_CALLBACK="default"),
         text=True,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,

@@ -19,7 +19,7 @@ description:
   - The process ends with 0 when nothing differs, 2 when something does, and 1 when not everything
     could be looked at.
   - Differences of objects of the manifest are shown field by field, without credentials. Of files
-    only the path is told.
+    the report has the first missing lines, and the number of other lines.
 requirements:
   - Enabled in C(ansible.cfg) as C(callbacks_enabled = oracle1.minio.drift), or with
     C(ANSIBLE_CALLBACKS_ENABLED).
@@ -91,7 +91,12 @@ class CallbackModule(CallbackBase):
         self._inventory = result._host.vars.get("inventory_dir") or self._inventory
         cluster = "cluster" if task.action in CLUSTER else ""
         self._findings.add(
-            result._host.get_name(), task.get_name(), task.args or {}, result._result, cluster
+            result._host.get_name(),
+            task.get_name(),
+            task.args or {},
+            result._result,
+            cluster,
+            task.action,
         )
 
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:

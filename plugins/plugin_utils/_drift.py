@@ -15,7 +15,14 @@ from typing import Any
 
 # What a result calls the thing that it is about, the best name first.
 NAMES = ("path", "dest", "name", "unit")
+# Our modules that keep secrets out of their diffs, and what a diff without a header is about.
+OWN = {
+    "oracle1.minio.host": "host",
+    "oracle1.minio.lb_drain": "load balancer",
+    "oracle1.minio.server_restart": "minio.service",
+}
 LONGEST = 500
+MOST_LINES = 3
 NONE, ERROR, DRIFT = 0, 1, 2
 
 
@@ -46,6 +53,7 @@ class Findings:
         arguments: Mapping[str, Any],
         result: Mapping[str, Any],
         cluster: str = "",
+        module: str = "",
     ) -> None:
         """Take in one result.
 
@@ -73,9 +81,12 @@ class Findings:
                     "differences": _differences(diff),
                 }
             )
-        # The content of files stays out: nobody has looked for secrets in it.
-        for name in [] if manifest else _names(arguments, result) or [task]:
-            self.drift.append({"host": host, "object": name, "task": task, "differences": {}})
+        # Diffs of other modules stay out: nobody has looked for secrets in them.
+        own = _own_differences(module, result) if module in OWN else {}
+        for name in [] if manifest else own or _names(arguments, result) or [task]:
+            self.drift.append(
+                {"host": host, "object": name, "task": task, "differences": own.get(name, {})}
+            )
 
     def fail(self, host: str, task: str, message: Any) -> None:
         self.hosts.add(host)
@@ -93,6 +104,36 @@ def _names(arguments: Mapping[str, Any], result: Mapping[str, Any]) -> list[str]
             if isinstance(place.get(name), str) and "{{" not in place[name]:
                 return [place[name]]
     return []
+
+
+def _own_differences(module: str, result: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
+    """By object what differs: fields, or the first lines of a file."""
+    diffs = result.get("diff") or []
+    found: dict[str, dict[str, Any]] = {}
+    for diff in [diffs] if isinstance(diffs, Mapping) else diffs:
+        text = isinstance(diff.get("before"), str)
+        found.setdefault(diff.get("before_header") or OWN[module], {}).update(
+            _lines(diff["before"], diff["after"]) if text else _differences(diff)
+        )
+    if result.get("action") in ("started", "restarted"):
+        state = "not running" if result["action"] == "started" else "runs with old files"
+        found[OWN[module]] = {"state": {"before": state, "after": result["action"]}}
+    return found
+
+
+def _lines(before: str, after: str) -> dict[str, Any]:
+    """Lines that the inventory lacks are only counted: a person may have put a secret there."""
+    old, new = before.splitlines(), after.splitlines()
+    missing = [line.strip() for line in new if line not in old]
+    foreign = sum(line not in new for line in old)
+    found: dict[str, Any] = {}
+    if missing:
+        more = len(missing) - MOST_LINES
+        shown = missing[:MOST_LINES] + [f"and {more} more"] * (more > 0)
+        found["missing lines"] = {"before": [], "after": shown}
+    if foreign:
+        found["other lines"] = {"before": foreign, "after": 0}
+    return found
 
 
 def _differences(diff: Mapping[str, Any]) -> dict[str, Any]:

@@ -138,3 +138,13 @@ def test_the_report_of_one_cluster_outlives_the_run_for_another(tmp_path):
         "paris1",
         "paris1",
     ]
+
+
+def test_own_module_names_the_missing_lines_and_only_counts_the_others():
+    diff = {"before_header": "/etc/x", "before": "a\npassword=1\n", "after": "a\nb\n"}
+    findings = found(({}, {"changed": True, "diff": [diff]}), module="oracle1.minio.host")
+    (entry,) = findings.drift
+    assert (entry["object"], entry["differences"]) == (
+        "/etc/x",
+        {"missing lines": {"before": [], "after": ["b"]}, "other lines": {"before": 1, "after": 0}},
+    )

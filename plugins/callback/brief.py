@@ -1,0 +1,119 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Ansible's default output without the tasks that did nothing, and with a summary."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: brief
+type: stdout
+short_description: Show changes, failures and messages, and end with a summary
+version_added: 1.2.0
+description:
+  - Leaves out tasks that were skipped or changed nothing, unless they run for more than two
+    seconds. With C(-v), it shows every task as the default callback does.
+  - Ends with what changed on which host, what restarted, and what is pending.
+extends_documentation_fragment:
+  - ansible.builtin.default_callback
+  - ansible.builtin.result_format_callback
+requirements:
+  - Selected in C(ansible.cfg) as C(stdout_callback = oracle1.minio.brief).
+"""
+
+import threading
+from typing import Any
+
+from ansible.plugins.callback.default import CallbackModule as Default
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils._summary import Summary
+
+SLOW_SECONDS = 2.0
+
+
+class CallbackModule(Default):
+    CALLBACK_VERSION = 2.0
+    CALLBACK_TYPE = "stdout"
+    CALLBACK_NAME = "oracle1.minio.brief"
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._summary = Summary()
+        self._timer: threading.Timer | None = None
+        self._turn = threading.RLock()
+        self._waiting_play: Any = None
+
+    @property
+    def _brief(self) -> bool:
+        return not self._display.verbosity
+
+    def get_option(self, k: str, hostvars: Any = None) -> Any:
+        if k == "display_skipped_hosts" and self._brief:
+            return False
+        return super().get_option(k)
+
+    def _end_task(self) -> None:
+        with self._turn:
+            if self._timer:
+                self._timer.cancel()
+            self._timer = None
+
+    def _show_slow(self, task: Any) -> None:
+        with self._turn:
+            if self._timer is threading.current_thread():
+                self._print_task_banner(task)
+
+    def _print_task_banner(self, task: Any) -> None:
+        with self._turn:
+            if self._last_task_banner != task._uuid or not self._brief:
+                super()._print_task_banner(task)
+
+    def _task_start(self, task: Any, prefix: str | None = None) -> None:
+        self._end_task()
+        if self._waiting_play:
+            super().v2_playbook_on_play_start(self._waiting_play)
+            self._waiting_play = None
+        super()._task_start(task, prefix)
+        if self._brief:
+            self._timer = threading.Timer(SLOW_SECONDS, self._show_slow, [task])
+            self._timer.daemon = True
+            self._timer.start()
+
+    def v2_playbook_on_play_start(self, play: Any) -> None:
+        self._end_task()
+        self._summary.check_mode |= bool(play.check_mode)
+        if self._brief:
+            # A play without hosts or tasks gets no banner.
+            self._play = self._waiting_play = play
+        else:
+            super().v2_playbook_on_play_start(play)
+
+    def v2_playbook_on_no_hosts_matched(self) -> None:
+        if not self._brief:
+            super().v2_playbook_on_no_hosts_matched()
+
+    def v2_playbook_on_include(self, included_file: Any) -> None:
+        if not self._brief:
+            super().v2_playbook_on_include(included_file)
+
+    def _is_shown(self, result: Any) -> bool:
+        task = result.task
+        self._summary.add(result.host.get_name(), task.get_name(), task.action, result.result)
+        is_message = task.action.rpartition(".")[2] == "debug"
+        if not self._brief or result.result.get("changed") or is_message:
+            return True
+        self._handle_warnings_and_exception(result)
+        return False
+
+    def v2_runner_on_ok(self, result: Any) -> None:
+        if self._is_shown(result):
+            super().v2_runner_on_ok(result)
+
+    def v2_runner_item_on_ok(self, result: Any) -> None:
+        if self._is_shown(result):
+            super().v2_runner_item_on_ok(result)
+
+    def v2_playbook_on_stats(self, stats: Any) -> None:
+        self._end_task()
+        super().v2_playbook_on_stats(stats)
+        self._display.display("\n".join(self._summary.lines()))

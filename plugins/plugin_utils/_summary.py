@@ -1,0 +1,67 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The last lines of a run: what changed on which host, what restarted, and what is pending."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from ._drift import Findings
+
+# A message of a role that begins with this is repeated at the end.
+PENDING = "Pending: "
+MOST = 6
+# They change something only for the time of a restart.
+PASSING = ("oracle1.minio.lb_drain",)
+
+
+@dataclass
+class Summary:
+    """Collects the results of tasks that succeeded."""
+
+    check_mode: bool = False
+    changes: Findings = field(default_factory=Findings)
+    restarts: dict[str, list[str]] = field(default_factory=dict)
+    pending: list[str] = field(default_factory=list)
+
+    def add(self, host: str, task: str, module: str, result: Mapping[str, Any]) -> None:
+        said = result.get("msg")
+        self.pending += [
+            line
+            for line in (said if isinstance(said, list) else [said])
+            if isinstance(line, str) and line.startswith(PENDING) and line not in self.pending
+        ]
+        if not result.get("changed"):
+            return
+        title = task.rpartition(" : ")[2].rpartition(" | ")[2]
+        if module == "oracle1.minio.server_restart" and result.get("action") == "restarted":
+            self.restarts.setdefault("minio", []).append(host)
+        elif module.endswith(".reboot"):
+            self.restarts.setdefault("the host", []).append(host)
+        elif module.endswith(".systemd_service") and result.get("state") == "started":
+            self.restarts.setdefault(str(result["name"]), []).append(host)
+        elif module not in PASSING or "Drain" in title:
+            cluster = "cluster" if module == "oracle1.minio.apply" else ""
+            self.changes.add(cluster or host, title, {}, result, cluster, module)
+
+    def lines(self) -> list[str]:
+        changed, restarted = (
+            ("Would change", "Would restart or reload")
+            if self.check_mode
+            else ("Changed", "Restarted or reloaded")
+        )
+        by_host: dict[str, list[str]] = {}
+        for entry in self.changes.drift:
+            by_host.setdefault(entry["host"], []).append(entry["object"])
+        lines = [f"{changed} on {host}: {_some(names)}" for host, names in sorted(by_host.items())]
+        lines += [f"{restarted} {unit}: {_some(hosts)}" for unit, hosts in self.restarts.items()]
+        return (lines or [f"{changed} nothing."]) + self.pending
+
+
+def _some(names: Sequence[str]) -> str:
+    unique = list(dict.fromkeys(names))
+    more = len(unique) - MOST
+    return ", ".join(unique[:MOST]) + (f" and {more} more" if more > 0 else "")
