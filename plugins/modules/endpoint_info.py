@@ -32,6 +32,17 @@ options:
   unit:
     description: A systemd unit whose last log lines are returned when the answer is not 200.
     type: str
+  peers:
+    description: Names of nodes to resolve.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.2.0
+  vip:
+    description: A virtual IP that only one host may hold. Needs root.
+    type: str
+    default: ""
+    version_added: 1.2.0
 attributes:
   check_mode:
     support: full
@@ -83,6 +94,30 @@ certificate:
     days_left:
       description: Whole days until then.
       type: int
+addresses:
+  description: The host's addresses.
+  returned: always
+  type: list
+  elements: str
+  version_added: 1.2.0
+peers:
+  description: Each of O(peers) with C(name), C(addresses) and C(error).
+  returned: always
+  type: list
+  elements: dict
+  version_added: 1.2.0
+vip_rivals:
+  description: MAC addresses of other machines that answer for O(vip).
+  returned: when this host holds O(vip)
+  type: list
+  elements: str
+  version_added: 1.2.0
+load_balancer:
+  description: The nodes that this load balancer has C(drained), and whether it has
+    C(stopped) all clients.
+  returned: on a load balancer
+  type: dict
+  version_added: 1.2.0
 journal:
   description: The unit's last log lines.
   returned: when O(unit) is given and the status was not 200
@@ -97,6 +132,11 @@ from urllib.parse import urlsplit
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.oracle1.minio.plugins.module_utils._node import (
+    free_address,
+    host,
+    lb_drain,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
 
 
@@ -122,6 +162,21 @@ def probe(url: str, ca_path: str | None, timeout: float) -> dict[str, Any]:
     return result
 
 
+def around(peers: list[str], vip: str) -> dict[str, Any]:
+    """What this host makes of names, the VIP and drained nodes."""
+    found: dict[str, Any] = {"addresses": host.addresses(), "peers": host.resolve(peers, 2)}
+    rivals = free_address.rivals(vip, 0.3) if vip else None
+    if rivals is not None:
+        found["vip_rivals"] = rivals
+    settings = lb_drain.read(lb_drain.SETTINGS)
+    if settings:
+        found["load_balancer"] = {
+            "drained": lb_drain.drained(settings),
+            "stopped": lb_drain.stopped(settings),
+        }
+    return found
+
+
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
@@ -129,6 +184,8 @@ def main() -> None:
             "ca_path": {"type": "path"},
             "timeout": {"type": "float", "default": 15},
             "unit": {"type": "str"},
+            "peers": {"type": "list", "elements": "str", "default": []},
+            "vip": {"type": "str", "default": ""},
         },
         supports_check_mode=True,
     )
@@ -145,7 +202,9 @@ def main() -> None:
             check=False,
         )
         result["journal"] = tail.stdout.splitlines()
-    module.exit_json(changed=False, **result)
+    module.exit_json(
+        changed=False, **result, **around(module.params["peers"], module.params["vip"])
+    )
 
 
 if __name__ == "__main__":

@@ -49,6 +49,12 @@ options:
     type: list
     elements: str
     default: []
+  unwritten:
+    description: Names that should resolve without the collection's block in C(/etc/hosts).
+    type: list
+    elements: str
+    default: []
+    version_added: 1.2.0
   certs_dir:
     description: Directory of the host's certificates, as the role C(minio_tls) makes it. Not read
       when empty.
@@ -341,6 +347,16 @@ facts:
         systemd gives it to all of them.
       type: list
       elements: str
+    only_in_block:
+      description: Those of O(unwritten) that resolve through that block alone.
+      type: list
+      elements: str
+    free:
+      description: Free bytes of C(/), and of C(/var) if it is a file system of its own.
+      type: dict
+    fapolicyd:
+      description: Whether fapolicyd runs.
+      type: bool
     lost_at_boot:
       description: Those of the given names that are in C(/etc/hosts) until cloud-init writes it
         again (C(manage_etc_hosts)).
@@ -390,6 +406,7 @@ ARGUMENTS = {
     "drives": {"type": "list", "elements": "dict", "default": [], "options": DRIVE},
     "ports": {"type": "list", "elements": "int", "default": []},
     "peers": {"type": "list", "elements": "str", "default": []},
+    "unwritten": {"type": "list", "elements": "str", "default": []},
     "certs_dir": {"type": "str", "default": ""},
     "admin_networks": {"type": "list", "elements": "str", "default": []},
     "reached": {"type": "list", "elements": "str", "default": []},
@@ -443,6 +460,11 @@ def main() -> None:
         "proxied": host_module.proxied(
             module.params["peers"], host_module.environment_of_services()
         ),
+        "only_in_block": host_module.only_in_block(
+            module.params["unwritten"], host_module.read_text("/etc/hosts")
+        ),
+        "free": host_module.free_bytes(),
+        "fapolicyd": host_module.runs("fapolicyd.service"),
         "lost_at_boot": host_module.lost_at_boot(
             module.params["peers"], host_module.read_text("/etc/hosts")
         ),

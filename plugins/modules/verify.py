@@ -53,6 +53,16 @@ options:
     type: dict
     default: {}
     version_added: 1.2.0
+  parity:
+    description: The parity that new objects should get. Not checked by default.
+    type: int
+    version_added: 1.2.0
+  drained:
+    description: Nodes that the load balancers may leave out.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.2.0
   report:
     description: A file for the list of checks as JSON.
     type: path
@@ -117,6 +127,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify i
     judge_accounts,
     judge_info,
     judge_probes,
+    judge_protection,
     judge_redundancy,
     round_trip,
     table,
@@ -132,6 +143,8 @@ SPEC = {
     "certificate_days": {"type": "int", "default": 14},
     "probes": {"type": "dict", "default": {}},
     "redundancy": {"type": "dict", "default": {}},
+    "parity": {"type": "int"},
+    "drained": {"type": "list", "elements": "str", "default": []},
     "report": {"type": "path"},
 }
 
@@ -155,10 +168,12 @@ def main() -> None:
     try:
         connection = client_module.Connection(**arguments(module))
         client = client_module.Client(connection)
-        checks += judge_info(
-            wanted, client.admin("GET", "info", attempt="read the cluster's state").json()
-        )
+        info = client.admin("GET", "info", attempt="read the cluster's state").json()
+        checks += judge_info(wanted, info)
         checks.append(judge_accounts(client, wanted.release, runs=checks[-1]["ok"]))
+        checks += judge_protection(
+            wanted, info, params["probes"], params["parity"], params["drained"]
+        )
         if params["redundancy"]:
             checks.append(judge_redundancy(params["redundancy"]))
         checks.append(round_trip(client, params["bucket"]))

@@ -9,11 +9,13 @@ Standard library only.
 from __future__ import annotations
 
 import contextlib
+import glob
 import re
 import socket
 import struct
 import subprocess
 import time
+from collections.abc import Iterator
 
 from .host import read_text
 
@@ -40,8 +42,24 @@ def holder(address: str, timeout: float) -> str:
     if "dev" not in words or "via" in words or ":" in address:
         return ""
     with contextlib.suppress(OSError):
-        return _ask(words[words.index("dev") + 1], address, timeout)
+        return next(_answers(words[words.index("dev") + 1], address, timeout), "")
     return ""
+
+
+def rivals(address: str, timeout: float) -> list[str] | None:
+    """Other machines that answer for an address of this host. None if it is not this host's."""
+    try:
+        command = ["ip", "-oneline", "address", "show", "to", address]
+        words = subprocess.run(command, capture_output=True, text=True, check=False).stdout.split()
+    except OSError:
+        return None
+    if not words:
+        return None
+    # A second card in the same network answers, too.
+    own = {read_text(path).strip() for path in glob.glob("/sys/class/net/*/address")}
+    with contextlib.suppress(OSError):
+        return sorted(set(_answers(words[1], address, timeout)) - own)
+    return []
 
 
 def router_ids(settings: str | None = None) -> list[int]:
@@ -50,8 +68,8 @@ def router_ids(settings: str | None = None) -> list[int]:
     return [int(one) for one in re.findall(r"^\s*virtual_router_id\s+(\d+)", text, re.MULTILINE)]
 
 
-def _ask(interface: str, address: str, timeout: float) -> str:
-    """The hardware address that answers for an IPv4 address, empty if none does in time."""
+def _answers(interface: str, address: str, timeout: float) -> Iterator[str]:
+    """The hardware addresses that answer for an IPv4 address in time."""
     wanted = socket.inet_aton(address)
     with socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(ARP)) as wire:
         wire.bind((interface, ARP))
@@ -69,5 +87,4 @@ def _ask(interface: str, address: str, timeout: float) -> str:
             except socket.timeout:
                 break
             if len(answer) == 28 and answer[6:8] == b"\0\2" and answer[14:18] == wanted:
-                return answer[8:14].hex(":")
-    return ""
+                yield answer[8:14].hex(":")

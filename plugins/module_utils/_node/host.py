@@ -18,6 +18,7 @@ import os
 import platform
 import pwd
 import re
+import shutil
 import socket
 import stat
 import struct
@@ -48,6 +49,9 @@ _TCP_LISTEN = "0A"
 _STA_UNSYNC = 0x40
 # How cloud-init says in /etc/hosts that it writes the file again at each boot, and from what.
 HOSTS_TEMPLATE = re.compile(r"/etc/cloud/templates/hosts\.\w+\.tmpl")
+_OUR_BLOCK = re.compile(
+    r"^# BEGIN MinIO nodes of .*?^# END MinIO nodes of [^\n]*", re.DOTALL | re.MULTILINE
+)
 
 
 # Names below the directory of MinIO's certificates.
@@ -367,6 +371,26 @@ def lost_at_boot(
     template = HOSTS_TEMPLATE.search(hosts)
     kept = _named(read(template.group())) if template else _named(hosts)
     return [name for name in dict.fromkeys(names) if name in _named(hosts) - kept]
+
+
+def only_in_block(names: Sequence[str], hosts: str) -> list[str]:
+    """Which of the names resolve only through our block, given the text of the hosts file."""
+    rest = _OUR_BLOCK.sub("", hosts)
+    return [name for name in names if name in _named(hosts) - _named(rest) and not _in_dns(name)]
+
+
+def _in_dns(name: str) -> bool:
+    try:
+        command = ["getent", "--service=dns", "ahosts", name]
+        return subprocess.run(command, capture_output=True, timeout=2, check=False).returncode == 0
+    except (OSError, subprocess.TimeoutExpired):
+        return False
+
+
+def free_bytes() -> dict[str, int]:
+    """Free space of the system's file systems. /var is left out where it is part of /."""
+    places = ["/"] + (["/var"] if os.stat("/var").st_dev != os.stat("/").st_dev else [])
+    return {place: shutil.disk_usage(place).free for place in places}
 
 
 def _named(hosts: str) -> set[str]:

@@ -23,6 +23,7 @@ from .._api.errors import Rejected
 from .._api.transport import pools
 from .._resources.iam import reaching_further
 from .._resources.strict import CLOSED, read_more_strictly
+from . import protection
 
 try:
     import minio
@@ -150,6 +151,36 @@ def judge_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]
         check("drives", broken, f"{expected.drives} of {expected.drives} ok"),
         check("release", other, expected.release),
     ]
+
+
+def judge_protection(
+    expected: Expected,
+    info: Mapping[str, Any],
+    probes: Mapping[str, Mapping[str, Any] | None],
+    parity: int | None,
+    drained: list[str],
+) -> list[dict[str, Any]]:
+    """Checks of what no request shows until a second thing fails."""
+    seen = {host: probe for host, probe in probes.items() if probe}
+    checks = [
+        check(
+            "network",
+            protection.links(info) + protection.names(seen, expected.nodes),
+            "the nodes that are online resolve and reach each other",
+        )
+    ]
+    if parity is not None:
+        checks.append(check("parity", protection.parity(info, parity), f"EC:{parity}"))
+    if any("load_balancer" in probe for probe in seen.values()):
+        holders = [f"{host} holds the VIP" for host, probe in seen.items() if "vip_rivals" in probe]
+        checks.append(
+            check(
+                "load balancers",
+                protection.vip(seen) + protection.drained(seen, drained),
+                "; ".join([f"{', '.join(drained) or 'no node'} drained", *holders]),
+            )
+        )
+    return checks
 
 
 def judge_accounts(client: Client, release: str = "", runs: bool = True) -> dict[str, Any]:

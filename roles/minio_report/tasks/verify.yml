@@ -4,6 +4,8 @@
     url: "{{ __minio_report_probe_url }}"
     ca_path: "{{ __minio_ca_file if __minio_report_probe_url is match('https') else omit }}"
     unit: "{{ 'minio.service' if __minio_is_server else 'nginx.service' }}"
+    peers: "{{ __minio_nodes if __minio_is_server and __minio_nodes | length > 1 else [] }}"
+    vip: "{{ minio_lb_address if __minio_is_balancer else '' }}"
   register: __minio_verify_probe
   # The table names a host that is away, and says whether the others serve.
   ignore_unreachable: true
@@ -25,10 +27,16 @@
     write_quorum: "{{ __minio_topology.write_quorum }}"
     release: "{{ __minio_release }}"
     certificate_days: "{{ minio_verify_certificate_days }}"
-    probes: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, '__minio_verify_probe'))) }}"
-    redundancy: "{{ dict(__minio_report_nodes | zip(__minio_report_nodes | map('extract', hostvars, '__minio_report_redundancy'))) }}"
+    parity: "{{ __minio_topology.parity if __minio_topology.drives > 1 else omit }}"
+    drained: "{{ hostvars[(__minio_balancers + __minio_nodes)[0]].minio_lb_drained | default([]) }}"
+    probes: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars)
+      | map(attribute='__minio_verify_probe', default={}))) }}"
+    redundancy: "{{ dict(__minio_report_nodes | zip(__minio_report_nodes | map('extract', hostvars)
+      | map(attribute='__minio_report_redundancy', default={}))) }}"
     report: "{{ minio_verify_report | expanduser | realpath if minio_verify_report else omit }}"
   register: __minio_verify_result
+  # The table comes first; the last task fails.
+  failed_when: __minio_verify_result.table is not defined
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   delegate_to: localhost
@@ -45,3 +53,9 @@
   vars:
     __minio_verify_lines: >-
       {{ __minio_verify_result.table | default(['Nothing was verified: check mode changes nothing, so there may be no cluster yet.']) }}
+
+- name: verify | Fail unless every check is ok
+  ansible.builtin.fail:
+    msg: "{{ __minio_verify_result.msg }}"
+  run_once: true
+  when: __minio_verify_result.checks | default([]) | rejectattr('ok') | length > 0

@@ -1,0 +1,79 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Faults of a cluster that serves: it would not survive what its plan promises. No I/O.
+
+Each function returns the problems, with cause and remedy. `probes` are results of endpoint_info by
+host, and `info` is the server's own report.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from .._common.names import misresolved
+
+Probes = Mapping[str, Mapping[str, Any]]
+
+
+def links(info: Mapping[str, Any]) -> list[str]:
+    """Nodes that are online, and do not reach each other."""
+    online = {one["endpoint"]: one for one in info.get("servers", []) if one["state"] == "online"}
+    return [
+        f"{name} does not reach {peer}, so its writes lack that node's copy; check the firewall "
+        "and the route between them"
+        for name, server in online.items()
+        for peer, state in (server.get("network") or {}).items()
+        if state != "online" and peer in online
+    ]
+
+
+def names(probes: Probes, nodes: Collection[str]) -> list[str]:
+    seen = {name: probe for name, probe in probes.items() if name in nodes and "peers" in probe}
+    return misresolved(seen) + [
+        f"{name} cannot resolve {peer['name']} ({peer['error']}); correct DNS or /etc/hosts"
+        for name, probe in seen.items()
+        for peer in probe["peers"]
+        if peer["error"]
+    ]
+
+
+def parity(info: Mapping[str, Any], planned: int) -> list[str]:
+    found = (info.get("backend") or {}).get("standardSCParity", planned)
+    if found == planned:
+        return []
+    return [
+        f"new objects get EC:{found}, and the plan has EC:{planned}; run site.yml, which sets the "
+        "parity, then write the objects of the meantime again"
+    ]
+
+
+def vip(probes: Probes) -> list[str]:
+    holders = {name: probe["vip_rivals"] for name, probe in probes.items() if "vip_rivals" in probe}
+    if len(holders) > 1:
+        return [
+            f"{' and '.join(holders)} hold the VIP at once; let VRRP (IP protocol 112) pass "
+            "between them, and run site.yml"
+        ]
+    return [
+        f"{name} holds the VIP, and so does the machine {', '.join(rivals)}; on a former load "
+        "balancer, run `systemctl disable --now minio-lb-address`"
+        for name, rivals in holders.items()
+        if rivals
+    ]
+
+
+def drained(probes: Probes, wanted: Collection[str]) -> list[str]:
+    found = []
+    for name, probe in probes.items():
+        state = probe.get("load_balancer") or {"drained": [], "stopped": False}
+        left = [node for node in state["drained"] if node not in wanted]
+        if state["stopped"]:
+            found.append(f"{name} turns all clients away; run start.yml")
+        elif left:
+            found.append(
+                f"{name} sends no requests to {', '.join(left)}; if no maintenance is under way, "
+                "run site.yml, or start.yml after stop.yml"
+            )
+    return found
