@@ -22,7 +22,7 @@ test: lab  ## What every change must pass, and what CI runs: all tests but those
 
 test-nightly: tools  ## Every test, and the scenarios that take long: some hours
 	@$(RUN) python tests/run.py lint+docs+sanity+unit+meta binaries integration clients sso checker molecule-default molecule-ordinary upstream arm64 \
-		molecule-images molecule-debian13 molecule-tls molecule-operations molecule-topology molecule-adopt molecule-offline molecule-releases molecule-sites molecule-vm
+		molecule-images molecule-debian13 molecule-tls molecule-operations molecule-topology molecule-adopt molecule-offline molecule-releases molecule-sites molecule-changes molecule-vm
 
 test-fast: venv  ## Lint, unit and meta tests, a few minutes
 	@$(RUN) python tests/run.py lint+unit+meta

@@ -336,7 +336,7 @@ def pages() -> dict[Path, str]:
         index += [""]
     plays = [
         (path.stem, play)
-        for path in sorted((ROOT / "playbooks").glob("*.yml"))
+        for path in sorted((ROOT / "playbooks").glob("[!_]*.yml"))
         for play in yaml.safe_load(path.read_text()) or []
         if "hosts" in play
     ]

@@ -1,6 +1,11 @@
 ---
 # Install the scheduled backups, and make one now.
 #   ansible-playbook playbooks/backup.yml -i inventories/prod
+- name: Reach the hosts, and lock the cluster
+  ansible.builtin.import_playbook: _begin.yml
+  vars:
+    __minio_needs: all
+
 - name: Back up users, policies and settings
   hosts: minio_server
   strategy: linear

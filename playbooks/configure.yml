@@ -1,5 +1,10 @@
 ---
 # Buckets, policies, users and service accounts, from the manifest in the inventory.
+- name: Reach the hosts, and lock the cluster
+  ansible.builtin.import_playbook: _begin.yml
+  vars:
+    __minio_needs: api
+
 - name: Configure the cluster
   hosts: minio_server
   strategy: linear
@@ -9,3 +14,6 @@
   roles:
     - role: oracle1.minio.minio_configure
       tags: [configure]
+
+- name: Show what is pending
+  ansible.builtin.import_playbook: _end.yml

@@ -2,6 +2,8 @@
 # Check everything, then bring certificates, nodes and load balancers to the wanted state.
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
+  vars:
+    __minio_needs: quorum
 
 - name: Prepare the hosts
   ansible.builtin.import_playbook: prepare.yml
@@ -48,3 +50,6 @@
   roles:
     - role: oracle1.minio.minio_watchdog
       tags: [watchdog]
+
+- name: Show what is pending
+  ansible.builtin.import_playbook: _end.yml

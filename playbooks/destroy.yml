@@ -22,6 +22,14 @@
         # As the roles have it.
         __minio_destroy_cluster: "{{ minio_cluster_name | default(minio_server_cluster_name) | default('oracle1') }}"
 
+- name: Reach the hosts, and lock the cluster
+  ansible.builtin.import_playbook: _begin.yml
+  vars:
+    __minio_needs: all
+
+- name: Remove roles that the inventory no longer has
+  ansible.builtin.import_playbook: _leave.yml
+
 - name: Remove monitoring
   hosts: minio_server:minio_lb:minio_monitoring
   strategy: linear
@@ -38,7 +46,6 @@
       ansible.builtin.include_role:
         name: oracle1.minio.minio_prometheus
         tasks_from: remove
-      when: groups['minio_monitoring'] | default([]) | length > 0
 
 - name: Remove Grafana
   hosts: minio_monitoring

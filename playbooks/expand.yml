@@ -4,6 +4,7 @@
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
   vars:
+    __minio_needs: all
     __minio_preflight_pools_change: append
 
 - name: Ask the cluster for its state

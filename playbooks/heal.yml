@@ -1,6 +1,11 @@
 ---
 # Compare the copies of every object and restore what is missing or damaged. `deep` verifies every checksum and reads all data.
 #   ansible-playbook playbooks/heal.yml -i inventories/prod [-e minio_heal_scan=deep] [-e '{"minio_heal_buckets": ["oracle1-backups"]}']
+- name: Reach the hosts, and lock the cluster
+  ansible.builtin.import_playbook: _begin.yml
+  vars:
+    __minio_needs: api
+
 - name: Repair stored data
   hosts: minio_server
   strategy: linear

@@ -1,5 +1,13 @@
 ---
 # Prometheus, Alertmanager, exporters and Grafana. Without a host in the group minio_monitoring nothing is installed anywhere.
+- name: Reach the hosts, and lock the cluster
+  ansible.builtin.import_playbook: _begin.yml
+  vars:
+    __minio_needs: quorum
+
+- name: Remove roles that the inventory no longer has
+  ansible.builtin.import_playbook: _leave.yml
+
 - name: Prepare the hosts, unless deploy.yml has done so
   hosts: "{{ 'minio_monitoring:minio_server:minio_lb' if groups['minio_monitoring'] | default([]) else 'minio_monitoring' }}"
   strategy: linear
@@ -43,3 +51,6 @@
   roles:
     - role: oracle1.minio.minio_grafana
       tags: [monitoring, grafana]
+
+- name: Show what is pending
+  ansible.builtin.import_playbook: _end.yml

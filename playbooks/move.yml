@@ -4,6 +4,8 @@
 #     -e minio_move_switch=true [-e minio_move_tasks=balancer.yml]    stop the old cluster, copy the rest, start the new one
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
+  vars:
+    __minio_needs: all
 
 - name: Prepare the hosts
   ansible.builtin.import_playbook: prepare.yml

@@ -4,6 +4,8 @@
 #     -e minio_move_unlink=true    when no client uses the old cluster any more
 - name: Deploy the new cluster
   ansible.builtin.import_playbook: deploy.yml
+  vars:
+    __minio_needs: all
 
 - name: Replicate
   hosts: minio_server:minio_lb

@@ -1,5 +1,8 @@
 ---
 # What every host needs before anything of MinIO runs on it: open ports and certificates. Other playbooks begin with it.
+- name: Remove roles that the inventory no longer has
+  ansible.builtin.import_playbook: _leave.yml
+
 - name: Prepare the hosts
   hosts: minio_server:minio_lb:minio_monitoring
   strategy: linear

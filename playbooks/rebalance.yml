@@ -5,6 +5,8 @@
 #     [-e minio_topology_set_aside=true] [-e minio_topology_stop=true]
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
+  vars:
+    __minio_needs: all
 
 - name: Spread objects over all pools
   hosts: minio_server

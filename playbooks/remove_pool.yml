@@ -5,6 +5,7 @@
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
   vars:
+    __minio_needs: all
     __minio_preflight_pools_change: remove
 
 - name: Ask the cluster for its state

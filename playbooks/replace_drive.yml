@@ -16,6 +16,7 @@
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
   vars:
+    __minio_needs: all
     __minio_preflight_replaced_drives: ["{{ minio_topology_host }}:{{ minio_topology_drive }}"]
 
 - name: Replace the drive

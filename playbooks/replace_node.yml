@@ -15,6 +15,8 @@
 
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
+  vars:
+    __minio_needs: all
 
 - name: Ask the cluster for its state
   hosts: minio_server

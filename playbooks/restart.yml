@@ -5,6 +5,8 @@
 #     -e minio_server_maintenance_tasks=/path/to/tasks.yml     do these on each node while nobody uses it, for example updates
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
+  vars:
+    __minio_needs: all
 
 - name: Restart the nodes
   hosts: minio_server

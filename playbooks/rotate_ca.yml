@@ -3,6 +3,11 @@
 #   ansible-playbook playbooks/rotate_ca.yml -i inventories/prod                                       every host trusts both
 #   ansible-playbook playbooks/rotate_ca.yml -i inventories/prod -e minio_tls_rotation_until=dropped   everything, or the rest of it
 # docs/tls.md says what clients outside must be given in between. An interrupted run is finished by the next one.
+- name: Reach the hosts, and lock the cluster
+  ansible.builtin.import_playbook: _begin.yml
+  vars:
+    __minio_needs: all
+
 - name: Check which hosts need a new certificate
   hosts: minio_server:minio_lb:minio_monitoring
   strategy: linear

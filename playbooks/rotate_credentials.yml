@@ -4,12 +4,18 @@
 # An interrupted run is finished by the next one.
 - name: Deploy the new credentials
   ansible.builtin.import_playbook: deploy.yml
+  vars:
+    __minio_is_part: true
 
 - name: Set the new credentials of users and service accounts
   ansible.builtin.import_playbook: configure.yml
+  vars:
+    __minio_is_part: true
 
 - name: Use the new credentials in the monitoring
   ansible.builtin.import_playbook: monitoring.yml
+  vars:
+    __minio_is_part: true
 
 - name: Replace service accounts
   hosts: minio_server
@@ -23,6 +29,9 @@
         name: oracle1.minio.minio_operations
         tasks_from: accounts
       when: minio_accounts | default([]) | length > 0
+
+- name: Show what is pending
+  ansible.builtin.import_playbook: _end.yml
 
 - name: Verify
   ansible.builtin.import_playbook: verify.yml

@@ -4,6 +4,8 @@
 #     -e minio_upgrade_allow_downgrade=true                    go to an older one
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
+  vars:
+    __minio_needs: all
 
 - name: Refuse what the release cannot judge itself
   hosts: minio_lb

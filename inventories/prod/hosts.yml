@@ -4,7 +4,7 @@
 #   ansible-playbook playbooks/preflight.yml -i inventories/prod
 all:
   children:
-    # The nodes, in the order of the volume list: never reorder them, append new ones as a further pool.
+    # The nodes. Their order counts at the first installation only. Add new ones as a further pool.
     # The names are those by which the nodes know each other (DNS, or minio_server_manage_hosts_file in group_vars).
     # Names with consecutive numbers make short volume arguments; any other names work too.
     minio_server:

@@ -83,6 +83,7 @@ def plan(
     together: str = "",
     allow_down: bool = False,
     allow_outage: bool = True,
+    defer: bool = False,
 ) -> dict[str, Any]:
     """The `rounds` in which nodes are started and restarted, and `problems` that forbid them.
 
@@ -94,6 +95,7 @@ def plan(
     `together`: why all must restart at once, where the nodes do not show it.
     `allow_down`: restart nodes although others are missing.
     `allow_outage`: otherwise a restart of all nodes at once is a problem.
+    `defer`: only start nodes; those that are due for a restart are returned as `deferred`.
     """
     here = [node for node in nodes if (states.get(node) or {}).get("active_state")]
     missing = [node for node in nodes if node not in here]
@@ -103,6 +105,7 @@ def plan(
         for node in here
         if states[node]["running"] and (states[node]["restart_due"] or restart_all)
     ]
+    deferred, due = (due, []) if defer else ([], due)
     changing = variables(reason for node in due for reason in states[node]["reasons"])
     survives = topology["survives_nodes"]
     problems: list[str] = []
@@ -144,7 +147,12 @@ def plan(
     # All nodes get the same environment and binary, so what one has tried the others need not.
     for item in [item for item in alone if settings_change(states[item.nodes[0]]["reasons"])][:1]:
         item.trial = True
-    return {"rounds": [asdict(item) for item in rounds], "problems": problems}
+    return {"rounds": [asdict(item) for item in rounds], "problems": problems, "deferred": deferred}
+
+
+def blocking(reasons: Iterable[str]) -> list[str]:
+    """The changed variables that load balancers, clients or other nodes must follow at once."""
+    return sorted(variables(reasons) & {*LISTS, *NOT_BRIDGED, "MINIO_OPTS"})
 
 
 def variables(reasons: Iterable[str]) -> set[str]:

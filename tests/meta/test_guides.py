@@ -31,7 +31,7 @@ GUIDES = [
 INVENTORIES = ("inventories/prod", "inventories/adopted", "inventories/paris")
 # Beside those that roles take: what a playbook or the tasks of users get.
 FURTHER = {"minio_destroy_confirm", "minio_move_step"}
-GROUPS = {"minio_decommissioned", "minio_old"}
+GROUPS = {"minio_decommissioned", "minio_leaving", "minio_old"}
 PART = "minio_configure_manifest_"
 # Not in a path, a template of nginx, a metric (`name@job`) or a longer name.
 ANSIBLE = {
@@ -44,7 +44,7 @@ ANSIBLE = {
 PROGRAMS = {
     *ANSIBLE,
     *"make python python3 pip mc systemctl journalctl systemd-analyze".split(),
-    *". apt cd chown cp curl df docker echo eval export git go mkdir mv nft openssl podman rm ssh ssh-add ssh-agent tail tar test printf read".split(),
+    *". apt cd chown cp curl df docker echo eval export find git go mkdir mv nft openssl podman rm ssh ssh-add ssh-agent tail tar test printf read".split(),
     *"touch umask useradd xfs_growfs".split(),
 }
 VARIABLE = re.compile(r"(?<![\w./{$\"-])minio_[a-z0-9_]*[a-z0-9]\b(?![@{\[/.-]\w|_|\()")

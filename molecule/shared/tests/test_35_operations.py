@@ -128,27 +128,6 @@ def test_an_administrator_of_ones_own_does_everything_while_root_may_do_nothing(
     assert play("deploy", "--tags", "client").status == 0
 
 
-def test_a_host_that_cannot_be_reached_stops_the_run_before_the_others_are_touched(tmp_path):
-    away = tmp_path / "away.json"
-    address = LAB["minio3"]["ansible_host"].rsplit(".", 1)[0] + ".250"
-    away.write_text(
-        json.dumps(
-            {"all": {"hosts": {"minio3": {"ansible_host": address, "ansible_ssh_timeout": 5}}}}
-        )
-    )
-    processes = [process(node) for node in NODES]
-    run = play(
-        "deploy",
-        "-i",
-        str(away),
-        "-e",
-        '{"minio_server_settings": {"MINIO_SITE_NAME": "elsewhere"}}',
-    )
-    assert run.status != 0 and "minio3" in run.text
-    assert [process(node) for node in NODES] == processes
-    assert all("elsewhere" not in ssh(node, "cat", "/etc/default/minio").stdout for node in NODES)
-
-
 def test_a_controller_with_another_master_secret_changes_nothing():
     """It would make another CA, and the nodes would no longer trust each other."""
     run = play("deploy", "-e", "minio_master_secret=the-secret-of-somebody-else-entirely-0815")

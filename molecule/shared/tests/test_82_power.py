@@ -7,8 +7,8 @@ import time
 
 import pytest
 import urllib3
+from changes import MACHINES, switched_off
 from conftest import GROUPS, LAB, MONITOR, NODES, drained, play, ssh, wait_until
-from test_05_resilience import LAB as MACHINES
 
 from tests.credentials import secret
 
@@ -22,17 +22,8 @@ def unit(node: str) -> list[str]:
 
 
 def reboot(host: str) -> None:
-    MACHINES.on(host, "systemctl", "poweroff", ok=False)
-    MACHINES.docker("wait", host)
-    MACHINES.docker("start", host)
-    # systemd mounts no devices of fstab in a container.
-    MACHINES.on(host, "mount", "-a")
-    wait_until(
-        f"{host} has booted",
-        lambda: (
-            ssh(host, "systemctl", "is-system-running").stdout.strip() in ("running", "degraded")
-        ),
-    )
+    with switched_off(host):
+        pass
 
 
 def alerts(silenced: bool) -> set[str]:

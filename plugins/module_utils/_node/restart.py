@@ -184,7 +184,7 @@ def guard(order: Order, unit: process.Unit) -> None:
     deadline = time.monotonic() + order.guard_timeout
     while True:
         answer = order.node.maintenance()
-        if answer.status == 200:
+        if answer.status == 200 or (not unit.running and _peers_have_quorum(order)):
             return
         said = f"its own maintenance check answers {answer.text}"
         pending = [f"{host}: {item.text}" for host, item in backlogs(order).items() if item.pending]
@@ -217,6 +217,11 @@ def guard(order: Order, unit: process.Unit) -> None:
                 "nodes and drives back first"
             )
         time.sleep(GUARD_INTERVAL)
+
+
+def _peers_have_quorum(order: Order) -> bool:
+    """For a server that is stopped already, for example by the operator's own tasks."""
+    return any(node.cluster().status == 200 for node in order.nodes[1:])
 
 
 def backlogs(order: Order) -> dict[str, redundancy.Backlog]:

@@ -119,6 +119,12 @@ def _judge_mounted(
             f"{name} is mounted from {mount['source']}, but minio_server_drives names "
             f"{device['path']}; correct the variable or mount the right device"
         )
+    # A file system needs less than a tenth of its device for itself, unless it is tiny.
+    if device["size"] - drive["size"] > max(device["size"] // 10, 2**30):
+        warnings.append(
+            f"{name} has {gb(drive['size'])} on a device of {gb(device['size'])}; use the rest "
+            f"with `xfs_growfs {drive['path']}` (docs/hosts_change.md)"
+        )
     if drive["content"] and not drive["format_json"]:
         warnings.append(
             f"{name} holds files that are not MinIO's ({join(drive['content'])}); the server "

@@ -15,11 +15,12 @@ from typing import Any
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
+from ansible_collections.oracle1.minio.plugins.module_utils._common.names import misresolved
 from ansible_collections.oracle1.minio.plugins.module_utils._release.corrections import upstream
 
 from .._topology.topology import WIDEST_LABEL, format_rows
 from . import drives as on_drives
-from . import encryption, neighbours
+from . import encryption, neighbours, system
 from . import pools as on_pools
 
 ARCHITECTURES = ("amd64", "arm64")
@@ -49,6 +50,8 @@ DEFAULTS: dict[str, Any] = {
     "release": "",
     "releases": [],
     "allow_downgrade": False,
+    "renamed": {},
+    "allow_outage": False,
 }
 # Defaults of release 0.1.0, as lines of an inventory, for a group of hosts.
 FORMER = {
@@ -108,6 +111,9 @@ def judge(
     _judge_clocks(servers, wanted["clock_skew"], problems, warnings)
     for name, facts in known.items():
         problems.extend(neighbours.judge(name, facts, groups, wanted))
+        bad, doubtful = system.judge(name, facts)
+        problems.extend(bad)
+        warnings.extend(doubtful)
         if facts["other_python"] and inputs_of[name]["tls_source"] == "private_ca":
             problems.append(
                 f"{name} cannot make its certificate with {facts['other_python']}, which lacks the "
@@ -131,6 +137,9 @@ def judge(
                 "gives to all services (systemctl show-environment); add them to no_proxy there"
             )
         _judge_peers(name, facts, wanted["manage_hosts_file"], problems, warnings)
+    # The problems above often explain a wrong address better.
+    for text in [] if problems else misresolved(servers):
+        _resolution(text, wanted["manage_hosts_file"], problems, warnings)
     problems.extend(neighbours.judge_ways(known, wanted["node_at"]))
     problems.extend(
         neighbours.judge_address(
@@ -160,7 +169,9 @@ def judge(
     warnings.extend(on_drives.judge_sizes(plan["pools"], drives, wanted["drive_size_tolerance"]))
     bad, doubtful = on_drives.judge_format(plan["pools"], drives)
     # A pool that has changed within is told in more words already.
-    bad = bad or on_pools.judge(plan, servers, wanted["pools_change"])
+    bad = bad or on_pools.judge(
+        plan, servers, wanted["pools_change"], wanted["renamed"], wanted["allow_outage"]
+    )
     return {
         "problems": problems + bad,
         "warnings": warnings + doubtful,

@@ -13,17 +13,26 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.oracle1.minio.plugins.module_utils._node.running_servers import expand
+
 CHANGES = ("append", "remove")
 _ADDRESS = re.compile(r"^https?://(.*?)(?::\d+)?(/.*)$")
 
 Facts = Mapping[str, Any]
 
 
-def judge(plan: Facts, servers: Mapping[str, Facts], allowed: str = "") -> list[str]:
+def judge(
+    plan: Facts,
+    servers: Mapping[str, Facts],
+    allowed: str = "",
+    renamed: Mapping[str, str] | None = None,
+    allow_outage: bool = False,
+) -> list[str]:
     """What is wrong with the list of pools.
 
     `servers`: facts of oracle1.minio.host_facts by host.
     `allowed`: the change that the caller is about to make.
+    `renamed`: the former names of hosts, by today's. A new name needs `allow_outage`.
     """
     formatted = _formatted(plan, servers)
     if not any(formatted.values()):
@@ -45,7 +54,14 @@ def judge(plan: Facts, servers: Mapping[str, Facts], allowed: str = "") -> list[
         if known == wanted or wanted[: len(known)] == known:
             continue
         hosts = ", ".join(host for host, value in told.items() if value == known)
-        if [pool for pool in known if pool in wanted] == wanted:
+        if renamed and _drives(known, renamed) == _drives(wanted, {}):
+            names = ", ".join(f"{old} to {new}" for new, old in renamed.items())
+            if not allow_outage:
+                problems.append(
+                    f"the inventory renames {names}. The name is part of the volume list, so all "
+                    "nodes restart together; accept that with -e minio_server_allow_outage=true"
+                )
+        elif [pool for pool in known if pool in wanted] == wanted:
             gone = ", ".join(" ".join(pool) for pool in known if pool not in wanted)
             if allowed != "remove":
                 problems.append(
@@ -57,7 +73,8 @@ def judge(plan: Facts, servers: Mapping[str, Facts], allowed: str = "") -> list[
             problems.append(
                 f"minio_server_pools changes pools that the cluster has: {hosts} "
                 f"{'has' if ',' not in hosts else 'have'} {_show(known)}, the inventory "
-                f"{_show(wanted)}; restore hosts, drives and order, and append a pool instead"
+                f"{_show(wanted)}; restore hosts, drives and order. To grow, append a pool; to "
+                "rename a node, see docs/hosts_change.md"
             )
     return problems
 
@@ -67,6 +84,13 @@ def pools(plan: Facts) -> list[list[str]]:
     if plan["volumes"]:
         return [_plain([argument]) for argument in plan["volumes"]]
     return [_plain(pool["args"]) for pool in plan["config_pools"]]
+
+
+def _drives(listed: Sequence[Sequence[str]], renamed: Mapping[str, str]) -> list[set[str]]:
+    """The drives of each pool, under today's host names."""
+    today = {old: new for new, old in renamed.items()}
+    places = [[drive.partition("/") for item in pool for drive in expand(item)] for pool in listed]
+    return [{f"{today.get(host, host)}/{path}" for host, _slash, path in pool} for pool in places]
 
 
 def _plain(arguments: Sequence[str]) -> list[str]:

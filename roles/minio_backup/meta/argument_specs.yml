@@ -9,7 +9,7 @@ argument_specs:
       - Objects are not part of it. Their place is a replication to another site.
     options:
       minio_backup_host:
-        description: The one host that makes the scheduled backups. The first node by default.
+        description: The one host that makes the scheduled backups. The first node by default. The other nodes lose their timer, and keep their backups.
         type: str
       minio_backup_dir:
         description: Directory for the backups on their host.

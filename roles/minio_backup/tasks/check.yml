@@ -2,7 +2,7 @@
 - name: check | Require a known host and a complete off-site bucket
   ansible.builtin.assert:
     that:
-      - minio_backup_host in ansible_play_hosts_all
+      - __minio_backup_host in ansible_play_hosts_all
       - minio_backup_keep | int > 0
       - not minio_backup_offsite or (['endpoint', 'access_key', 'secret_key', 'bucket'] | difference(minio_backup_offsite.keys())) | length == 0
       - "'BEGIN CERTIFICATE' in minio_backup_recipient"

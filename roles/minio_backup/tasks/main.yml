@@ -7,4 +7,8 @@
 
 - name: Install the program and its timer
   ansible.builtin.include_tasks: install.yml
-  when: inventory_hostname == minio_backup_host
+  when: inventory_hostname == __minio_backup_host
+
+- name: Remove them from the other nodes
+  ansible.builtin.include_tasks: remove.yml
+  when: inventory_hostname != __minio_backup_host

@@ -6,7 +6,7 @@
       - minio_backup_restore_archive | length > 0
     fail_msg: >-
       Nothing was touched. Name the backup with -e minio_backup_restore_archive=<NAME.tar.cms, a file here or in {{ minio_backup_dir }} of
-      {{ minio_backup_host }}>, and confirm with -e minio_backup_restore_confirm={{ minio_cluster_name }}: minio_backup_restore_confirm is
+      {{ __minio_backup_host }}>, and confirm with -e minio_backup_restore_confirm={{ minio_cluster_name }}: minio_backup_restore_confirm is
       {{ minio_backup_restore_confirm | to_json }}, minio_backup_restore_archive is {{ minio_backup_restore_archive | to_json }}.
     quiet: true
   run_once: true
@@ -21,7 +21,7 @@
   check_mode: false
   become: true
   when:
-    - inventory_hostname == minio_backup_host
+    - inventory_hostname == __minio_backup_host
     - minio_backup_restore_archive is not file
 
 - name: restore | Restore the backup

@@ -8,4 +8,4 @@
   failed_when:
     - __minio_backup_made is failed
     - __minio_backup_made.msg is not search('Could not find the requested service')
-  when: inventory_hostname == minio_backup_host
+  when: inventory_hostname == __minio_backup_host

@@ -1,4 +1,9 @@
 ---
+# The default is the cluster's first node, whatever order the inventory has today. hostvars has no defaults of roles.
+__minio_backup_host: >-
+  {{ minio_backup_host if 'minio_backup_host' in hostvars[inventory_hostname] or minio_backup_host != minio_server_hosts | first
+  else __minio_nodes | select('in', minio_server_hosts) | first | default(minio_backup_host) }}
+
 __minio_backup_packages: {Debian: [openssl], RedHat: [openssl]}
 __minio_backup_program_dir: /usr/local/lib/oracle1-minio-backup
 __minio_backup_settings_file: /etc/minio/backup/settings.json

@@ -25,7 +25,7 @@ minio_server_root_password: "{{ lookup('oracle1.minio.secret', 'root') }}"
 # Of one host: where the others reach it. Empty: ansible_host where that is an address, else the inventory name.
 minio_address: ""
 
-# Nodes of the first pool, in the order of the volume list. Their inventory names are the names that peers use.
+# Nodes of the first pool. Peers use their inventory names. Their order counts at the first installation; then the cluster keeps it.
 minio_server_hosts: "{{ groups['minio_server'] | default([]) }}"
 
 # Required, for each node: minio_server_drives.
@@ -141,6 +141,15 @@ minio_api_secret_key: "{{ minio_configure_secret_key | default(minio_server_root
 # Where the controller reaches the hosts only by SSH: a command that connects to %h and %p from one of them, for example
 # "ssh -W %h:%p ops@minio1".
 minio_api_proxy_command: ""
+
+# --- Runs (docs/hosts_change.md) ---------------------------------------------------------------------------------------
+
+# Whether a run that changes something locks the cluster, and the seconds that it waits for another run.
+minio_lock: true
+minio_lock_timeout: 60
+
+# Former members that are gone for good. One run of site.yml with their names ends the reminders about them.
+minio_forget_hosts: []
 
 # --- Monitoring --------------------------------------------------------------------------------------------------------
 

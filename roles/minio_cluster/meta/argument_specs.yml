@@ -69,7 +69,7 @@ argument_specs:
         type: str
         default: ""
       minio_server_hosts:
-        description: Nodes of the first pool, in the order of the volume list. Their inventory names are the names that peers use.
+        description: Nodes of the first pool. Peers use their inventory names. Their order counts at the first installation; then the cluster keeps it.
         type: list
         elements: str
         default: all hosts of the group C(minio_server).
@@ -179,6 +179,7 @@ argument_specs:
         description:
           - Whether the hosts talk to each other through an encrypted network of their own, which WireGuard makes. Clients do not use it.
           - UDP port O(minio_vpn_port) must be open between the hosts.
+          - After V(false) the tunnel stays up until you stop C(wg-quick@minio) (docs/firewall.md).
         type: bool
         default: false
       minio_vpn_port:
@@ -352,6 +353,24 @@ argument_specs:
             V(ssh -W %h:%p ops@minio1). Its standard input and output are the connection, as with OpenSSH's C(ProxyCommand).
         type: str
         default: ""
+      minio_lock:
+        description:
+          - Whether a run that changes something locks the cluster. The lock is a file on two nodes.
+          - With V(false), C(configure.yml) makes no SSH connection unless a node must restart.
+        type: bool
+        default: true
+        version_added: 1.2.0
+      minio_lock_timeout:
+        description: Seconds that a run waits for the lock of another run.
+        type: int
+        default: 60
+        version_added: 1.2.0
+      minio_forget_hosts:
+        description: Former members that are gone for good. One run of C(site.yml) with their names ends the reminders about them.
+        type: list
+        elements: str
+        default: []
+        version_added: 1.2.0
       minio_prometheus_port:
         description: Port of Prometheus.
         type: int

@@ -7,10 +7,17 @@ ansible_interpreter_python_fallback: [/usr/bin/python3, python3]
 # and restarts what reads them.
 __minio_managed: Ansible managed
 
-__minio_balancers: "{{ groups['minio_lb'] | default([]) }}"
-__minio_monitors: "{{ groups['minio_monitoring'] | default([]) }}"
-__minio_hosts: "{{ (groups['minio_server'] | default([]) + __minio_balancers + __minio_monitors) | unique }}"
-__minio_nodes: "{{ minio_server_pools | map(attribute='hosts') | flatten | unique }}"
+# No file depends on the order of the inventory: groups are sorted, and the nodes of a cluster that exists keep their order.
+__minio_servers: "{{ groups['minio_server'] | default([]) | sort }}"
+__minio_balancers: "{{ groups['minio_lb'] | default([]) | sort }}"
+__minio_monitors: "{{ groups['minio_monitoring'] | default([]) | sort }}"
+__minio_hosts: "{{ (__minio_servers + __minio_balancers + __minio_monitors) | unique }}"
+# __minio_run is what minio_preflight/tasks/members.yml has found.
+__minio_pools: "{{ minio_server_pools | oracle1.minio.ordered_pools(__minio_run.order | default([])) }}"
+__minio_down: "{{ __minio_run.down | default([]) }}"
+# Whether the servers stay as they are, because a node is down.
+__minio_is_frozen: "{{ __minio_run.frozen | default(false) and not minio_server_allow_down | default(false) | bool }}"
+__minio_nodes: "{{ __minio_pools | map(attribute='hosts') | flatten | unique }}"
 __minio_is_server: "{{ inventory_hostname in groups['minio_server'] | default([]) }}"
 __minio_is_balancer: "{{ inventory_hostname in __minio_balancers }}"
 __minio_is_monitor: "{{ inventory_hostname in __minio_monitors }}"
@@ -18,7 +25,7 @@ __minio_is_monitor: "{{ inventory_hostname in __minio_monitors }}"
 __minio_names_are_written: "{{ minio_server_manage_hosts_file | default(minio_vpn | bool) | bool }}"
 # Erasure sets, parity and quorum, as oracle1.minio.topology plans them.
 __minio_topology: >-
-  {{ minio_server_pools | oracle1.minio.topology(scheme=__minio_scheme, port=minio_server_api_port | int, parity=minio_server_parity,
+  {{ __minio_pools | oracle1.minio.topology(scheme=__minio_scheme, port=minio_server_api_port | int, parity=minio_server_parity,
   allow_node_loss=true, set_drive_count=minio_server_settings.MINIO_ERASURE_SET_DRIVE_COUNT | default(none)) }}
 # Whether playbooks/adopt.yml has read the MinIO that is on this host, and it stays there.
 __minio_is_adopted: "{{ minio_configure_manifest_old_root is defined and groups['minio_old'] is not defined }}"
@@ -59,7 +66,7 @@ __minio_manifest_file: >-
   if minio_configure_manifest_file | default('') else {} }}
 
 # Where clients enter.
-__minio_entry_hosts: "{{ __minio_balancers or groups['minio_server'] | default([]) }}"
+__minio_entry_hosts: "{{ __minio_balancers or __minio_servers }}"
 __minio_entries: >-
   {{ [minio_lb_address] if minio_lb_address and __minio_balancers
   else __minio_entry_hosts | map('extract', hostvars) | map('oracle1.minio.peer_address', true) | list if minio_api_proxy_command

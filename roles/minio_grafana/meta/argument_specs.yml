@@ -9,7 +9,8 @@ argument_specs:
       - Needs gathered facts (C(min)) and, on the controller, the collection C(grafana.grafana).
     options:
       minio_grafana_install:
-        description: Whether Grafana is installed. With V(false), only provisioning files are written for one that exists.
+        description: Whether Grafana is installed. With V(false), only provisioning files are written for one that exists. One that this role
+          installed earlier stays.
         type: bool
         default: true
       minio_grafana_required:

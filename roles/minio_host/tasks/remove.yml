@@ -61,3 +61,9 @@
       oracle1.minio.host:
         files:
           - {path: "{{ __minio_ufw_application }}", state: absent}
+
+# Last, so that the next run finishes an interrupted one.
+- name: remove | Remove the record of the members
+  oracle1.minio.host:
+    files:
+      - {path: "{{ __minio_host_record_file }}", state: absent}

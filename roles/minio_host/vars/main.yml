@@ -66,10 +66,29 @@ __minio_host_known: >-
   {{ __minio_preflight_host.facts if __minio_preflight_host.facts is defined
   and __minio_host_peers | difference(__minio_preflight_host.facts.peers | map(attribute='name')) | length == 0 else {} }}
 
+# Every host knows the members, so that a later run finds those that the inventory no longer names.
+__minio_host_record_file: /etc/oracle1-minio-members.json
+__minio_host_record: "{{ __minio_run | oracle1.minio.members_record(hostvars, inventory_hostname, minio_cluster_name) }}"
+# The address of a former member may belong to another machine by now.
+__minio_host_leaves: >-
+  {{ __minio_leaves if __minio_leaver.member is defined and (inventory_hostname in __minio_hosts
+  or [__minio_leaver.member.record.cluster | default(''), __minio_leaver.member.record.host | default('')] == [minio_cluster_name, inventory_hostname])
+  else [] }}
+__minio_host_steps:
+  - {part: load_balancer, role: minio_lb, tasks: remove}
+  - {part: watchdog, role: minio_watchdog, tasks: remove}
+  - {part: monitoring, role: minio_grafana, tasks: leave}
+  - {part: monitoring, role: minio_prometheus, tasks: leave}
+  - {part: exporter, role: minio_prometheus, tasks: leave_exporter}
+  - {part: server, role: minio_backup, tasks: remove}
+  - {part: server, role: minio_server, tasks: leave}
+  - {part: host, role: minio_tls, tasks: remove}
+
 # Files of tasks that have something to do here, in this order.
 __minio_host_due: >-
   {%- set seen = __minio_host_state.facts -%}
   {{ (['programs'] if __minio_programs | map('extract', seen.programs, 'ours') | reject('true') | length > 0 else [])
+  + (['record'] if __minio_member.member is defined and __minio_member.member.record != __minio_host_record else [])
   + (['packages'] if minio_packages and ansible_facts.os_family == 'Debian' and not ansible_check_mode else [])
   + (['firewalld'] if seen.firewalld else [])
   + (['ufw'] if seen.ufw not in [none, __minio_ufw_ports] else [])

@@ -33,6 +33,9 @@ minio_lb_client_requests: 0
 # Log of requests, one JSON object per line, signatures blanked; empty for none.
 minio_lb_access_log: /var/log/nginx/minio_access.log
 
+# MiB at which the access log or the error log is renamed to FILE.full, which replaces the last one.
+minio_lb_log_mib: 256
+
 # Nodes that get no new requests while maintenance is done on them, and the seconds that draining waits for requests under way.
 minio_lb_drained: []
 minio_lb_drain_timeout: 60

@@ -109,6 +109,11 @@ argument_specs:
         description: Requests to S3 a second that one client's address may make at a load balancer, and as many at once. V(0) is no limit.
         type: int
         default: 0
+      minio_lb_log_mib:
+        description: MiB at which the access log or the error log is renamed to C(FILE.full), which replaces the last one.
+        type: int
+        default: 256
+        version_added: 1.2.0
       minio_lb_access_log:
         description:
           - File for one JSON object per request, with the node and its times. Signatures and session tokens of presigned

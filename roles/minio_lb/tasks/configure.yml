@@ -13,6 +13,7 @@
   changed_when: false
   failed_when: __minio_lb_asked.rc | default(1) not in [0, 1]
   ignore_unreachable: true
+  any_errors_fatal: false
   check_mode: false
 
 # Asks the running processes instead of this run's changes: a run that was interrupted before its handlers is finished here.
@@ -22,7 +23,7 @@
     owner: root
     group: root
     files: "{{ __minio_lb_files + (__minio_lb_address_files if minio_lb_address else []) }}"
-    units: "{{ [__minio_lb_nginx] + (__minio_lb_address_units if minio_lb_address else __minio_lb_address_stopped) }}"
+    units: "{{ [__minio_lb_nginx, __minio_lb_disk_timer] + (__minio_lb_address_units if minio_lb_address else __minio_lb_address_stopped) }}"
   module_defaults:
     ansible.builtin.apt:
       install_recommends: false

@@ -14,7 +14,7 @@
 
 - name: remove | Give up the shared address, close the ports and stop nginx
   oracle1.minio.host:
-    units: "{{ __minio_lb_address_stopped + [{'name': __minio_lb_socket_unit, 'state': 'stopped'}] }}"
+    units: "{{ __minio_lb_address_stopped + [{'name': __minio_lb_socket_unit, 'state': 'stopped'}, __minio_lb_disk_timer | combine({'state': 'stopped'})] }}"
 
 - name: remove | Remove nginx and its configuration
   ansible.builtin.package:
@@ -34,6 +34,9 @@
       - {path: "{{ __minio_lb_stopped_mark }}", state: absent}
       - {path: "{{ __minio_lb_hold_program }}", state: absent}
       - {path: "/etc/systemd/system/{{ __minio_lb_hold_unit }}", state: absent}
+      - {path: "{{ __minio_lb_disk_program }}", state: absent}
+      - {path: "{{ __minio_lb_disk_unit }}.service", state: absent}
+      - {path: "{{ __minio_lb_disk_unit }}.timer", state: absent}
       - {path: "{{ __minio_lb_address_config }}", state: absent}
       - {path: "{{ __minio_lb_leave_program }}", state: absent}
       - {path: "{{ __minio_lb_clients_program }}", state: absent}

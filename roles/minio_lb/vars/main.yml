@@ -53,18 +53,20 @@ __minio_lb_keepalive_timeout: 5
 __minio_lb_socket_keepalive: true
 
 __minio_lb_layout: >-
-  {{ groups['minio_server'] | oracle1.minio.lb_layout(hostvars, minio_lb_drained) }}
+  {{ __minio_nodes | oracle1.minio.lb_layout(hostvars, minio_lb_drained) }}
 # Those that the release of the nodes needs, or the one that they are about to get.
 __minio_lb_rules: >-
   {{ lookup('ansible.builtin.file', role_path ~ '/files/rules.yml') | from_yaml
-  | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_nodes, hostvars, __minio_lb_asked.results | default([])) }}
+  | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_up, hostvars, __minio_lb_asked.results | default([])) }}
 # Whether a request runs to its end after its client has disconnected: without the fix of DATA-1, a cancelled commit can destroy the object.
 __minio_lb_ignore_client_abort: >-
   {{ [{'closes': ['DATA-1']}]
-  | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_nodes, hostvars, __minio_lb_asked.results | default([]))
+  | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_up, hostvars, __minio_lb_asked.results | default([]))
   | length > 0 }}
+# A node that is down can only join again with the release of the others.
+__minio_lb_up: "{{ __minio_nodes | reject('in', __minio_down) | list or __minio_nodes }}"
 __minio_lb_unseen: >-
-  {{ __minio_nodes | map('extract', hostvars) | rejectattr('__minio_preflight_host.facts', 'defined') | map(attribute='inventory_hostname') }}
+  {{ __minio_lb_up | map('extract', hostvars) | rejectattr('__minio_preflight_host.facts', 'defined') | map(attribute='inventory_hostname') }}
 # Under which a bucket's name is part of the host's.
 __minio_lb_domains: "{{ minio_server_settings.MINIO_DOMAIN | default(minio_domain, true) | default('', true) | split(',') | select | list }}"
 # The roles ask the balancer on 127.0.0.1, whatever clients use.
@@ -83,6 +85,15 @@ __minio_lb_settings:
   groups: "{{ __minio_lb_layout.groups[1:] | map(attribute='drained') }}"
   hold: "{{ __minio_lb_hold_unit }}"
   stopped: "{{ __minio_lb_stopped_mark }}"
+  logs: "{{ [minio_lb_access_log, '/var/log/nginx/error.log'] | select | list }}"
+  log_mib: "{{ minio_lb_log_mib | int }}"
+  disk_full: "{{ __minio_lb_disk_full_mark }}"
+
+# Limits the logs, and tells nginx when its disk is nearly full.
+__minio_lb_disk_program: /usr/local/lib/minio_lb_disk.py
+__minio_lb_disk_unit: /etc/systemd/system/minio-lb-disk
+__minio_lb_disk_timer: {name: minio-lb-disk.timer}
+__minio_lb_disk_full_mark: /run/nginx_minio_disk_full
 
 # While it is there, clients are told to come back after so many seconds.
 __minio_lb_stopped_mark: /etc/nginx/minio_lb_stopped
@@ -133,6 +144,12 @@ __minio_lb_files:
     content: "{{ lookup('ansible.builtin.file', 'minio_lb_hold.py', rstrip=false) }}"
   - path: /etc/systemd/system/{{ __minio_lb_hold_unit }}
     content: "{{ lookup('oracle1.minio.template', 'hold.service.j2') }}"
+  - path: "{{ __minio_lb_disk_program }}"
+    content: "{{ lookup('ansible.builtin.file', 'minio_lb_disk.py', rstrip=false) }}"
+  - path: "{{ __minio_lb_disk_unit }}.service"
+    content: "{{ lookup('oracle1.minio.template', 'disk.service.j2') }}"
+  - path: "{{ __minio_lb_disk_unit }}.timer"
+    content: "{{ lookup('oracle1.minio.template', 'disk.timer.j2') }}"
   # It names the drained nodes.
   - path: "{{ __minio_lb_drained_dir }}"
     state: directory

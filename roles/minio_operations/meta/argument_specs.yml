@@ -46,6 +46,11 @@ argument_specs:
         description: Whether the old accounts are removed, which is the second step.
         type: bool
         default: false
+      minio_start_timeout:
+        description: Seconds that C(start.yml) waits for hosts that are still booting. Then it starts the others.
+        type: int
+        default: 300
+        version_added: 1.2.0
       minio_stop_hours:
         description: Hours for which alerts about nodes that C(stop.yml) has stopped are silent, if C(start.yml) does not end that before.
         type: float

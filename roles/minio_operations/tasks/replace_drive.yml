@@ -39,6 +39,19 @@
     - minio_topology_healthy | bool
     - __minio_topology_judged.unmount
 
+# The repair above may have taken hours.
+- name: replace_drive | Check again that the drive is not needed
+  when: __minio_topology_judged.unmount
+  block:
+    - name: replace_drive | Ask the cluster for its state again
+      ansible.builtin.import_tasks: pools/state.yml
+
+    - name: replace_drive | Refuse to remove a drive that is needed by now
+      ansible.builtin.fail:
+        msg: "{{ (['The old drive is still in use.'] + __minio_topology_judged.problems) | join('\n- ') }}"
+      run_once: true # noqa: run-once[task] one drive for all hosts
+      when: __minio_topology_judged.problems | length > 0
+
 - name: replace_drive | Unmount the old drive
   ansible.builtin.include_tasks: drives/unmount.yml
   when:

@@ -1,7 +1,6 @@
 ---
 - name: start | Wait until the hosts have booted
-  ansible.builtin.wait_for_connection:
-    timeout: 300
+  ansible.builtin.import_tasks: power/boot.yml
 
 - name: start | Let preflight know
   oracle1.minio.host:
@@ -23,7 +22,7 @@
   vars:
     __minio_server_action: started
     # It heals the whole cluster. Where all were stopped, nothing was written.
-    __minio_server_round: {nodes: "{{ [] if __minio_power_whole else ansible_play_hosts_all[:1] }}"}
+    __minio_server_round: {nodes: "{{ [] if __minio_power_whole else ansible_play_hosts[:1] }}"}
 
 - name: start | Wait until every node serves and sees all drives
   ansible.builtin.include_role:
@@ -32,7 +31,7 @@
   vars:
     __minio_server_action: serving
     # Others may still be stopped.
-    minio_server_allow_down: "{{ __minio_nodes | difference(ansible_play_hosts_all) | length > 0 }}"
+    minio_server_allow_down: "{{ __minio_nodes | difference(ansible_play_hosts) | length > 0 }}"
 
 - name: start | Let clients in
   ansible.builtin.include_role:

@@ -1,4 +1,7 @@
 ---
+- name: inventory | Check the version of Ansible
+  ansible.builtin.import_tasks: version.yml
+
 # Ansible evaluates this name before it starts processes for tasks. They all inherit what the filter loads.
 - name: "inventory | Count the nodes: {{ groups['minio_server'] | default([]) | length | oracle1.minio.preload }}"
   ansible.builtin.assert:

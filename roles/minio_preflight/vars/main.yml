@@ -1,7 +1,15 @@
 ---
-__minio_preflight_sudo: >-
-  sudo did not ask for the password as Ansible expects. Ubuntu 25.10 and later have another sudo, which ansible-core before 2.21 does not
-  understand: set ansible_become_exe to sudo.ws for such hosts. On a busy host, a longer timeout in ansible.cfg helps
+# Which hosts the playbook cannot do without; oracle1.minio.members explains the values. A playbook that does not say it only reads.
+__minio_preflight_needs: "{{ __minio_needs | default('all') }}"
+__minio_preflight_changes: >-
+  {{ __minio_needs is defined and not ansible_check_mode and ansible_run_tags | difference(['preflight', 'release', 'verify']) | length > 0 }}
+__minio_preflight_surveyed: >-
+  {{ ansible_play_hosts | oracle1.minio.members(hostvars, groups, __minio_preflight_outside.results | default([]), cluster=minio_cluster_name,
+  needs=__minio_preflight_needs, survives=__minio_topology.survives_nodes if __minio_preflight_needs == 'quorum' else 0,
+  forget=minio_forget_hosts) }}
+# A load balancer that is about to leave may still hold the VIP.
+__minio_preflight_address: >-
+  {{ '' if 'load_balancer' in __minio_run.leaving.values() | map(attribute='parts') | flatten else minio_lb_address }}
 
 __minio_preflight_known:
   server: "{{ __minio_release_builds.entries | selectattr('component', 'eq', 'server') | map(attribute='release') }}"
@@ -34,12 +42,12 @@ __minio_preflight_variables: >-
 # The manifest's parts: every variable whose name begins so, and the content of the file.
 __minio_preflight_parts: "{{ query('ansible.builtin.varnames', '^minio_configure_manifest(?!_file$)') }}"
 __minio_preflight_found: >-
-  {{ __minio_preflight_variables.problems
-  + (dict(__minio_preflight_parts | zip(query('ansible.builtin.vars', *__minio_preflight_parts)))
-  | combine(__minio_manifest_file) | oracle1.minio.manifest_problems) }}
+  {{ [__minio_preflight_variables.problems, dict(__minio_preflight_parts | zip(query('ansible.builtin.vars', *__minio_preflight_parts)))
+  | combine(__minio_manifest_file) | oracle1.minio.manifest_problems] | flatten }}
+__minio_preflight_plan: "{{ __minio_preflight_variables.plan if __minio_pools == minio_server_pools else __minio_topology }}"
 __minio_preflight_compared: >-
   {{ __minio_preflight_all_hosts
-  | oracle1.minio.preflight(__minio_preflight_all_inputs, groups, __minio_preflight_variables.plan, __minio_preflight_options) }}
+  | oracle1.minio.preflight(__minio_preflight_all_inputs, groups, __minio_preflight_plan, __minio_preflight_options) }}
 __minio_preflight_certified: "{{ 'certified.yml' | oracle1.minio.table }}"
 __minio_preflight_untried: >-
   {{ [] if minio_release in __minio_preflight_certified else
@@ -89,7 +97,9 @@ __minio_preflight_options:
   releases: "{{ [] if __minio_upgrade_migrate | default(false) else __minio_release_entries }}"
   allow_downgrade: "{{ minio_upgrade_allow_downgrade | default(false) | bool }}"
   ports: "{{ __minio_preflight_ports }}"
-  shared_address: "{{ minio_lb_address }}"
+  shared_address: "{{ __minio_preflight_address }}"
+  renamed: "{{ __minio_run.renamed }}"
+  allow_outage: "{{ minio_server_allow_outage | default(false) | bool }}"
   node_at: "{{ __minio_preflight_node_at }}"
   router_id: "{{ __minio_balancers[:1] | map('extract', hostvars) | map(attribute='minio_lb_router_id', default=51) | first | default(0) | int }}"
   adopted: "{{ __minio_is_adopted }}"

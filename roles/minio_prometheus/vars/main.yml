@@ -50,7 +50,7 @@ __minio_prometheus_unpackaged:
     - {path: /etc/systemd/system/prometheus-alertmanager.service, content: "{{ __minio_prometheus_unit }}"}
 __minio_prometheus_unit: "{{ lookup('oracle1.minio.template', 'unit.service.j2') }}"
 
-__minio_prometheus_servers: "{{ groups['minio_server'] | default([]) }}"
+__minio_prometheus_servers: "{{ __minio_servers }}"
 __minio_prometheus_wanted: >-
   {{ ['host'] + (['monitor'] if __minio_is_monitor else []) }}
 __minio_prometheus_address: "{{ dict(__minio_hosts | zip(__minio_hosts | map('extract', hostvars) | map('oracle1.minio.peer_address'))) }}"

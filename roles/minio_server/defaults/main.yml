@@ -2,6 +2,7 @@
 # --- Host --------------------------------------------------------------------------------------------------------------
 
 # Whether to write the names of all nodes to /etc/hosts, where there is no DNS. With the VPN they lead there.
+# false removes them once they resolve without that block.
 minio_server_manage_hosts_file: "{{ minio_vpn | bool }}"
 
 # Kernel settings for an object store (docs/hosts.md lists them). false takes them back.

@@ -144,7 +144,8 @@ def main(action: str, user: str, group: str, *paths: str) -> None:
             f"The drives have only a part of the old cluster's data. playbooks/move.yml with -e minio_move_switch=true copies the rest "
             f"and starts the server. To do without that data, empty the drives and remove {MOVING}."
         )
-    with open("/proc/self/mountinfo", encoding="utf-8") as file:
+    # Not our own mounts: in the unit's sandbox, ReadWritePaths= makes every drive a mount point.
+    with open("/proc/1/mountinfo", encoding="utf-8") as file:
         mounted = mounts(file.read())
     for path in paths:
         try:

@@ -13,6 +13,7 @@ argument_specs:
     options:
       minio_server_manage_hosts_file:
         description: Write the names of all nodes to C(/etc/hosts), where there is no DNS. V(true) by default with C(minio_vpn).
+          V(false) removes them once they resolve without that block.
         type: bool
       minio_server_tuning:
         description: Whether the playbooks adjust kernel settings for MinIO. V(false) restores what was there.

@@ -11,7 +11,7 @@
     # Settings are tried before anything is done.
     trial: >-
       {{ __minio_topology.pools | map(attribute='set_size') | list
-      if __minio_server_round.trial | default(false) and __minio_server_action == 'spared' else [] }}
+      if __minio_server_round.trial | default(false) and __minio_server_action == 'spared' and __minio_server_again is not defined else [] }}
     peers: >-
       {{ __minio_nodes | reject('eq', inventory_hostname) | map('regex_replace', '^(.*)$', __minio_scheme ~ '://\1:' ~ minio_server_api_port) | list }}
     waiting: "{{ __minio_server_round.waiting | default(omit) }}"

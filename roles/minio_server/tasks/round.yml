@@ -5,6 +5,15 @@
     msg: "{{ __minio_server_round.text }}"
   run_once: true
 
+# Another run may have taken the lock while the controller was cut off.
+- name: round | Check that this run still has the lock
+  ansible.builtin.include_role:
+    name: oracle1.minio.minio_preflight
+    tasks_from: lock
+  when:
+    - __minio_locked.results is defined
+    - inventory_hostname == __minio_server_round.nodes[0]
+
 - name: round | Check that the cluster can do without this node
   ansible.builtin.import_tasks: node.yml
   vars:
@@ -42,6 +51,16 @@
     - __minio_server_round.kind == 'alone'
     - inventory_hostname in __minio_server_round.nodes
     - minio_server_maintenance_tasks | length > 0
+
+# Draining and the operator's tasks may have taken long.
+- name: round | Check again that the cluster can do without this node
+  ansible.builtin.import_tasks: node.yml
+  vars:
+    __minio_server_action: spared
+    __minio_server_again: true
+  when:
+    - __minio_server_round.kind == 'alone'
+    - minio_server_reboot | bool
 
 - name: round | Reboot the host
   ansible.builtin.reboot:

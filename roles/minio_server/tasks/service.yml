@@ -13,6 +13,12 @@
   any_errors_fatal: true
   run_once: true # noqa: run-once[task] one plan for all nodes
 
+- name: service | Show which restarts wait
+  ansible.builtin.debug:
+    msg: "Pending: {{ __minio_server_plan.deferred | join(', ') }} must restart when all nodes are back."
+  run_once: true # noqa: run-once[task] one plan for all nodes
+  when: __minio_is_frozen and __minio_server_plan.deferred | length > 0
+
 - name: service | Start or restart nodes
   ansible.builtin.include_tasks: round.yml
   loop: "{{ __minio_server_plan.rounds }}"
@@ -24,6 +30,7 @@
   ansible.builtin.import_tasks: node.yml
   vars:
     __minio_server_action: serving
+  when: not __minio_is_frozen
 
 - name: service | Send requests to all nodes again
   ansible.builtin.include_role:

@@ -10,7 +10,7 @@
       - 'sha256sum --check --status "$0.sha256" && cat "$0.sha256" || { sha256sum "$0"; exit 1; }'
       - "{{ __minio_server_release_binary }}"
   delegate_to: "{{ __minio_server_node }}"
-  loop: "{{ [inventory_hostname] + __minio_nodes | difference(ansible_play_hosts_all) }}"
+  loop: "{{ [inventory_hostname] + __minio_nodes | difference(ansible_play_hosts_all + __minio_down) }}"
   loop_control:
     loop_var: __minio_server_node
     label: "{{ __minio_server_node }}"
@@ -18,6 +18,7 @@
   changed_when: false
   failed_when: __minio_server_found.rc not in [0, 1]
   ignore_unreachable: true
+  any_errors_fatal: false
   check_mode: false
 
 - name: stage | Bring the binary to nodes that lack it

@@ -89,7 +89,8 @@ __minio_server_own:
   MINIO_ROOT_PASSWORD: "{{ minio_server_root_password }}"
   MINIO_VOLUMES: "{{ none if __minio_server_uses_config else __minio_topology.volumes | join(' ') }}"
   MINIO_OPTS: "{{ __minio_server_opts | select | join(' ') }}"
-  MINIO_STORAGE_CLASS_STANDARD: "{{ none if minio_server_parity is none else 'EC:' ~ minio_server_parity }}"
+  # Always set: the environment overrides `mc admin config set storage_class`.
+  MINIO_STORAGE_CLASS_STANDARD: "{{ 'EC:' ~ __minio_topology.parity if __minio_topology.drives > 1 else none }}"
   MINIO_STORAGE_CLASS_INLINE_BLOCK: "{{ none if minio_server_inline_objects is not none and minio_server_inline_objects | bool else '0' }}"
   # Only builds with the fix of DATA-5 read it, and then ignore that 0. So a rollback switches inline data off by itself.
   ORACLE1_INLINE_OBJECTS: "{{ 'on' if minio_server_inline_objects is none or minio_server_inline_objects | bool else 'off' }}"
@@ -119,13 +120,14 @@ __minio_server_plan: >-
   | oracle1.minio.server_plan(__minio_nodes, __minio_topology,
   added=__minio_server_added | default(none) if __minio_balancers else none, drained=__minio_server_drained,
   restart_all=__minio_server_restart_all | default(false), together=__minio_server_together | default(''),
-  allow_down=minio_server_allow_down | bool,
+  allow_down=minio_server_allow_down | bool, defer=__minio_is_frozen,
   allow_outage=not __minio_server_restart_all | default(false) or minio_server_allow_outage | bool) }}
+__minio_server_blocked: "{{ __minio_server_state.reasons | oracle1.minio.blocking_changes }}"
 # Before the first restart what earlier outages left is healed; before the others it has just been.
-__minio_server_looks: "{{ __minio_server_action != 'spared' or __minio_server_round.first | default(true) }}"
+__minio_server_looks: "{{ __minio_server_action != 'spared' or (__minio_server_round.first | default(true) and __minio_server_again is not defined) }}"
 # Whether every load balancer, as preflight found it, sends requests to all nodes that are to get them.
 __minio_server_is_asked: >-
-  {{ __minio_balancers | map('extract', hostvars) | map(attribute='__minio_preflight_host.facts.load_balancer', default={}) | unique | list
+  {{ __minio_balancers | reject('in', __minio_down) | map('extract', hostvars) | map(attribute='__minio_preflight_host.facts.load_balancer', default={}) | unique | list
   == [{'drained': __minio_server_drained, 'held': false}] }}
 __minio_server_drained: "{{ hostvars[(__minio_balancers + __minio_nodes)[0]].minio_lb_drained | default([]) }}"
 
@@ -191,7 +193,9 @@ __minio_server_name_block:
   marker: MinIO nodes of {{ minio_cluster_name }}
 __minio_server_names: >-
   {{ [__minio_server_name_block | combine({'content': lookup('oracle1.minio.template', 'hosts.j2')})]
-  if minio_server_manage_hosts_file | bool else [] }}
+  if minio_server_manage_hosts_file | bool else [__minio_server_name_block | combine({'content': ''})] if __minio_server_block_is_unused else [] }}
+# Switched off, the block goes as soon as every node's name resolves without it.
+__minio_server_block_is_unused: "{{ __minio_preflight_host.facts.only_in_block | default(none) == [] }}"
 # What destroy.yml removes. The mark of whose MinIO it is goes last, so that a run that was interrupted is finished by the next.
 __minio_server_removed:
   - "{{ __minio_server_name_block | combine({'content': ''}) }}"

@@ -3,3 +3,6 @@
 
 # Hours for which alerts about stopped nodes are silent, if nobody starts these before.
 minio_stop_hours: 24
+
+# Seconds that start.yml waits for hosts that are still booting. Then it starts the others.
+minio_start_timeout: 300

@@ -3,6 +3,7 @@
   no_log: true
   run_once: true # noqa: run-once[task] one cluster for all hosts
   ignore_unreachable: true
+  any_errors_fatal: false
   module_defaults:
     ansible.builtin.uri:
       url: "{{ __minio_scheme }}://127.0.0.1:{{ minio_prometheus_alertmanager_port }}/api/v2/silences"
@@ -15,7 +16,7 @@
       ansible.builtin.uri:
         use_proxy: false
       delegate_to: "{{ __minio_power_monitor }}"
-      loop: "{{ __minio_monitors }}"
+      loop: "{{ __minio_monitors | reject('in', __minio_down) }}"
       loop_control:
         loop_var: __minio_power_monitor
         label: "{{ __minio_power_monitor }}"
@@ -32,7 +33,7 @@
         use_proxy: false
       delegate_to: "{{ __minio_power_silence.monitor }}"
       loop: >-
-        {{ __minio_power_silences.results | oracle1.minio.silences(minio_cluster_name, __minio_power_round, __minio_power_whole, __minio_power_silent_hours) }}
+        {{ __minio_power_silences.results | default([]) | oracle1.minio.silences(minio_cluster_name, __minio_power_round, __minio_power_whole, __minio_power_silent_hours) }}
       loop_control:
         loop_var: __minio_power_silence
         label: "{{ __minio_power_silence.monitor }}"

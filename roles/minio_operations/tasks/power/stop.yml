@@ -5,9 +5,7 @@
     tasks_from: node
   vars:
     __minio_server_action: spared
-    # Who is down already is.
-    __minio_server_round:
-      nodes: "{{ [] if __minio_power_whole or not hostvars[__minio_power_round[0]].__minio_power_state.running else __minio_power_round }}"
+    __minio_server_round: {nodes: "{{ __minio_power_guarded }}"}
 
 - name: power | stop | Silence the alerts
   ansible.builtin.include_tasks: power/silences.yml
@@ -20,8 +18,18 @@
     name: oracle1.minio.minio_lb
     tasks_from: drain
   vars:
-    minio_lb_drained: "{{ __minio_power_drained | union([] if __minio_power_whole else ansible_play_hosts_all[:__minio_power_index] + __minio_power_round) }}"
+    minio_lb_drained: "{{ __minio_power_drained | union([] if __minio_power_whole else ansible_play_hosts[:__minio_power_index] + __minio_power_round) }}"
     __minio_lb_stopped: "{{ __minio_power_whole }}"
+
+# Draining may have taken a minute.
+- name: power | stop | Check again that the cluster can do without this node
+  ansible.builtin.include_role:
+    name: oracle1.minio.minio_server
+    tasks_from: node
+  vars:
+    __minio_server_action: spared
+    __minio_server_again: true
+    __minio_server_round: {nodes: "{{ __minio_power_guarded }}"}
 
 - name: power | stop | Stop the servers, also at a boot, and let preflight know
   oracle1.minio.host:

@@ -1,0 +1,113 @@
+"""verify.yml and drift.yml name what was changed by hand, and a full system disk fails no upload."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+
+from changes import MACHINES, VIP, holders, inventory, succeeds
+from conftest import GROUPS, LAB, play, ssh, wait_until
+
+
+@contextlib.contextmanager
+def by_hand(host, change, undo):
+    assert ssh(host, "sh", "-c", change).returncode == 0
+    try:
+        yield
+    finally:
+        ssh(host, "sh", "-c", undo)
+
+
+def failures():
+    """The failed rows of the table that verify.yml shows."""
+    run = play("verify", "-e", "minio_verify_repair_timeout=0")
+    assert run.status != 0
+    return "\n".join(
+        row for row in run.result("Show the result")["msg"].splitlines() if "FAILED" in row
+    )
+
+
+def test_verify_names_a_drained_node():
+    mark = "/etc/nginx/minio_lb_drained/minio2"
+    with by_hand("minio3", f"touch {mark}", f"rm {mark}"):
+        assert "minio3 sends no requests to minio2" in failures()
+
+
+def test_verify_names_a_second_holder_of_the_vip():
+    with by_hand("util4", f"ip address add {VIP}/32 dev eth0", f"ip address del {VIP}/32 dev eth0"):
+        assert f"{holders()[0]} holds the VIP, and so does" in failures()
+
+
+def test_verify_names_a_wrong_address_and_the_broken_link():
+    right, wrong = LAB["minio2"]["ansible_host"], LAB["util4"]["ansible_host"]
+    swap = "sed 's/^{} /{} /' /etc/hosts > /tmp/hosts && cat /tmp/hosts > /etc/hosts && systemctl restart minio"
+    with by_hand("minio1", swap.format(right, wrong), swap.format(wrong, right)):
+        found = failures()
+    MACHINES.wait_whole()
+    assert f"minio1 resolves minio2 to {wrong}" in found
+    assert "minio1:9001 does not reach minio2:9001" in found or "minio2 is offline" in found
+
+
+def test_parity_cannot_be_changed_by_hand(cluster):
+    cluster.mc("admin", "config", "set", "oracle1", "storage_class", "standard=EC:0", ok=False)
+    info = json.loads(cluster.mc("admin", "info", "oracle1").stdout)["info"]
+    cluster.mc("admin", "config", "reset", "oracle1", "storage_class", ok=False)
+    assert info["backend"]["standardSCParity"] == 1
+
+
+def test_drift_names_the_object_and_the_difference(tmp_path):
+    mark, unit = "/etc/nginx/minio_lb_drained/minio2", "/etc/systemd/system/minio-lb-hold.service"
+    with by_hand(
+        "minio1",
+        f"touch {mark}; sed -i s/=10$/=11/ {unit}",
+        f"rm {mark}; sed -i s/=11$/=10/ {unit}",
+    ):
+        play("drift", "--check", "--diff", "--tags", "lb", ORACLE1_MINIO_DRIFT_DIR=str(tmp_path))
+    found = json.loads((tmp_path / "drift.json").read_text())["drift"]
+    differences = {entry["object"]: entry["differences"] for entry in found}
+    assert differences["load balancer"]["drained"] == {"before": ["minio2"], "after": []}
+    assert differences[unit]["missing lines"]["after"] == ["TimeoutStopSec=10"]
+
+
+def test_another_order_of_the_hosts_is_the_same_cluster(tmp_path):
+    reversed_groups = {group: hosts[::-1] for group, hosts in GROUPS.items()}
+    assert succeeds("site", inventories=inventory(tmp_path, **reversed_groups)).changed() == []
+
+
+def test_access_log_has_a_size_limit(s3):
+    log = "/var/log/nginx/minio_access.log"
+    (holder,) = holders()
+    ssh(holder, "truncate", "--size=300M", log)
+    wait_until(
+        "the log is rotated", lambda: ssh(holder, "test", "-e", f"{log}.full").returncode == 0
+    )
+    wait_until("nginx writes a new log", lambda: ssh(holder, "test", "-e", log).returncode == 0)
+    ssh(holder, "rm", f"{log}.full")
+
+
+def test_full_system_disk_fails_no_upload_while_a_node_is_drained(s3, bucket):
+    bodies, mark = "/var/lib/nginx", "/etc/nginx/minio_lb_drained/minio2"
+    fill = f"mount -t tmpfs -o size=64k full {bodies} && systemctl restart nginx && touch {mark}"
+    with by_hand("minio1", fill, f"rm {mark}; umount {bodies}; systemctl restart nginx"):
+        wait_until(
+            "nginx knows",
+            lambda: ssh("minio1", "test", "-e", "/run/nginx_minio_disk_full").returncode == 0,
+        )
+        s3.put_object(Bucket=bucket, Key="large", Body=bytes(5_000_000))
+
+
+def test_drive_that_is_not_mounted_is_reported_as_that():
+    node, drive = "minio3", "/mnt/minio/drive1"
+    unit = "mnt-minio-drive1.mount"
+    unmount = f"systemctl stop minio && umount {drive} && systemctl mask --runtime {unit} && systemctl start --no-block minio"
+    mount = f"systemctl stop minio; systemctl unmask --runtime {unit}; mount {drive}; systemctl start minio"
+    with by_hand(node, unmount, mount):
+        wait_until(
+            "the log names the cause",
+            lambda: (
+                f"{drive} is not mounted"
+                in ssh(node, "journalctl", "-u", "minio", "--since", "-60s").stdout
+            ),
+            30,
+        )
+    MACHINES.wait_whole()

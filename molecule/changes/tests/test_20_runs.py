@@ -1,0 +1,54 @@
+"""Two runs meet, and a second node fails during maintenance."""
+
+from __future__ import annotations
+
+import os
+import signal
+import subprocess
+
+from changes import MACHINES, succeeds
+from conftest import ROOT, command, environment, play, ssh, wait_until
+
+
+def test_second_run_names_the_first_and_the_lock_of_a_killed_run_ends(tmp_path):
+    (tmp_path / "slow.yml").write_text(
+        "- ansible.builtin.command: sh -c 'touch /tmp/slow; sleep 300'\n"
+    )
+    first = subprocess.Popen(
+        command("restart", "-e", f"minio_server_maintenance_tasks={tmp_path}/slow.yml"),
+        cwd=ROOT,
+        env=environment(),
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.DEVNULL,
+        start_new_session=True,
+    )
+    try:
+        wait_until(
+            "the first run works", lambda: ssh("minio1", "rm", "/tmp/slow").returncode == 0, 300
+        )
+        second = play("stop", "--limit", "minio3", "-e", "minio_lock_timeout=1")
+        assert second.status != 0 and second.changed() == []
+        assert "Another run is changing this cluster: restart.yml, started by root@" in second.text
+        succeeds("configure", "--check", "-e", "minio_lock_timeout=1")
+    finally:
+        os.killpg(first.pid, signal.SIGKILL)
+        first.wait()
+    assert "sends no requests to minio1" in play("verify").text
+    succeeds("deploy", "--tags", "lb")
+
+
+def test_host_is_not_rebooted_after_a_second_node_has_failed(tmp_path):
+    (tmp_path / "fail.yml").write_text(
+        "- ansible.builtin.command: systemctl stop minio\n  delegate_to: minio3\n"
+    )
+    before = ssh("minio1", "systemctl", "show", "minio", "-p", "InvocationID").stdout
+    run = play(
+        "restart",
+        *("-e", f"minio_server_maintenance_tasks={tmp_path}/fail.yml"),
+        *("-e", "minio_server_reboot=true", "-e", "__minio_server_guard_timeout=5"),
+    )
+    after = ssh("minio1", "systemctl", "show", "minio", "-p", "InvocationID").stdout
+    succeeds("deploy")
+    MACHINES.wait_whole()
+    assert run.status != 0 and "restarting minio1 would lose write quorum" in run.text
+    assert after == before

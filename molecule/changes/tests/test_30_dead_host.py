@@ -1,0 +1,84 @@
+"""With a host down, each playbook works, or refuses before it changes anything and names the way out."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from changes import MACHINES, clients, succeeds, switched_off
+from conftest import play, ssh
+
+DEAD = "minio3"
+LIMITS = pytest.mark.parametrize("limit", [(), ("--limit", f"!{DEAD}")], ids=["all", "limit"])
+NEW = json.dumps({"minio_server_settings": {"MINIO_SITE_NAME": "after-the-outage"}})
+
+
+@pytest.fixture(scope="class")
+def dead():
+    MACHINES.wait_whole()
+    with switched_off(DEAD):
+        yield
+
+
+@pytest.mark.usefixtures("dead")
+class TestWhileAHostIsDead:
+    @LIMITS
+    @pytest.mark.parametrize("playbook", ["site", "configure", "monitoring", "rotate_credentials"])
+    def test_playbook_works_and_says_what_is_pending(self, playbook, limit):
+        with clients():
+            run = play(playbook, *limit)
+        assert f"Pending: {DEAD} is down" in run.text, run.text[-3000:]
+        failed = {
+            line.split(" | ", 1)[1]
+            for line in run.text.splitlines()
+            if line.startswith("FAILED ") and f"FAILED {DEAD}" not in line
+        }
+        assert all("members |" in task or "verify |" in task for task in failed), failed
+        # The host has no change to wait for, so the others have none either.
+        assert run.changed() == []
+
+    @LIMITS
+    def test_diagnosis_works(self, limit, tmp_path):
+        succeeds("diagnose", *limit, "-e", f"minio_diagnose_path={tmp_path}/made.tar.gz")
+        assert (tmp_path / "made.tar.gz").exists()
+
+    @pytest.mark.parametrize(
+        "playbook",
+        "restart upgrade rotate_ca backup expand decommission rebalance remove_pool".split(),
+    )
+    def test_playbook_that_needs_all_hosts_refuses(self, playbook):
+        run = play(playbook)
+        assert run.status != 0 and run.changed() == []
+        assert f"{DEAD} cannot be used" in run.text and "replace_node.yml" in run.text
+
+    @pytest.mark.parametrize("playbook", ["restart", "rotate_ca"])
+    def test_limit_does_not_get_around_that(self, playbook):
+        run = play(playbook, "--limit", f"!{DEAD}")
+        assert run.status != 0 and run.changed() == [] and DEAD in run.text
+
+    def test_new_root_password_is_refused(self):
+        run = play("rotate_credentials", "-e", '{"minio_secret_generations": {"root": 2}}')
+        assert run.status != 0 and run.changed() == []
+        assert "MINIO_ROOT_PASSWORD" in run.text and "minio_server_allow_down" in run.text
+
+    @LIMITS
+    def test_cluster_stops_and_starts(self, limit, s3):
+        options = (*limit, "-e", "minio_server_allow_outage=true", "-e", "minio_start_timeout=5")
+        run = play("stop", *options)
+        assert f"Pending: {DEAD} is down" in run.text, run.text[-3000:]
+        for node in ("minio1", "minio2"):
+            assert ssh(node, "systemctl", "is-active", "minio").stdout.strip() == "inactive"
+        run = play("start", *options)
+        assert f"Pending: {DEAD} is down" in run.text, run.text[-3000:]
+        s3.put_object(Bucket="oracle1-cache", Key="started", Body=b"x")
+
+    def test_new_setting_waits(self):
+        assert "Pending: minio1 gets /etc/default/minio" in play("deploy", "-e", NEW).text
+
+
+def test_next_run_completes_the_work():
+    MACHINES.wait_whole()
+    with clients():
+        assert "Pending" not in succeeds("site", "-e", NEW).text
+    assert "after-the-outage" in ssh(DEAD, "cat", "/etc/default/minio").stdout
+    succeeds("deploy")

@@ -1,0 +1,106 @@
+"""A host that leaves a group or the inventory is like one that never had the role."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from changes import clients, footprint, holders, inventory, succeeds, switched_off
+from conftest import GROUPS, LAB, NODES, play, secret, ssh, wait_until
+
+BALANCERS = [*GROUPS["minio_lb"], "util4"]
+# The stand-in for Grafana's packages is served on the first monitoring host only.
+NO_GRAFANA = ("--skip-tags", "grafana")
+
+
+def test_load_balancer_that_leaves_the_inventory_is_as_before(tmp_path):
+    before = footprint("util4")
+    with clients():
+        succeeds("site", inventories=inventory(tmp_path, minio_lb=BALANCERS))
+        assert "minio-lb-address.service" in footprint("util4")
+        succeeds("site", inventories=inventory(tmp_path))
+    assert footprint("util4") == before and len(holders()) == 1
+    assert "util4" not in ssh("minio1", "cat", "/etc/oracle1-minio-members.json").stdout
+
+
+def test_host_that_left_while_it_was_down_is_named_until_it_is_cleaned(tmp_path):
+    before = footprint("util4")
+    succeeds("deploy", "--tags", "lb", inventories=inventory(tmp_path, minio_lb=BALANCERS))
+    with switched_off("util4"):
+        said = succeeds("deploy", "--tags", "lb", inventories=inventory(tmp_path)).text
+        assert "still has nginx and the VIP" in said and "minio-lb-address" in said
+    assert "Pending" not in succeeds("site", inventories=inventory(tmp_path)).text
+    assert footprint("util4") == before
+
+
+def test_monitoring_moves_with_its_history(tmp_path):
+    samples = "/var/lib/prometheus/metrics2"
+    moved = inventory(tmp_path, minio_monitoring=["util4"])
+    succeeds("site", *NO_GRAFANA, inventories=moved)
+    assert footprint("minio3") == footprint("minio2")
+    # The steps of docs/hosts_change.md.
+    archive = ssh("minio3", "sh", "-c", f"tar -C {samples} -cz . | base64").stdout
+    unpack = (
+        f"systemctl stop prometheus && find {samples} -mindepth 1 -delete && base64 -d | tar -C {samples} -xz"
+        " && systemctl start prometheus"
+    )
+    assert ssh("util4", "sh", "-c", unpack, stdin=archive).returncode == 0
+    query = "https://127.0.0.1:9090/api/v1/label/instance/values?match[]=prometheus_build_info"
+    ask = ("curl", "-gsk", "-u", f"oracle1:{secret('prometheus')}", query)
+    wait_until(
+        "the new Prometheus has the old one's samples",
+        lambda: '"minio3' in ssh("util4", *ask).stdout,
+    )
+    succeeds("site", inventories=inventory(tmp_path))
+    assert "prometheus.service" in footprint("minio3") and footprint("util4") == set()
+
+
+def test_empty_monitoring_group_stops_every_exporter(tmp_path):
+    before = footprint("minio3")
+    succeeds("site", inventories=inventory(tmp_path, minio_monitoring=[]))
+    assert [
+        item
+        for node in NODES
+        for item in footprint(node)
+        if "prometheus" in item or "grafana" in item
+    ] == []
+    succeeds("site")
+    assert footprint("minio3") == before
+
+
+@pytest.mark.parametrize(
+    ("switch", "gone"),
+    [
+        ({"minio_lb_address": ""}, {"minio-lb-address.service", "minio-lb-clients.service"}),
+        ({"minio_watchdog_enabled": False}, {"minio-watchdog.service", ":9146"}),
+        ({"minio_firewall": "none"}, {"minio-firewall.service", "table inet oracle1_minio"}),
+        ({"minio_server_auto_heal": False, "minio_server_scrub_days": 0}, {"minio-healer.service"}),
+    ],
+    ids=lambda value: next(iter(value)) if isinstance(value, dict) else "",
+)
+def test_switch_that_goes_off_undoes_its_effect(switch, gone):
+    before = footprint("minio2")
+    succeeds("deploy", "-e", json.dumps(switch))
+    assert footprint("minio2") == before - gone and gone <= before
+    succeeds("deploy")
+    assert footprint("minio2") == before
+
+
+def test_block_in_the_hosts_file_goes_once_the_names_resolve_without_it():
+    off = ("--tags", "server", "-e", '{"minio_server_manage_hosts_file": false}')
+    assert "only through the collection's block" in succeeds("deploy", *off).text
+    lines = "".join(f"{LAB[node]['ansible_host']} {node}\n" for node in NODES)
+    ssh("minio1", "tee", "-a", "/etc/hosts", stdin=lines)
+    succeeds("deploy", *off)
+    assert "MinIO nodes of" not in ssh("minio1", "cat", "/etc/hosts").stdout
+    assert "MinIO nodes of" in ssh("minio2", "cat", "/etc/hosts").stdout
+
+
+def test_node_gets_another_name(tmp_path, s3):
+    s3.put_object(Bucket="oracle1-cache", Key="renamed", Body=b"kept")
+    renamed = inventory(tmp_path, renamed={"minio2": "store2"})
+    refused = play("site", inventories=renamed)
+    assert "renames minio2 to store2" in refused.text and refused.changed() == []
+    succeeds("site", "-e", "minio_server_allow_outage=true", inventories=renamed)
+    assert succeeds("site", inventories=renamed).changed() == []
+    assert s3.get_object(Bucket="oracle1-cache", Key="renamed")["Body"].read() == b"kept"

@@ -1,0 +1,44 @@
+"""One host that leaves and one that is dead. The scenario `changes` has the other cases."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from changes import MACHINES, clients, footprint, holders, inventory, succeeds, switched_off
+from conftest import GROUPS, play, ssh
+
+
+def test_site_does_what_is_safe_while_a_host_is_dead(s3):
+    MACHINES.wait_whole()
+    wanted = {
+        "minio_configure_manifest_more": {"buckets": [{"name": "made-without-minio2"}]},
+        "minio_server_settings": {"MINIO_SITE_NAME": "elsewhere"},
+    }
+    before = ssh("minio1", "systemctl", "show", "minio", "-p", "MainPID").stdout
+    with switched_off("minio2"):
+        run = play("site", "--skip-tags", "monitoring", "-e", json.dumps(wanted))
+        assert run.status != 0 and "health: minio2: not reached" in run.text, run.text[-3000:]
+        assert "Pending: minio2 is down" in run.text
+        assert "Pending: minio1 gets /etc/default/minio" in run.text
+        s3.head_bucket(Bucket="made-without-minio2")
+        assert ssh("minio1", "systemctl", "show", "minio", "-p", "MainPID").stdout == before
+        assert "elsewhere" not in ssh("minio1", "cat", "/etc/default/minio").stdout
+    MACHINES.wait_whole()
+    s3.delete_bucket(Bucket="made-without-minio2")
+
+
+def test_load_balancer_that_leaves_the_group_gives_up_the_vip(tmp_path):
+    (holder,) = holders()
+    others = [host for host in GROUPS["minio_lb"] if host != holder]
+    with clients():
+        succeeds("deploy", "--tags", "lb", inventories=inventory(tmp_path, minio_lb=others))
+    assert len(holders()) == 1 and holder not in holders()
+    assert [item for item in footprint(holder) if "nginx" in item or "minio-lb" in item] == []
+
+
+@pytest.mark.nightly
+def test_load_balancer_joins_again():
+    with clients():
+        succeeds("site")
+    assert len(holders()) == 1

@@ -1,0 +1,16 @@
+---
+# Part of playbooks that work while a host is down: say what waits for that host.
+- name: Show what is pending
+  hosts: "{{ '!all' if __minio_is_part is defined else 'minio_server:minio_lb:minio_monitoring' }}"
+  strategy: linear
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Show what is pending
+      ansible.builtin.debug:
+        msg: "{{ __minio_pending }}"
+      vars:
+        __minio_pending: "{{ __minio_run | oracle1.minio.members_waiting(hostvars) if __minio_run is defined else [] }}"
+      run_once: true # noqa: run-once[task] one cluster for all hosts
+      when: __minio_pending | length > 0
+      tags: [always]

@@ -1,0 +1,66 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a host is in its cluster: its record of the members, and the parts that it runs.
+
+Standard library only.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+from typing import Any
+
+from . import host, programs
+from .running_servers import expand
+
+RECORD = "/etc/oracle1-minio-members.json"
+UNITS = programs.UNITS
+_HOST = re.compile(r"^https?://\[?(.*?)\]?(?::\d+)?/")
+
+
+def found() -> dict[str, Any]:
+    """The module member_info describes the keys."""
+    pools = host.pools(
+        host.read_text("/etc/default/minio"), host.read_text("/etc/minio/config.yml")
+    )
+    ours = programs.is_ours("minio")
+    return {
+        "record": record(),
+        "written": os.stat(RECORD).st_mtime if os.path.exists(RECORD) else 0,
+        "nodes": nodes(pools) if ours else [],
+        "installed": ours and bool(pools),
+        "parts": parts(),
+    }
+
+
+def record() -> dict[str, Any]:
+    try:
+        return dict(json.loads(host.read_text(RECORD)))
+    except (TypeError, ValueError):
+        return {}
+
+
+def nodes(pools: list[list[str]]) -> list[str]:
+    """The host names in a volume list, in its order."""
+    matches = (_HOST.match(drive) for pool in pools for item in pool for drive in expand(item))
+    return list(dict.fromkeys(match[1] for match in matches if match))
+
+
+def parts() -> list[str]:
+    runs = {
+        "load_balancer": programs.is_ours("nginx"),
+        "watchdog": os.path.exists(f"{UNITS}/minio-watchdog.service"),
+        "monitoring": _is_enabled("prometheus"),
+        "exporter": _is_enabled("prometheus-node-exporter"),
+        "server": _is_enabled("minio") or os.path.exists(f"{UNITS}/minio-healer.service"),
+    }
+    return [part for part, there in runs.items() if there]
+
+
+def _is_enabled(name: str) -> bool:
+    return programs.is_ours(name) and os.path.lexists(
+        f"{UNITS}/multi-user.target.wants/{name}.service"
+    )

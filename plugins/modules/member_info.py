@@ -1,0 +1,68 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: member_info
+short_description: Read a host's place in its cluster
+version_added: 1.2.0
+description:
+  - Internal to the roles of this collection.
+  - Changes nothing. Needs root, and nothing but Python's standard library on the host.
+author: The oracle1.minio maintainers (@oracle1)
+attributes:
+  check_mode:
+    support: full
+    description: Can run in check mode. It changes nothing.
+  diff_mode:
+    support: none
+    description: There is nothing to compare.
+"""
+
+EXAMPLES = r"""
+- name: Read the host's place in the cluster
+  oracle1.minio.member_info:
+  become: true
+  register: seen
+"""
+
+RETURN = r"""
+member:
+  description: What was found.
+  returned: always
+  type: dict
+  contains:
+    record:
+      description: The cluster's members as the last run recorded them here. Empty without a record.
+      type: dict
+    written:
+      description: When the record was written, in seconds since 1970.
+      type: float
+    nodes:
+      description: The nodes in the order of this host's volume list.
+      type: list
+      elements: str
+    installed:
+      description: Whether this collection has configured a MinIO server here.
+      type: bool
+    parts:
+      description: Which of V(load_balancer), V(watchdog), V(monitoring), V(exporter) and V(server)
+        the host runs.
+      type: list
+      elements: str
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ansible_collections.oracle1.minio.plugins.module_utils._node import membership
+
+
+def main() -> None:
+    module = AnsibleModule(argument_spec={}, supports_check_mode=True)
+    module.exit_json(changed=False, member=membership.found())
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,214 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The cluster that exists, against the inventory: which hosts are down, leave or are renamed.
+
+Pure functions, no I/O.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from typing import Any
+
+from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
+
+from ._addresses import peer_address
+
+Facts = Mapping[str, Any]
+
+GROUPS = ("minio_server", "minio_lb", "minio_monitoring")
+# In the order in which a host gives them up: the VIP first. `host` is certificate and firewall.
+PARTS = {
+    "load_balancer": (
+        "nginx and the VIP",
+        "minio-lb-address minio-lb-clients minio-lb.socket nginx",
+    ),
+    "watchdog": ("the watchdog", "minio-watchdog"),
+    "monitoring": ("the monitoring", "prometheus prometheus-alertmanager grafana-server"),
+    "exporter": ("the node exporter", "oracle1-minio-collect.timer prometheus-node-exporter"),
+    "server": ("MinIO", "minio minio-healer"),
+    "host": ("the firewall", "minio-firewall"),
+}
+# The host answers, and refuses the login or sudo.
+_REFUSED = re.compile("privilege escalation|Permission denied|Host key|password", re.IGNORECASE)
+_SUDO = (
+    "sudo did not ask for the password as Ansible expects. Ubuntu 25.10 and later have another "
+    "sudo, which ansible-core before 2.21 does not understand: set ansible_become_exe to sudo.ws "
+    "for such hosts. On a busy host, a longer timeout in ansible.cfg helps"
+)
+_CONNECT = "Check ansible_host and ansible_user, and whether ssh connects from this computer"
+
+
+def survey(
+    in_play: Sequence[str],
+    hostvars: Mapping[str, Facts],
+    groups: Mapping[str, Sequence[str]],
+    outside: Iterable[Facts] = (),
+    cluster: str = "",
+    needs: str = "all",
+    survives: int = 0,
+    forget: Collection[str] | str = (),
+) -> dict[str, Any]:
+    """What a run must know before it changes anything.
+
+    `in_play`: hosts with a result of member_info in `__minio_member`.
+    `outside`: the results for the hosts that --limit leaves out, each with `__minio_outsider`.
+    `needs`: `all` hosts of the play, a `quorum` of nodes, `any` host, or only the `api`.
+    `survives`: how many nodes may be down.
+    `forget`: former members that are gone for good.
+
+    Returns `problems`; `down`, the hosts that do not answer; `frozen`, whether the servers must
+    stay as they are; `order`, the nodes as in the volume list; `renamed`, former names by today's;
+    `members` and `leaving`, by host its `address` and `parts`.
+    """
+    results = {name: hostvars[name]["__minio_member"] for name in in_play}
+    results |= {result["__minio_outsider"]: result for result in outside}
+    seen = {name: result["member"] for name, result in results.items() if "member" in result}
+    down = [name for name in results if name not in seen]
+    nodes = list(groups.get("minio_server") or [])
+    down_nodes = [name for name in down if name in nodes]
+    members = {
+        name: {"address": peer_address(hostvars[name], True), "parts": _parts(name, groups)}
+        for name in sorted({name for group in GROUPS for name in groups.get(group) or []})
+    }
+    # Another cluster's host is preflight's business, and gives up nothing.
+    ours = {
+        name: one for name, one in seen.items() if one["record"].get("cluster", cluster) == cluster
+    }
+    listed = [one["nodes"] for one in ours.values() if one["nodes"]]
+    # While a pool is added or removed the lists differ, and the longest has all nodes.
+    order = max(listed, key=lambda names: (len(names), listed.count(names)), default=[])
+    renamed = _renamed(ours, members)
+    today = {old: new for new, old in renamed.items()}
+    gone = forget.split(",") if isinstance(forget, str) else forget
+    installed = any(one["installed"] for one in seen.values())
+    continues = needs == "any" or (needs == "quorum" and installed and len(down_nodes) <= survives)
+    return {
+        "problems": [
+            _unusable(name, str(results[name].get("msg", "")).strip(), installed, needs)
+            for name in down
+            if name in in_play and needs != "api"
+            if not continues
+            or not seen.keys() & in_play
+            or _REFUSED.search(str(results[name].get("msg")))
+        ],
+        "down": down,
+        "frozen": needs != "all" and installed and bool(down_nodes),
+        "order": list(dict.fromkeys(today.get(name, name) for name in order)),
+        "renamed": renamed,
+        "members": members,
+        "leaving": _leaving(
+            ours, members, {*gone, *today, *(set().union(*listed) - members.keys())}
+        ),
+    }
+
+
+def _parts(name: str, groups: Mapping[str, Sequence[str]]) -> list[str]:
+    server, balancer, monitor = (name in (groups.get(group) or []) for group in GROUPS)
+    wanted = {
+        "load_balancer": balancer,
+        "watchdog": server or balancer,
+        "monitoring": monitor,
+        "exporter": bool(groups.get("minio_monitoring")),
+        "server": server,
+        "host": True,
+    }
+    return [part for part in PARTS if wanted[part]]
+
+
+def _renamed(seen: Mapping[str, Facts], members: Collection[str]) -> dict[str, str]:
+    """A host's record has the name that it had. A name that is still in use is no former one."""
+    found = {}
+    for name, one in seen.items():
+        record = one["record"]
+        former = record.get("host", name) if record.get("host") != name else record.get("formerly")
+        if former and former not in members:
+            found[name] = former
+    return found
+
+
+def _leaving(
+    seen: Mapping[str, Facts], members: Mapping[str, Facts], spared: Collection[str]
+) -> dict[str, dict[str, Any]]:
+    """What hosts run and should not: by their own word, else by the newest record."""
+    newest: Facts = max(seen.values(), key=lambda one: one["written"], default={})
+    runs = dict(newest.get("record", {}).get("members", {}))
+    runs |= {name: {**members[name], "parts": one["parts"]} for name, one in seen.items()}
+    addresses = {member["address"] for member in members.values()}
+    found = {}
+    for name, has in runs.items():
+        stays = name in members
+        # A node leaves by remove_pool.yml alone, so it is spared while a volume list names it.
+        wanted = [*members[name]["parts"], "server"] if stays else []
+        parts = [part for part in PARTS if part in has["parts"] and part not in wanted]
+        if parts and name not in spared and (stays or has["address"] not in addresses):
+            found[name] = {"address": has["address"], "parts": parts}
+    return found
+
+
+def _unusable(name: str, error: str, installed: bool, needs: str) -> str:
+    if "privilege escalation" in error:
+        return f"{name} cannot be used: {error}. {_SUDO}"
+    way = ""
+    if installed and not _REFUSED.search(error):
+        way = ". If the host is down, bring it back or replace it (replace_node.yml). " + (
+            "Meanwhile site.yml, configure.yml, monitoring.yml and stop.yml work without it"
+            if needs == "all"
+            else "The cluster cannot do without so many nodes; diagnose.yml works"
+        )
+    return f"{name} cannot be used: {error}. {_CONNECT}{way}"
+
+
+def ordered(pools: Any, order: Sequence[str]) -> Any:
+    """The pools with the hosts of each in the cluster's order, if the cluster has them all."""
+    if not order:
+        return pools
+    return [
+        {**pool, "hosts": sorted(pool["hosts"], key=list(order).index)}
+        if set(pool["hosts"]) <= set(order)
+        else pool
+        for pool in pools
+    ]
+
+
+def record(run: Facts, hostvars: Mapping[str, Facts], host: str, cluster: str) -> dict[str, Any]:
+    """What a host records: the members, with the parts that they have not given up yet."""
+    members = {name: dict(member) for name, member in run["members"].items()}
+    for name, left in _pending(run, hostvars).items():
+        parts = {*members.get(name, left)["parts"], *left["parts"]}
+        members[name] = {**members.get(name, left), "parts": [one for one in PARTS if one in parts]}
+    return {
+        "cluster": cluster,
+        "host": host,
+        "formerly": run["renamed"].get(host, ""),
+        "members": members,
+    }
+
+
+def _pending(run: Facts, hostvars: Mapping[str, Facts]) -> dict[str, Facts]:
+    return {
+        name: left
+        for name, left in run["leaving"].items()
+        if not (name in hostvars and hostvars[name].get("__minio_has_left"))
+    }
+
+
+def waiting(run: Facts, hostvars: Mapping[str, Facts]) -> list[str]:
+    """What a later run must do, one line for each host."""
+    lines = [
+        f"Pending: {name} is down, and has none of this run's changes. Run this playbook again "
+        "when the host is back."
+        for name in run["down"]
+    ]
+    for name, left in _pending(run, hostvars).items():
+        what, units = zip(*(PARTS[part] for part in left["parts"]))
+        line = (
+            f"Pending: {name} ({left['address']}) was not reached, and still has {join(what)}. Run "
+            "site.yml when it answers, or on that host: for unit in "
+            f"{' '.join(units)}; do systemctl disable --now $unit; done"
+        )
+        forget = f". If it is gone for good, run site.yml once with -e minio_forget_hosts={name}"
+        lines.append(line if name in run["members"] else line + forget)
+    return lines

@@ -1,0 +1,13 @@
+---
+# The package and the database stay: people may have dashboards of their own there.
+- name: leave | Check whether this role installed Grafana
+  ansible.builtin.stat:
+    path: "{{ __minio_grafana_password_file }}"
+    get_checksum: false
+  register: __minio_grafana_mark
+
+- name: leave | Remove the data source, and stop a Grafana that is ours
+  oracle1.minio.host:
+    files:
+      - {path: "{{ __minio_grafana_sources }}", state: absent}
+    units: "{{ [{'name': 'grafana-server.service', 'state': 'stopped'}] if __minio_grafana_mark.stat.exists else [] }}"

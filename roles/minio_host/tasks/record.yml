@@ -1,0 +1,7 @@
+---
+- name: record | Record the cluster's members
+  oracle1.minio.host:
+    owner: root
+    group: root
+    files:
+      - {path: "{{ __minio_host_record_file }}", content: "{{ (__minio_host_record | to_nice_json ~ '\n') | string }}"}

@@ -1,0 +1,18 @@
+---
+# On two nodes, so that any two runs meet on one of them, whichever host is down. In the same order everywhere, so that no run waits in a circle.
+- name: lock | Take the run lock
+  oracle1.minio.run_lock:
+    path: /run/oracle1-minio/{{ minio_cluster_name }}.lock
+    timeout: "{{ minio_lock_timeout }}"
+  become: true
+  delegate_to: "{{ __minio_preflight_holder }}"
+  loop: "{{ (__minio_pools[0].hosts | sort | reject('in', __minio_down) | list)[:2] }}"
+  loop_control:
+    loop_var: __minio_preflight_holder
+    label: "{{ __minio_preflight_holder }}"
+  register: __minio_locked
+  run_once: true # noqa: run-once[task] one cluster for all hosts
+  when:
+    - minio_lock | bool
+    # A refusal on the first node is enough.
+    - __minio_locked | default({}) is not failed

@@ -1,0 +1,21 @@
+---
+# Instead of prepare.yml while a node is down. A server that restarted with new files could not join the others.
+- name: foresee | Read mounts, devices, authorities and releases
+  ansible.builtin.import_tasks: facts.yml
+  vars:
+    __minio_server_known: "{{ __minio_server_read }}"
+
+- name: foresee | Compare the server's files with the inventory
+  oracle1.minio.host:
+    owner: root
+    group: root
+    files: "{{ __minio_server_files | rejectattr('path', 'eq', __minio_server_name_block.path) }}"
+  check_mode: true
+  changed_when: false
+  register: __minio_server_deferred
+
+- name: foresee | Show which files wait
+  ansible.builtin.debug:
+    msg: >-
+      Pending: {{ inventory_hostname }} gets {{ __minio_server_deferred.paths | join(', ') }} and a rolling restart when all nodes are back.
+  when: __minio_server_deferred.paths | length > 0

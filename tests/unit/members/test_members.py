@@ -1,0 +1,168 @@
+"""Which hosts are down, leave or are renamed, from what the hosts say of themselves."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.oracle1.minio.plugins.module_utils._node import membership
+from ansible_collections.oracle1.minio.plugins.plugin_utils import _members as members
+
+NODES = ["minio1", "minio2", "minio3"]
+GROUPS = {"minio_server": NODES, "minio_lb": NODES, "minio_monitoring": ["minio3"]}
+DEAD = {"unreachable": True, "msg": "No route to host"}
+ADDRESSES = {"minio1": 11, "minio2": 12, "store2": 12, "minio3": 13, "lb1": 21, "edge1": 21}
+
+
+def variables(name):
+    return {"inventory_hostname": name, "ansible_host": f"192.0.2.{ADDRESSES[name]}"}
+
+
+def installed(groups):
+    """What each host answers after a run with these groups."""
+    names = {name for hosts in groups.values() for name in hosts}
+    bare = {"record": {}, "written": 0, "nodes": [], "installed": False, "parts": []}
+    run = survey(groups, dict.fromkeys(names, {"member": bare}))
+    return {
+        name: {
+            "member": {
+                "record": members.record(run, {}, name, "prod"),
+                "written": 1,
+                "nodes": groups["minio_server"] if name in groups["minio_server"] else [],
+                "installed": name in groups["minio_server"],
+                "parts": run["members"][name]["parts"][:-1],
+            }
+        }
+        for name in names
+    }
+
+
+def survey(groups, answers, **options):
+    names = sorted({name for hosts in groups.values() for name in hosts})
+    hostvars = {name: {**variables(name), "__minio_member": answers[name]} for name in names}
+    return members.survey(names, hostvars, groups, cluster="prod", **{"survives": 1, **options})
+
+
+def leaving(run):
+    return {name: left["parts"] for name, left in run["leaving"].items()}
+
+
+@pytest.mark.parametrize(
+    ("change", "expected"),
+    [
+        ({}, {}),
+        ({"minio_lb": NODES[1:]}, {"minio1": ["load_balancer"]}),
+        ({"minio_monitoring": ["minio1"]}, {"minio3": ["monitoring"]}),
+        (
+            {"minio_monitoring": []},
+            {"minio1": ["exporter"], "minio2": ["exporter"], "minio3": ["monitoring", "exporter"]},
+        ),
+    ],
+)
+def test_host_gives_up_the_parts_of_the_group_that_it_left(change, expected):
+    assert leaving(survey({**GROUPS, **change}, installed(GROUPS))) == expected
+
+
+def test_host_that_left_the_inventory_is_found_in_the_record():
+    answers = installed({**GROUPS, "minio_lb": [*NODES, "lb1"]})
+    run = survey(GROUPS, answers)
+    assert leaving(run) == {"lb1": ["load_balancer", "watchdog", "exporter", "host"]}
+    (line,) = members.waiting(run, {})
+    assert "192.0.2.21" in line and "minio-lb-address" in line and "minio_forget_hosts=lb1" in line
+    assert "lb1" in members.record(run, {}, "minio1", "prod")["members"]
+    done = {"lb1": {"__minio_has_left": True}}
+    assert "lb1" not in members.record(run, done, "minio1", "prod")["members"]
+    assert leaving(survey(GROUPS, answers, forget="lb2,lb1")) == {}
+
+
+def test_dead_host_that_left_a_group_stays_in_the_record():
+    run = survey(
+        {**GROUPS, "minio_lb": NODES[1:]}, {**installed(GROUPS), "minio1": DEAD}, needs="quorum"
+    )
+    assert (
+        "load_balancer" in members.record(run, {}, "minio2", "prod")["members"]["minio1"]["parts"]
+    )
+
+
+def test_node_of_a_volume_list_never_leaves():
+    fewer = {"minio_server": NODES[:2], "minio_lb": NODES[:2], "minio_monitoring": []}
+    assert "minio3" not in leaving(survey(fewer, installed(GROUPS)))
+
+
+def test_renamed_load_balancer_is_not_removed():
+    answers = installed({**GROUPS, "minio_lb": ["lb1"]})
+    assert (
+        leaving(survey({**GROUPS, "minio_lb": ["edge1"]}, {**answers, "edge1": answers["lb1"]}))
+        == {}
+    )
+
+
+def test_host_of_another_cluster_gives_up_nothing():
+    answers = installed(GROUPS)
+    for answer in answers.values():
+        answer["member"]["record"]["cluster"] = "other"
+    assert leaving(survey({**GROUPS, "minio_lb": []}, answers)) == {}
+
+
+@pytest.mark.parametrize(
+    ("needs", "down", "refused"),
+    [
+        ("all", ["minio3"], True),
+        ("quorum", ["minio3"], False),
+        ("quorum", ["minio2", "minio3"], True),
+        ("any", ["minio2", "minio3"], False),
+        ("any", NODES, True),
+        ("api", NODES, False),
+    ],
+)
+def test_playbook_continues_without_hosts_that_it_does_not_need(needs, down, refused):
+    run = survey(GROUPS, {**installed(GROUPS), **dict.fromkeys(down, DEAD)}, needs=needs)
+    assert (run["down"], bool(run["problems"])) == (down, refused)
+    assert run["frozen"] is (needs != "all" and down != NODES)
+
+
+def test_refused_login_is_no_dead_host():
+    denied = {"unreachable": True, "msg": "Permission denied (publickey)"}
+    (problem,) = survey(GROUPS, {**installed(GROUPS), "minio3": denied}, needs="quorum")["problems"]
+    assert "minio3" in problem and "ansible_user" in problem
+
+
+def test_first_installation_needs_every_host():
+    bare = {"member": {"record": {}, "written": 0, "nodes": [], "installed": False, "parts": []}}
+    assert survey(GROUPS, {"minio1": bare, "minio2": bare, "minio3": DEAD}, needs="quorum")[
+        "problems"
+    ]
+
+
+def test_nodes_keep_the_order_of_the_cluster():
+    run = survey({**GROUPS, "minio_server": NODES[::-1]}, installed(GROUPS))
+    pools = [{"hosts": NODES[::-1]}, {"hosts": ["new2", "new1"]}]
+    assert members.ordered(pools, run["order"]) == [{"hosts": NODES}, {"hosts": ["new2", "new1"]}]
+
+
+def test_renamed_node_keeps_its_place_also_after_an_interrupted_run():
+    names = ["store2", "minio1", "minio3"]
+    groups, answers = {**GROUPS, "minio_server": names, "minio_lb": names}, installed(GROUPS)
+    answers["store2"] = answers["minio2"]
+    for _run in range(2):
+        run = survey(groups, answers)
+        assert (run["order"], run["renamed"]) == (
+            ["minio1", "store2", "minio3"],
+            {"store2": "minio2"},
+        )
+        assert leaving(run) == {}
+        answers["store2"]["member"]["record"] = members.record(run, {}, "store2", "prod")
+
+
+@pytest.mark.parametrize(
+    ("pools", "expected"),
+    [
+        ([["https://minio{09...11}:9001/mnt/d{1...2}"]], ["minio09", "minio10", "minio11"]),
+        (
+            [["http://zeus:9001/d", "http://hera:9001/d"], ["http://a{1...2}/d"]],
+            ["zeus", "hera", "a1", "a2"],
+        ),
+        ([["/mnt/d{1...4}"]], []),
+    ],
+)
+def test_order_is_read_from_the_volume_list(pools, expected):
+    assert membership.nodes(pools) == expected
