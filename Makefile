@@ -1,4 +1,4 @@
-# Every target works from a fresh clone: what is missing is installed first (Debian 12/13, Ubuntu 22.04/24.04).
+# Every target works from a fresh clone: what is missing is installed first (Debian 12/13, Ubuntu 24.04).
 PYTHON3 := $(shell command -v /usr/bin/python3 || command -v python3)
 RUN     := PATH="$(CURDIR)/.venv/bin:$$PATH" PYTHONPATH=collections
 SCENARIO ?= default
@@ -36,7 +36,7 @@ integration clients sso upstream arm64: tools
 checker: lab  ## Clients under random faults, judged for linearizability: 2 minutes, and an hour of nightly tests
 	@$(RUN) python tests/run.py binaries $@
 
-molecule: tools  ## One scenario: make molecule SCENARIO=default
+molecule: $(if $(filter images,$(SCENARIO)),lab,tools)  ## One scenario: make molecule SCENARIO=default
 	@$(RUN) python tests/run.py molecule-$(SCENARIO)
 
 resilience: lab  ## What clients notice of faults and maintenance: docs/resilience.md (hours; continues where it stopped)
@@ -66,8 +66,9 @@ docs: venv  ## Build the documentation as a site with search: build/site/README.
 bundle: lab  ## Everything that site.yml needs, in one file, for networks without a way out (ARCH="amd64 arm64")
 	@$(RUN) python lab/bundle.py make build/oracle1-minio.tar $(ARCH)
 
-execution-environment: lab  ## What an image for AWX is built from (docs/awx.md)
-	@$(RUN) python tests/binaries.py $(ARCH) && rm -rf build/artifacts build/execution-environment && mkdir -p build
+execution-environment: lab  ## What an image for AWX is built from (docs/awx.md; ARCH=amd64, RELEASES="further releases")
+	@for release in "" $(RELEASES); do $(RUN) python tests/binaries.py $(or $(ARCH),amd64 arm64) $${release:+minio_release=$$release} || exit 1; done
+	@rm -rf build/artifacts build/execution-environment && mkdir -p build
 	@cp -r ~/.cache/oracle1.minio/artifacts build/ && rm -rf build/artifacts/*/*/.[a-z]*
 	@$(RUN) uvx -q ansible-builder create -f execution-environment.yml -c build/execution-environment --output-filename Dockerfile
 

@@ -1,7 +1,7 @@
 ---
-# The image in which AWX runs these playbooks, with MinIO's binaries inside, so that no job builds them:
+# The image in which AWX runs these playbooks, with MinIO's binaries inside, so that jobs need not build them:
 #   make execution-environment
-#   docker build -t registry.example.com/minio-ee build/execution-environment
+#   docker build -t registry.example.com/minio-ee:1 build/execution-environment
 version: 3
 images:
   base_image:

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What stands in for AWX: its API as far as the collection awx.awx uses it, with what AWX 24.6.1 refuses and hides.
 
-It runs no jobs, but it reads the repository: a project knows the playbooks of its last update, and an inventory asks ansible-inventory.
+It reads the repository: a project knows the playbooks of its last update, and an inventory asks ansible-inventory. Its copy of the
+inventory has the faults of AWX's. `launch` starts a playbook with that copy, as a job is started.
 """
 
 from __future__ import annotations
@@ -13,9 +14,11 @@ import itertools
 import json
 import os
 import re
+import shutil
 import ssl
 import subprocess
 import sys
+import tempfile
 import threading
 from collections import defaultdict
 from pathlib import Path
@@ -25,6 +28,8 @@ from urllib.parse import parse_qsl, urlsplit
 ROOT = Path(__file__).resolve().parent.parent
 TOKEN = "a-token-of-awx"
 ENCRYPTED = "$encrypted$"
+# In the environment of a job.
+JOB = {"JOB_ID": "7", "INVENTORY_ID": "2"}
 # Collections that one list shows together. Approvals are in none: only what has them knows them.
 UNIFIED = {
     "unified_job_templates": (
@@ -42,6 +47,7 @@ UNIQUE = {
     "instance_groups": ("name",),
     "credentials": ("name", "organization", "credential_type"),
     "inventory_sources": ("name", "inventory"),
+    "groups": ("name", "inventory"),
     "schedules": ("name", "unified_job_template"),
     "workflow_job_template_nodes": ("identifier", "workflow_job_template"),
 }
@@ -86,7 +92,7 @@ class Refused(Exception):
 class Awx(http.server.ThreadingHTTPServer):
     """`items` holds what was made, by collection and id; `requests` the methods and paths of all that wrote; `updates` those that fetched.
 
-    `repository` is what Git answers with, None when it does not; `hosts` what an inventory had at its last update.
+    `repository` is what Git answers with, None when it does not; `imported` the groups and variables that each inventory has from it.
     """
 
     def __init__(self, folder: Path) -> None:
@@ -123,7 +129,10 @@ class Awx(http.server.ThreadingHTTPServer):
         self.items: dict[str, dict[int, dict[str, Any]]] = defaultdict(dict)
         self.links: dict[str, list[int]] = defaultdict(list)
         self.playbooks: dict[int, set[str]] = {}
-        self.hosts: dict[int, set[str]] = {}
+        self.imported: dict[int, dict[str, Any]] = {}
+        self.settings: dict[str, Any] = {"DEFAULT_EXECUTION_ENVIRONMENT": None}
+        # Ansible Automation Platform 2.5 has /api/controller/v2/.
+        self.api = "/api/v2/"
         self.requests: list[tuple[str, str]] = []
         self.updates: list[str] = []
         self.numbers = itertools.count(1)
@@ -156,6 +165,15 @@ class Awx(http.server.ThreadingHTTPServer):
                 "kind": "scm",
                 "managed": True,
                 "inputs": {"fields": [{"id": "username"}]},
+            },
+        )
+        self.add(
+            "credential_types",
+            {
+                "name": "Vault",
+                "kind": "vault",
+                "managed": True,
+                "inputs": {"fields": [{"id": "vault_password", "secret": True}]},
             },
         )
         self.add("organizations", {"name": "Default"})
@@ -192,7 +210,7 @@ class Awx(http.server.ThreadingHTTPServer):
 
     def add(self, collection: str, item: dict[str, Any]) -> dict[str, Any]:
         number = next(self.numbers)
-        url = f"/api/v2/{collection}/{number}/"
+        url = f"{self.api}{collection}/{number}/"
         related = {name: f"{url}{name}/" for name in ("survey_spec", "update", "stdout")}
         made = {
             "scm_revision": "",
@@ -235,13 +253,17 @@ class Awx(http.server.ThreadingHTTPServer):
         }
 
     def found(self, collection: str, query: dict[str, str]) -> list[dict[str, Any]]:
-        """The newest first, if asked so; by `name=...`, `name__in=...` or `organization__name=...`."""
+        """The newest first, if asked so; by `name=...`, `name__in=...`, `name__startswith=...`, `id__gt=...` or `organization__name=...`."""
         newest, size = query.pop("order_by", "") == "-id", int(query.pop("page_size", 25))
 
         def fits(item: dict[str, Any], name: str, wanted: str) -> bool:
             field, _, rest = name.partition("__")
             if rest == "in":
                 return str(item.get(field)) in wanted.split(",")
+            if rest == "startswith":
+                return item[field].startswith(wanted)
+            if rest == "gt":
+                return item[field] > int(wanted)
             return (
                 fits(self.item(item[field]), rest, wanted)
                 if rest
@@ -363,6 +385,13 @@ class Awx(http.server.ThreadingHTTPServer):
 
         def finish() -> None:
             said = work(item)
+            if collection == "inventory_sources":
+                # The project's sync for an import gets the higher id.
+                project = self.item(item["source_project"])
+                self.add(
+                    "project_updates",
+                    {"unified_job_template": project["id"], "status": "successful", "said": ""},
+                )
             begun.update(
                 said=said,
                 failed=bool(said),
@@ -405,8 +434,70 @@ class Awx(http.server.ThreadingHTTPServer):
         )
         if done.returncode:
             return done.stderr
-        self.hosts[source["inventory"]] = set(json.loads(done.stdout)["_meta"]["hostvars"])
+        listed, inventory = json.loads(done.stdout), source["inventory"]
+        # The variables of all are merged, in spite of overwrite_vars.
+        before = self.imported.get(inventory, {}).get("all", {}).get("vars", {})
+        listed["all"]["vars"] = {**before, **listed["all"].get("vars", {})}
+        hosts = {
+            name: listed["_meta"]["hostvars"].get(name, {})
+            for group in listed.values()
+            for name in group.get("hosts", ())
+        }
+        for group in listed.values():
+            if "hosts" in group:
+                # Sorted by the import, and read back without ORDER BY.
+                *first, last = sorted(group["hosts"])
+                group["hosts"] = [last, *first]
+        self.imported[inventory] = {**listed, "_meta": {"hostvars": hosts}}
+        self.items["hosts"] = {
+            number: host
+            for number, host in self.items["hosts"].items()
+            if host["inventory"] != inventory
+        }
+        for name, variables in hosts.items():
+            self.add(
+                "hosts", {"name": name, "inventory": inventory, "variables": json.dumps(variables)}
+            )
         return ""
+
+    def launch(
+        self, template: str, playbook: str, *options: str
+    ) -> subprocess.CompletedProcess[str]:
+        """Update the inventory, and run a playbook with the template's inventory and Vault credential."""
+        assert self.repository
+        found = self.named("job_templates")[template]
+        for source in self.items["inventory_sources"].values():
+            if source["inventory"] == found["inventory"]:
+                assert not self.list_hosts(source)
+        groups = {
+            group["name"]: {"vars": json.loads(group["variables"])}
+            for group in self.items["groups"].values()
+            if group["inventory"] == found["inventory"]
+        }
+        runner = Path(tempfile.mkdtemp(dir=self.authority.parent))
+        shutil.copytree(self.repository, runner / "project", symlinks=True)
+        script = write_script(runner, {**self.imported[found["inventory"]], **groups})
+        for number in self.links[f"job_templates/{found['id']}/credentials"]:
+            if password := self.item(number)["inputs"].get("vault_password"):
+                (runner / "password").write_text(password)
+                options = (*options, "--vault-password-file", str(runner / "password"))
+        return subprocess.run(
+            [Path(sys.executable).with_name("ansible-playbook"), "-i", script, playbook, *options],
+            cwd=runner / "project",
+            text=True,
+            capture_output=True,
+            check=False,
+            env={**os.environ, **JOB},
+        )
+
+
+def write_script(runner: Path, inventory: dict[str, Any]) -> Path:
+    """The inventory of a job: a script that prints AWX's copy, outside of the project."""
+    script = runner / "inventory/hosts"
+    script.parent.mkdir()
+    script.write_text(f"#!/usr/bin/env python3\nprint({json.dumps(inventory)!r})\n")
+    script.chmod(0o700)
+    return script
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
@@ -436,9 +527,11 @@ class Handler(http.server.BaseHTTPRequestHandler):
         elif self.command != "GET":
             self.server.requests.append((self.command, url.path))
         try:
+            if not url.path.startswith(self.server.api):
+                raise Refused(404, "Not found.")
             self.answer(
                 *self.reply(
-                    url.path.removeprefix("/api/v2/").strip("/").split("/"),
+                    url.path.removeprefix(self.server.api).strip("/").split("/"),
                     dict(parse_qsl(url.query)),
                     data,
                 )
@@ -453,6 +546,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self, path: list[str], query: dict[str, str], data: dict[str, Any]
     ) -> tuple[int, Any]:
         server, collection = self.server, path[0]
+        if path == ["settings", "system"]:
+            return 200, server.settings
         if len(path) == 1:
             return self.reply_for_all(collection, query, data)
         item = server.items[collection].get(int(path[1]))

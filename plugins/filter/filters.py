@@ -21,6 +21,7 @@ FILTERS = {
     "alertmanager": "plugin_utils._prometheus.alertmanager",
     "awx_credential_type": "plugin_utils._awx.credential_type",
     "awx_inputs": "plugin_utils._awx.inputs",
+    "awx_job_problems": "plugin_utils._awx.job_problems",
     "awx_problems": "plugin_utils._awx.problems",
     "awx_survey": "plugin_utils._awx.survey",
     "bcrypt": "plugin_utils._prometheus.bcrypt_hash",

@@ -27,6 +27,18 @@ SECRETS = {
 }
 NAME = "staging MinIO"
 HOSTS = {"staging1", "staging2", "staging3"}
+PROBE = """
+- hosts: staging1
+  gather_facts: false
+  tasks:
+    - ansible.builtin.assert:
+        that: item
+        quiet: true
+      loop:
+        - "{{ minio_configure_manifest_temp is undefined }}"
+        - "{{ groups.minio_server == ['staging1', 'staging2', 'staging3'] }}"
+        - "{{ lookup('file', inventory_dir ~ '/group_vars/all/staging1.key', errors='ignore') == 'a TLS key' }}"
+"""
 
 
 @pytest.fixture
@@ -66,7 +78,11 @@ def awx(tmp_path: Path) -> Awx:
 
 
 def run(
-    awx: Awx, *options: str, inventory: str = "inventories/staging", **variables: object
+    awx: Awx,
+    *options: str,
+    inventory: str = "inventories/staging",
+    environment: dict[str, str] | None = None,
+    **variables: object,
 ) -> subprocess.CompletedProcess[str]:
     key = awx.authority.with_name("key")
     key.write_text("PRIVATE\n")
@@ -93,11 +109,27 @@ def run(
             "CONTROLLER_HOST": awx.url,
             "CONTROLLER_OAUTH_TOKEN": TOKEN,
             "no_proxy": "127.0.0.1",
+            **(environment or {}),
         },
     )
     for secret in (*(given[name] for name in SECRETS), "PRIVATE"):
         assert secret not in done.stdout.partition("PLAY [")[2]
     return done
+
+
+def encrypt(awx: Awx, path: Path, content: str) -> tuple[str, str]:
+    """Write a file with ansible-vault, and return the options that open it."""
+    password = awx.authority.with_name("password")
+    password.write_text("of the vault")
+    path.write_text(content)
+    options = "--vault-password-file", str(password)
+    vault = Path(sys.executable).with_name("ansible-vault")
+    subprocess.run([vault, "encrypt", *options, path], check=True)
+    return options
+
+
+def default(awx: Awx) -> int:
+    return awx.named("organizations")["Default"]["id"]
 
 
 def credential(awx: Awx, name: str) -> dict[str, Any]:
@@ -115,7 +147,7 @@ def test_everything_is_made_once_and_what_people_add_stays(awx):
     first = run(awx, minio_awx_secrets=only)
     assert first.returncode == 0, first.stdout[-3000:]
     # The inventory of -i, and the secret that belongs to it.
-    assert set().union(*awx.hosts.values()) == HOSTS
+    assert set(awx.named("hosts")) == HOSTS
     assert credential(awx, "minio_master_secret") == only
     templates = awx.named("job_templates")
     assert len(templates) == 20 and templates[f"{NAME} - Drift"]["job_type"] == "check"
@@ -170,11 +202,23 @@ def test_what_cannot_work_is_said_before_anything_is_made(awx):
     )
     outside = awx.authority.with_name("outside")
     shutil.copytree(awx.authority.with_name("repository") / "inventories/staging", outside)
-    done = run(awx, inventory=str(outside), minio_master_secret="12345678901234567890123456789012")
+    done = run(
+        awx,
+        inventory=str(outside),
+        environment={"ANSIBLE_INVENTORY_ENABLED": "script,yaml"},
+        minio_master_secret="12345678901234567890123456789012",
+        minio_awx_image="",
+        minio_awx_ssh_key_file="",
+        minio_awx_vault_credential="Unknown",
+    )
     assert done.returncode != 0 and awx.requests == []
     for said in (
         "minio_master_secret looks like a number",
-        "outside/hosts.yml is not in this repository",
+        "outside is not in this repository",
+        "minio_awx_image is empty",
+        "minio_awx_ssh_key_file is empty",
+        "AWX has no credential 'Unknown'",
+        "enable_plugins = oracle1.minio.awx_project, script, yaml",
         "minio_awx_organization: Storage",
     ):
         assert said in " ".join(done.stdout.split()), done.stdout
@@ -188,33 +232,71 @@ def test_without_a_way_to_galaxy_the_remedy_is_told(awx):
         and "remove the credential Ansible Galaxy from the organisation"
         in " ".join(done.stdout.split())
     )
+    # The project exists now, and nothing else.
+    checked = run(awx, "--check")
+    assert checked.returncode == 0 and "AWX lacks the inventory" in checked.stdout, checked.stdout
 
 
 def test_an_inventory_that_awx_cannot_read_is_no_success(awx):
     """A vault in group_vars: AWX reads the inventory without its password."""
-    password = awx.authority.with_name("password")
-    password.write_text("of the vault")
     vault = awx.repository / "inventories/staging/group_vars/all/vault.yml"
-    vault.write_text("vault_smtp_password: secret\n")
-    subprocess.run(
-        [
-            str(Path(sys.executable).with_name("ansible-vault")),
-            "encrypt",
-            "--vault-password-file",
-            str(password),
-            str(vault),
-        ],
-        check=True,
+    done = run(awx, *encrypt(awx, vault, "vault_smtp_password: secret\n"))
+    said = " ".join(done.stdout.split())
+    assert done.returncode != 0 and "no vault secrets found" in said
+    assert "Move encrypted files out of group_vars" in said
+
+
+def test_a_second_cluster_with_the_same_name_is_refused(awx):
+    inventory = awx.add("inventories", {"name": NAME, "organization": default(awx)})["id"]
+    awx.add("projects", {"name": NAME, "organization": default(awx), "scm_url": "elsewhere"})
+    awx.add("inventory_sources", {"name": NAME, "source_path": "inventories/prod/hosts.yml"})
+    awx.add("hosts", {"name": "minio1", "inventory": inventory, "variables": ""})
+    # Nodes in two files, each with its own -i.
+    more = awx.repository / "inventories/staging/more.yml"
+    more.write_text("minio_server: {hosts: {staging4: }}\n")
+    done = run(awx, "-i", str(more), inventory="inventories/staging/hosts.yml")
+    assert done.returncode != 0 and awx.requests == []
+    assert "belongs to the inventory inventories/prod/hosts.yml, not to inventories/staging." in (
+        " ".join(done.stdout.split())
     )
-    done = run(awx, "--vault-password-file", str(password))
-    assert done.returncode != 0 and "no vault secrets found" in done.stdout
+
+
+@pytest.mark.nightly
+def test_a_job_of_automation_platform_sees_the_inventory_of_a_laptop(awx):
+    """AWX's copy keeps deleted variables, reorders hosts, and has no files beside it."""
+    awx.api = "/api/controller/v2/"
+    prefix = "CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX"
+    assert f"{prefix}=/api/controller/" in run(awx).stdout
+
+    variables = awx.repository / "inventories/staging/group_vars/all"
+    (variables / "temp.yml").write_text("minio_configure_manifest_temp: {users: [{name: temp}]}\n")
+    encrypt(awx, variables / "staging1.key", "a TLS key")
+    awx.add(
+        "credentials",
+        {
+            "name": "Keys",
+            "credential_type": awx.named("credential_types")["Vault"]["id"],
+            "inputs": {"vault_password": "of the vault"},
+        },
+    )
+    done = run(awx, environment={prefix: "/api/controller/"}, minio_awx_vault_credential="Keys")
+    assert done.returncode == 0, done.stdout[-3000:]
+
+    (variables / "temp.yml").unlink()
+    (awx.repository / "probe.yml").write_text(PROBE)
+    job = awx.launch(f"{NAME} - Site", "probe.yml")
+    assert job.returncode == 0 and "ok=1" in job.stdout, job
+    # The same playbook fails with the copy, for each of its faults.
+    awx.items["groups"].clear()
+    assert awx.launch(f"{NAME} - Site", "probe.yml").stdout.count("failed: [staging1]") == 3
 
 
 @pytest.mark.nightly
 def test_the_image_for_jobs_is_built_from_the_binaries_and_the_libraries():
     subprocess.run(["make", "execution-environment"], cwd=ROOT, check=True, capture_output=True)
     context = ROOT / "build/execution-environment"
-    assert list(context.glob("_build/minio/server/*/*/minio"))
+    binaries = context.glob("_build/minio/server/*/*/minio")
+    assert {binary.parent.name for binary in binaries} == {"amd64", "arm64"}
     assert (context / "_build/requirements.txt").read_text() == (
         ROOT / "requirements.txt"
     ).read_text()

@@ -16,6 +16,8 @@ import yaml
 from conftest import LAB, MASTER, NODES, ROOT, SCENARIO, command, environment, ssh
 from test_01_first_steps import published
 
+from tests.awx import JOB, write_script
+
 TEMPLATES = {
     template["name"]: template
     for template in yaml.safe_load((ROOT / "roles/minio_operations/vars/main/awx.yml").read_text())[
@@ -87,7 +89,7 @@ def runner(tmp_path_factory) -> Path:
     )
     (folder / "env").mkdir()
     shutil.copy(LAB[NODES[0]]["ansible_ssh_private_key_file"], folder / "env/ssh_key")
-    # AWX keeps variables, no files: the inventory's script prints them.
+    # The project gets the lab's inventory as a file.
     _ansible, _playbook, *arguments = command("site")
     listed = subprocess.run(
         [
@@ -109,10 +111,25 @@ def runner(tmp_path_factory) -> Path:
     variables.pop("minio_master_secret")
     for variables in known["_meta"]["hostvars"].values():
         variables.pop("ansible_ssh_private_key_file")
-    (folder / "inventory").mkdir()
-    script = folder / "inventory/hosts"
-    script.write_text(f"#!/usr/bin/env python3\nprint({json.dumps(known)!r})\n")
-    script.chmod(0o755)
+    hosts = known.pop("_meta")["hostvars"]
+    groups = {
+        name: {
+            "vars": group.get("vars", {}),
+            "hosts": {host: hosts.get(host, {}) for host in group.get("hosts", [])},
+            "children": dict.fromkeys(group.get("children", [])),
+        }
+        for name, group in known.items()
+    }
+    (folder / "project/lab.json").write_text(json.dumps(groups))
+    # AWX's copy has the nodes in another order, and a variable that Git no longer has.
+    write_script(
+        folder,
+        {
+            "all": {"vars": {"minio_server_parity": 99}},
+            "minio_server": {"hosts": list(reversed(NODES))},
+            "awx_project": {"vars": {"minio_awx_inventory": "lab.json"}},
+        },
+    )
     return folder
 
 
@@ -141,6 +158,7 @@ def test_the_job(runner, tmp_path, name):
     ).stdout.strip()
     collections = sysconfig.get_path("purelib")
     settings = {
+        **JOB,
         "PYTHONPATH": str(runner / "lib"),
         "PATH": f"{runner}/lib/bin:/usr/bin:/bin",
         "HOME": "/home/runner",

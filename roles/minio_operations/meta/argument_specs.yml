@@ -160,7 +160,7 @@ argument_specs:
         type: str
         default: ""
       minio_awx_image:
-        description: Image of an execution environment with what C(requirements.txt) and C(requirements.yml) name. Empty for AWX's own.
+        description: The image from C(make execution-environment). Required, unless you have chosen an execution environment in AWX.
         type: str
         default: ""
       minio_awx_image_credential:
@@ -175,6 +175,11 @@ argument_specs:
         description: On the controller, the private key with which AWX signs in to the hosts. Without it there must be a credential of that name.
         type: str
         default: ""
+      minio_awx_vault_credential:
+        description: The credential in AWX with which jobs decrypt files such as TLS keys, of the type Vault. Empty for none.
+        type: str
+        default: ""
+        version_added: 1.2.0
       minio_awx_update_secrets:
         description: Whether C(awx.yml) stores all secrets in AWX again. AWX never shows them, so the playbook cannot see whether they differ.
         type: bool

@@ -7,15 +7,33 @@
       Nothing was made. Give the Git repository that holds this collection's playbooks and your inventory:
       -e minio_awx_project_url=https://git.example.com/minio.git
 
-- name: awx | Look up what AWX has of this cluster
-  ansible.builtin.set_fact:
-    # In whatever organisation.
-    __minio_awx_found:
-      projects: "{{ query('awx.awx.controller_api', 'projects', query_params={'name': __minio_awx_name}) }}"
-      inventories: "{{ query('awx.awx.controller_api', 'inventories', query_params={'name': __minio_awx_name}) }}"
-      credentials: "{{ query('awx.awx.controller_api', 'credentials', query_params={'name__in': __minio_awx_credentials | join(',')}) }}"
-      groups: "{{ query('awx.awx.controller_api', 'instance_groups', query_params={'name__in': __minio_awx_name ~ ',default'}) }}"
-      notifications: "{{ query('awx.awx.controller_api', 'notification_templates', query_params={'name': __minio_awx_name}) }}"
+- name: awx | Reach the API
+  block:
+    - name: awx | Look up what AWX has of this cluster
+      ansible.builtin.set_fact:
+        # In whatever organisation.
+        __minio_awx_found:
+          organizations: "{{ query('awx.awx.controller_api', 'organizations', query_params={'name': minio_awx_organization}) }}"
+          projects: "{{ query('awx.awx.controller_api', 'projects', query_params={'name': __minio_awx_name}) }}"
+          inventories: "{{ query('awx.awx.controller_api', 'inventories', query_params={'name': __minio_awx_name}) }}"
+          sources: "{{ query('awx.awx.controller_api', 'inventory_sources', query_params={'name': __minio_awx_name}) }}"
+          hosts: "{{ query('awx.awx.controller_api', 'hosts', query_params={'inventory__name': __minio_awx_name}) }}"
+          credentials: "{{ query('awx.awx.controller_api', 'credentials', query_params={'name__in': __minio_awx_credentials | join(',')}) }}"
+          vaults: "{{ query('awx.awx.controller_api', 'credentials', query_params={'name': minio_awx_vault_credential}) if minio_awx_vault_credential else [] }}"
+          environments: "{{ query('awx.awx.controller_api', 'execution_environments', query_params={'name': __minio_awx_name}) }}"
+          groups: "{{ query('awx.awx.controller_api', 'instance_groups', query_params={'name__in': __minio_awx_name ~ ',default'}) }}"
+          notifications: "{{ query('awx.awx.controller_api', 'notification_templates', query_params={'name': __minio_awx_name}) }}"
+          templates: >-
+            {{ query('awx.awx.controller_api', 'unified_job_templates', query_params={'name__startswith': __minio_awx_name ~ ' - '}, return_all=true) }}
+          settings: "{{ {} if minio_awx_image else query('awx.awx.controller_api', 'settings/system') | first }}"
+          jobs: "{{ query('awx.awx.controller_api', 'unified_jobs', query_params={'order_by': '-id', 'page_size': 1}, return_ids=true) }}"
+  rescue:
+    - name: awx | Explain why the API does not respond
+      ansible.builtin.fail:
+        msg: >-
+          {{ ansible_failed_result.msg }}
+          Check CONTROLLER_HOST and CONTROLLER_OAUTH_TOKEN. For Ansible Automation Platform 2.5 or later, also
+          export CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX=/api/controller/
 
 - name: awx | Refuse what cannot work
   ansible.builtin.assert:
@@ -25,12 +43,13 @@
   vars:
     __minio_awx_problems: >-
       {{ minio_awx_secrets | oracle1.minio.awx_problems(__minio_awx_inventory, minio_awx_organization,
-      __minio_awx_found.projects + __minio_awx_found.inventories + __minio_awx_found.credentials + __minio_awx_found.notifications) }}
+      __minio_awx_found.projects + __minio_awx_found.inventories + __minio_awx_found.credentials + __minio_awx_found.notifications)
+      + __minio_awx_found | oracle1.minio.awx_job_problems(__minio_awx_name, __minio_awx_given) }}
 
-- name: awx | Foretell the first run
-  # Nothing can be compared with objects that are not there.
+- name: awx | Report missing objects in check mode
+  # The modules fail on a reference to an object that does not exist yet.
   ansible.builtin.debug:
-    msg: AWX has no project {{ __minio_awx_name }}. A run makes it and all that belongs to it.
+    msg: AWX lacks {{ __minio_awx_missing | join(', ') }}. A run creates them, and all that refers to them.
   changed_when: true
   when: __minio_awx_first_check
 

@@ -62,3 +62,57 @@ def test_objects_of_another_organisation_are_not_made_again() -> None:
     assert "minio_awx_organization: Storage" in line
     (line,) = said(found())
     assert "in no organisation" in line
+
+
+FOUND: dict[str, Any] = {
+    "organizations": [{"default_environment": None}],
+    "projects": [{"scm_url": "git@one:minio.git"}],
+    "sources": [{"source_path": "inventories/prod/hosts.yml"}],
+    "hosts": [{"name": "minio1", "variables": '{"ansible_host": "192.0.2.11"}'}],
+    "credentials": [],
+    "vaults": [],
+    "templates": [],
+    "settings": {"DEFAULT_EXECUTION_ENVIRONMENT": None},
+}
+GIVEN = {
+    "image": "minio-ee",
+    "inventory": "inventories/prod/hosts.yml",
+    "project_url": "git@one:minio.git",
+    "ssh_key_file": "key",
+    "vault_credential": "",
+    "plugins": ["host_list", awx.INVENTORY_PLUGIN, "script"],
+    "hosts": {"minio1": "192.0.2.11"},
+}
+
+
+@pytest.mark.parametrize(
+    ("found", "given", "said"),
+    [
+        ({}, {}, ""),
+        ({}, {"inventory": "inventories/prod"}, ""),
+        ({"sources": [{"source_path": "inventories/prod"}]}, {}, ""),
+        ({}, {"inventory": "inventories/staging"}, "its own minio_cluster_name"),
+        ({}, {"inventory": "inventories/prod/staging.yml"}, "its own minio_cluster_name"),
+        ({"hosts": []}, {"inventory": "inventories/corrected"}, ""),
+        ({"sources": []}, {"inventory": "inventories/moved"}, ""),
+        ({}, {"project_url": "git@two:minio.git"}, ""),
+        ({}, {"hosts": {"minio1": "192.0.2.21"}}, ""),
+        ({}, {"project_url": "git@two:minio.git", "hosts": {"minio1": "192.0.2.21"}}, "another"),
+        ({}, {"image": ""}, "minio_awx_image"),
+        ({"organizations": [{"default_environment": 3}]}, {"image": ""}, ""),
+        ({"projects": [{**FOUND["projects"][0], "default_environment": 3}]}, {"image": ""}, ""),
+        ({"templates": [{"execution_environment": 3}]}, {"image": ""}, ""),
+        ({"settings": {"DEFAULT_EXECUTION_ENVIRONMENT": 3}}, {"image": ""}, ""),
+        ({}, {"ssh_key_file": ""}, "'prod MinIO SSH'"),
+        ({"credentials": [{"name": "prod MinIO SSH"}]}, {"ssh_key_file": ""}, ""),
+        ({}, {"vault_credential": "Keys"}, "minio_awx_vault_credential"),
+        ({"vaults": [{"name": "Keys"}]}, {"vault_credential": "Keys"}, ""),
+        ({}, {"plugins": ["yaml"]}, f"{awx.INVENTORY_PLUGIN}, yaml"),
+        ({}, {"plugins": ["ansible.builtin.script", awx.INVENTORY_PLUGIN]}, "enable_plugins"),
+    ],
+)
+def test_setups_whose_jobs_would_fail_or_reach_another_cluster_are_refused(
+    found: dict[str, Any], given: dict[str, Any], said: str
+) -> None:
+    lines = awx.job_problems({**FOUND, **found}, "prod MinIO", {**GIVEN, **given})
+    assert len(lines) == bool(said) and said in "".join(lines)

@@ -23,7 +23,7 @@
     ask_job_type_on_launch: "{{ __minio_awx_template.dry_run | default(false) }}"
     ask_limit_on_launch: "{{ __minio_awx_template.limit | default(false) }}"
     diff_mode: "{{ __minio_awx_template.type | default('run') == 'check' }}"
-    credentials: "{{ __minio_awx_credentials }}"
+    credentials: "{{ __minio_awx_credentials + [minio_awx_vault_credential] | select }}"
     # Two jobs at once would meet in one cluster, and slices would see half of it.
     instance_groups: "{{ [__minio_awx_name] if __minio_awx_template.name in __minio_awx_alone else omit }}"
     prevent_instance_group_fallback: "{{ __minio_awx_template.name in __minio_awx_alone }}"

@@ -32,6 +32,14 @@
         organization: "{{ minio_awx_organization }}"
         kind: ""
 
+    - name: awx | project | Point jobs at the inventory's files
+      # The inventory plugin awx_project reads this group. An import leaves it alone.
+      awx.awx.group:
+        name: awx_project
+        description: Jobs read hosts and variables from this path in the project, not from this inventory.
+        inventory: "{{ __minio_awx_name }}"
+        variables: {minio_awx_inventory: "{{ __minio_awx_inventory }}"}
+
     - name: awx | project | Update the inventory from the project
       awx.awx.inventory_source:
         name: "{{ __minio_awx_name }}"
@@ -58,15 +66,17 @@
       ansible.builtin.fail:
         msg: "{{ [ansible_failed_result.msg] + __minio_awx_said + __minio_awx_remedy }}"
       vars:
-        # The errors of the last update of the project or the inventory, and what to do about the usual one of closed networks.
+        # The newest update that failed in this run. AWX follows an inventory update with a project update, which succeeds.
         __minio_awx_last: >-
-          {{ query('awx.awx.controller_api', 'unified_jobs',
-          query_params={'unified_job_template__name': __minio_awx_name, 'order_by': '-id', 'page_size': 1}) | first | default({}) }}
+          {{ query('awx.awx.controller_api', 'unified_jobs', query_params={'unified_job_template__name': __minio_awx_name, 'status': 'failed',
+          'id__gt': __minio_awx_found.jobs | first | default(0), 'order_by': '-id', 'page_size': 1}) | first | default({}) }}
         __minio_awx_said: >-
-          {{ [] if __minio_awx_last.status | default('') != 'failed' else
+          {{ [] if not __minio_awx_last else
           (query('awx.awx.controller_api', __minio_awx_last.related.stdout, query_params={'format': 'json'})[0].content
-          | regex_replace('\x1b\[[0-9;]*m', '')).splitlines() | select('search', '(?i)error|fatal|fail') }}
+          | regex_replace('\x1b\[[0-9;]*m', '')).splitlines() | select('search', '(?i)error|fatal|fail|decrypt') }}
         __minio_awx_remedy: >-
           {{ ['AWX installs requirements.yml from Ansible Galaxy whenever it fetches the project. If it cannot reach Galaxy, remove the credential
           Ansible Galaxy from the organisation in AWX. An execution environment of yours has these collections.']
-          if __minio_awx_said | select('search', '(?i)galaxy') else [] }}
+          if __minio_awx_said | select('search', '(?i)galaxy')
+          else ['AWX imports the inventory without a vault password. Move encrypted files out of group_vars and host_vars (docs/awx.md).']
+          if __minio_awx_said | select('search', '(?i)vault secret') else [] }}

@@ -87,11 +87,31 @@ __minio_awx_name: "{{ minio_cluster_name }} MinIO"
 __minio_awx_credentials: "{{ minio_awx_secrets | map('regex_replace', '^', __minio_awx_name ~ ' ') + [__minio_awx_name ~ ' SSH'] }}"
 __minio_awx_told: "{{ [__minio_awx_name] if minio_awx_notification else [] }}"
 
-# The inventory of this run, as AWX finds it from the repository's root. A folder, if its hosts are in several files.
+# The inventory of this run, as AWX finds it from the repository's root. Of several -i, the nodes' file or their files' folder.
 __minio_awx_files: "{{ groups['minio_server'] | map('extract', hostvars, 'inventory_file') | unique }}"
-__minio_awx_inventory: >-
-  {{ minio_awx_inventory
-  or (__minio_awx_files[0] if __minio_awx_files | length == 1 else inventory_dir) | realpath | relpath(playbook_dir | realpath | dirname) }}
+__minio_awx_source: >-
+  {{ ansible_inventory_sources[0] if ansible_inventory_sources | length == 1
+  else __minio_awx_files[0] if __minio_awx_files | length == 1 else __minio_awx_files[0] | dirname }}
+__minio_awx_inventory: "{{ minio_awx_inventory or __minio_awx_source | realpath | relpath(playbook_dir | realpath | dirname) }}"
 
-__minio_awx_first_check: "{{ ansible_check_mode and __minio_awx_found.projects | length == 0 }}"
+__minio_awx_given:
+  image: "{{ minio_awx_image }}"
+  inventory: "{{ __minio_awx_inventory }}"
+  project_url: "{{ minio_awx_project_url }}"
+  ssh_key_file: "{{ minio_awx_ssh_key_file }}"
+  vault_credential: "{{ minio_awx_vault_credential }}"
+  plugins: "{{ lookup('ansible.builtin.config', 'INVENTORY_ENABLED') }}"
+  hosts: "{{ dict(groups['minio_server'] | zip(groups['minio_server'] | map('extract', hostvars) | map(attribute='ansible_host', default=''))) }}"
+
+# Objects that others refer to, and that AWX does not have yet.
+__minio_awx_missing: >-
+  {{ ([] if __minio_awx_found.projects else ['the project'])
+  + ([] if __minio_awx_found.inventories else ['the inventory'])
+  + ([] if __minio_awx_found.environments or not minio_awx_image else ['the execution environment'])
+  + ([] if __minio_awx_found.notifications or not minio_awx_notification else ['the notification'])
+  + ([] if __minio_awx_name in __minio_awx_found.groups | map(attribute='name') else ['the instance group'])
+  + __minio_awx_credentials | reject('in', __minio_awx_found.credentials | map(attribute='name') | list) | list
+  + (__minio_awx_templates | map(attribute='name') + ['Upgrade with approval']) | map('regex_replace', '^', __minio_awx_name ~ ' - ')
+  | reject('in', __minio_awx_found.templates | map(attribute='name') | list) | list }}
+__minio_awx_first_check: "{{ ansible_check_mode and __minio_awx_missing | length > 0 }}"
 __minio_awx_pods: "{{ __minio_awx_found.groups | selectattr('name', 'eq', 'default') | selectattr('is_container_group') | first | default({}) }}"
