@@ -212,6 +212,15 @@ def role_page(role: str, plays: list[tuple[str, dict[str, Any]]]) -> str:
     )
 
 
+def former_role_page(role: str) -> str:
+    """Galaxy rejects a collection in which a role has no README."""
+    (task,) = yaml.safe_load((ROOT / "roles" / role / "tasks/main.yml").read_text())
+    (successor,) = (value["name"] for key, value in task.items() if key.endswith("_role"))
+    link = f"[`{successor}`](../{successor.rpartition('.')[2]}/README.md)"
+    body = [f"Playbooks that use this name keep working. The role is now a part of {link}."]
+    return page(f"{COLLECTION}.{role}", "its tasks", "The former name of a role", body)
+
+
 def role_names(play: dict[str, Any]) -> list[str]:
     return [
         item if isinstance(item, str) else item.get("role", item.get("name"))
@@ -349,6 +358,9 @@ def pages() -> dict[Path, str]:
         index += wrap(
             f"- [`{COLLECTION}.{role}`](../../roles/{role}/README.md): {markdown(short)}", ""
         )
+    for tasks in (ROOT / "roles").glob("*/tasks/main.yml"):
+        if (readme := Path("roles") / tasks.parts[-3] / "README.md") not in result:
+            result[readme] = former_role_page(tasks.parts[-3])
     index += [
         "",
         "The roles use further modules, lookups and filters, which may change with every release. `ansible-doc` explains them.",

@@ -150,19 +150,7 @@ class Lab:
             with step(
                 f"Make the {suite} {arch} host image from distribution packages (40 s, emulated 3 min; once)"
             ):
-                try:
-                    run(
-                        "mmdebstrap",
-                        "--variant=minbase",
-                        f"--include={PACKAGES}",
-                        f"--architectures={arch}",
-                        suite,
-                        str(part),
-                    )
-                except LabError as error:
-                    raise LabError(
-                        f"{error}\nThe Debian mirror must be reachable for the first run."
-                    ) from error
+                mmdebstrap(f"--include={PACKAGES}", f"--architectures={arch}", suite, str(part))
                 part.rename(tar)
         with step(f"Import the image {tag}"):
             platform = ["--platform", f"linux/{arch}"] if arch != native_arch() else []
@@ -462,6 +450,20 @@ def detach(device: str) -> None:
             return
         time.sleep(0.25)
     print(f"    {device} is still busy; it goes when its last user goes", file=sys.stderr)
+
+
+def mmdebstrap(*arguments: str) -> None:
+    """Install a minimal Debian; LabError with the remedy."""
+    try:
+        run("mmdebstrap", "--variant=minbase", *arguments)
+    except LabError as error:
+        remedy = "The Debian mirror must be reachable for the first run."
+        if any(sign in str(error) for sign in ("NO_PUBKEY", "is not signed")):
+            remedy = (
+                "This machine lacks the keys that Debian signs with today, as Ubuntu 22.04 does. Download the package from "
+                "https://packages.debian.org/bookworm/all/debian-archive-keyring/download, and install it with `dpkg -i`."
+            )
+        raise LabError(f"{error}\n{remedy}") from error
 
 
 def native_arch() -> str:

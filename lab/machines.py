@@ -25,7 +25,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from lab import CACHE, Lab, LabError, run, step
+from lab import CACHE, Lab, LabError, mmdebstrap, run, step
 
 # The last line is what the roles install. An emulated machine would take a quarter of an hour for it, and containers show that it works.
 PACKAGES = (
@@ -87,9 +87,7 @@ class Machines(Lab):
         with step(
             f"Make the {suite} {self.arch} machine image from distribution packages (2 min; once)"
         ):
-            run(
-                "mmdebstrap",
-                "--variant=minbase",
+            mmdebstrap(
                 f"--include={packages}",
                 f"--architectures={self.arch}",
                 '--customize-hook=chroot "$1" useradd --create-home --shell /bin/bash ops',

@@ -2,9 +2,14 @@
 all:
   vars:
     ansible_connection: community.docker.docker
+    # Else Ansible calls sudo, which the AppArmor of an Ubuntu machine breaks in Red Hat's containers.
+    ansible_user: root
     minio_master_secret: a-master-secret-that-only-protects-hosts-of-tests-7Qx2vT9s
     minio_server_drives: [{path: /mnt/minio/drive1}]
     minio_preflight_resources: warn
+    minio_lb_address: 198.18.20.10
+    # Who can pull a public image reaches Grafana's repository, too.
+    minio_grafana_required: "{{ lookup('ansible.builtin.env', 'MOLECULE_IMAGE') | length > 0 }}"
   children:
     minio_server:
       hosts:
@@ -16,4 +21,7 @@ all:
       hosts:
         minio1:
         minio2:
+        minio3:
+    minio_monitoring:
+      hosts:
         minio3:

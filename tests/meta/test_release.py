@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import sys
 import tarfile
+from importlib import metadata
 from pathlib import Path, PurePosixPath
 
 import pytest
@@ -16,6 +17,7 @@ TOOLS = Path(sys.prefix) / "bin"
 
 RELEASED = {
     "CHANGELOG.md",
+    "CODE_OF_CONDUCT.md",
     "CONTRIBUTING.md",
     "FILES.json",
     "LICENSE",
@@ -123,6 +125,27 @@ def test_the_tarball_holds_the_collection_and_nothing_else(tarball: Path) -> Non
         "MANIFEST.json",
     }
     assert present == wanted
+
+
+def test_the_importer_of_galaxy_accepts_the_tarball(tarball: Path, tmp_path: Path) -> None:
+    # It needs an older attrs than our other tools, so it gets an environment of its own. uv does not read pip's variables.
+    mirror = {
+        new: os.environ[old]
+        for old, new in (("PIP_INDEX_URL", "UV_DEFAULT_INDEX"), ("PIP_CERT", "SSL_CERT_FILE"))
+        if old in os.environ
+    }
+    done = run(
+        tmp_path,
+        "uvx",
+        f"--python={sys.executable}",
+        "--from=galaxy-importer==0.4.44",
+        f"--with=ansible-core=={metadata.version('ansible-core')}",
+        *("python", "-m", "galaxy_importer.main", str(tarball)),
+        # `make lint` does that.
+        GALAXY_IMPORTER_RUN_ANSIBLE_LINT="false",
+        **mirror,
+    )
+    assert done.returncode == 0 and "ERROR" not in done.stdout, done.stdout[-3000:] + done.stderr
 
 
 def test_it_can_be_installed_from_git(elsewhere: Path, tmp_path: Path) -> None:

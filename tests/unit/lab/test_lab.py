@@ -288,3 +288,18 @@ def test_an_engine_that_is_stopped_has_ended_before_another_may_be_started(tmp_p
             and not (tmp_path / "dockerd.pid").exists()
         )
     assert engine.returncode == 7
+
+
+@pytest.mark.parametrize(
+    ("said", "remedy"),
+    [
+        ("W: GPG error: NO_PUBKEY F8D2585B8783D481", "debian-archive-keyring"),
+        ("E: Failed to fetch", "mirror must be reachable"),
+    ],
+)
+def test_an_old_keyring_is_not_blamed_on_the_mirror(tmp_path, monkeypatch, said, remedy):
+    (tmp_path / "mmdebstrap").write_text(f"#!/bin/sh\necho '{said}' >&2\nexit 25\n")
+    (tmp_path / "mmdebstrap").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path))
+    with pytest.raises(lab.LabError, match=remedy):
+        lab.mmdebstrap("bookworm")
