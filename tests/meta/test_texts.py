@@ -178,6 +178,15 @@ def test_the_pinned_libraries_are_within_what_the_modules_need() -> None:
     )
 
 
+def test_files_on_hosts_link_to_this_repository() -> None:
+    named = {
+        name
+        for path in repository.under("roles/", suffix=".j2")
+        for name in re.findall(r"github\.com/oracle1/([\w.]+)", repository.text(path))
+    }
+    assert named == {repository.COLLECTION}
+
+
 def test_the_execution_environment_finds_its_files() -> None:
     """ansible-builder reads Python and system packages from a collection, and passes over anything else in silence."""
     dependencies = repository.load("meta/execution-environment.yml")["dependencies"]

@@ -19,7 +19,8 @@
           sources: "{{ query('awx.awx.controller_api', 'inventory_sources', query_params={'name': __minio_awx_name}) }}"
           hosts: "{{ query('awx.awx.controller_api', 'hosts', query_params={'inventory__name': __minio_awx_name}) }}"
           credentials: "{{ query('awx.awx.controller_api', 'credentials', query_params={'name__in': __minio_awx_credentials | join(',')}) }}"
-          vaults: "{{ query('awx.awx.controller_api', 'credentials', query_params={'name': minio_awx_vault_credential}) if minio_awx_vault_credential else [] }}"
+          vaults: >-
+            {{ query('awx.awx.controller_api', 'credentials', query_params={'name': minio_awx_vault_credential}) if minio_awx_vault_credential else [] }}
           environments: "{{ query('awx.awx.controller_api', 'execution_environments', query_params={'name': __minio_awx_name}) }}"
           groups: "{{ query('awx.awx.controller_api', 'instance_groups', query_params={'name__in': __minio_awx_name ~ ',default'}) }}"
           notifications: "{{ query('awx.awx.controller_api', 'notification_templates', query_params={'name': __minio_awx_name}) }}"
