@@ -15,8 +15,10 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.loader import lookup_loader
+from ansible.utils.display import Display
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import unescaped
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged, read
 from ansible_collections.oracle1.minio.plugins.plugin_utils._progress import Watched
@@ -42,7 +44,10 @@ class ActionModule(Watched):
             parts = {"manifest": given.get("manifest") or {}}
             if path:
                 parts[path] = self._text(path, task_vars)
-            manifest = merged(read(parts))
+            parts = read(parts)
+            manifest = merged(parts)
+            if path and not any(parts[path].values()):
+                Display().warning(f"The manifest file {path} has no objects.")
             if derived:
                 told = {**task_vars, **({"minio_configure_secrets_dir": folder} if folder else {})}
                 secrets = derive.from_variables(told, self._templar, self._loader)
@@ -55,11 +60,10 @@ class ActionModule(Watched):
 
     def _text(self, path: str, task_vars: dict[str, Any]) -> str:
         """The text of a file. It is found as copy finds it, and opened if it is in a vault."""
-        file = lookup_loader.get("ansible.builtin.file", loader=self._loader, templar=self._templar)
-        found = file.find_file_in_search_path(task_vars, "files", path)
-        # Byte by byte: it may be in another encoding.
-        content = self._loader.get_text_file_contents(found, encoding="latin-1").encode("latin-1")
-        return content.decode("utf-8", "surrogateescape")
+        file = lookup_loader.get(
+            "oracle1.minio.manifest_file", loader=self._loader, templar=self._templar
+        )
+        return file.run([path], task_vars)[0]
 
 
 def with_secrets(
@@ -73,7 +77,7 @@ def with_secrets(
     for key, (name, kind) in ACCOUNTS.items():
         if manifest.get(key):
             filled[key] = [
-                _with_secret(entry, f"{kind}:{entry.get(name)}", secrets, update)
+                _with_secret(entry, f"{kind}:{unescaped(entry.get(name))}", secrets, update)
                 for entry in manifest[key]
             ]
     return filled

@@ -38,6 +38,7 @@ FILTERS = {
     "integrity_faults": "plugin_utils._releases.integrity_faults",
     "lb_layout": "plugin_utils._lb_layout.layout",
     "lb_up_to": "plugin_utils._lb_layout.up_to",
+    "literal": "plugin_utils._adoption.literal",
     "manifest": "plugin_utils._manifest.merged",
     "manifest_accounts": "plugin_utils._manifest.accounts",
     "manifest_problems": "plugin_utils._manifest.problems",

@@ -13,6 +13,9 @@ description:
     and concurrently.
   - What the manifest does not name is left alone, unless O(prune) names its kind. One failing
     object does not keep the others from being done; the task fails at the end and lists it.
+  - In the manifest, C({\{), C({\%) and C({\#) stand for the literal text C({{), C({%) and C({#),
+    except in secrets.
+  - A manifest has at most 60,000 objects.
   - An interrupted run is finished by the next one.
   - A server that takes its people from LDAP has no users of its own. There the users of the
     manifest are access keys of the account that runs this, with the same names, secret keys and
@@ -26,6 +29,8 @@ options:
         encrypted. It is searched for as M(ansible.builtin.copy) does for its C(src).
       - This is the fast way for a large manifest, because Ansible looks at every value of a
         variable several times.
+      - The file has at most 20 MiB and 2,000,000 values, with its aliases expanded. Aliases stand
+        for at most 1,000,000 of the values.
       - The file is plain data without templates. What needs one, such as a secret from a variable,
         goes into O(manifest), and both are merged. An object may stand in both as long as they
         agree on every option that both of them have.

@@ -12,6 +12,9 @@ description:
   - Returns what is there in the form that M(oracle1.minio.apply) takes, so that applying it changes
     nothing. With it a cluster that was set up by hand comes under management.
   - No secret is part of it. Applied to another cluster, users and service accounts get new ones.
+  - Text from the server is never a template. Its C({{), C({%) and C({#) are returned as C({\{),
+    C({\%) and C({\#), which M(oracle1.minio.apply) reads back. So the manifest is safe to store in
+    a variables file.
   - It fails when the secret key that it runs with is also a word in an object, because Ansible
     would replace that word by asterisks.
   - Policies that every server brings are left out unless they were changed.

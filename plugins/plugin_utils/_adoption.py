@@ -6,10 +6,15 @@
 from __future__ import annotations
 
 import itertools
+import json
+import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+import yaml
+
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import escaped
 from ansible_collections.oracle1.minio.plugins.module_utils._node import running_servers
 from ansible_collections.oracle1.minio.plugins.module_utils._node.environment import is_secret
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import drives as judging
@@ -66,7 +71,8 @@ def adoption(
     cluster's drives, each with `name`, `address` and `source` (minio_move_from); `drives`, their
     paths on the new hosts; `machines` with the variables by which Ansible reaches each; `parity`,
     null for the server's own rule; `settings` and `secret_settings` of the server that go on, and
-    `left_out`, those that do not, with the reason; `root_user` and `root_password`.
+    `left_out`, those that do not, with the reason; `vault_names`, the variable for each secret
+    setting; `root_user`, `root_name` (the same in a manifest) and `root_password`.
 
     found: what running_servers_info returned, by the name of the machine.
     hosts: addresses of the new hosts, in the order of the nodes. Without any the cluster stays.
@@ -118,6 +124,8 @@ def adoption(
         "parity": int(parity) if parity else None,
         "settings": {name: value for name, value in settings.items() if not is_secret(name)},
         "secret_settings": {name: value for name, value in settings.items() if is_secret(name)},
+        "vault_names": _vault_names(list(filter(is_secret, settings))),
+        "root_name": escaped(first["root_user"]),
         "left_out": {name: why for name, why in _LEFT_OUT.items() if name in first["environment"]},
         **{
             name: first[name]
@@ -132,6 +140,34 @@ def adoption(
             )
         },
     }
+
+
+def literal(value: Any) -> str:
+    """The value as one line of YAML that Ansible loads unchanged, and never runs as a template."""
+    if isinstance(value, Mapping):
+        pairs = (f"{literal(key)}: {literal(item)}" for key, item in value.items())
+        return "{" + ", ".join(pairs) + "}"
+    if isinstance(value, (list, tuple)):
+        return "[" + ", ".join(map(literal, value)) + "]"
+    if not isinstance(value, str):
+        return json.dumps(value)
+    text = str(value)
+    if re.fullmatch(r"[A-Za-z/][\w./-]*", text, re.ASCII) and yaml.safe_load(text) == text:
+        return text
+    quoted = yaml.safe_dump(text, default_style='"', width=float("inf")).strip()
+    # Only where needed: Ansible reads !unsafe "123" as a number.
+    return quoted if escaped(text) == text else f"!unsafe {quoted}"
+
+
+def _vault_names(settings: Sequence[str]) -> dict[str, str]:
+    """A distinct Ansible variable for each setting, whose name may have any characters."""
+    names: dict[str, str] = {}
+    for setting in settings:
+        name = "vault_" + re.sub("[^a-z0-9]", "_", setting.lower())
+        while name in names.values():
+            name += "_"
+        names[setting] = name
+    return names
 
 
 def _source(server: Server, paths: Sequence[str]) -> dict[str, Any]:

@@ -12,6 +12,7 @@ from ansible.errors import AnsibleError
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.canonical import text
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest import manifest
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import unescaped
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest_file import parse
 
 merged = manifest.merge
@@ -60,4 +61,4 @@ def accounts(parts: Mapping[str, Any]) -> dict[str, str]:
         f"service_account:{entry.get('access_key')}": entry
         for entry in whole.get("service_accounts") or []
     }
-    return {name: str(entry.get("secret_key") or "") for name, entry in found.items()}
+    return {unescaped(name): str(entry.get("secret_key") or "") for name, entry in found.items()}

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections import Counter
 from typing import Any
 
 import yaml
@@ -17,6 +18,17 @@ from ansible.errors import AnsibleError
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import NotPossible
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.written import decoded
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import (
+    MAX_OBJECTS,
+    TOO_MANY,
+)
+
+# Limits of a file. Size and values count with its aliases expanded; a key is a value, too.
+MAX_BYTES = 20 * 2**20
+MAX_VALUES = 2_000_000
+MAX_ALIASED = 1_000_000
+MAX_DEPTH = 100
+TOO_LARGE = f"a manifest file has at most {MAX_BYTES // 2**20} MiB: split it, and apply each part"
 
 
 class Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[misc]
@@ -36,7 +48,7 @@ class Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[mis
             keys = [key for key, _value in node.value if isinstance(key, yaml.ScalarNode)]
             written = [key.value for key in keys if key.tag != _MERGE]
             if len(set(written)) < len(written):
-                twice = next(key for key in written if written.count(key) > 1)
+                twice = Counter(written).most_common(1)[0][0]
                 raise _error(f"the key {twice} stands here twice", node)
         super().flatten_mapping(node)
 
@@ -68,11 +80,55 @@ def _line(text: str, position: int) -> int:
     return text.count("\n", 0, position) + 1
 
 
+def _excess(text: str) -> str | None:
+    """The first limit that the YAML exceeds. It is streamed: no alias is expanded, nothing kept."""
+    values = size = aliased = objects = 0
+    # The values and size that each anchor stands for; for each open collection, those before it.
+    anchors: dict[str, tuple[int, int]] = {}
+    opened: list[tuple[str | None, int, int]] = []
+    scalar = yaml.ScalarEvent
+    for event in iter(Loader(text).get_event, None):
+        if type(event) is scalar:
+            values += 1
+            size += len(event.value)
+            if event.anchor:
+                anchors[event.anchor] = 1, len(event.value)
+        elif isinstance(event, yaml.CollectionStartEvent):
+            # An object is an entry of a list in the top dictionary.
+            objects += len(opened) == 2
+            opened.append((event.anchor, values, size))
+            values += 1
+            if objects > MAX_OBJECTS:
+                return TOO_MANY
+            if len(opened) > MAX_DEPTH:
+                return f"it is nested more than {MAX_DEPTH} levels deep: check its brackets"
+        elif isinstance(event, yaml.CollectionEndEvent):
+            anchor, values_before, size_before = opened.pop()
+            if anchor:
+                anchors[anchor] = values - values_before, size - size_before
+        elif isinstance(event, yaml.AliasEvent):
+            # Loading reports an alias that is undefined or inside of its own anchor.
+            count, length = anchors.get(event.anchor or "", (1, 0))
+            values, aliased, size = values + count, aliased + count, size + length
+            if aliased > MAX_ALIASED or size > MAX_BYTES:
+                return (
+                    f"its aliases stand for more than {MAX_ALIASED:,} values or "
+                    f"{MAX_BYTES // 2**20} MiB: use fewer aliases inside of anchors"
+                )
+        if values > MAX_VALUES:
+            return (
+                f"a manifest file has at most {MAX_VALUES:,} values: split it, and apply each part"
+            )
+    return None
+
+
 def parse(text: str, path: str) -> Any:
     """What the text of this file holds.
 
     Raises AnsibleError, which repeats no value: it may be a secret.
     """
+    if len(text) > MAX_BYTES:
+        raise AnsibleError(f"{path}: {TOO_LARGE}")
     try:
         text = decoded(text)
     except NotPossible as problem:
@@ -84,6 +140,9 @@ def parse(text: str, path: str) -> Any:
             "web pages and word processors have them: replace them by spaces"
         )
     try:
+        excess = _excess(text)
+        if excess:
+            raise AnsibleError(f"{path}: {excess}")
         found = yaml.load(text, Loader=Loader) or {}
         # What refers to itself cannot be written as JSON.
         written = json.dumps(found, default=str) if "{{" in text or "&" in text else ""
@@ -103,6 +162,6 @@ def parse(text: str, path: str) -> Any:
     if template:
         raise AnsibleError(
             f"{path} is plain data, and this would not be replaced: {template[0]}. Write the "
-            "object in a variable"
+            "object in a variable, or {\\{ for the literal text {{"
         )
     return found

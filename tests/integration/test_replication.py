@@ -551,6 +551,47 @@ def test_nothing_of_it_is_left_when_the_bucket_is_removed(converge, run, server,
     assert targets(server, name) == []
 
 
+@pytest.mark.parametrize(
+    "target",
+    [
+        to("typo"),
+        to("two", secret_key="a-wrong-secret-of-it"),
+        to("one", region="eu-central-1", secret_key="a-wrong-secret-of-it"),
+    ],
+    ids=["bucket", "secret", "region and secret"],
+)
+def test_rejected_target_leaves_the_replication_untouched(run, server, located, target):
+    name = server.new("replicated")
+    run("bucket", located({"name": name, **STATES[1]}))
+    before = server.boto3().get_bucket_replication(Bucket=name)["ReplicationConfiguration"]
+    further = {"id": "more", "priority": 2, "target": to("two", "localhost")}
+    wish = state(further, {**RULE, "target": target})
+    assert run("bucket", located({"name": name, **wish}))["failed"]
+    assert server.boto3().get_bucket_replication(Bucket=name)["ReplicationConfiguration"] == before
+    assert targets(server, name) == [("127.0.0.1", "one")]
+
+
+@pytest.mark.parametrize("restorable", [True, False])
+def test_replication_is_restored_when_the_new_rules_are_rejected(
+    run, server, second, located, restorable
+):
+    """The server checks the target's object lock only with the rules."""
+    name = server.new("locked")
+    second.boto3().create_bucket(Bucket=name, ObjectLockEnabledForBucket=True)
+    working = located({"name": name, "object_lock": True, **state({**RULE, "target": to(name)})})
+    assert not run("bucket", working).get("failed")
+    if not restorable:
+        second.boto3().delete_bucket(Bucket=name)
+    result = run("bucket", located({"name": name, **state({**RULE, "target": to("two")})}))
+    assert result["failed"] and ("was restored" in result["msg"]) is restorable, result
+    if restorable:
+        assert run("bucket", working)["changed"] is False
+        server.boto3().put_object(Bucket=name, Key="a", Body=b"still sent")
+        assert arrives(second, name, "a", b"still sent")
+    else:
+        assert "was not restored" in result["msg"]
+
+
 def test_what_the_target_lacks_is_told(run, server, second, located):
     second.boto3().create_bucket(Bucket="unversioned")
     for bucket, words in (

@@ -395,6 +395,15 @@ def test_a_site_that_nobody_reaches_is_the_servers_error(sites):
     assert told(sites["berlin"]) == {}
 
 
+def test_failed_link_names_the_sites_that_were_removed_before(sites):
+    berlin = runner(sites["berlin"])
+    assert not berlin("site_replication", wish(sites, "berlin", "paris")).get("failed")
+    swapped = wish(sites, "berlin", sites_authoritative=True)
+    swapped["sites"].append(site(sites, "rome", endpoint=f"http://127.0.0.1:{free_port()}"))
+    result = berlin("site_replication", swapped)
+    assert result["failed"] and "these sites were removed: paris" in result["msg"]
+
+
 def test_linked_sites_are_exported_without_their_credentials(sites):
     berlin = runner(sites["berlin"])
     assert round_trip(berlin, kinds=["site_replication"])["manifest"]["site_replication"] == []

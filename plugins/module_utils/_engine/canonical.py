@@ -8,7 +8,7 @@ from __future__ import annotations
 import ipaddress
 import json
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from datetime import date, datetime, timezone
 from decimal import Decimal
 from typing import Any, Callable
@@ -128,6 +128,13 @@ def located(place: object, function: Callable[..., Any], *arguments: Any) -> Any
         raise NotPossible(f"{place}: {problem.reason}") from None
 
 
+def only_keys(value: Mapping[Any, Any], known: Collection[str]) -> None:
+    """Raise NotPossible if a dictionary has other keys than these."""
+    unknown = sorted(text(key) for key in value if key not in known)
+    if unknown:
+        raise NotPossible(f"unknown key {', '.join(unknown)}: use {', '.join(known)}")
+
+
 def tags(value: Mapping[str, Any] | None) -> dict[str, str | None]:
     """Tags of a bucket; a null value asks for the tag's removal.
 
@@ -153,6 +160,16 @@ def tag_texts(value: Mapping[str, Any]) -> dict[str, str]:
 def names(value: Any) -> list[str]:
     """A set of names as a sorted list."""
     return sorted({words(item) for item in value or []})
+
+
+def stored_name(name: str) -> str:
+    """The name of a policy, user, group or access key as the server stores it: as a clean path.
+
+    So /team and team are one policy. The server itself rejects a name with "..".
+    """
+    if "/" not in name:
+        return name
+    return "/".join(part for part in name.split("/") if part not in ("", ".")) or name
 
 
 def moment(value: Any) -> str:
@@ -240,6 +257,8 @@ def _check(statement: Any, principals: bool) -> None:
         raise NotPossible("every Statement of a policy needs an Action")
     if principals and not _principal(statement)["AWS"]:
         raise NotPossible("every Statement of a bucket's policy needs a Principal, * for everyone")
+    if isinstance(statement.get("Principal"), Mapping):
+        located("Principal", only_keys, statement["Principal"], ["AWS"])
     # What is wrong inside of its keys.
     _statement(statement, principals)
 

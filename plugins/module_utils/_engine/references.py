@@ -9,6 +9,7 @@ from collections.abc import Collection
 from typing import Callable
 
 from .._api.errors import NotPossible, Rejected, about
+from .canonical import stored_name
 from .dn import comparable
 from .model import Plan, Wanted
 from .source import Source
@@ -95,11 +96,6 @@ def demand(source: Source, kind: str, name: str, attempt: str) -> None:
         raise NotPossible(f"{kind} {name} does not exist", attempt=attempt)
 
 
-def absence(kind: str, name: str) -> str:
-    """The reason that missing_reference gives."""
-    return f"{kind.replace('_', ' ')} {name} does not exist"
-
-
 def missing_reference(
     source: Source, wanted: Wanted, planned: Plan, promised: Collection[tuple[str, str]]
 ) -> NotPossible | None:
@@ -111,10 +107,10 @@ def missing_reference(
         return None
     with about(wanted.subject):
         for kind, name in wanted.resource.references(planned.before, planned.after):
-            if (kind, name) not in promised and not wanted.resource.finds(source, kind, name):
-                return NotPossible(
-                    absence(kind, name), subject=wanted.subject, attempt="refer to it"
-                )
+            made = (kind, stored_name(name)) in promised
+            if not made and not wanted.resource.finds(source, kind, name):
+                reason = f"{kind.replace('_', ' ')} {name} does not exist"
+                return NotPossible(reason, subject=wanted.subject, attempt="refer to it")
     return None
 
 

@@ -8,16 +8,18 @@ It would turn an unquoted no into "False", and an empty item of a list into "Non
 
 from __future__ import annotations
 
+import contextlib
 import json
 import re
-from collections.abc import Mapping
+from collections import Counter
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
 from ansible.module_utils.common.validation import check_type_dict
 
 from .._api.errors import NotPossible
-from .canonical import Digits, located, words
+from .canonical import Digits, located, only_keys, words
 from .resource import Resource
 
 
@@ -105,6 +107,8 @@ def _dictionary(value: Any, options: Mapping[str, Any] | None, exact: bool) -> A
     """A dictionary of these options, or of anything; exact: of secrets."""
     if isinstance(value, str):
         text = decoded(value).strip()
+        with contextlib.suppress(ValueError):
+            json.loads(text, object_pairs_hook=_distinct)
         try:
             value = check_type_dict(text)
         except TypeError:
@@ -170,11 +174,31 @@ _ENCODINGS = (
 )
 
 
+def _distinct(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    """A dictionary of JSON. Of a key that it has twice, the first value would be dropped."""
+    result = dict(pairs)
+    if len(result) < len(pairs):
+        twice = Counter(key for key, _value in pairs).most_common(1)[0][0]
+        raise NotPossible(f"the JSON has the key {twice} twice in one place: remove one")
+    return result
+
+
+def unwrapped(value: Any, key: str, beside: Sequence[str] = ()) -> Any:
+    """The rules that other tools export under this key; any other value as it is.
+
+    beside: further keys that such an export may have.
+    """
+    if not isinstance(value, Mapping) or key not in value:
+        return value
+    only_keys(value, [key, *beside])
+    return value[key]
+
+
 def from_json(value: Any) -> Any:
     """What a text in JSON holds, as the lookup file returns it; any other value as it is."""
     if not isinstance(value, str):
         return value
     try:
-        return json.loads(decoded(value))
+        return json.loads(decoded(value), object_pairs_hook=_distinct)
     except ValueError as error:
         raise NotPossible(f"it is text, and no JSON: {error}") from None

@@ -23,15 +23,15 @@ from .._engine.dn import comparable
 from .._engine.model import Outcome, Plan, Wanted
 from .._engine.plan import plan
 from .._engine.progress import Progress
-from .._engine.references import absence, blocked_removal, missing_reference
+from .._engine.references import blocked_removal, missing_reference
 from .._engine.run import Module, connect, start, warn_of_numbers
 from .._engine.source import Source
 from .._engine.write import observe, settle, verify, write
 from .._engine.written import from_json
-from .._resources.bucket.notification import target_arn
 from .directory import guard_switch, postpone, translate
-from .manifest import IDENTITIES, MANIFEST, arguments, levels, read, wishes_of
+from .manifest import IDENTITIES, MANIFEST, arguments, levels, read, validated, wishes_of
 from .prune import PRUNABLE, Pruning
+from .restart import hold_back
 from .snapshot import Snapshot
 
 NOTHING = Plan({}, {})
@@ -82,6 +82,7 @@ def reconcile(
         translate(source, outcomes)
         progress.begin("read", len(outcomes))
         each(progress.counted(partial(_plan, source)), outcomes)
+        waiting = hold_back(source, outcomes)
         if pruning and pruning.kinds:
             unlisted = pruning.unlisted(source, client, outcomes, threads.map)
             removals = [Outcome(wanted, NOTHING) for wanted in unlisted]
@@ -97,7 +98,7 @@ def reconcile(
         if check_mode:
             _check_removals(source, outcomes)
             each(partial(_note, source), outcomes)
-            _postpone(outcomes)
+            _postpone(outcomes, waiting)
             return outcomes, source
         progress.begin("written", sum(map(_is_due, outcomes)))
         for due in _rounds(outcomes):
@@ -107,23 +108,15 @@ def reconcile(
             now = survey(client, [outcome.wanted for outcome in written], how)
             each(partial(_verify, now, client), written)
         each(partial(_note, client), outcomes)
-        _postpone(outcomes)
+        _postpone(outcomes, waiting)
     return outcomes, source
 
 
-def _postpone(outcomes: Sequence[Outcome]) -> None:
+def _postpone(outcomes: Sequence[Outcome], waiting: Sequence[Outcome]) -> None:
     """Leave to the run after the restart what needs LDAP or a new notification target."""
     postpone(outcomes)
-    awaited = {
-        absence("notification_target", target_arn(outcome.wanted.name))
-        for outcome in outcomes
-        if outcome.wanted.present
-        and outcome.wanted.name.startswith("notify_")
-        and outcome.notes.get("restart_needed")
-    }
-    for outcome in outcomes:
-        if outcome.error and outcome.error.reason in awaited:
-            outcome.error, outcome.notes = None, {"restart_needed": True}
+    for outcome in waiting:
+        outcome.notes = {**outcome.notes, "restart_needed": True}
 
 
 def assume_empty(wishes: Sequence[Wanted]) -> list[Outcome]:
@@ -246,6 +239,17 @@ def _read(params: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
 
 class Reconciling(Module):
     """A module whose entry in the system's log says how many objects it is about, not all of it."""
+
+    def __init__(self, **rules: Any) -> None:
+        self._validating = True
+        super().__init__(**rules)
+        self._validating = False
+
+    def fail_json(self, msg: str, **result: Any) -> None:
+        """Ansible's errors about an entry of the manifest name no object, so ours replace them."""
+        if self._validating and "invocation" not in result:
+            msg = "; ".join(validated(self.params.get("manifest") or {})[1]) or msg
+        super().fail_json(msg, **result)
 
     def _log_invocation(self) -> None:
         # Ansible's own would write megabytes, after a search for each of hundreds of secrets.

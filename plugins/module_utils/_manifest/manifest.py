@@ -15,6 +15,7 @@ from typing import Any
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from .._api.errors import NotPossible, Problem
+from .._engine.canonical import stored_name
 from .._engine.model import Wanted
 from .._engine.plan import want
 from .._engine.resource import Resource
@@ -32,6 +33,7 @@ from .._resources.tier import TIER
 from .._resources.user import USER
 from . import grants
 from .directory import contradictions
+from .escapes import unescaped
 
 # The manifest's keys, in the order in which results are listed.
 MANIFEST: dict[str, Resource] = {
@@ -50,6 +52,8 @@ MANIFEST: dict[str, Resource] = {
 }
 # Kinds of the server's identity store, which is read at once where there are many of them.
 IDENTITIES = frozenset(("policy", "user", "group", "policy_attachment", "service_account"))
+MAX_OBJECTS = 60_000
+TOO_MANY = f"a manifest has at most {MAX_OBJECTS:,} objects: split it, and apply each part"
 
 
 def arguments() -> dict[str, dict[str, Any]]:
@@ -154,7 +158,7 @@ def _references(wanted: Wanted) -> list[tuple[str, str]]:
     for name, value in wanted.values.items():
         # A wish for rules also has those that should go; only the others refer to something.
         after[name] = getattr(value, "rules", value)
-    return list(wanted.resource.references({}, after))
+    return [(kind, stored_name(name)) for kind, name in wanted.resource.references({}, after)]
 
 
 def levels(resources: Iterable[Resource]) -> list[list[str]]:
@@ -234,6 +238,11 @@ def _misshapen(manifest: Any) -> list[str]:
             name = MANIFEST[key].key
             if any(isinstance(entry.get(name), (dict, list)) for entry in entries):
                 problems.append(f"{key}: {name} is a text")
+    if (
+        sum(len(entries) for entries in manifest.values() if isinstance(entries, list))
+        > MAX_OBJECTS
+    ):
+        problems.append(TOO_MANY)
     return problems
 
 
@@ -245,7 +254,7 @@ def read(manifest: Any) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
     result: dict[str, list[dict[str, Any]]] = {}
     for key, entries in manifest.items():
         result[key] = []
-        for entry in entries or []:
+        for entry in unescaped(entries or [], _spec(key)):
             found, wrong = understood(MANIFEST[key], entry)
             if key in grants.KEYS and not isinstance(
                 entry.get(grants.OPTION), (Mapping, type(None))
@@ -262,6 +271,13 @@ def problems_of(parts: Mapping[str, Any]) -> list[str]:
     if problems:
         return problems
     manifest, problems = read(manifest)
+    sound, invalid = validated(manifest)
+    return problems + invalid + _wishes(sound)[1]
+
+
+def validated(manifest: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
+    """The entries that fit their argument spec, and the errors of the others by object."""
+    problems = []
     sound: dict[str, list[dict[str, Any]]] = {}
     for key, resource in MANIFEST.items():
         validator = ArgumentSpecValidator(_spec(key))
@@ -271,4 +287,4 @@ def problems_of(parts: Mapping[str, Any]) -> list[str]:
             problems += [f"{subject}: {message}" for message in checked.error_messages]
             if not checked.error_messages:
                 sound.setdefault(key, []).append(checked.validated_parameters)
-    return problems + _wishes(sound)[1]
+    return sound, problems

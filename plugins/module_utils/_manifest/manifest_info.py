@@ -10,8 +10,6 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import Any
 
-from ansible.module_utils.common.parameters import remove_values
-
 from .._api.errors import NotPossible, Problem
 from .._engine.model import everything_of, existing
 from .._engine.resource import Resource
@@ -19,6 +17,7 @@ from .._engine.run import connect, start
 from .._engine.source import Source
 from .._engine.write import observe
 from .apply import observation
+from .escapes import escaped
 from .manifest import IDENTITIES, MANIFEST
 from .snapshot import Snapshot
 
@@ -38,6 +37,17 @@ def describe(
     return entry, list(resource.withheld(observed))
 
 
+def _contains(value: Any, secrets: Collection[str]) -> bool:
+    """Whether a secret is part of a string or a number in the value, at any depth."""
+    if isinstance(value, Mapping):
+        value = list(value.values())
+    if isinstance(value, (list, tuple)):
+        return any(_contains(item, secrets) for item in value)
+    if value is None or isinstance(value, bool):
+        return False
+    return any(secret in str(value) for secret in secrets)
+
+
 def _check_secrets(manifest: Mapping[str, Sequence[Any]], secrets: Collection[str]) -> None:
     """Raise NotPossible where Ansible would put asterisks into an object.
 
@@ -47,7 +57,7 @@ def _check_secrets(manifest: Mapping[str, Sequence[Any]], secrets: Collection[st
         f"{MANIFEST[key].kind} {entry[MANIFEST[key].key]}"
         for key, entries in manifest.items()
         for entry in entries
-        if remove_values(entry, secrets) != entry
+        if _contains([entry, escaped(entry)], secrets)
     ]
     if changed:
         raise NotPossible(
@@ -89,8 +99,8 @@ def run() -> None:
         module.fail_json(msg=str(problem))
     module.exit_json(
         changed=False,
-        manifest=manifest,
-        withheld=withheld,
+        manifest=escaped(manifest),
+        withheld=escaped(withheld),
         observation=observation(source),
         requests=client.requests,
     )

@@ -15,6 +15,7 @@ from typing import Any, Callable
 
 from .._api.client import Client
 from .._api.errors import NotPossible
+from .._engine.canonical import stored_name
 from .._engine.dn import comparable
 from .._engine.model import Outcome, Wanted, everything_of
 from .._engine.plan import want
@@ -103,6 +104,10 @@ class Pruning:
             if candidate[0] == "group":
                 reason = "the account that runs this may have its rights from it"
             self._keep(goes, candidate, reason)
+        failed = {_loosely(who): who[1] for who, outcome in planned.items() if outcome.error}
+        for candidate in [who for who in goes if _loosely(who) in failed]:
+            name = failed[_loosely(candidate)]
+            self._keep(goes, candidate, f"the manifest's {name!r} has failed, and may mean it")
         needs = self._needs(source, planned, each)
         while True:
             # What stays may need something, which then stays as well, and so on.
@@ -122,12 +127,13 @@ class Pruning:
     ) -> dict[Object, Wanted]:
         """What the server has of these kinds and the manifest does not."""
         result = {}
-        keep = {comparable(name) for name in self.keep}
+        keep = {*map(comparable, self.keep), *map(stored_name, self.keep)}
         for key in [key for key in MANIFEST if key in self.kinds]:
             for name in _names(source, key, planned):
                 wanted = self._absent(key, name)
                 candidate = wanted.resource.kind, wanted.name
-                stays = comparable(name) in keep or (key == "policies" and name in BUILT_IN)
+                built_in = key == "policies" and wanted.name in BUILT_IN
+                stays = built_in or comparable(wanted.name) in keep
                 if candidate not in planned and not stays:
                     result[candidate] = wanted
         return result
@@ -142,7 +148,10 @@ class Pruning:
         keys = {needy for key in self.kinds for needy in _NEEDED_BY.get(key, ())}
         asked = [(key, name) for key in keys for name in _all_names(source, key, planned)]
         needs = each(lambda item: _needs(source, item[0], item[1], planned), asked)
-        result = {(MANIFEST[key].kind, name): found for (key, name), found in zip(asked, needs)}
+        result = {
+            (MANIFEST[key].kind, name): {(kind, stored_name(needed)) for kind, needed in found}
+            for (key, name), found in zip(asked, needs)
+        }
         for who, outcome in planned.items():
             # With LDAP, a user's access key is built from its policies in every run.
             for policy in outcome.wanted.options.get("built_from", ()):
@@ -160,6 +169,11 @@ class Pruning:
         self.kept.append({"kind": who[0], "name": who[1], "reason": reason})
 
 
+def _loosely(who: Object) -> Object:
+    """An object without the case of its name and the spaces around it."""
+    return who[0], who[1].strip().casefold()
+
+
 def _own(client: Client, kinds: Sequence[str]) -> set[str]:
     """The access key that this runs with, and the account behind it, where identities may go."""
     if not {MANIFEST[key].kind for key in kinds} & IDENTITIES:
@@ -172,7 +186,7 @@ def _own(client: Client, kinds: Sequence[str]) -> set[str]:
             "rights: leave out policy_attachments, or use an account of the server's own",
             subject="prune",
         )
-    return {client.access_key, account}
+    return {stored_name(client.access_key), stored_name(account)}
 
 
 def _is_own(source: Source, wanted: Wanted, own: set[str]) -> bool:

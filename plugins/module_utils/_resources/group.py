@@ -43,6 +43,9 @@ class Group(Resource):
     unlocked = True
     after = ("policy", "user")
 
+    def canonical_name(self, name: str) -> str:
+        return canonical.stored_name(name)
+
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
         group = look_up(source, "group", {"group": wanted.name}, ["XMinioAdminNoSuchGroup"])
         if group is None:

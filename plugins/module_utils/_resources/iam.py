@@ -52,7 +52,11 @@ def adding(authoritative: str) -> Callable[[Any, Any, Mapping[str, Any]], list[s
     """
 
     def merge(observed: Any, wanted: list[str], options: Mapping[str, Any]) -> list[str]:
-        return wanted if options.get(authoritative) else sorted({*(observed or []), *wanted})
+        there = observed or []
+        # A name that the server lists in another spelling keeps that spelling.
+        spelt = {canonical.stored_name(name): name for name in there}
+        names = {spelt.get(name, name) for name in map(canonical.stored_name, wanted)}
+        return sorted(names if options.get(authoritative) else names.union(there))
 
     return merge
 

@@ -65,6 +65,10 @@ class Policy(Resource):
     def complete(self, wanted: Wanted, observed: Observed | None) -> Mapping[str, Any]:
         return with_guard(wanted.values)
 
+    def canonical_name(self, name: str) -> str:
+        # The server also trims the name when it looks a policy up.
+        return canonical.stored_name(name.strip())
+
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
         query = {"name": wanted.name, "v": "2"}
         answer = look_up(source, "info-canned-policy", query, ["XMinioAdminNoSuchPolicy"])

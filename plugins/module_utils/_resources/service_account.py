@@ -43,13 +43,18 @@ def _document(document: Mapping[str, Any]) -> dict[str, Any]:
     return canonical.wanted_policy(document, principals=False)
 
 
+def _user(name: str) -> str:
+    """A distinguished name is no path."""
+    return name if "=" in name else canonical.stored_name(name)
+
+
 class ServiceAccount(Resource):
     """An access key of a user. An embedded policy narrows what the user may do."""
 
     kind = "service_account"
     key = "access_key"
     fields = (
-        Field("user", {"type": "str"}, fixed=True),
+        Field("user", {"type": "str"}, _user, fixed=True),
         Field("name", {"type": "str"}),
         Field("description", {"type": "str"}),
         Field("status", STATUS),
@@ -64,6 +69,9 @@ class ServiceAccount(Resource):
 
     def complete(self, wanted: Wanted, observed: Observed | None) -> Mapping[str, Any]:
         return with_guard(wanted.values)
+
+    def canonical_name(self, name: str) -> str:
+        return canonical.stored_name(name)
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
         account = look_up(

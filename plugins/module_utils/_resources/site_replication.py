@@ -156,7 +156,14 @@ class SiteReplication(Resource):
         if removed:
             _send(client, "remove", {"sites": removed, "all": False}, "remove sites")
         if added:
-            _link(client, wanted, after, expiry)
+            try:
+                _link(client, wanted, after, expiry)
+            except Problem as problem:
+                # There is no way back: a site that holds buckets cannot be linked again.
+                if not removed:
+                    raise
+                gone = ", ".join(removed)
+                raise Problem(f"{problem}. Before that, these sites were removed: {gone}") from None
         if observed is None:
             return
         for name in sorted(set(before) & set(after)):

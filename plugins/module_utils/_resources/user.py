@@ -32,13 +32,18 @@ from .iam import (
 )
 
 
+def _policies(names: Any) -> list[str]:
+    """Named as the manifest's policies are: with LDAP, their statements are looked up there."""
+    return sorted({canonical.stored_name(name) for name in canonical.names(names)})
+
+
 class User(Resource):
     """A user with its secret key, and the policies that are attached to it."""
 
     kind = "user"
     fields = (
         Field("status", STATUS),
-        Field("policies", NAMES, canonical.names, adding("policies_authoritative")),
+        Field("policies", NAMES, _policies, adding("policies_authoritative")),
     )
     options = {"policies_authoritative": FLAG}
     secret = "secret_key"
@@ -46,6 +51,9 @@ class User(Resource):
     renamed = {"secret_key": "user_secret_key"}
     unlocked = True
     after = ("policy",)
+
+    def canonical_name(self, name: str) -> str:
+        return canonical.stored_name(name)
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
         query = {"accessKey": wanted.name}

@@ -62,7 +62,7 @@ __minio_administrator: >-
 
 # The file with more of the manifest: its content, by its path.
 __minio_manifest_file: >-
-  {{ {minio_configure_manifest_file: lookup('ansible.builtin.file', minio_configure_manifest_file)}
+  {{ {minio_configure_manifest_file: lookup('oracle1.minio.manifest_file', minio_configure_manifest_file)}
   if minio_configure_manifest_file | default('') else {} }}
 
 # Where clients enter.

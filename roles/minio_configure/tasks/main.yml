@@ -2,7 +2,7 @@
 - name: Reconcile the manifest
   ansible.builtin.import_tasks: reconcile.yml
 
-# Some settings are read only when a server starts, and what is attached to people of a directory needs the directory first.
+# Some settings are read only when a server starts, such as LDAP and notification targets. Objects that need them wait.
 - name: Restart the nodes for their new settings
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server

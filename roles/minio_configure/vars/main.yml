@@ -6,7 +6,8 @@ __minio_configure_parts: "{{ dict(__minio_configure_names | zip(query('ansible.b
 # Whether something is stored that the nodes read only when they start.
 __minio_configure_waits: "{{ __minio_configure_applied.results | selectattr('restart_needed', 'defined') | selectattr('restart_needed') | length > 0 }}"
 
-# What credentials.yml shows. What the inventory or the manifest sets itself is shown as it is.
+# What credentials.yml shows. What the inventory or the manifest sets itself is shown as it is, unless Ansible masks it:
+# from 2.22 on it prints $REDACTED$ for values of a vault.
 __minio_configure_accounts: "{{ __minio_configure_parts | combine(__minio_manifest_file) | oracle1.minio.manifest_accounts }}"
 __minio_configure_logins:
   ca: "{{ __minio_ca }}"

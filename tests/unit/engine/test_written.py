@@ -144,6 +144,15 @@ RULES = [
         {"Expiration": {"ExpiredObjectDeleteMarker": True}, "Prefix": ""},
         {"expire_delete_marker": True},
     ),
+    # As older versions of mc export them.
+    (
+        {
+            "Expiration": {"Days": 3, "Date": "0001-01-01T00:00:00Z", "DeleteMarker": False},
+            "Filter": {"And": {}, "Tag": {}},
+        },
+        {"expire_days": 3},
+    ),
+    ({"Expiration": {"DeleteMarker": True}}, {"expire_delete_marker": True}),
     (
         {"Transitions": [{"Days": 0, "StorageClass": "COLD"}]},
         {"transition_days": 0, "transition_tier": "COLD"},
@@ -190,12 +199,25 @@ def test_lifecycle_rules_of_other_tools(rule, options, wrap):
         ),
         (
             {"Transitions": [{"Days": 1, "StorageClass": "A"}, {"Days": 2, "StorageClass": "B"}]},
-            "or only one of it in a rule: Transition",
+            "this server takes only one Transition here",
         ),
         ({"AllVersionsExpiration": {"Days": 1}}, "this server has no such action"),
         (
             {"Filter": {"Tag": {"Key": "keep", "Value": False}}},
-            "rule x: Value: an unquoted yes, no",
+            "rule x: Filter: Tag: Value: an unquoted yes, no",
+        ),
+        ({"Filter": {"prefix": "tmp/"}}, "rule x: Filter: unknown key prefix: use Prefix"),
+        ({"Filter": "tmp/"}, "Filter: it should be a dictionary"),
+        ({"Filter": {"And": {"TagFilters": []}}}, "Filter: And: unknown key TagFilters"),
+        ({"Filter": {"Prefix": ["a/", "b/"]}}, "only one Prefix"),
+        ({"Filter": {"Prefix": []}}, "Prefix: it is a list"),
+        ({"Filter": {"Prefix": "a/"}, "Prefix": "b/"}, "Prefix twice"),
+        ({"Filter": {"ObjectSizeLessThan": 0}}, "ObjectSizeLessThan must be at least 1"),
+        ({"Filter": {"Tags": [{"Key": "k", "Value": value} for value in "ab"]}}, "the same Key"),
+        ({"Expiration": {"ExpiredObjectDeleteMarker": "yes"}}, "neither true nor false"),
+        (
+            {"NoncurrentVersionExpiration": {"NoncurrentDays": 1, "NewerNonCurrentVersions": 5}},
+            "unknown key NewerNonCurrentVersions",
         ),
     ],
 )

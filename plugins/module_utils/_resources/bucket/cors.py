@@ -17,7 +17,7 @@ from xml.etree import ElementTree
 from ..._api.errors import NotPossible
 from ..._engine.canonical import located, names
 from ..._engine.model import filled
-from ..._engine.written import from_json
+from ..._engine.written import from_json, unwrapped
 from . import rules as shared
 from .rules import inner, tag
 
@@ -66,17 +66,17 @@ _FORMS = {
 def translated(written: Any) -> Any:
     """Rules in the words of the options, where they are written as the AWS CLI takes them."""
     # While cors was only a placeholder, it accepted every empty value.
-    written = from_json(written) if written else []
-    if isinstance(written, Mapping) and written.keys() == {"CORSRules"}:
-        written = written["CORSRules"]
+    written = unwrapped(from_json(written), "CORSRules") if written else []
     if not isinstance(written, list):
         return written
-    return [
-        {_FROM_AWS.get(key, key): value for key, value in rule.items()}
-        if isinstance(rule, Mapping)
-        else rule
-        for rule in written
-    ]
+    return [_translated(rule) if isinstance(rule, Mapping) else rule for rule in written]
+
+
+def _translated(rule: shared.Rule) -> shared.Rule:
+    for key, option in _FROM_AWS.items():
+        if key in rule and option in rule:
+            raise NotPossible(f"a rule has both {key} and {option}: remove one")
+    return {_FROM_AWS.get(key, key): value for key, value in rule.items()}
 
 
 def canonical(entries: Sequence[shared.Rule]) -> list[shared.Rule]:

@@ -17,8 +17,8 @@ from typing import Any
 from xml.etree import ElementTree
 
 from ..._api.errors import NotPossible
-from ..._engine.canonical import located, text, words
-from ..._engine.written import VALUE, from_json
+from ..._engine.canonical import located, only_keys, text, words
+from ..._engine.written import VALUE, from_json, unwrapped
 from . import rules as shared
 from .rules import inner, tag
 
@@ -149,64 +149,142 @@ def _date(value: Any) -> str:
 
 def translated(written: Any) -> Any:
     """Rules in the words of the options, where they are written as mc and AWS export them."""
-    if isinstance(written, str):
-        written = from_json(written)
-    if isinstance(written, Mapping) and written.keys() == {"Rules"}:
-        written = written["Rules"]
-    if not isinstance(written, list):
-        return written
-    return [
+    export = from_json(written)
+    listed = unwrapped(export, "Rules", [_MINIMUM])
+    if not isinstance(listed, list):
+        return listed
+    rules = [
         located(f"rule {rule.get('ID')}", _translated, rule)
         if isinstance(rule, Mapping) and rule.keys() & {"Status", "Filter", "Expiration"}
         else rule
-        for rule in written
+        for rule in listed
     ]
+    options = {option for rule in rules if isinstance(rule, Mapping) for option in rule}
+    moves = options & {"transition_tier", "noncurrent_transition_tier"}
+    if moves and isinstance(export, Mapping) and _MINIMUM in export:
+        raise NotPossible(
+            f"this server has no {_MINIMUM}, and moves objects of any size: remove the key. To "
+            "keep small objects, add ObjectSizeGreaterThan: 131072 to each transition's Filter"
+        )
+    return rules
 
 
 def _translated(rule: Mapping[str, Any]) -> dict[str, Any]:
     if rule.get("Status") not in ("Enabled", "Disabled"):
         raise NotPossible(f"Status is Enabled or Disabled, not {rule.get('Status')!r}")
+    if "AllVersionsExpiration" in rule:
+        raise NotPossible(
+            "this server has no such action as AllVersionsExpiration: use Expiration with Days "
+            "and ExpiredObjectAllVersions"
+        )
     element = _element("Rule", rule)
     try:
+        _check_filter(element)
         found = _decode_rule(element)
     except ValueError:
         raise NotPossible("a number of days, versions or bytes is no whole number") from None
     for option, path in _PLACES.items():
         if option.endswith("_date") and inner(element, *path):
             found[option] = inner(element, *path)
-    unknown = found.pop("unsupported", [])
-    if _ABORT in unknown:
-        unknown.remove(_ABORT)
+    if found.pop("unsupported", None):
         found["abort_incomplete_multipart_days"] = 1
-    twice = {child.tag for child in element if len(element.findall(child.tag)) > 1}
-    if unknown or twice:
-        names = ", ".join([*unknown, *sorted(twice)])
-        raise NotPossible(f"this server has no such action, or only one of it in a rule: {names}")
     return found
 
 
 _ABORT = "AbortIncompleteMultipartUpload"
-# In JSON a list has another name than the elements in XML.
-_ITEMS = {
+# The AWS CLI prints it beside the rules. It applies to transitions only.
+_MINIMUM = "TransitionDefaultMinimumObjectSize"
+_PREDICATES = ("Prefix", "Tag", "Tags", "ObjectSizeGreaterThan", "ObjectSizeLessThan")
+# The keys of each dictionary in a rule's JSON. Every other key holds a single value.
+_KEYS = {
+    "Rule": (
+        "ID",
+        "Status",
+        "Prefix",
+        "Filter",
+        "Expiration",
+        "DelMarkerExpiration",
+        "NoncurrentVersionExpiration",
+        "Transition",
+        "Transitions",
+        "NoncurrentVersionTransition",
+        "NoncurrentVersionTransitions",
+        _ABORT,
+    ),
+    "Filter": (*_PREDICATES, "And"),
+    "And": _PREDICATES,
+    "Tag": ("Key", "Value"),
+    "Expiration": (
+        "Days",
+        "Date",
+        "ExpiredObjectDeleteMarker",
+        "ExpiredObjectAllVersions",
+        "DeleteMarker",
+    ),
+    "DelMarkerExpiration": ("Days",),
+    "NoncurrentVersionExpiration": (
+        "NoncurrentDays",
+        "NewerNoncurrentVersions",
+        "MaxNoncurrentVersions",
+    ),
+    "Transition": ("Days", "Date", "StorageClass"),
+    "NoncurrentVersionTransition": ("NoncurrentDays", "StorageClass"),
+    _ABORT: ("DaysAfterInitiation",),
+}
+# The XML element of a key with another name: lists, and what older versions of mc export.
+_ELEMENTS = {
     "Tags": "Tag",
     "Transitions": "Transition",
     "NoncurrentVersionTransitions": "NoncurrentVersionTransition",
+    "DeleteMarker": "ExpiredObjectDeleteMarker",
+    "MaxNoncurrentVersions": "NewerNoncurrentVersions",
 }
+# Older versions of mc export Go's zero time where a rule has no date.
+_NO_DATE = "0001-01-01T00:00:00Z"
 
 
 def _element(name: str, value: Any) -> ElementTree.Element:
-    """A part of a rule in JSON as the XML that it stands for."""
+    """A part of a rule in JSON as the XML that it stands for. Refuses what would be dropped."""
     element = ElementTree.Element(name)
-    if isinstance(value, Mapping):
-        for key, item in value.items():
-            inside = _ITEMS.get(key, text(key))
-            items = item if isinstance(item, list) else [] if item is None else [item]
-            element.extend([_element(inside, one) for one in items])
-    elif name == "Date" or name.startswith("ExpiredObject"):
-        element.text = text(value)
-    else:
-        element.text = located(name, words, value)
+    if name not in _KEYS:
+        element.text = _leaf(name, value)
+        return element
+    if not isinstance(value, Mapping):
+        raise NotPossible(f"it should be a dictionary with the keys {', '.join(_KEYS[name])}")
+    only_keys(value, _KEYS[name])
+    for key, item in value.items():
+        inside = _ELEMENTS.get(key) or key
+        several = isinstance(item, list) and (item or inside in _KEYS)
+        for one in item if several else [item]:
+            if one is None or (one == {} and inside in _KEYS):
+                continue
+            if inside != "Tag" and element.find(inside) is not None:
+                raise NotPossible(f"this server takes only one {inside} here: write several rules")
+            element.append(located(key, _element, inside, one))
     return element
+
+
+def _leaf(name: str, value: Any) -> str:
+    if name == "Date":
+        return "" if value == _NO_DATE else text(value)
+    if not name.startswith("ExpiredObject"):
+        return words(value)
+    if text(value).strip().lower() not in ("true", "false"):
+        raise NotPossible(f"{value!r} is neither true nor false")
+    return text(value)
+
+
+def _check_filter(rule: ElementTree.Element) -> None:
+    """Refuse predicates of which one would be lost, so that the rule matches more objects."""
+    scopes = shared.scopes(rule)
+    for name in ("Prefix", *_SIZES.values()):
+        if len({inner(scope, name) for scope in scopes} - {""}) > 1:
+            raise NotPossible(f"it has {name} twice, with different values: remove one")
+    if any(int(inner(scope, "ObjectSizeLessThan") or 1) < 1 for scope in scopes):
+        raise NotPossible("ObjectSizeLessThan must be at least 1")
+    tags = {(inner(item, "Key"), inner(item, "Value")) for item in rule.iter("Tag")}
+    if len(dict(tags)) < len(tags):
+        raise NotPossible("two tags have the same Key: write a rule for each Value")
 
 
 def decode(document: bytes | None) -> list[shared.Rule]:

@@ -11,14 +11,15 @@ internal/bucket/replication and cmd/bucket-targets.go.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+import contextlib
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 from urllib.parse import urlsplit
 from xml.etree import ElementTree
 
 from ..._api.client import Client
-from ..._api.errors import NotPossible, Rejected
+from ..._api.errors import NotPossible, Problem, Rejected
 from ..._engine.canonical import size
 from ..._engine.model import SENT
 from ..._engine.source import Source
@@ -350,42 +351,136 @@ def write(
         host = _host(rule["target"])
         if host not in wanted or "secret_key" in rule["target"]:
             wanted[host] = rule["target"]
-    removed = _remove_outdated(client, bucket, there, wanted)
-    listed = targets(client, bucket) if removed else there.targets
-    by_host = {_host(_target(item)): item for item in listed}
-    arns = {
-        host: _set_target(client, bucket, by_host.get(host), target, secrets.get(host))
-        for host, target in wanted.items()
-        if host
+    wanted.pop("", None)
+    listed = {_host(_target(item)): item for item in there.targets}
+    # The server has one target per endpoint, so another bucket or region replaces the target.
+    outdated = {
+        host: item
+        for host, item in listed.items()
+        if host in wanted and host in secrets and _is_another(wanted[host], _target(item))
     }
-    _write_rules(client, bucket, there, after, arns)
-    unused = {_arn(rule) for rule in _elements(there.document)} - {*arns.values()} - removed
-    for arn in sorted(unused & {item["arn"] for item in listed}):
-        _remove_target(client, bucket, arn)
+    arns: dict[str, str] = {}
+    try:
+        for host, target in wanted.items():
+            if host in outdated:
+                _probe(client, bucket, listed[host], target, secrets[host])
+            else:
+                arns[host] = _set_target(
+                    client, bucket, listed.get(host), target, secrets.get(host)
+                )
+        with _restoring(client, bucket, there, outdated, wanted, secrets):
+            if outdated:
+                ready = [rule for rule in after if _host(rule["target"]) in arns]
+                _remove_outdated(client, bucket, there, outdated, ready, arns)
+            for host in outdated:
+                arns[host] = _set_target(client, bucket, None, wanted[host], secrets[host])
+            _write_rules(client, bucket, there, after, arns)
+    except Problem:
+        for host in arns.keys() - listed.keys():
+            with contextlib.suppress(Problem):
+                _remove_target(client, bucket, arns[host])
+        raise
+    used_before = {_arn(rule) for rule in _elements(there.document)}
+    for item in targets(client, bucket) if outdated else there.targets:
+        if item["arn"] in used_before - {*arns.values()}:
+            _remove_target(client, bucket, item["arn"])
+
+
+def _probe(
+    client: Client, bucket: str, listed: Mapping[str, Any], target: Mapping[str, Any], secret: str
+) -> None:
+    """Let the server check a target that is to replace the listed one. Raises Problem.
+
+    It checks the credential, the bucket and its versioning before it sees that the endpoint is
+    taken.
+    """
+    now = _target(listed)
+    if all(target[name] == now[name] for name in ("endpoint", "bucket", "access_key")):
+        # Only the region differs, and the server would check nothing. The way back needs a secret
+        # that works.
+        _set_target(client, bucket, listed, {**now, "secret_key": SENT}, secret)
+        return
+    try:
+        _put_target(client, {"bucket": bucket}, _body(bucket, listed, target, secret), target)
+    except Rejected as error:
+        if error.code != "XMinioAdminBucketRemoteAlreadyExists":
+            raise
 
 
 def _remove_outdated(
-    client: Client, bucket: str, there: There, wanted: Mapping[str, Mapping[str, Any]]
-) -> set[str]:
-    """Remove the targets that cannot be changed into the wanted ones; returns their ARNs.
-
-    The server has one target per endpoint, and removes none that a rule uses.
-    """
-    outdated = set()
-    for item in there.targets:
-        target = _target(item)
-        if _host(target) in wanted and _is_another(wanted[_host(target)], target):
-            outdated.add(item["arn"])
+    client: Client,
+    bucket: str,
+    there: There,
+    outdated: Mapping[str, Mapping[str, Any]],
+    ready: Sequence[Rule],
+    arns: Mapping[str, str],
+) -> None:
+    """Remove these targets, and first their rules. ready: wanted rules whose target is in arns."""
+    gone = {item["arn"] for item in outdated.values()}
     rules = _elements(there.document)
-    kept = [_decode(rule, there.targets) for rule in rules if _arn(rule) not in outdated]
+    kept = [_decode(rule, there.targets) for rule in rules if _arn(rule) not in gone]
     if len(kept) < len(rules):
-        _write_rules(client, bucket, there, kept, {})
-    if outdated:
-        # The server removes the targets together with the last rule.
-        for item in targets(client, bucket):
-            if item["arn"] in outdated:
-                _remove_target(client, bucket, item["arn"])
-    return outdated
+        # With the last rule the server would remove all targets, also those that are ready.
+        _write_rules(client, bucket, there, kept or ready, arns)
+    for item in targets(client, bucket):
+        if item["arn"] in gone:
+            _remove_target(client, bucket, item["arn"])
+
+
+@contextlib.contextmanager
+def _restoring(
+    client: Client,
+    bucket: str,
+    there: There,
+    outdated: Mapping[str, Mapping[str, Any]],
+    wanted: Mapping[str, Mapping[str, Any]],
+    secrets: Mapping[str, str],
+) -> Iterator[None]:
+    """After a failure, put the outdated targets and all rules back. The error says if that worked.
+
+    The server never shows a target's secret, so they get the credential of their replacement.
+    """
+    try:
+        yield
+    except Problem as problem:
+        if not outdated:
+            raise
+        places = ", ".join(_place(_target(item)) for item in outdated.values())
+        try:
+            arns = {
+                item["arn"]: _restore_target(client, bucket, item, wanted[host], secrets[host])
+                for host, item in outdated.items()
+            }
+            _restore_rules(client, bucket, there, arns)
+        except Problem as second:
+            fate = f"may be gone, and was not restored ({second}): correct the target, run again"
+        else:
+            fate = "was restored"
+        # Not as Rejected: the engine would write again, and report only that second error.
+        raise Problem(f"{problem}. The replication to {places} {fate}") from None
+
+
+def _restore_target(
+    client: Client, bucket: str, old: Mapping[str, Any], new: Mapping[str, Any], secret: str
+) -> str:
+    """Make a target again in place of its replacement; returns its ARN."""
+    target = {**_target(old), "access_key": new["access_key"], "secret_key": SENT}
+    for item in targets(client, bucket):
+        if item["arn"] == old["arn"]:
+            return str(old["arn"])
+        if _host(_target(item)) == _host(target):
+            _remove_target(client, bucket, item["arn"])
+    return _set_target(client, bucket, None, target, secret)
+
+
+def _restore_rules(client: Client, bucket: str, there: There, arns: Mapping[str, str]) -> None:
+    """Write the rules as they were. arns: the new ARN of each restored target, by its old one."""
+    rules = _elements(there.document)
+    for rule in rules:
+        for place in rule.findall("Destination/Bucket"):
+            place.text = arns.get(_arn(rule), place.text)
+    if rules:
+        _put_rules(client, bucket, [shared.render(rule) for rule in rules])
 
 
 def _arn(rule: ElementTree.Element) -> str:
@@ -403,8 +498,7 @@ def _write_rules(
             lambda element: _decode(element, there.targets),
             lambda rule: _encode(rule, arns[_host(rule["target"])]),
         )
-        body = f"<ReplicationConfiguration>{''.join(pieces)}</ReplicationConfiguration>".encode()
-        client.s3("PUT", bucket, {"replication": ""}, body, attempt="set the replication")
+        _put_rules(client, bucket, pieces)
         return
     try:
         client.s3("DELETE", bucket, {"replication": ""}, attempt="remove the replication")
@@ -412,6 +506,11 @@ def _write_rules(
         # The server removes the targets with the rules, and says so when there are none.
         if error.code != "XMinioAdminRemoteTargetNotFoundError":
             raise
+
+
+def _put_rules(client: Client, bucket: str, pieces: Sequence[str]) -> None:
+    body = f"<ReplicationConfiguration>{''.join(pieces)}</ReplicationConfiguration>".encode()
+    client.s3("PUT", bucket, {"replication": ""}, body, attempt="set the replication")
 
 
 def _set_target(
@@ -422,8 +521,23 @@ def _set_target(
     secret: str | None,
 ) -> str:
     """Make or change a target; returns its ARN."""
-    now = _target(listed) if listed else {}
-    query = {"bucket": bucket}
+    query, body = {"bucket": bucket}, _body(bucket, listed, target, secret)
+    if listed:
+        now = _target(listed)
+        changes = {update: "true" for name, update in _UPDATES.items() if target[name] != now[name]}
+        if "secret_key" in target:
+            changes["creds"] = "true"
+        if not changes:
+            return listed["arn"]
+        query.update({"update": "true", **changes})
+        body["arn"] = listed["arn"]
+    return _put_target(client, query, body, target)
+
+
+def _body(
+    bucket: str, listed: Mapping[str, Any] | None, target: Mapping[str, Any], secret: str | None
+) -> dict[str, Any]:
+    """A target as the admin API takes it. The endpoint is spelt as the listed one has it."""
     body = {
         "sourcebucket": bucket,
         "type": "replication",
@@ -440,21 +554,19 @@ def _set_target(
     }
     if "secret_key" in target:
         body["credentials"] = {"accessKey": target["access_key"], "secretKey": secret}
-    if listed:
-        changes = {update: "true" for name, update in _UPDATES.items() if target[name] != now[name]}
-        if "secret_key" in target:
-            changes["creds"] = "true"
-        if not changes:
-            return listed["arn"]
-        query.update({"update": "true", **changes})
-        body["arn"] = listed["arn"]
+    return body
+
+
+def _put_target(
+    client: Client, query: Mapping[str, str], body: Mapping[str, Any], target: Mapping[str, Any]
+) -> str:
     return client.admin(
         "PUT",
         "set-remote-target",
         query,
         body,
         encrypted=True,
-        attempt=f"{'change' if listed else 'make'} the target {_place(target)}",
+        attempt=f"{'change' if 'update' in query else 'make'} the target {_place(target)}",
     ).json()
 
 

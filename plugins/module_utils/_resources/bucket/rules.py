@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Callable
@@ -40,7 +41,7 @@ class Wish:
 def wish(entries: Sequence[Rule], canonical: Callable[[Rule], Rule]) -> Wish:
     """A wish from a module's list of rules. Raises NotPossible for a doubled id."""
     ids = [entry["id"] for entry in entries if entry["id"]]
-    doubled = sorted({name for name in ids if ids.count(name) > 1})
+    doubled = sorted(name for name, count in Counter(ids).items() if count > 1)
     if doubled:
         raise NotPossible(f"two rules have the id {doubled[0]}")
     gone = [entry["id"] for entry in entries if entry.get("state") == "absent"]

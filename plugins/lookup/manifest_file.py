@@ -1,0 +1,71 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: manifest_file
+short_description: Read a manifest file, unless it is too large
+version_added: 1.2.0
+author:
+  - The oracle1.minio maintainers (@oracle1)
+description:
+  - For the roles of this collection. It may change with every release.
+  - Finds and decrypts a file as P(ansible.builtin.file#lookup) does, but checks its size first.
+options:
+  _terms:
+    description: Paths of manifest files.
+    type: list
+    elements: str
+    required: true
+"""
+
+EXAMPLES = r"""
+- name: Show a manifest file
+  ansible.builtin.debug:
+    msg: "{{ lookup('oracle1.minio.manifest_file', 'manifest.yml') }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: The text of each file.
+  type: list
+  elements: str
+"""
+
+import os
+from collections.abc import Mapping
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.plugins.lookup import LookupBase
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest_file import (
+    MAX_BYTES,
+    TOO_LARGE,
+)
+
+_VAULT = b"$ANSIBLE_VAULT"
+# ansible-vault encodes in hex twice, and breaks the lines.
+_VAULT_GROWTH = 4.1
+
+
+class LookupModule(LookupBase):
+    """Read with Ansible's loader."""
+
+    def run(
+        self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
+    ) -> list[str]:
+        return [self._text(str(path), variables or {}) for path in terms]
+
+    def _text(self, path: str, variables: Mapping[str, Any]) -> str:
+        found = self.find_file_in_search_path(variables, "files", path, ignore_missing=True)
+        if not found or not os.path.isfile(found):
+            raise AnsibleError(f"the manifest file {path} does not exist: check its path")
+        with open(found, "rb") as file:
+            growth = _VAULT_GROWTH if file.read(len(_VAULT)) == _VAULT else 1
+        if os.path.getsize(found) > MAX_BYTES * growth:
+            raise AnsibleError(f"{path}: {TOO_LARGE}")
+        # Byte by byte: it may be in another encoding.
+        content = self._loader.get_text_file_contents(found, encoding="latin-1").encode("latin-1")
+        return content.decode("utf-8", "surrogateescape")

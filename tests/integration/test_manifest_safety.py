@@ -1,0 +1,99 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A manifest does no silent harm: server text, other spellings of names, and pending restarts."""
+
+from __future__ import annotations
+
+import pytest
+from conftest import Receiver, running
+from test_playbooks import play
+
+SECRET = "one-secret-nobody-may-see"
+READ = {"Statement": [{"Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::*"}]}
+
+
+@pytest.fixture(scope="module")
+def server(tmp_path_factory):
+    with running(tmp_path_factory.mktemp("safety")) as started:
+        yield started
+
+
+def test_exported_text_is_not_run_as_a_template(run, server, tmp_path):
+    """By the guide's recipe, with text that an ordinary user has written."""
+    text = "for {{ 6 * 7 }} {% x %} {# y #} {\\{"
+    run("user", {"name": "writer", "user_secret_key": SECRET, "policies": ["readonly"]})
+    key = {
+        "account_access_key": "key{{1}}",
+        "account_secret_key": f"{SECRET}2",
+        "description": text,
+    }
+    assert run("service_account", {"access_key": "writer", "secret_key": SECRET, **key})["changed"]
+    file, empty = str(tmp_path / "found.yml"), tmp_path / "empty.yml"
+    empty.write_text("# Nothing yet.\n")
+    content = "{{ {'found': there.manifest} | to_nice_yaml(indent=2) }}"
+    tasks = [
+        {"oracle1.minio.manifest_info": {"kinds": ["service_accounts"]}, "register": "there"},
+        {"ansible.builtin.copy": {"content": content, "dest": file}},
+        {"ansible.builtin.include_vars": file},
+        {
+            "oracle1.minio.apply": {"manifest": "{{ found }}", "manifest_file": str(empty)},
+            "register": "again",
+            "failed_when": "again.counts.unchanged | default(0) != 1",
+        },
+    ]
+    assert "has no objects" in " ".join(play(tmp_path, tasks, server).split())
+
+
+def test_invalid_choice_is_reported_with_the_object(run):
+    result = run("apply", {"manifest": {"buckets": [{"name": "abc", "versioning": False}]}})
+    assert result["msg"].startswith("bucket abc: value of versioning must be one of")
+
+
+def test_prune_keeps_names_that_the_server_stores_as_clean_paths(run, converge, server):
+    manifest = {
+        "policies": [{"name": "/team-readers", "policy": READ}],
+        "users": [{"name": "/app", "secret_key": SECRET, "policies": ["/team-readers"]}],
+        "groups": [{"name": "/team//a", "members": ["/app"]}],
+        "policy_attachments": [{"entity": "group:team/a", "policies": ["/team-readers"]}],
+        "service_accounts": [{"access_key": "a//key", "secret_key": SECRET, "user": "/app"}],
+    }
+    wish = {"manifest": manifest, "prune": ["policies", "users", "groups", "service_accounts"]}
+    converge("apply", wish)
+    server.restart()
+    again = run("apply", wish)
+    assert again["counts"]["unchanged"] == again["counts"]["total"] == 5, again
+    assert server.signs("/app", SECRET) and server.signs("a//key", SECRET)
+
+
+@pytest.mark.parametrize("other", ["/readers", "readers/", "./readers", "readers "])
+def test_two_spellings_of_one_policy_are_rejected(run, other):
+    policies = [{"name": name, "policy": READ} for name in (other, "readers")]
+    assert "names it 2 times" in run("apply", {"manifest": {"policies": policies}})["msg"]
+
+
+def test_prune_keeps_the_object_that_a_rejected_name_may_mean(run, server):
+    run("user", {"name": "spaced", "user_secret_key": SECRET})
+    manifest = {"users": [{"name": "spaced ", "secret_key": SECRET}]}
+    result = run("apply", {"manifest": manifest, "prune": ["users"]})
+    assert result["failed"] and "spaced" in {entry["name"] for entry in result["kept"]}
+    assert server.signs("spaced", SECRET)
+
+
+def test_only_the_notification_waits_for_the_restart_that_loads_its_target(run, converge, server):
+    """First a new target, then another one in its place."""
+    webhook, gone = Receiver(), []
+    for target in ("first", "second"):
+        arn = f"arn:minio:sqs::{target}:webhook"
+        rule = {"id": "new", "arn": arn, "events": ["s3:ObjectCreated:*"]}
+        config = {"name": f"notify_webhook:{target}", "settings": {"endpoint": webhook.url}}
+        bucket = {"name": "inbox", "tags": {"target": target}, "notification": [rule]}
+        wish = {"manifest": {"config": [config, *gone], "buckets": [bucket]}}
+        *_targets, inbox = converge("apply", wish)["results"]
+        assert inbox["changed"] and inbox["restart_needed"]
+        assert server.boto3().get_bucket_tagging(Bucket="inbox")["TagSet"][0]["Value"] == target
+        server.restart()
+        assert not any(entry.get("restart_needed") for entry in converge("apply", wish)["results"])
+        stored = server.boto3().get_bucket_notification_configuration(Bucket="inbox")
+        assert [queue["QueueArn"] for queue in stored["QueueConfigurations"]] == [arn]
+        gone = [{"name": config["name"], "state": "absent"}]
