@@ -363,7 +363,7 @@ def pages() -> dict[Path, str]:
             result[readme] = former_role_page(tasks.parts[-3])
     index += [
         "",
-        "The roles use further modules, lookups and filters, which may change with every release. `ansible-doc` explains them.",
+        "`ansible-doc` also lists the internal modules, lookups and filters of the roles, and marks them as such.",
     ]
     result[REFERENCE / "connection.md"] = plugin_page(
         "Connection", CONNECTION_SOURCE, {"doc": CONNECTION}

@@ -32,6 +32,14 @@ plugin_routing:
       redirect: oracle1.minio.cluster_info
     export:
       redirect: oracle1.minio.manifest_info
+    diagnosis:
+      redirect: oracle1.minio.diagnosis_info
+    pool_content:
+      redirect: oracle1.minio.pool_content_info
+    probe:
+      redirect: oracle1.minio.endpoint_info
+    server_state:
+      redirect: oracle1.minio.server_info
     metadata_export:
       tombstone:
         removal_version: 1.0.0
@@ -40,6 +48,23 @@ plugin_routing:
     host_files: &host {redirect: oracle1.minio.host}
     host_packages: *host
     host_units: *host
+    server_tuning:
+      deprecation:
+        removal_version: 2.0.0
+        warning_text: Use ansible.posix.sysctl, or the variable minio_server_tuning.
+  filter:
+    authority:
+      tombstone:
+        removal_version: 1.0.0
+        warning_text: The private CA comes from the master secret now. Use the lookup oracle1.minio.authority.
+    drive_identity:
+      deprecation:
+        removal_version: 2.0.0
+        warning_text: Use the playbook replace_drive.yml.
+    pool_switch:
+      deprecation:
+        removal_version: 2.0.0
+        warning_text: Use the playbooks expand.yml and remove_pool.yml.
   action:
     host_files: *host
     host_packages: *host

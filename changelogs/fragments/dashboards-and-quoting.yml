@@ -4,7 +4,15 @@ minor_changes:
     minio_grafana - after installing Grafana, the role runs the health check of the data source, and fails if Grafana cannot query Prometheus.
   - >-
     minio_prometheus - the alert ``MinioSystemDiskFull`` fires when ``/`` or ``/var`` of a host has less than ``system_free_percent`` free.
+  - The documentation of each internal module, lookup and filter says that it is internal.
+deprecated_features:
+  - >-
+    The module ``server_tuning`` and the filters ``drive_identity`` and ``pool_switch``, which 1.1.0 had removed, work again. They are
+    deprecated, and will be removed in 2.0.0.
 bugfixes:
+  - >-
+    The module names ``diagnosis``, ``pool_content``, ``probe`` and ``server_state`` of 0.1.0 work again. The filters ``adoption``,
+    ``drive_content`` and ``server_environment`` take the arguments of 1.0.0 again.
   - Tiles of the dashboards stayed green for six hours after the cluster went down. They show the present now, and none is green in an outage.
   - Graphs show negative values, all panels fit the grid, and the table of targets is coloured.
   - >-

@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: awx_problems
   short_description: Why a cluster cannot be set up in AWX
-  description: For the roles of this collection. It may change with every release.
+  description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.1.0

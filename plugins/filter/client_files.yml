@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: client_files
   short_description: The files of the folder that credentials.yml writes
-  description: For the roles of this collection. It may change with every release.
+  description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.2.0

@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: host_certificates
   short_description: The certificates that a run has read on its hosts
-  description: For the roles of this collection. It may change with every release.
+  description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.1.0

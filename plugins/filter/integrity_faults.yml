@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: integrity_faults
   short_description: Open data integrity faults of a server release
-  description: For the roles of this collection. It may change with every release.
+  description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.2.0

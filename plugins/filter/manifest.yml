@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: manifest
   short_description: Merge the parts of a manifest into one
-  description: For the roles of this collection. It may change with every release.
+  description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

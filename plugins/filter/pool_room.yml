@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: pool_room
   short_description: Whether the other pools have space for what a pool holds
-  description: For the roles of this collection. It may change with every release.
+  description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

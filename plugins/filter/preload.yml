@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: preload
   short_description: Load once what the processes of all tasks need
-  description: For the roles of this collection. It may change with every release.
+  description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.1.0

@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: refused_variables
   short_description: Variables of an earlier release that have no effect
-  description: For the roles of this collection. It may change with every release.
+  description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.1.0

@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: release_builds
   short_description: Add the builds with corrections to the catalogue, and choose the one to install
-  description: For the roles of this collection. It may change with every release.
+  description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.1.0

@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: server_environment
   short_description: Lines of the MinIO server's environment file
-  description: For the roles of this collection. It may change with every release.
+  description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

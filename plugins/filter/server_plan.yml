@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: server_plan
   short_description: The rounds in which MinIO nodes are started and restarted
-  description: For the roles of this collection. It may change with every release.
+  description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

@@ -12,6 +12,7 @@ version_added: 1.1.0
 author:
   - The oracle1.minio maintainers (@oracle1)
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Reads the files that C(minio_tls_cert_file), C(minio_tls_key_file) and C(minio_tls_ca_file) name
     on this computer, also where Ansible Vault has encrypted them. Relative paths begin at the
     working directory.

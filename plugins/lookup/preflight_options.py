@@ -12,6 +12,7 @@ version_added: 1.0.0
 author:
   - The oracle1.minio maintainers (@oracle1)
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Picks the host's variables whose name begins with the name of a role, and C(ansible_host).
   - Holds secrets, so a task that uses it needs C(no_log).
   - Made for the role P(oracle1.minio.minio_preflight#role), which hands the result to

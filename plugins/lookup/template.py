@@ -12,6 +12,7 @@ version_added: 1.1.0
 author:
   - The oracle1.minio maintainers (@oracle1)
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - The same as P(ansible.builtin.template#lookup), which first copies each value of every variable.
   - A template must not change values in place, such as with C(append) on a variable's list.
 options:

@@ -9,6 +9,7 @@ module: diagnosis_archive
 short_description: Make one archive of what hosts and cluster say, and a summary
 version_added: 1.0.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Writes a compressed tar archive with one directory for each host, what the cluster says of
     itself, and a summary. Only its owner can read it.
   - Runs on the controller.

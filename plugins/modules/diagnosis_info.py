@@ -9,6 +9,7 @@ module: diagnosis_info
 short_description: Gather what a host's logs, drives and configuration say of its part of a cluster
 version_added: 1.0.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Reads the journal of the units, the load balancer's log of requests, the kernel's errors,
     mounts, and configurations with their secrets hidden.
   - Changes nothing. M(oracle1.minio.diagnosis_archive) makes one archive of the results of many

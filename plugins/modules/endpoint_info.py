@@ -9,6 +9,7 @@ module: endpoint_info
 short_description: Ask one HTTP health endpoint and look at the certificate that it serves
 version_added: 1.0.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Sends one anonymous GET request from the host it runs on and returns status, MinIO's health
     headers and the served certificate's dates.
   - Never fails because of what it finds. M(oracle1.minio.verify) judges.

@@ -9,6 +9,7 @@ module: heal_bucket_settings
 short_description: Repair outdated copies of bucket settings
 version_added: 1.2.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - A drive that was offline while a setting of a bucket changed keeps the old versioning, object
     lock, policy and so on. Without the integrity patches no heal repairs that.
   - Compares the copies on all drives. Where they differ, one setting of the bucket is written again

@@ -10,6 +10,7 @@ module: host
 short_description: Bring about a part of a host, described as data, in one task
 version_added: 1.1.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Compares packages, accounts, kernel settings, files and units with what is wanted, and changes
     what differs, in this order. Every task costs a connection and a process on every host, even
     when nothing is to be done, so a role describes its part of a host in one.

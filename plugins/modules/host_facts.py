@@ -9,6 +9,7 @@ module: host_facts
 short_description: Read everything that preflight judges about a host
 version_added: 1.0.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Returns clock, size, system, the state of the configured drives, who listens on the given ports,
     and what the host's resolver answers for the given names, in one call.
   - Changes nothing. Needs nothing but Python's standard library on the host.

@@ -10,6 +10,7 @@ module: host_programs
 short_description: Keep what others had on a host, and put it back
 version_added: 1.1.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Before this collection takes over a program that was on a host already, this module puts aside
     its configuration. When the cluster is removed, it puts everything back.
   - The copies are in C(/var/lib/oracle1-minio/before). Only root can read them.

@@ -10,6 +10,7 @@ module: lb_drain
 short_description: Keep new requests of a balancer from nodes, without a reload
 version_added: 1.0.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Names the nodes that nginx, as the role P(oracle1.minio.minio_lb#role) configures it, sends no
     new requests to, and waits until what is under way there has ended. All other nodes get requests
     again.

@@ -10,6 +10,7 @@ module: pool_content_info
 short_description: Look at what a pool's drives hold, and at what would be lost by moving it
 version_added: 1.0.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Counts the objects and the unfinished uploads on drives of this node, without the server's help.
   - With O(endpoint), compares each object with what S3 lists, and names what the server would
     damage when it empties or evens out the pool, because it moves what a pool has without a look at

@@ -9,6 +9,7 @@ module: prometheus_token
 short_description: Make the token with which Prometheus scrapes a server
 version_added: 1.0.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Makes the bearer token for the metrics of a server, as C(mc admin prometheus generate) does, and
     keeps it in a file.
   - The account signs it with its secret key. No server is asked, so that it also works before there

@@ -9,6 +9,7 @@ module: redundancy_info
 short_description: Show whether objects lack redundancy, and since when
 version_added: 1.2.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Returns the repairs that the node it runs on has to do. The cluster has its full redundancy when
     no node has any.
   - The patched server reports its repair journal. For other releases the status of the service

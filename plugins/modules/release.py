@@ -11,6 +11,7 @@ version_added: 1.0.0
 author:
   - The oracle1.minio maintainers (@oracle1)
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Turns entries of a release catalogue into executables in a cache, one per component and
     architecture.
   - A release is built from source with Go, downloaded and compared with a pinned SHA-256, or taken

@@ -9,6 +9,7 @@ module: report
 short_description: Write one page about a cluster, with charts
 version_added: 1.0.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Asks Prometheus what the dashboards ask it, and writes a page of HTML that needs nothing else.
     It can be mailed, archived and printed.
   - Shows health, topology, capacity with a forecast, requests, latency, alerts, certificates, open

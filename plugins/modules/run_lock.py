@@ -9,6 +9,7 @@ module: run_lock
 short_description: Hold a lock on a host until the playbook ends
 version_added: 1.2.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Internal to the roles of this collection.
   - Takes a lock that names the user, the playbook and the start time. Waits or fails while another
     run holds it. A run may take its own lock again.

@@ -9,6 +9,7 @@ module: running_servers_info
 short_description: Find the MinIO servers that run on a host, however they were installed
 version_added: 1.0.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Returns what each server was told, where its data lies on the host, and what keeps it running.
     Units of systemd, containers of Docker and Podman, and servers that were started by hand all
     look alike, because everything is read from C(/proc).

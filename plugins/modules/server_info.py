@@ -10,6 +10,7 @@ module: server_info
 short_description: Compare the running MinIO server with what its files want
 version_added: 1.0.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Reads what the live process of this node runs (its environment, its executable, the revision of
     its unit) from systemd and C(/proc), compares it with the environment file, the binary and the
     unit on disk, and says whether a restart is due and why.

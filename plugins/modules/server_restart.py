@@ -10,6 +10,7 @@ module: server_restart
 short_description: Start or restart the MinIO server of one node behind guards
 version_added: 1.0.0
 description:
+  - Internal. For the roles of this collection, not for your playbooks.
   - Starts or restarts the server of the node it runs on, and waits until that node serves.
   - A restart is refused unless the node itself answers that every erasure set keeps its write
     quorum without the node's own drives. So when all nodes are restarted one after the other and

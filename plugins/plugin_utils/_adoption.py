@@ -63,7 +63,7 @@ _REACH = (
 def adoption(
     found: Mapping[str, Sequence[Server]],
     hosts: Sequence[str],
-    hostvars: Mapping[str, Mapping[str, Any]],
+    hostvars: Mapping[str, Mapping[str, Any]] | None = None,
 ) -> dict[str, Any]:
     """What an inventory says about a cluster that runs already.
 
@@ -117,7 +117,11 @@ def adoption(
             for name, server, address in itertools.zip_longest(names, servers, hosts)
         ],
         "machines": {
-            machine: {name: hostvars[machine][name] for name in _REACH if name in hostvars[machine]}
+            machine: {
+                name: hostvars[machine][name]
+                for name in _REACH
+                if hostvars and name in hostvars[machine]
+            }
             for machine in found
         },
         "drives": paths,

@@ -110,12 +110,9 @@ def plan(
     survives = topology["survives_nodes"]
     problems: list[str] = []
     if added is not None and survives > 0 and not changing & NOT_BRIDGED.keys():
-        stopped = [node for node in nodes if node not in added and node in missing + down]
-        if stopped:
-            problems = [
-                f"{', '.join(stopped)} {'does' if len(stopped) == 1 else 'do'} not run; bring the "
-                "servers up before the pools change"
-            ]
+        problems = _stopped(
+            [node for node in nodes if node not in added and node in missing + down]
+        )
         rounds = _by_sides(nodes, added, down, due, topology["pools"])
     else:
         outage = together or _outage(changing, len(nodes), survives)
@@ -281,6 +278,38 @@ def _by_sides(
         alike += 1
         switched = switched or (ready and len(changed) >= max(len(old) // 2, 1))
     return rounds
+
+
+def pool_switch(
+    states: States,
+    nodes: Sequence[str],
+    new: Sequence[str] = (),
+    assume_due: bool = False,
+    plan: Mapping[str, Any] | None = None,
+) -> dict[str, Any]:
+    """The deprecated filter; plugins/filter/pool_switch.yml explains it."""
+    running = [node for node in nodes if (states.get(node) or {}).get("running")]
+    down = [node for node in nodes if node not in running]
+    due = [
+        node for node in running if states[node]["restart_due"] or (assume_due and node not in new)
+    ]
+    rounds = _by_sides(nodes, new, down, due, plan["pools"] if plan else [])
+    keys = ("drained", "wait_for", "waiting", "behind", "changes_sides")
+    return {
+        "start": [node for node in down if node in new],
+        "rounds": [
+            {"node": item.nodes[0], **{key: getattr(item, key) for key in keys}}
+            for item in rounds
+            if item.kind == "alone"
+        ],
+        "problems": _stopped([node for node in down if node not in new]),
+    }
+
+
+def _stopped(nodes: Sequence[str]) -> list[str]:
+    """Problems of a change of pools while these nodes are down."""
+    text = f"{', '.join(nodes)} {'does' if len(nodes) == 1 else 'do'} not run"
+    return [f"{text}; bring the servers up before the pools change"] if nodes else []
 
 
 def _interleaved(nodes: Sequence[str], pools: Sequence[Mapping[str, Any]]) -> list[str]:

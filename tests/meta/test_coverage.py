@@ -29,6 +29,7 @@ OF_HOSTS = {
     "report",
     "running_servers_info",
     "server_info",
+    "server_tuning",
 }
 
 

@@ -38,6 +38,10 @@ SAME = "the same value, from another variable"
 ASKED = "preflight asks for a line in the inventory of a cluster that has the old one"
 KEPT = "what release 0.1.0 has left on the controller is used"
 BEFORE_1_0_0: dict[str, str] = {
+    "filter/authority": "the lookup of that name does it, and the filter's error says so",
+    "filter/server_drives/option/mountinfo": "host_facts returns what it held",
+    "filter/server_drives/option/results": "host_facts returns what it held",
+    "modules/server_state/option/pending": "the option `environment` takes the file that is not written yet",
     "modules/metadata_export": "backup.yml does it, and the module's error says so",
     "modules/replication_resync/option/bucket": "a list of one may be written as a text",
     "requires_ansible/>=2.17.0": "its makers have ended 2.17 and 2.18",
@@ -69,6 +73,11 @@ BEFORE_1_0_0: dict[str, str] = {
     "variable/minio_tls_rotation_until": "rotate_ca.yml tells it from the hosts' files",
     "variable/minio_tls_shared_name": SAME,
 }
+# Options of internal filters that 1.1.0 no longer had. Nothing may be added here.
+BEFORE_1_1_0: dict[str, str] = {
+    "filter/lb_layout/option/addresses": "minio_address does it; 1.0.0 still documented the option, and did not take it",
+    "filter/server_plan/option/survives_nodes": "it takes the whole topology, and returns rounds",
+}
 FORMER = repository.text("roles/minio_cluster/files/former.yml")
 
 
@@ -91,14 +100,31 @@ def compare(old: Path, new: Path) -> list[str]:
 @pytest.mark.parametrize("release", sorted(COMPAT.glob("*.txt")), ids=lambda path: path.stem)
 def test_all_that_a_release_promised_is_there(release: Path) -> None:
     known = {*CORRECTED, *(BEFORE_1_0_0 if release.stem == "0.1.0" else ())}
+    known |= {*BEFORE_1_1_0} if release.stem in ("0.1.0", "1.0.0") else set()
     repository.agree(
         [
             line
             for line in compare(release, repository.ROOT)
             if not known & {line, line.split()[0]}
-            and not (line.endswith(" gone") and re.search(rf"\b{name(line)}\b", FORMER))
+            and not (
+                re.fullmatch(r"variable/.* gone", line) and re.search(rf"\b{name(line)}\b", FORMER)
+            )
         ]
     )
+
+
+def test_a_release_promises_its_internal_plugins_too(tmp_path: Path) -> None:
+    """And what a filter's function takes counts where the documentation no longer names it."""
+    old = tmp_path / "old"
+    old.write_text(
+        'filter/url {"": {}, "option/port": {}, "option/path": {}}\nfilter/absent {"": {}}\n'
+    )
+    missed = [line for line in compare(old, repository.ROOT) if line.endswith(" gone")]
+    assert missed == ["filter/absent gone", "filter/url/option/path gone"]
+    for release in COMPAT.glob("*.txt"):
+        assert all(
+            f"\n{name} " in release.read_text() for name in ("filter/topology", "modules/release")
+        )
 
 
 def test_what_a_user_would_miss_is_named(tmp_path: Path) -> None:

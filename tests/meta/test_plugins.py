@@ -32,6 +32,7 @@ OWN_EXITS = {
     "lb_drain": "writes files on a balancer",
     "server_restart": "restarts a node",
     "server_info": "reads a process",
+    "server_tuning": "sets a host's kernel parameters",
     "running_servers_info": "reads processes",
     "redundancy_info": "asks one node",
     "heal_bucket_settings": "asks each node, from a node",
@@ -57,6 +58,7 @@ ON_NODES = {
     "running_servers_info",
     "server_restart",
     "server_info",
+    "server_tuning",
 }
 
 PREFIX = f"ansible_collections.{repository.COLLECTION}."
@@ -183,6 +185,19 @@ def test_every_filter_is_documented_under_its_name() -> None:
     )
     documented = {stem(path) for path in repository.under("plugins/filter/", suffix=".yml")}
     assert documented == set(ast.literal_eval(table))
+
+
+def test_a_plugin_without_a_page_says_that_it_is_internal() -> None:
+    """ansible-doc lists it beside the public ones."""
+    for path in repository.under("plugins/modules/", "plugins/lookup/", "plugins/filter/"):
+        kind = path.split("/")[1].removesuffix("s")
+        public = f"docs/reference/{kind}s/{stem(path)}.md" in repository.files()
+        text = repository.text(path)
+        if "DOCUMENTATION" in text and "removed_in:" not in text:
+            assert ("For the roles of this collection" in text) != public, (
+                f"{path}: the description of an internal plugin, and of no other, begins with "
+                "'Internal. For the roles of this collection, not for your playbooks.'"
+            )
 
 
 def test_modules_that_talk_to_the_cluster_share_their_connection_by_group() -> None:

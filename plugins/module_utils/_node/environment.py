@@ -136,12 +136,13 @@ def text_of(value: Any) -> str:
 
 
 def lines(
-    own: Mapping[str, Any], settings: Mapping[str, Any], problems: Iterable[str] = ()
+    own: Mapping[str, Any], settings: Mapping[str, Any] | None = None, problems: Iterable[str] = ()
 ) -> list[str]:
     """Lines of the server's environment file: what the role sets, and the user's settings.
 
     problems: what else keeps the server from starting. All that is wrong is raised, with remedies.
     """
+    settings = settings or {}
     reserved = {name for name, value in own.items() if value is not None}
     reserved |= {"MINIO_CONFIG", "MINIO_CONFIG_ENV_FILE"}
     remedy = "remove it from minio_server_settings"

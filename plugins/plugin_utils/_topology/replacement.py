@@ -85,13 +85,15 @@ def judge_drive(
     return result
 
 
-def judge_content(drive: Facts, name: str, plan: Facts, hosts: Mapping[str, Facts]) -> list[str]:
+def judge_content(drive: Facts, name: str, expected: Any, deployment: Any) -> list[str]:
     """Why a file system that is already on the new device is not the drive of this place.
 
     `name`: of the place, as host:path.
-    `hosts`: facts of oracle1.minio.host_facts by host.
+    `expected`, `deployment`: the ids of the drive and the deployment; or the plan and the facts of
+    oracle1.minio.host_facts by host, from which the ids are read.
     """
-    deployment, expected = _identity(plan, hosts, name)
+    if isinstance(expected, Mapping):
+        deployment, expected = _identity(expected, deployment, name)
     held = drive["format_json"]
     if drive["format_error"]:
         return [f"{name}: {drive['format_error']}; the new drive cannot be read"]
@@ -111,6 +113,11 @@ def judge_content(drive: Facts, name: str, plan: Facts, hosts: Mapping[str, Fact
             "wipefs -a if they may go"
         ]
     return []
+
+
+def drive_identity(plan: Facts, hosts: Mapping[str, Facts], name: str) -> dict[str, str]:
+    """The deprecated filter; plugins/filter/drive_identity.yml explains it."""
+    return dict(zip(("deployment", "drive"), _identity(plan, hosts, name)))
 
 
 def _identity(plan: Facts, hosts: Mapping[str, Facts], name: str) -> tuple[str, str]:
