@@ -76,13 +76,15 @@ def wrap(text: str, indent: str) -> list[str]:
     )
 
 
+def type_name(spec: dict[str, Any]) -> str:
+    kind = spec.get("type", "str")
+    return f"{kind} of {spec['elements']}" if spec.get("elements") else kind
+
+
 def entry(name: str, spec: dict[str, Any], defaults: dict[str, Any], depth: int) -> list[str]:
     """One option or return value, with what it holds below it."""
-    kind = spec.get("type", "str")
-    if spec.get("elements"):
-        kind += f" of {spec['elements']}"
     facts = [
-        kind,
+        type_name(spec),
         *(["required"] if spec.get("required") else []),
         *([markdown(str(spec["returned"]))] if "returned" in spec else []),
     ]
@@ -168,11 +170,7 @@ def module_page(fqcn: str, source: str, found: dict[str, Any], names: list[str])
     return text
 
 
-def role_page(role: str, plays: list[tuple[str, dict[str, Any]]]) -> str:
-    specs = yaml.safe_load((ROOT / "roles" / role / "meta/argument_specs.yml").read_text())[
-        "argument_specs"
-    ]
-    (spec,) = specs.values()
+def role_defaults(role: str) -> dict[str, Any]:
     folder = ROOT / "roles" / role / "defaults"
     defaults: dict[str, Any] = {}
     for path in [*folder.glob("main.yml"), *folder.glob("main/*.yml")]:
@@ -183,6 +181,14 @@ def role_page(role: str, plays: list[tuple[str, dict[str, Any]]]) -> str:
         if usual:
             literal = re.match(r"[\[{'\"\d]|true$|false$", usual[1])
             defaults[name] = yaml.safe_load(usual[1]) if literal else f"{{{{ {usual[1]} }}}}"
+    return defaults
+
+
+def role_page(role: str, plays: list[tuple[str, dict[str, Any]]]) -> str:
+    specs = yaml.safe_load((ROOT / "roles" / role / "meta/argument_specs.yml").read_text())[
+        "argument_specs"
+    ]
+    (spec,) = specs.values()
     body = [line for part in paragraphs(spec.get("description")) for line in [*wrap(part, ""), ""]]
     users = [(name, play) for name, play in plays if f"{COLLECTION}.{role}" in role_names(play)]
     if users:
@@ -208,7 +214,7 @@ def role_page(role: str, plays: list[tuple[str, dict[str, Any]]]) -> str:
         f"{COLLECTION}.{role}",
         "its argument specs and defaults",
         spec["short_description"],
-        body + section("Variables", spec.get("options") or {}, defaults),
+        body + section("Variables", spec.get("options") or {}, role_defaults(role)),
     )
 
 
@@ -299,21 +305,38 @@ def coverage_page(names: list[str]) -> str:
     return page("Coverage", "docs/coverage.yml", "What of MinIO you can manage", body)
 
 
+def default_cell(name: str, spec: dict[str, Any], defaults: dict[str, Any]) -> str:
+    """A variable's default for a table. Templates and long values are left to the role's README."""
+    default = defaults.get(name, spec.get("default"))
+    if default is None:
+        return "required" if spec.get("required") else "unset"
+    text = literal(default)
+    return "computed" if "{{" in text else "see the role" if len(text) > 40 else f"`{text}`"
+
+
 def variables_page() -> str:
-    """One list of what the roles take, with the first sentence about each variable."""
-    entries = {}
+    """One table of all role variables: type, default and the first sentence of the description."""
+    rows = {}
     for path in sorted((ROOT / "roles").glob("*/meta/argument_specs.yml")):
         role = path.parts[-3]
+        defaults = role_defaults(role)
         for spec in yaml.safe_load(path.read_text())["argument_specs"].values():
             for name, option in (spec.get("options") or {}).items():
                 said = re.split(r"(?<=[.]) ", paragraphs(option["description"])[0])[0]
-                entries[name] = f"- [`{name}`](../../roles/{role}/README.md): {said.rstrip('.')}"
-    short = "What you can set in an inventory. Each name leads to the role that has its type and default"
+                cells = [
+                    f"[`{name}`](../../roles/{role}/README.md)",
+                    type_name(option),
+                    default_cell(name, option, defaults),
+                    said.rstrip("."),
+                ]
+                rows[name] = "| " + " | ".join(cell.replace("|", r"\|") for cell in cells) + " |"
+    short = "What you can set in an inventory. Each name links to its role, which has the full description and the computed defaults"
+    head = ["| variable | type | default | meaning |", "|---|---|---|---|"]
     return page(
         "Variables",
-        "the argument specs of the roles",
+        "the argument specs and defaults of the roles",
         short,
-        [line for name in sorted(entries) for line in wrap(entries[name], "")],
+        [*head, *(rows[name] for name in sorted(rows))],
     )
 
 
