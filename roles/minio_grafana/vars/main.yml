@@ -57,7 +57,7 @@ __minio_grafana_own_prometheus: >-
   {%- set listens = minio_prometheus_listen_address | default('', true) | trim('[]') -%}
   {%- set local = '127.0.0.1' if listens in ['', '0.0.0.0', '::'] else listens -%}
   {%- set address = hostvars[inventory_hostname] | oracle1.minio.peer_address if minio_tls_source == 'files' else local -%}
-  {%- set path = minio_prometheus_external_url | default('', true) | urlsplit('path') -%}
+  {%- set path = minio_prometheus_external_url | default('', true) | regex_replace('^[a-z]+://[^/]*|[?#].*', '') -%}
   {{ address | oracle1.minio.url(__minio_scheme, minio_prometheus_port) }}{{ path.rstrip('/') }}
 
 # Of all that is set, so that settings of the operator count.
