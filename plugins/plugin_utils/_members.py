@@ -79,7 +79,7 @@ def survey(
     }
     listed = [one["nodes"] for one in ours.values() if one["nodes"]]
     # While a pool is added or removed the lists differ, and the longest has all nodes.
-    order = max(listed, key=lambda names: (len(names), listed.count(names)), default=[])
+    order: list[str] = max(listed, key=lambda names: (len(names), listed.count(names)), default=[])
     renamed = _renamed(ours, members)
     today = {old: new for new, old in renamed.items()}
     gone = forget.split(",") if isinstance(forget, str) else forget
