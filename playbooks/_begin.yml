@@ -1,7 +1,7 @@
 ---
 # Part of playbooks without preflight: find out which hosts answer, and lock the cluster.
 - name: Reach the hosts
-  hosts: "{{ '!all' if __minio_is_part is defined else 'minio_server:minio_lb:minio_monitoring' }}"
+  hosts: "{{ '!all' if __minio_is_part is defined and 'preflight' not in ansible_skip_tags else 'minio_server:minio_lb:minio_monitoring' }}"
   strategy: linear
   gather_facts: false
   any_errors_fatal: true

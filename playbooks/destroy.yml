@@ -26,6 +26,7 @@
   ansible.builtin.import_playbook: _begin.yml
   vars:
     __minio_needs: all
+    __minio_destroys: true
 
 - name: Remove roles that the inventory no longer has
   ansible.builtin.import_playbook: _leave.yml

@@ -20,3 +20,9 @@
   roles:
     - role: oracle1.minio.minio_preflight
       tags: [preflight, always]
+
+# With --skip-tags preflight.
+- name: Reach the hosts, and lock the cluster
+  ansible.builtin.import_playbook: _begin.yml
+  vars:
+    __minio_is_part: true

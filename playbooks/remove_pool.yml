@@ -32,6 +32,9 @@
         name: oracle1.minio.minio_operations
         tasks_from: pools/check_emptied
 
+- name: Remove roles that the inventory no longer has
+  ansible.builtin.import_playbook: _leave.yml
+
 - name: Remove the pool's nodes from the load balancers
   hosts: minio_lb
   strategy: linear

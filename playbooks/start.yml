@@ -17,7 +17,7 @@
 - name: Reach the hosts, and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:
-    __minio_needs: quorum
+    __minio_needs: any
 
 - name: Start the cluster
   hosts: minio_server

@@ -7,6 +7,9 @@
   vars:
     __minio_needs: all
 
+- name: Remove roles that the inventory no longer has
+  ansible.builtin.import_playbook: _leave.yml
+
 - name: Refuse what the release cannot judge itself
   hosts: minio_lb
   strategy: linear

@@ -104,7 +104,7 @@ class ActionModule(ActionBase):
             return result
         if "taken" in answer["stdout"] and not os.fork():
             self._keep(lock, text, pid)
-        return {**result, "held": True}
+        return {**result, "held": True, "waited": answer["waited"]}
 
     def _call(self, lock: list[str], text: str) -> dict[str, Any]:
         """Take or renew the lock; release it if there is no text."""
@@ -113,12 +113,13 @@ class ActionModule(ActionBase):
     def _take(self, lock: list[str], text: str, timeout: int) -> dict[str, Any]:
         deadline = time.monotonic() + timeout
         answer = self._call(lock, text)
-        if answer["rc"] == BUSY and timeout:
+        waited = answer["rc"] == BUSY
+        if waited and timeout:
             Display().display(f"Waiting up to {timeout} s for {answer['stdout'].strip()}")
         while answer["rc"] == BUSY and time.monotonic() < deadline:
             time.sleep(1)
             answer = self._call(lock, text)
-        return answer
+        return {**answer, "waited": waited}
 
     def _keep(self, lock: list[str], text: str, pid: int) -> NoReturn:
         try:

@@ -10,7 +10,6 @@ short_description: Read a host's place in its cluster
 version_added: 1.2.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Internal to the roles of this collection.
   - Changes nothing. Needs root, and nothing but Python's standard library on the host.
 author: The oracle1.minio maintainers (@oracle1)
 attributes:

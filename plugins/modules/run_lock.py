@@ -10,7 +10,6 @@ short_description: Hold a lock on a host until the playbook ends
 version_added: 1.2.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Internal to the roles of this collection.
   - Takes a lock that names the user, the playbook and the start time. Waits or fails while another
     run holds it. A run may take its own lock again.
   - A process on the controller renews the lock, and releases it when C(ansible-playbook) ends or is
@@ -47,5 +46,9 @@ RETURN = r"""
 held:
   description: Whether this run holds the lock.
   returned: success
+  type: bool
+waited:
+  description: Whether another run held it first.
+  returned: when the lock is held
   type: bool
 """

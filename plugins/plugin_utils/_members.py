@@ -50,6 +50,7 @@ def survey(
     needs: str = "all",
     survives: int = 0,
     forget: Collection[str] | str = (),
+    allow_outage: bool = False,
 ) -> dict[str, Any]:
     """What a run must know before it changes anything.
 
@@ -58,10 +59,12 @@ def survey(
     `needs`: `all` hosts of the play, a `quorum` of nodes, `any` host, or only the `api`.
     `survives`: how many nodes may be down.
     `forget`: former members that are gone for good.
+    `allow_outage`: whether the last load balancer may leave.
 
     Returns `problems`; `down`, the hosts that do not answer; `frozen`, whether the servers must
     stay as they are; `order`, the nodes as in the volume list; `renamed`, former names by today's;
-    `members` and `leaving`, by host its `address` and `parts`.
+    `members`, `leaving` and `spared` (nodes of a pool that is being removed), by host its `address`
+    and `parts`.
     """
     results = {name: hostvars[name]["__minio_member"] for name in in_play}
     results |= {result["__minio_outsider"]: result for result in outside}
@@ -85,24 +88,53 @@ def survey(
     gone = forget.split(",") if isinstance(forget, str) else forget
     installed = any(one["installed"] for one in seen.values())
     continues = needs == "any" or (needs == "quorum" and installed and len(down_nodes) <= survives)
+    surplus = _surplus(ours, members, {*gone, *today})
+    leaving, spared = _spare_nodes(surplus, set().union(*listed))
+    problems = [
+        _unusable(name, str(results[name].get("msg", "")).strip(), installed, needs)
+        for name in down
+        if name in in_play and needs != "api"
+        if not (continues and seen.keys() & in_play and _is_dead(results[name]))
+    ]
+    if needs in ("all", "quorum"):
+        staying = [
+            name
+            for name in groups.get("minio_lb") or []
+            if name in down or "load_balancer" in seen[name]["parts"]
+        ]
+        visited = [*in_play, *down] if results.keys() - set(in_play) else list(leaving)
+        problems += _judge_balancers(leaving, bool(staying) or allow_outage, visited)
     return {
-        "problems": [
-            _unusable(name, str(results[name].get("msg", "")).strip(), installed, needs)
-            for name in down
-            if name in in_play and needs != "api"
-            if not continues
-            or not seen.keys() & in_play
-            or _REFUSED.search(str(results[name].get("msg")))
-        ],
+        "problems": problems,
         "down": down,
         "frozen": needs != "all" and installed and bool(down_nodes),
         "order": list(dict.fromkeys(today.get(name, name) for name in order)),
         "renamed": renamed,
         "members": members,
-        "leaving": _leaving(
-            ours, members, {*gone, *today, *(set().union(*listed) - members.keys())}
-        ),
+        "leaving": leaving,
+        "spared": spared,
     }
+
+
+def _is_dead(result: Facts) -> bool:
+    return bool(result.get("unreachable")) and not _REFUSED.search(str(result.get("msg")))
+
+
+def _judge_balancers(
+    leaving: Mapping[str, Facts], served: bool, visited: Collection[str]
+) -> list[str]:
+    balancers = [name for name, left in leaving.items() if "load_balancer" in left["parts"]]
+    if balancers and not served:
+        return [
+            f"{join(balancers)} would stop being load balancers, and the group minio_lb has no "
+            "other that runs. Correct the group, or add the new ones in a run of their own first. "
+            "To go without, add -e minio_server_allow_outage=true"
+        ]
+    return [
+        f"{name} must give up the VIP first, and --limit leaves it out; run site.yml for all hosts"
+        for name in balancers
+        if name not in visited
+    ]
 
 
 def _parts(name: str, groups: Mapping[str, Sequence[str]]) -> list[str]:
@@ -129,23 +161,45 @@ def _renamed(seen: Mapping[str, Facts], members: Collection[str]) -> dict[str, s
     return found
 
 
-def _leaving(
-    seen: Mapping[str, Facts], members: Mapping[str, Facts], spared: Collection[str]
+def _surplus(
+    seen: Mapping[str, Facts], members: Mapping[str, Facts], ignored: Collection[str]
 ) -> dict[str, dict[str, Any]]:
-    """What hosts run and should not: by their own word, else by the newest record."""
-    newest: Facts = max(seen.values(), key=lambda one: one["written"], default={})
+    """What hosts run and should not: by their own word, else by the newest record of a node."""
+    # A host that was taken from another cluster, or cloned, has the members of that cluster.
+    trusted = [
+        one
+        for name, one in seen.items()
+        if one["installed"] and "server" in members[name]["parts"]
+        if one["record"].get("members", {}).get(name, {}).get("address") == members[name]["address"]
+    ]
+    newest: Facts = max(trusted, key=lambda one: one["written"], default={})
     runs = dict(newest.get("record", {}).get("members", {}))
     runs |= {name: {**members[name], "parts": one["parts"]} for name, one in seen.items()}
     addresses = {member["address"] for member in members.values()}
     found = {}
     for name, has in runs.items():
         stays = name in members
-        # A node leaves by remove_pool.yml alone, so it is spared while a volume list names it.
         wanted = [*members[name]["parts"], "server"] if stays else []
         parts = [part for part in PARTS if part in has["parts"] and part not in wanted]
-        if parts and name not in spared and (stays or has["address"] not in addresses):
+        # A host with a member's address has only got another name.
+        if parts and name not in ignored and (stays or has["address"] not in addresses):
             found[name] = {"address": has["address"], "parts": parts}
     return found
+
+
+def _spare_nodes(
+    surplus: Mapping[str, Facts], listed: Collection[str]
+) -> tuple[dict[str, Facts], dict[str, Facts]]:
+    """What goes now, and what stays while a volume list names the host as a node."""
+    leaving: dict[str, Facts] = {}
+    spared: dict[str, Facts] = {}
+    for name, has in surplus.items():
+        is_node = name in listed and "server" in has["parts"]
+        now = [one for one in has["parts"] if not is_node or one in ("load_balancer", "monitoring")]
+        later = [one for one in has["parts"] if one not in now]
+        leaving |= {name: {**has, "parts": now}} if now else {}
+        spared |= {name: {**has, "parts": later}} if later else {}
+    return leaving, spared
 
 
 def _unusable(name: str, error: str, installed: bool, needs: str) -> str:
@@ -176,7 +230,7 @@ def ordered(pools: Any, order: Sequence[str]) -> Any:
 def record(run: Facts, hostvars: Mapping[str, Facts], host: str, cluster: str) -> dict[str, Any]:
     """What a host records: the members, with the parts that they have not given up yet."""
     members = {name: dict(member) for name, member in run["members"].items()}
-    for name, left in _pending(run, hostvars).items():
+    for name, left in [*run["spared"].items(), *_pending(run, hostvars).items()]:
         parts = {*members.get(name, left)["parts"], *left["parts"]}
         members[name] = {**members.get(name, left), "parts": [one for one in PARTS if one in parts]}
     return {

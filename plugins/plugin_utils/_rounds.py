@@ -147,8 +147,13 @@ def plan(
     return {"rounds": [asdict(item) for item in rounds], "problems": problems, "deferred": deferred}
 
 
-def blocking(reasons: Iterable[str]) -> list[str]:
-    """The changed variables that load balancers, clients or other nodes must follow at once."""
+def blocking(reasons: Iterable[str], joining: bool = False) -> list[str]:
+    """The changed variables that load balancers, clients or other nodes must follow at once.
+
+    `joining`: instead those that keep a new node with the change from joining.
+    """
+    if joining:
+        return sorted(name for name in variables(reasons) if compared([f"environment:{name}"]))
     return sorted(variables(reasons) & {*LISTS, *NOT_BRIDGED, "MINIO_OPTS"})
 
 

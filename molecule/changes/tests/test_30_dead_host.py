@@ -72,6 +72,18 @@ class TestWhileAHostIsDead:
         assert f"Pending: {DEAD} is down" in run.text, run.text[-3000:]
         s3.put_object(Bucket="oracle1-cache", Key="started", Body=b"x")
 
+    def test_setting_that_needs_a_restart_waits(self):
+        config = {
+            "name": "notify_webhook:waits",
+            "settings": {"endpoint": "http://127.0.0.1:9100/"},
+        }
+        run = succeeds(
+            "configure", "-e", json.dumps({"minio_configure_manifest_more": {"config": [config]}})
+        )
+        assert "Pending: a new setting needs a rolling restart" in run.text
+        gone = {"config": [{"name": config["name"], "state": "absent"}]}
+        succeeds("configure", "-e", json.dumps({"minio_configure_manifest_more": gone}))
+
     def test_new_setting_waits(self):
         assert "Pending: minio1 gets /etc/default/minio" in play("deploy", "-e", NEW).text
 

@@ -158,7 +158,7 @@ def run_until(task: str, *arguments: str) -> None:
     process = subprocess.Popen(
         command("rotate_ca", *arguments, *QUICK),
         cwd=ROOT,
-        env=environment(),
+        env=environment(ANSIBLE_STDOUT_CALLBACK="default"),
         text=True,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,

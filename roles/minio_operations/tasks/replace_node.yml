@@ -14,6 +14,26 @@
   vars:
     __minio_topology_unable: "{{ __minio_topology_margins | selectattr('may_be_rebuilt', 'false') }}"
 
+- name: replace_node | Compare the other servers with the inventory
+  ansible.builtin.include_role:
+    name: oracle1.minio.minio_server
+    tasks_from: compare
+    apply:
+      become: true
+  when: inventory_hostname != minio_topology_host
+
+- name: replace_node | Refuse a node that could not join the others
+  ansible.builtin.fail:
+    msg: >-
+      Nothing was touched. {{ inventory_hostname }} runs with another {{ __minio_topology_unlike | join(', ') }} than the new node would get,
+      and nodes compare these when they start. Replace the node with the inventory and the version of this collection that the others
+      have, then run site.yml.
+  vars:
+    __minio_topology_unlike: "{{ __minio_server_state.reasons | oracle1.minio.blocking_changes(joining=true) }}"
+  when:
+    - inventory_hostname != minio_topology_host
+    - __minio_topology_unlike | length > 0
+
 - name: replace_node | Show the plan, and how many drives may fail meanwhile
   ansible.builtin.debug:
     msg: >-

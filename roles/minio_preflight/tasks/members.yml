@@ -2,51 +2,30 @@
 # The first contact with the hosts, once in a run. A playbook that changes something says in __minio_needs which hosts it cannot do without.
 - name: members | Find out which hosts answer, and lock the cluster
   when:
-    - __minio_run is not defined
+    - __minio_preflight_is_due
     - minio_lock | bool or __minio_preflight_needs != 'api'
   block:
     - name: members | Check the version of Ansible
       ansible.builtin.import_tasks: version.yml
 
-    - name: members | Read each host's place in the cluster
-      oracle1.minio.member_info:
-      become: true
-      register: __minio_member
-      # The next tasks say what to do.
-      ignore_unreachable: true
-      ignore_errors: "{{ __minio_preflight_needs == 'api' }}"
-      any_errors_fatal: false
-
-    - name: members | Read that of the hosts outside of --limit
-      oracle1.minio.member_info:
-      become: true
-      delegate_to: "{{ __minio_outsider }}"
-      loop: "{{ __minio_hosts | reject('in', ansible_play_hosts_all) }}"
-      loop_control:
-        loop_var: __minio_outsider
-        label: "{{ __minio_outsider }}"
-      register: __minio_preflight_outside
-      run_once: true # noqa: run-once[task] one cluster for all hosts
-      ignore_unreachable: true
-      ignore_errors: true
-      any_errors_fatal: false
-
-    - name: members | Compare the hosts with the inventory
-      ansible.builtin.set_fact:
-        __minio_preflight_members: "{{ __minio_preflight_surveyed }}"
-      run_once: true # noqa: run-once[task] one cluster for all hosts
-
-    - name: members | Refuse hosts that cannot be used
-      ansible.builtin.fail:
-        msg: "{{ (['Nothing was changed.'] + __minio_preflight_members.problems) | join('\n- ') }}"
-      run_once: true # noqa: run-once[task] one cluster for all hosts
-      when: __minio_preflight_members.problems | length > 0
+    - name: members | Ask the hosts
+      ansible.builtin.import_tasks: survey.yml
 
     - name: members | Lock the cluster
       ansible.builtin.import_tasks: lock.yml
       vars:
         __minio_down: "{{ __minio_preflight_members.down }}"
       when: __minio_preflight_changes
+
+    - name: members | Ask them again if another run came first
+      ansible.builtin.include_tasks: survey.yml
+      when: __minio_locked.results | default([]) | selectattr('waited', 'defined') | selectattr('waited') | length > 0
+
+    - name: members | Refuse hosts that cannot be used
+      ansible.builtin.fail:
+        msg: "{{ (['Nothing was changed.'] + __minio_preflight_members.problems) | join('\n- ') }}"
+      run_once: true # noqa: run-once[task] one cluster for all hosts
+      when: __minio_preflight_members.problems | length > 0
 
     - name: members | Note the hosts that give up a role
       ansible.builtin.add_host:
@@ -86,5 +65,5 @@
 
     - name: members | Keep the result for all plays
       ansible.builtin.set_fact:
-        __minio_run: "{{ __minio_preflight_members }}"
+        __minio_run: "{{ __minio_preflight_members | combine({'needs': __minio_needs | default('')}) }}"
       run_once: true # noqa: run-once[task] one cluster for all hosts

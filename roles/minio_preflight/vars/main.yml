@@ -1,12 +1,15 @@
 ---
 # Which hosts the playbook cannot do without; oracle1.minio.members explains the values. A playbook that does not say it only reads.
 __minio_preflight_needs: "{{ __minio_needs | default('all') }}"
+# Once in a run, unless an earlier playbook of that run needed less.
+__minio_preflight_is_due: >-
+  {{ __minio_run is not defined or (__minio_needs is defined and __minio_run.needs not in ['all', 'quorum', 'any', __minio_needs]) }}
 __minio_preflight_changes: >-
   {{ __minio_needs is defined and not ansible_check_mode and ansible_run_tags | difference(['preflight', 'release', 'verify']) | length > 0 }}
 __minio_preflight_surveyed: >-
   {{ ansible_play_hosts | oracle1.minio.members(hostvars, groups, __minio_preflight_outside.results | default([]), cluster=minio_cluster_name,
   needs=__minio_preflight_needs, survives=__minio_topology.survives_nodes if __minio_preflight_needs == 'quorum' else 0,
-  forget=minio_forget_hosts) }}
+  forget=minio_forget_hosts, allow_outage=__minio_destroys is defined or minio_server_allow_outage | default(false) | bool) }}
 # A load balancer that is about to leave may still hold the VIP.
 __minio_preflight_address: >-
   {{ '' if 'load_balancer' in __minio_run.leaving.values() | map(attribute='parts') | flatten else minio_lb_address }}

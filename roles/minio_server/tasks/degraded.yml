@@ -1,14 +1,7 @@
 ---
 # Part of preflight while a node is down. No node may restart then, and the other roles cannot wait for changes like these.
-- name: degraded | Read the host
-  ansible.builtin.import_tasks: facts.yml
-  vars:
-    __minio_server_known: "{{ __minio_preflight_host.facts }}"
-
 - name: degraded | Compare the running server with the inventory
-  oracle1.minio.server_info:
-    environment: "{{ lookup('oracle1.minio.template', 'environment.j2') }}"
-  register: __minio_server_state
+  ansible.builtin.import_tasks: compare.yml
 
 - name: degraded | Refuse changes that need all nodes
   ansible.builtin.fail:

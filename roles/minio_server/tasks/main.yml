@@ -9,7 +9,7 @@
       when: not __minio_is_frozen
 
     - name: Show what waits for a node that is down
-      ansible.builtin.import_tasks: foresee.yml
+      ansible.builtin.include_tasks: foresee.yml
       when: __minio_is_frozen
 
 - name: Start or restart the server and wait until it serves

@@ -3,3 +3,10 @@
   ansible.builtin.import_tasks: service.yml
   vars:
     __minio_server_restart_all: true
+  when: not __minio_is_frozen
+
+- name: restart | Show that the restart waits
+  ansible.builtin.debug:
+    msg: "Pending: a new setting needs a rolling restart when all nodes are back."
+  run_once: true # noqa: run-once[task] one cluster for all hosts
+  when: __minio_is_frozen

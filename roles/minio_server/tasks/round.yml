@@ -10,8 +10,10 @@
   ansible.builtin.include_role:
     name: oracle1.minio.minio_preflight
     tasks_from: lock
+  vars:
+    minio_lock_timeout: 0
   when:
-    - __minio_locked.results is defined
+    - __minio_locked.results | default([]) | selectattr('held', 'defined') | selectattr('held') | length > 0
     - inventory_hostname == __minio_server_round.nodes[0]
 
 - name: round | Check that the cluster can do without this node

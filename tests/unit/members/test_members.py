@@ -83,9 +83,43 @@ def test_dead_host_that_left_a_group_stays_in_the_record():
     )
 
 
-def test_node_of_a_volume_list_never_leaves():
-    fewer = {"minio_server": NODES[:2], "minio_lb": NODES[:2], "minio_monitoring": []}
-    assert "minio3" not in leaving(survey(fewer, installed(GROUPS)))
+def test_node_of_a_volume_list_keeps_its_server_and_stays_in_the_record():
+    fewer = {"minio_server": NODES[:2], "minio_lb": NODES[:2], "minio_monitoring": ["minio1"]}
+    run = survey(fewer, installed(GROUPS))
+    assert leaving(run) == {"minio3": ["load_balancer", "monitoring"]}
+    record = members.record(run, {"minio3": {"__minio_has_left": True}}, "minio1", "prod")
+    assert record["members"]["minio3"]["parts"] == ["watchdog", "exporter", "server", "host"]
+
+
+def test_load_balancer_taken_from_another_cluster_names_no_leavers():
+    answers = installed({"minio_server": NODES[:2], "minio_lb": ["lb1"]})
+    bare = {"record": {}, "written": 0, "nodes": [], "installed": False, "parts": []}
+    groups = {"minio_server": ["minio3"], "minio_lb": ["lb1"]}
+    assert leaving(survey(groups, {**answers, "minio3": {"member": bare}})) == {}
+
+
+def test_clones_with_other_addresses_name_no_leavers(monkeypatch):
+    answers = installed({**GROUPS, "minio_lb": [*NODES, "lb1"]})
+    for number, name in enumerate(NODES):
+        monkeypatch.setitem(ADDRESSES, name, 100 + number)
+    assert leaving(survey(GROUPS, answers)) == {}
+
+
+def test_last_load_balancer_leaves_only_with_consent():
+    groups, answers = {**GROUPS, "minio_lb": []}, installed(GROUPS)
+    (problem,) = survey(groups, answers)["problems"]
+    assert "minio_lb" in problem and "minio_server_allow_outage" in problem
+    assert survey(groups, answers, allow_outage=True)["problems"] == []
+    assert survey(groups, answers, needs="any")["problems"] == []
+
+
+def test_limit_must_not_leave_out_a_load_balancer_that_leaves():
+    answers = installed(GROUPS)
+    hostvars = {name: {**variables(name), "__minio_member": answers[name]} for name in NODES}
+    outside = [{**answers["minio1"], "__minio_outsider": "minio1"}]
+    run = members.survey(NODES[1:], hostvars, {**GROUPS, "minio_lb": NODES[1:]}, outside, "prod")
+    (problem,) = run["problems"]
+    assert "minio1" in problem and "--limit" in problem
 
 
 def test_renamed_load_balancer_is_not_removed():
@@ -120,8 +154,14 @@ def test_playbook_continues_without_hosts_that_it_does_not_need(needs, down, ref
     assert run["frozen"] is (needs != "all" and down != NODES)
 
 
-def test_refused_login_is_no_dead_host():
-    denied = {"unreachable": True, "msg": "Permission denied (publickey)"}
+@pytest.mark.parametrize(
+    "denied",
+    [
+        {"unreachable": True, "msg": "Permission denied (publickey)"},
+        {"failed": True, "msg": "sudo"},
+    ],
+)
+def test_refused_login_is_no_dead_host(denied):
     (problem,) = survey(GROUPS, {**installed(GROUPS), "minio3": denied}, needs="quorum")["problems"]
     assert "minio3" in problem and "ansible_user" in problem
 

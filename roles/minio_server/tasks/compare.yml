@@ -1,0 +1,11 @@
+---
+# After preflight: why the running server would have to restart for the inventory's environment.
+- name: compare | Read the host
+  ansible.builtin.import_tasks: facts.yml
+  vars:
+    __minio_server_known: "{{ __minio_preflight_host.facts }}"
+
+- name: compare | Compare the running server with the inventory
+  oracle1.minio.server_info:
+    environment: "{{ lookup('oracle1.minio.template', 'environment.j2') }}"
+  register: __minio_server_state
