@@ -33,7 +33,7 @@ class TestWhileAHostIsDead:
             for line in run.text.splitlines()
             if line.startswith("FAILED ") and f"FAILED {DEAD}" not in line
         }
-        assert all("members |" in task or "verify |" in task for task in failed), failed
+        assert all("survey |" in task or "verify |" in task for task in failed), failed
         # The host has no change to wait for, so the others have none either.
         assert run.changed() == []
 

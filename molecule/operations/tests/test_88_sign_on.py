@@ -33,6 +33,9 @@ def test_one_run_lets_people_sign_on_and_applications_go_on(cluster, directory):
         "minio_secret_generations": generations,
     }
     wished = ["-e", json.dumps(inventory)]
+    # Earlier tests left accounts outside of the manifest, which LDAP would lock out.
+    cluster.mc("admin", "user", "svcacct", "rm", "oracle1", "device-2", ok=False)
+    cluster.mc("admin", "user", "rm", "oracle1", "by-hand", ok=False)
     run = play("configure", *wished)
     assert run.status == 0, run.text[-3000:]
     assert directory.password not in run.text
