@@ -12,6 +12,7 @@ description:
   - Internal. For the roles of this collection, not for your playbooks.
   - Changes nothing. Needs root, and nothing but Python's standard library on the host.
 author: The oracle1.minio maintainers (@oracle1)
+options: {}
 attributes:
   check_mode:
     support: full

@@ -101,16 +101,6 @@ def loops_with_a_label(task: Task) -> list[str]:
     )
 
 
-def prints_lines(task: Task) -> list[str]:
-    """A terminal breaks the lines of a list, and AWX prints a text on one line."""
-    shown = str(task.data.get("ansible.builtin.debug"))
-    return (
-        ["AWX needs a list of lines: say awx_job_id is defined"]
-        if "join('\\n')" in shown and "awx_job_id" not in shown
-        else []
-    )
-
-
 def lets_one_module_install_packages(task: Task) -> list[str]:
     """host knows whether the host has lists of packages; others fail on a new virtual machine."""
     module = module_of(task.data) or ""

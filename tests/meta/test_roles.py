@@ -20,7 +20,6 @@ BLOCKS = {"hosts.j2"}
 TASK_RULES: list[Callable[[Task], list[str]]] = [
     rules.swallows_errors,
     rules.loops_with_a_label,
-    rules.prints_lines,
     rules.is_nobody_else_on_the_controller,
     rules.lets_one_module_install_packages,
     rules.reads_english,

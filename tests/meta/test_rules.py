@@ -30,7 +30,6 @@ FORBIDDEN: list[tuple[Callable[[Any], list[str]], Any]] = [
     (rules.loops_with_a_label, task(loop=[1])),
     (rules.loops_with_a_label, task(with_items=[1])),
     (rules.loops_with_a_label, task(loop=[1], loop_control={"loop_var": "__minio_lb_item"})),
-    (rules.prints_lines, task(**{"ansible.builtin.debug": {"msg": "{{ lines | join('\n') }}"}})),
     (
         rules.runs_roles_by_their_full_names,
         task(**{"ansible.builtin.include_role": {"name": "minio_tls"}}),

@@ -172,7 +172,7 @@ def prepare_for(order: Order, unit: process.Unit, guarded: bool, lines: int) -> 
     check_certificates(order)
     if order.trial:
         try_out(order, unit, lines)
-    if guarded:
+    if guarded and (unit.running or not _peers_have_quorum(order)):
         guard(order, unit)
 
 
@@ -184,7 +184,7 @@ def guard(order: Order, unit: process.Unit) -> None:
     deadline = time.monotonic() + order.guard_timeout
     while True:
         answer = order.node.maintenance()
-        if answer.status == 200 or (not unit.running and _peers_have_quorum(order)):
+        if answer.status == 200:
             return
         said = f"its own maintenance check answers {answer.text}"
         pending = [f"{host}: {item.text}" for host, item in backlogs(order).items() if item.pending]

@@ -6,7 +6,7 @@
 
 - name: hosts | Show the plan
   ansible.builtin.debug:
-    msg: "{{ __minio_preflight_lines if awx_job_id is defined else __minio_preflight_lines | join('\n') }}"
+    msg: "{{ __minio_preflight_lines | join('\n') }}"
   vars:
     __minio_preflight_lines: "{{ __minio_preflight_result.table + __minio_preflight_notes }}"
   run_once: true # noqa: run-once[task] one plan for all hosts

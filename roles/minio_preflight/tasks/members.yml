@@ -27,34 +27,6 @@
       run_once: true # noqa: run-once[task] one cluster for all hosts
       when: __minio_preflight_members.problems | length > 0
 
-    - name: members | Note the hosts that give up a role
-      ansible.builtin.add_host:
-        name: "{{ __minio_preflight_leaver.key }}"
-        groups: minio_leaving
-        __minio_leaves: "{{ __minio_preflight_leaver.value.parts }}"
-      loop: "{{ __minio_preflight_members.leaving | dict2items | selectattr('key', 'in', groups['all']) }}"
-      loop_control:
-        loop_var: __minio_preflight_leaver
-        label: "{{ __minio_preflight_leaver.key }}"
-      changed_when: false
-
-    - name: members | Note the hosts that have left the inventory
-      # They are reached as this host is.
-      ansible.builtin.add_host:
-        name: "{{ __minio_preflight_leaver.key }}"
-        groups: minio_leaving
-        __minio_leaves: "{{ __minio_preflight_leaver.value.parts }}"
-        ansible_host: "{{ __minio_preflight_leaver.value.address }}"
-        ansible_user: "{{ hostvars[inventory_hostname].ansible_user | default(omit) }}"
-        ansible_port: "{{ hostvars[inventory_hostname].ansible_port | default(omit) }}"
-        ansible_ssh_private_key_file: "{{ hostvars[inventory_hostname].ansible_ssh_private_key_file | default(omit) }}"
-        ansible_ssh_common_args: "{{ hostvars[inventory_hostname].ansible_ssh_common_args | default(omit) }}"
-      loop: "{{ __minio_preflight_members.leaving | dict2items | rejectattr('key', 'in', groups['all']) }}"
-      loop_control:
-        loop_var: __minio_preflight_leaver
-        label: "{{ __minio_preflight_leaver.key }}"
-      changed_when: false
-
     - name: members | Continue without the hosts that are down
       # Ansible leaves an unreachable host out of all later plays, and ends with status 4.
       ansible.builtin.ping:

@@ -18,7 +18,7 @@
 
 - name: release | Print the open advisories of {{ __minio_release }}
   ansible.builtin.debug:
-    msg: "{{ __minio_preflight_lines if awx_job_id is defined else __minio_preflight_lines | join('\n') }}"
+    msg: "{{ __minio_preflight_lines | join('\n') }}"
   vars:
     __minio_preflight_lines: "{{ __minio_preflight_advisories.lines + [__minio_preflight_advice] }}"
   run_once: true # noqa: run-once[task] one release for all hosts
@@ -26,7 +26,7 @@
 
 - name: release | Print the open data integrity faults of {{ __minio_release }}
   ansible.builtin.debug:
-    msg: "{{ __minio_preflight_lines if awx_job_id is defined else __minio_preflight_lines | join('\n') }}"
+    msg: "{{ __minio_preflight_lines | join('\n') }}"
   vars:
     __minio_preflight_lines: "{{ __minio_preflight_faults.lines + [__minio_preflight_advice] }}"
   run_once: true # noqa: run-once[task] one release for all hosts

@@ -48,7 +48,7 @@
 
 - name: verify | Show the result
   ansible.builtin.debug:
-    msg: "{{ __minio_verify_lines if awx_job_id is defined else __minio_verify_lines | join('\n') }}"
+    msg: "{{ __minio_verify_lines | join('\n') }}"
   run_once: true
   vars:
     __minio_verify_lines: >-

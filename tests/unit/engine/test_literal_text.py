@@ -107,6 +107,7 @@ def test_adopted_inventory_has_the_text_of_the_old_hosts(hosts, text):
         "__minio_adopted": adoption(found, hosts, dict.fromkeys(found, {"ansible_user": text})),
         "__minio_adopt_cluster": {"manifest": escaped(accounts)},
         "__minio_adopt_hosts": hosts,
+        "__minio_adopt_state": {"info": {"backend": {"standard_parity": 1}}},
         "minio_adopt_into": "adopted",
         "minio_adopt_ca_file": "",
         "minio_cluster_name": "oracle1",
@@ -121,6 +122,7 @@ def test_adopted_inventory_has_the_text_of_the_old_hosts(hosts, text):
     (root,) = manifest.read(vault["minio_configure_manifest_old_root"])[0]["users"]
     assert (root["name"], root["secret_key"]) == (text, text)
     assert main["minio_server_settings"] == found["old1"][0]["environment"]
+    assert main["minio_server_parity"] == 1
     assert unescaped(loaded(files["manifest"])["minio_configure_manifest"]) == accounts
     if hosts:
         moved = groups["minio_server"]["hosts"]["minio1"]["minio_move_from"]

@@ -8,6 +8,7 @@ import time
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._node import (
+    process,
     readiness,
     redundancy,
     restart,
@@ -165,3 +166,10 @@ def test_verify_is_red_while_objects_lack_redundancy(cluster, tmp_path, live, st
     found = redundancy.of_node(cluster(live).node, str(tmp_path))
     check = judge_redundancy({"minio1": {"redundancy": found.as_result()}})
     assert check["ok"] == ok and check["detail"].startswith(detail)
+
+
+def test_stopped_server_is_safe_to_reboot_only_while_its_peers_have_quorum(cluster):
+    stopped = process.Unit("minio.service")
+    restart.prepare_for(cluster(DOWN, new(), new()), stopped, True, 0)
+    with pytest.raises(restart.RestartRefused, match="quorum"):
+        restart.prepare_for(cluster(DOWN, DOWN, DOWN), stopped, True, 0)

@@ -1,0 +1,29 @@
+---
+# In a play of its own: Ansible counts a host that add_host creates among the hosts of the current play.
+- name: leavers | Note the hosts that give up a role
+  ansible.builtin.add_host:
+    name: "{{ __minio_preflight_leaver.key }}"
+    groups: minio_leaving
+    __minio_leaves: "{{ __minio_preflight_leaver.value.parts }}"
+  loop: "{{ __minio_run.leaving | dict2items | selectattr('key', 'in', groups['all']) }}"
+  loop_control:
+    loop_var: __minio_preflight_leaver
+    label: "{{ __minio_preflight_leaver.key }}"
+  changed_when: false
+
+- name: leavers | Note the hosts that have left the inventory
+  # They are reached as this host is.
+  ansible.builtin.add_host:
+    name: "{{ __minio_preflight_leaver.key }}"
+    groups: minio_leaving
+    __minio_leaves: "{{ __minio_preflight_leaver.value.parts }}"
+    ansible_host: "{{ __minio_preflight_leaver.value.address }}"
+    ansible_user: "{{ hostvars[inventory_hostname].ansible_user | default(omit) }}"
+    ansible_port: "{{ hostvars[inventory_hostname].ansible_port | default(omit) }}"
+    ansible_ssh_private_key_file: "{{ hostvars[inventory_hostname].ansible_ssh_private_key_file | default(omit) }}"
+    ansible_ssh_common_args: "{{ hostvars[inventory_hostname].ansible_ssh_common_args | default(omit) }}"
+  loop: "{{ __minio_run.leaving | dict2items | rejectattr('key', 'in', groups['all']) }}"
+  loop_control:
+    loop_var: __minio_preflight_leaver
+    label: "{{ __minio_preflight_leaver.key }}"
+  changed_when: false
