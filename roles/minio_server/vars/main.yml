@@ -124,7 +124,8 @@ __minio_server_plan: >-
   allow_outage=not __minio_server_restart_all | default(false) or minio_server_allow_outage | bool) }}
 __minio_server_blocked: "{{ __minio_server_state.reasons | oracle1.minio.blocking_changes }}"
 # Before the first restart what earlier outages left is healed; before the others it has just been.
-__minio_server_looks: "{{ __minio_server_action != 'spared' or (__minio_server_round.first | default(true) and __minio_server_again is not defined) }}"
+__minio_server_looks: >-
+  {{ __minio_server_action != 'spared' or (__minio_server_round.first | default(true) and __minio_server_again is not defined) }}
 # Whether every load balancer, as preflight found it, sends requests to all nodes that are to get them.
 __minio_server_is_asked: >-
   {{ __minio_balancers | reject('in', __minio_down) | map('extract', hostvars) | map(attribute='__minio_preflight_host.facts.load_balancer', default={}) | unique | list

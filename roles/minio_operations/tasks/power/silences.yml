@@ -33,7 +33,8 @@
         use_proxy: false
       delegate_to: "{{ __minio_power_silence.monitor }}"
       loop: >-
-        {{ __minio_power_silences.results | default([]) | oracle1.minio.silences(minio_cluster_name, __minio_power_round, __minio_power_whole, __minio_power_silent_hours) }}
+        {{ __minio_power_silences.results | default([])
+        | oracle1.minio.silences(minio_cluster_name, __minio_power_round, __minio_power_whole, __minio_power_silent_hours) }}
       loop_control:
         loop_var: __minio_power_silence
         label: "{{ __minio_power_silence.monitor }}"
