@@ -68,7 +68,7 @@ def footprint(host: str) -> set[str]:
         systemctl list-unit-files --no-legend --state=enabled | cut -d' ' -f1 | grep -E 'minio|nginx|prometheus|grafana'
         systemctl list-units --no-legend --plain --state=running,waiting,listening | cut -d' ' -f1 | grep -E 'minio|nginx|prometheus|grafana'
         ss -Hltn | awk '{print $4}' | grep -oE ':(9[0-9]{3}|3001)$'
-        nft list tables
+        nft list tables | grep minio
         ls -d /etc/minio/certs /etc/prometheus/secrets /etc/nginx/minio_lb.json /etc/oracle1-minio-members.json
     """
     # The short runs of timers come and go.

@@ -128,7 +128,8 @@ __minio_server_looks: >-
   {{ __minio_server_action != 'spared' or (__minio_server_round.first | default(true) and __minio_server_again is not defined) }}
 # Whether every load balancer, as preflight found it, sends requests to all nodes that are to get them.
 __minio_server_is_asked: >-
-  {{ __minio_balancers | reject('in', __minio_down) | map('extract', hostvars) | map(attribute='__minio_preflight_host.facts.load_balancer', default={}) | unique | list
+  {{ __minio_balancers | reject('in', __minio_down) | map('extract', hostvars)
+  | map(attribute='__minio_preflight_host.facts.load_balancer', default={}) | unique | list
   == [{'drained': __minio_server_drained, 'held': false}] }}
 __minio_server_drained: "{{ hostvars[(__minio_balancers + __minio_nodes)[0]].minio_lb_drained | default([]) }}"
 
