@@ -45,7 +45,7 @@ def test_monitoring_moves_with_its_history(tmp_path):
         " && systemctl start prometheus"
     )
     assert ssh("util4", "sh", "-c", unpack, stdin=archive).returncode == 0
-    query = "https://127.0.0.1:9090/api/v1/label/instance/values?match[]=prometheus_build_info"
+    query = "https://127.0.0.1:9090/api/v1/label/node/values?match[]=prometheus_build_info"
     ask = ("curl", "-gsk", "-u", f"oracle1:{secret('prometheus')}", query)
     wait_until(
         "the new Prometheus has the old one's samples",

@@ -775,3 +775,23 @@ def test_a_cluster_of_release_0_1_0_keeps_what_clients_use_or_is_asked():
     assert "minio_server_api_port: 9000; minio_firewall: record (docs" in problem
     assert judge_hosts(lambda cluster: change(cluster, False))["problems"] == []
     assert judge_hosts(host("minio2", former=True))["problems"] == []
+
+
+@pytest.mark.parametrize(
+    ("change", "words"),
+    [
+        (device(size=10**13), "xfs_growfs /mnt/minio/drive1"),
+        (host("minio1", fapolicyd=True), "fapolicyd"),
+    ],
+)
+def test_warning_names_the_remedy(change, words):
+    got = judge_hosts(change)
+    assert got["problems"] == [] and any(words in warning for warning in got["warnings"])
+
+
+def test_name_that_resolves_to_another_machine_is_refused():
+    def stale(cluster):
+        cluster.facts["minio1"]["peers"][1]["addresses"] = ["192.0.2.99"]
+
+    (problem,) = judge_hosts(stale)["problems"]
+    assert "minio1 resolves minio2 to 192.0.2.99" in problem

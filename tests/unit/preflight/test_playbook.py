@@ -11,6 +11,7 @@ import re
 import shutil
 import subprocess
 import sys
+import sysconfig
 from pathlib import Path
 
 import pytest
@@ -302,3 +303,36 @@ def test_two_clusters_with_equal_hosts_share_nothing_on_the_controller(
         found[name] = results["minio1"]["msg"]
     assert connections["prod"] and not connections["prod"] & connections["paris"]
     assert {key for key in PLACES if found["prod"][key] == found["paris"][key]} == set()
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("version", ["2.15.13", "2.17.14"])
+def test_ansible_that_is_too_old_is_refused_by_the_first_task(tmp_path, version):
+    uvx = [
+        PLAYBOOK.with_name("uvx"),
+        "-q",
+        "--python",
+        sys.executable,
+        "--from",
+        f"ansible-core=={version}",
+    ]
+    collections = f"{ROOT / 'collections'}:{sysconfig.get_path('purelib')}"
+    done = subprocess.run(
+        [*uvx, "ansible-playbook", "site.yml", "-i", "inventories/prod"],
+        cwd=ROOT,
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        check=False,
+        env={
+            **os.environ,
+            "PYTHONPATH": "",
+            "ANSIBLE_COLLECTIONS_PATH": collections,
+            "ANSIBLE_SSH_EXECUTABLE": "/bin/false",
+        },
+    )
+    said = " ".join(done.stdout.split())
+    assert f"ansible-core {version}" in said and "python3.11 -m venv" in said, (
+        done.stdout + done.stderr
+    )
+    assert done.returncode != 0 and "Check the inventory and the hosts" not in said

@@ -122,3 +122,11 @@ def test_what_a_node_was_told_is_read_from_its_files_and_nothing_else(
     environment, configuration, expected
 ):
     assert host.pools(environment, configuration) == expected
+
+
+def test_renamed_node_needs_consent_to_the_outage():
+    names = [ONE[0], ODD[0], *ONE[2:]]
+    wanted, found = plan([{"hosts": names, "drives": [DRIVE]}]), servers(told(ONE), names)
+    (problem,) = preflight_pools.judge(wanted, found, renamed={ODD[0]: ONE[1]})
+    assert f"{ONE[1]} to {ODD[0]}" in problem and "minio_server_allow_outage" in problem
+    assert preflight_pools.judge(wanted, found, renamed={ODD[0]: ONE[1]}, allow_outage=True) == []
