@@ -137,7 +137,11 @@ func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 		replaced := func(next Op) bool {
 			return next.Verb == write.Verb && next.Outcome == Done && next.Call > write.Return && next.Return < since
 		}
-		if write.writes() && (write.Return >= since || write.indeterminate() && !slices.ContainsFunc(r.Ops, replaced)) {
+		// A node that fails while it announces a write leaves the others to reload it.
+		unannounced := read.Call <= write.Return+cacheGrace && slices.ContainsFunc(h.Faults, func(fault Fault) bool {
+			return slices.Contains(fault.Nodes, write.Node) && write.Call <= fault.From && fault.From <= write.Return
+		})
+		if write.writes() && (write.Return >= since || unannounced || write.indeterminate() && !slices.ContainsFunc(r.Ops, replaced)) {
 			earliest = min(earliest, write.Call)
 		}
 	}

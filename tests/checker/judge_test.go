@@ -24,19 +24,20 @@ func get(value int) Op        { return Op{Verb: Get, Value: value} }
 func (op Op) when(c int) Op   { op.If = c; return op }
 func (op Op) of(v int) Op     { op.Version = v; return op }
 func (op Op) is(o Outcome) Op { op.Outcome = o; return op }
+func (op Op) on(node int) Op  { op.Node = node; return op }
 func (op Op) final() Op       { op.NodeDown = 3; return op }
 func (op Op) during(from, to time.Duration) Op {
 	op.Call, op.Return = from*time.Second, to*time.Second
 	return op
 }
 
-// sequence lets operation i run on node 1 from second 10*(i+1), for one second, unless it has its own times.
+// sequence lets operation i run on node 1 from second 10*(i+1), for one second, unless it has its own node or times.
 func sequence(semantics Semantics, ops ...Op) *History {
 	for i := range ops {
 		if ops[i].Return == 0 {
 			ops[i] = ops[i].during(time.Duration(10*i+10), time.Duration(10*i+11))
 		}
-		ops[i].Node = 1
+		ops[i].Node = max(ops[i].Node, 1)
 	}
 	return &History{Registers: []*Register{{Class: "object", Name: "plain/key", Semantics: semantics, Ops: ops}}}
 }
@@ -116,6 +117,7 @@ func TestGoodHistoryPasses(t *testing.T) {
 		"version delete uncovers a marker":      sequence(versioned, put(1), Op{Verb: Delete}, put(2), Op{Verb: DeleteVersion, Version: 2}, notFound),
 		"delete after the hold is released":     sequence(versioned, put(1), hold, deleteFirst.is(Refused), Op{Verb: SetHold, Version: 1}, deleteFirst),
 		"stale cache in a partition":            partitioned(sequence(cached, put(1), put(2), get(1)), 1, 15, 25),
+		"writer fails before it has announced":  partitioned(sequence(cached, put(1), put(2).during(19, 21), get(1).during(25, 26).on(2)), 1, 20, 22),
 		"caches differ during a write":          sequence(cached, put(1), put(2).during(15, 50), get(2), get(1)),
 		"503 of a key that was being committed": withOutage(sequence(plain, put(1).is(Failed).during(14, 15), get(0).is(Failed)), 0),
 		"timeout of a key that may be locked":   withOutage(sequence(plain, put(1), get(0).is(TimedOut)), 0),
