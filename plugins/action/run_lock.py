@@ -124,7 +124,7 @@ class ActionModule(ActionBase):
     def _keep(self, lock: list[str], text: str, pid: int) -> NoReturn:
         try:
             os.setsid()
-            # Whoever reads the playbook's output waits until every copy of its pipe is closed.
+            # A reader of the playbook's output waits until every copy of its pipe is closed.
             nothing = os.open(os.devnull, os.O_RDWR)
             for descriptor in os.listdir("/dev/fd"):
                 os.dup2(nothing, int(descriptor))
