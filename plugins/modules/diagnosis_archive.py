@@ -69,7 +69,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import diagnosis
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import diagnosis
 
 SPEC = {
     "path": {"type": "path", "required": True},

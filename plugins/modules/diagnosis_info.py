@@ -97,7 +97,7 @@ files:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import diagnosis
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import diagnosis
 
 SPEC = {
     "units": {"type": "list", "elements": "str", "default": ["minio.service", "nginx.service"]},

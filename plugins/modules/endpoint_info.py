@@ -133,11 +133,9 @@ from urllib.parse import urlsplit
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import (
-    free_address,
-    host,
-    lb_drain,
-)
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import system
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import vip as free_address
+from ansible_collections.oracle1.minio.plugins.module_utils._node import lb_drain
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
 
 
@@ -165,7 +163,7 @@ def probe(url: str, ca_path: str | None, timeout: float) -> dict[str, Any]:
 
 def around(peers: list[str], vip: str) -> dict[str, Any]:
     """What this host makes of names, the VIP and drained nodes."""
-    found: dict[str, Any] = {"addresses": host.addresses(), "peers": host.resolve(peers, 2)}
+    found: dict[str, Any] = {"addresses": system.addresses(), "peers": system.resolve(peers, 2)}
     rivals = free_address.rivals(vip, 0.3) if vip else None
     if rivals is not None:
         found["vip_rivals"] = rivals

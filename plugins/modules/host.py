@@ -273,7 +273,10 @@ import os
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node.host_part import Part, arguments
+from ansible_collections.oracle1.minio.plugins.module_utils._converge.converge import (
+    Part,
+    arguments,
+)
 
 
 class Module(AnsibleModule):

@@ -370,16 +370,16 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import (
+from ansible_collections.oracle1.minio.plugins.module_utils._common.envfile import parse_systemd
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import (
+    drives,
     encryption,
     firewall,
-    free_address,
-    host_drives,
-    lb_drain,
-    programs,
+    ownership,
+    system,
+    vip,
 )
-from ansible_collections.oracle1.minio.plugins.module_utils._node import host as host_module
-from ansible_collections.oracle1.minio.plugins.module_utils._node.environment import parse_systemd
+from ansible_collections.oracle1.minio.plugins.module_utils._node import lb_drain
 from ansible_collections.oracle1.minio.plugins.module_utils._node.process import (
     release_of,
     running_release,
@@ -421,56 +421,50 @@ def main() -> None:
     start = time.time()
     module = AnsibleModule(argument_spec=ARGUMENTS, supports_check_mode=True)
     facts = {
-        **host_module.system(),
-        "other_python": host_module.other_python(),
-        "addresses": host_module.addresses(),
-        "drives": host_drives.drives(module.params["drives"]),
-        "ports": host_module.listening(module.params["ports"]),
-        "cluster": host_module.cluster(host_module.read_text(UNIT)),
-        "stopped": os.path.exists(STOPPED) and not host_module.runs("minio.service"),
-        "former": host_module.is_former(host_module.read_text(UNIT)),
-        "programs": programs.state(),
+        **system.system(),
+        "other_python": system.other_python(),
+        "addresses": system.addresses(),
+        "drives": drives.drives(module.params["drives"]),
+        "ports": system.listening(module.params["ports"]),
+        "cluster": system.cluster(system.read_text(UNIT)),
+        "stopped": os.path.exists(STOPPED) and not system.runs("minio.service"),
+        "former": system.is_former(system.read_text(UNIT)),
+        "programs": ownership.state(),
         "load_balancer": lb_drain.state(),
         "client": release_of(CLIENT),
-        "hidden_client": programs.hidden_client(),
+        "hidden_client": ownership.hidden_client(),
         "encryption": encryption.found(
-            parse_systemd(host_module.read_text(ENVIRONMENT)), host_module.read_text
+            parse_systemd(system.read_text(ENVIRONMENT)), system.read_text
         ),
-        "pools": host_module.pools(
-            host_module.read_text(ENVIRONMENT), host_module.read_text(CONFIGURATION)
-        ),
+        "pools": system.pools(system.read_text(ENVIRONMENT), system.read_text(CONFIGURATION)),
         "release": release_of(BINARY),
         "running_release": (
             running_release(show("minio.service").pid) if os.path.islink(BINARY) else None
         ),
-        "refused_client": host_module.outside(
-            host_module.ssh_client() if module.params["admin_networks"] else "",
+        "refused_client": system.outside(
+            system.ssh_client() if module.params["admin_networks"] else "",
             module.params["admin_networks"],
         ),
         # A first question may be lost, and is asked again after one and after three seconds.
-        "silent": host_module.silent(module.params["reached"], 5),
-        "shared_address": free_address.holder(module.params["shared_address"], 1)
+        "silent": system.silent(module.params["reached"], 5),
+        "shared_address": vip.holder(module.params["shared_address"], 1)
         if module.params["shared_address"]
         else "",
-        "router_ids": free_address.router_ids(),
-        "firewalld": host_module.runs("firewalld.service"),
+        "router_ids": vip.router_ids(),
+        "firewalld": system.runs("firewalld.service"),
         "ufw": firewall.ufw(APPLICATION),
         "firewall": firewall.state(),
-        "certificates": host_module.certificates(module.params["certs_dir"]),
-        "peers": host_module.resolve(module.params["peers"], module.params["resolve_timeout"]),
-        "proxied": host_module.proxied(
-            module.params["peers"], host_module.environment_of_services()
+        "certificates": system.certificates(module.params["certs_dir"]),
+        "peers": system.resolve(module.params["peers"], module.params["resolve_timeout"]),
+        "proxied": system.proxied(module.params["peers"], system.environment_of_services()),
+        "only_in_block": system.only_in_block(
+            module.params["unwritten"], system.read_text("/etc/hosts")
         ),
-        "only_in_block": host_module.only_in_block(
-            module.params["unwritten"], host_module.read_text("/etc/hosts")
-        ),
-        "free": host_module.free_bytes(),
-        "fapolicyd": host_module.runs("fapolicyd.service"),
-        "lost_at_boot": host_module.lost_at_boot(
-            module.params["peers"], host_module.read_text("/etc/hosts")
-        ),
+        "free": system.free_bytes(),
+        "fapolicyd": system.runs("fapolicyd.service"),
+        "lost_at_boot": system.lost_at_boot(module.params["peers"], system.read_text("/etc/hosts")),
     }
-    facts["time"] = {"start": start, "synchronized": host_module.synchronized(), "end": time.time()}
+    facts["time"] = {"start": start, "synchronized": system.synchronized(), "end": time.time()}
     module.exit_json(changed=False, facts=facts)
 
 

@@ -65,12 +65,12 @@ import subprocess
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import programs
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import ownership
 
 
 def main() -> None:
     # Grafana's role sees to its own.
-    names = [name for name in programs.PROGRAMS if name != "grafana-server"]
+    names = [name for name in ownership.PROGRAMS if name != "grafana-server"]
     module = AnsibleModule(
         argument_spec={
             "names": {
@@ -87,9 +87,9 @@ def main() -> None:
     # What is put aside may hold passwords.
     os.umask(0o077)
     keeps = module.params["state"] == "kept"
-    due = (programs.foreign if keeps else programs.kept)(module.params["names"])
+    due = (ownership.foreign if keeps else ownership.kept)(module.params["names"])
     for name in set(due) - set(module.params["used"]) if keeps else ():
-        by = programs.used(name)
+        by = ownership.used(name)
         if by:
             module.fail_json(
                 msg=f"Others use {name} here ({', '.join(by)}). Nothing was touched; "
@@ -98,7 +98,7 @@ def main() -> None:
     if not module.check_mode:
         for name in due:
             try:
-                (programs.keep if keeps else programs.put_back)(name)
+                (ownership.keep if keeps else ownership.put_back)(name)
             except (OSError, subprocess.CalledProcessError) as error:
                 module.fail_json(msg=f"{name}: {error}")
     module.exit_json(changed=bool(due), names=due)

@@ -57,7 +57,7 @@ member:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import membership
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import membership
 
 
 def main() -> None:

@@ -102,7 +102,7 @@ servers:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import running_servers
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import running_servers
 
 
 def main() -> None:

@@ -79,7 +79,7 @@ refused:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import tuning
+from ansible_collections.oracle1.minio.plugins.module_utils._converge import sysctl
 
 
 def main() -> None:
@@ -95,7 +95,7 @@ def main() -> None:
     found: dict[str, list[str]] = {"applied": [], "unknown": [], "refused": []}
     diff = []
     for values, path in (("sysctl", "sysctl_file"), ("files", "tmpfiles_file")):
-        names, differences = tuning.ensure(module, module.params[path], module.params[values])
+        names, differences = sysctl.ensure(module, module.params[path], module.params[values])
         found = {key: found[key] + names[key] for key in found}
         diff += differences
     module.exit_json(changed=bool(diff), diff=diff, **found)

@@ -14,9 +14,9 @@ from typing import Any
 import yaml
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
+from ansible_collections.oracle1.minio.plugins.module_utils._common.envfile import is_secret
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import running_servers
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import escaped
-from ansible_collections.oracle1.minio.plugins.module_utils._node import running_servers
-from ansible_collections.oracle1.minio.plugins.module_utils._node.environment import is_secret
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import drives as judging
 from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.topology import plan
 

@@ -17,7 +17,7 @@ import yaml
 from ansible.errors import AnsibleError
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import NotPossible
-from ansible_collections.oracle1.minio.plugins.module_utils._engine.written import decoded
+from ansible_collections.oracle1.minio.plugins.module_utils._engine.validation import decoded
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import (
     MAX_OBJECTS,
     TOO_MANY,

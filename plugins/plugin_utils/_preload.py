@@ -31,14 +31,14 @@ LOOKUPS = (
     "oracle1.minio.template",
 )
 CODE = (
-    "..module_utils._node.drives",
+    "._topology.drive_plan",
     "._addresses",
     "._authority",
     "._lb_layout",
     "._preflight.variables",
     "._prometheus",
     "._releases",
-    "._rounds",
+    "._restart_plan",
 )
 
 

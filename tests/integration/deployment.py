@@ -15,7 +15,7 @@ from conftest import ROOT, Server, cluster, free_port, nginx, running
 from test_balancer import rendered
 from test_playbooks import play
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node.environment import parse_systemd
+from ansible_collections.oracle1.minio.plugins.module_utils._common.envfile import parse_systemd
 
 # Of the role's environment, what does not depend on the hosts and drives of an inventory.
 TAKEN = ("MINIO_DOMAIN", "MINIO_IDLE_TIMEOUT")

@@ -40,7 +40,7 @@ OWN_EXITS = {
 }
 
 # What the module host is made of.
-OF_HOST = {"host_part", "host_files", "tuning"}
+OF_HOST = {"converge", "files", "sysctl"}
 
 # Modules that run on nodes: Python 3.9 and its standard library are all they may count on.
 ON_NODES = {
@@ -103,6 +103,8 @@ ROOMS = {
     "_resources": {"_common", "_api", "_engine"},
     "_manifest": {"_common", "_api", "_engine", "_resources"},
     "_operations": {"_common", "_api", "_engine", "_resources", "_manifest"},
+    "_facts": {"_common"},
+    "_converge": {"_common", "_facts"},
     "_node": {"_common", "_api"},
     "_release": {"_common"},
     "_report": {"_common", "_api"},

@@ -125,7 +125,7 @@ def systemd(text: str) -> list[Any]:
 
 
 def environment(text: str) -> Any:
-    found = ours("module_utils._node.environment").parse_systemd(text)
+    found = ours("module_utils._common.envfile").parse_systemd(text)
     return {**found, "MINIO_OPTS": shlex.split(found["MINIO_OPTS"])}
 
 

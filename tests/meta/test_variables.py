@@ -395,14 +395,16 @@ SWITCHES = {name for role in repository.roles() for name in switches(options(rol
 def judge_inside(name: str, value: Any) -> Any:
     """What Python makes of a switch inside of a list, which goes to it as it is."""
     # Ansible's loader of collections must be there first.
-    from ansible_collections.oracle1.minio.plugins.module_utils._node import drives
     from ansible_collections.oracle1.minio.plugins.module_utils._release import argspec
     from ansible_collections.oracle1.minio.plugins.plugin_utils import _prometheus as prometheus
+    from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import drive_plan
 
     if name == "minio_server_drives.format":
         drive = {"path": "/mnt/minio/drive1", "device": "/dev/sdb", "format": value}
         blank = {"exists": True, "signature": "", "uuid": "", "mounted_at": []}
-        return drives.judge([drive], [{"path": drive["path"], "mounted": False, "device": blank}])
+        return drive_plan.judge(
+            [drive], [{"path": drive["path"], "mounted": False, "device": blank}]
+        )
     if name == "minio_release_extra.tagged":
         entry = {"component": "server", "release": "r", "version": "v", "tagged": value}
         return (

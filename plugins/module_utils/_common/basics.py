@@ -19,6 +19,15 @@ def sha256(path: str | os.PathLike[str]) -> str:
     return digest.hexdigest()
 
 
+def read_file(path: str) -> str:
+    """Content of a text file, empty when there is none."""
+    try:
+        with open(path, encoding="utf-8", errors="surrogateescape") as stream:
+            return stream.read()
+    except FileNotFoundError:
+        return ""
+
+
 def size(count: float) -> str:
     """Bytes for people, in about three digits: 1.5 KiB."""
     units = ("B", "KiB", "MiB", "GiB", "TiB", "PiB")

@@ -20,8 +20,8 @@ from .model import Outcome, Wanted
 from .plan import plan, want
 from .references import blocked_removal, missing_reference
 from .resource import Resource
+from .validation import understood
 from .write import observe, settle, verify, write
-from .written import understood
 
 Read = Callable[[Mapping[str, Any]], "tuple[dict[str, Any], list[str]]"]
 

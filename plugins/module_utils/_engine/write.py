@@ -13,11 +13,11 @@ from typing import Any
 
 from .._api.client import Client
 from .._api.errors import NotKept, Rejected, about
+from .file_lock import turn
 from .model import SENT, Observed, Plan, Wanted, existing, unmarked
 from .plan import plan
 from .references import blocked_removal
 from .source import Source
-from .turn import turn
 
 # Seconds before each look after a write: a node behind a load balancer may learn of it later than
 # its peer.

@@ -26,8 +26,8 @@ from .._engine.progress import Progress
 from .._engine.references import blocked_removal, missing_reference
 from .._engine.run import Module, connect, start, warn_of_numbers
 from .._engine.source import Source
+from .._engine.validation import from_json
 from .._engine.write import observe, settle, verify, write
-from .._engine.written import from_json
 from .directory import guard_switch, postpone, translate
 from .manifest import IDENTITIES, MANIFEST, arguments, levels, read, validated, wishes_of
 from .prune import PRUNABLE, Pruning

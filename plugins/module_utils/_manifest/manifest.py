@@ -19,7 +19,7 @@ from .._engine.canonical import stored_name
 from .._engine.model import Wanted
 from .._engine.plan import want
 from .._engine.resource import Resource
-from .._engine.written import understood
+from .._engine.validation import understood
 from .._resources.bucket.resource import BUCKET
 from .._resources.config.resource import CONFIG
 from .._resources.group import GROUP

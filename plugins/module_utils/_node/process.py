@@ -17,8 +17,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from .._common.basics import sha256
-from .environment import parse_systemd
+from .._common.basics import read_file, sha256
+from .._common.envfile import parse_systemd
 
 REVISION = "ORACLE1_UNIT_REVISION"
 RUNNING = ("active", "activating", "reloading")
@@ -169,15 +169,6 @@ def account(name: str) -> tuple[str, str]:
     unit = show(name)
     live = (read_environ(unit.pid) if unit.pid else None) or {}
     return live.get("MINIO_ROOT_USER", ""), live.get("MINIO_ROOT_PASSWORD", "")
-
-
-def read_file(path: str) -> str:
-    """Content of a text file, empty when there is none."""
-    try:
-        with open(path, encoding="utf-8", errors="surrogateescape") as stream:
-            return stream.read()
-    except FileNotFoundError:
-        return ""
 
 
 def same_executable(pid: int, binary: str) -> bool:

@@ -14,7 +14,7 @@ import time
 from dataclasses import dataclass, field
 from typing import Any
 
-from . import environment as env
+from .._common import envfile
 from . import process, redundancy, trial
 from .health import Answer, Node, judge
 
@@ -79,7 +79,7 @@ def secrets(order: Order, unit: process.Unit) -> list[str]:
     """What must not be shown of the live environment and of the wanted one."""
     live = (process.read_environ(unit.pid) if unit.pid else None) or {}
     wanted = process.wanted_environment(unit, order.environment_file)
-    return env.secrets_of(live) + env.secrets_of(wanted)
+    return envfile.secrets_of(live) + envfile.secrets_of(wanted)
 
 
 def with_log(text: str, order: Order, lines: int) -> str:
@@ -109,7 +109,7 @@ def with_log(text: str, order: Order, lines: int) -> str:
         )
     except OSError as error:
         return f"{title} cannot be shown: {error}"
-    every = env.mask(done.stdout.decode("utf-8", "replace"), hidden).splitlines()
+    every = envfile.mask(done.stdout.decode("utf-8", "replace"), hidden).splitlines()
     return "\n".join(
         [
             f"{title}:",
@@ -161,7 +161,7 @@ def try_out(order: Order, unit: process.Unit, lines: int) -> None:
     except (trial.TrialFailed, OSError) as error:
         raise RestartRefused(
             f"{order.node.host}: tried on its own before any node was touched, the server "
-            f"{env.mask(str(error), env.secrets_of(wanted))}\n"
+            f"{envfile.mask(str(error), envfile.secrets_of(wanted))}\n"
             f"{order.environment_file} and {order.binary} are the new ones already, and a node "
             "that restarts by itself takes them: correct them and run again"
         ) from error

@@ -18,7 +18,7 @@ from .._engine import canonical
 from .._engine.model import Field, Observed, Plan, Wanted, filled
 from .._engine.resource import Resource
 from .._engine.source import Source
-from .._engine.written import VALUE
+from .._engine.validation import VALUE
 from .iam import (
     SECRET_SENT,
     STATUS,

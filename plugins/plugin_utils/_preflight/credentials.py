@@ -13,7 +13,7 @@ import re
 import string
 from typing import Any
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import environment
+from ansible_collections.oracle1.minio.plugins.module_utils._common import envfile
 
 USER = "minio_server_root_user"
 PASSWORD = "minio_server_root_password"
@@ -89,7 +89,7 @@ def _judge_user(user: Any) -> list[str]:
         problems.append(
             f"{USER} is {user!r}; use no blank, no '=' and no ',', which the server reserves"
         )
-    elif fault := environment.fault(USER, user):
+    elif fault := envfile.fault(USER, user):
         problems.append(fault)
     return problems
 
@@ -102,7 +102,7 @@ def _judge_password(password: Any, user: Any) -> list[str]:
     if (
         not password.isprintable()
         or password != password.strip()
-        or environment.fault(PASSWORD, password)
+        or envfile.fault(PASSWORD, password)
     ):
         return [
             f"{PASSWORD} has blanks at an end, control characters, or a single quote beside a "

@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
-from ansible_collections.oracle1.minio.plugins.module_utils._node.drives import may_change
+from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.drive_plan import may_change
 
 # Signatures that are no file system to mount.
 CONTAINERS = frozenset(

@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
-from ansible_collections.oracle1.minio.plugins.module_utils._node import encryption
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import encryption
 
 from .settings import VARIABLE
 

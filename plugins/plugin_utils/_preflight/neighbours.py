@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
-from ansible_collections.oracle1.minio.plugins.module_utils._node.free_address import OURS
+from ansible_collections.oracle1.minio.plugins.module_utils._facts.vip import OURS
 
 Facts = Mapping[str, Any]
 

@@ -13,7 +13,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node.running_servers import expand
+from ansible_collections.oracle1.minio.plugins.module_utils._facts.running_servers import expand
 
 CHANGES = ("append", "remove")
 _ADDRESS = re.compile(r"^https?://(.*?)(?::\d+)?(/.*)$")

@@ -15,7 +15,8 @@ import difflib
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import encryption, environment
+from ansible_collections.oracle1.minio.plugins.module_utils._common import envfile
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import encryption
 
 VARIABLE = "minio_server_settings"
 
@@ -140,7 +141,7 @@ def judge(settings: Any, parity: int | None = None, nodes: int = 1) -> tuple[lis
             problems.append(
                 f"{VARIABLE}: {name} has no single value; write one text, a list with commas"
             )
-        elif fault := environment.fault(str(name), value):
+        elif fault := envfile.fault(str(name), value):
             problems.append(f"{VARIABLE}: {fault}")
     _judge_values(settings, parity, problems, warnings)
     most = str(settings.get("MINIO_API_REQUESTS_MAX") or "")

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import diagnosis
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import diagnosis
 from ansible_collections.oracle1.minio.plugins.modules import diagnosis_archive as archive
 from ansible_collections.oracle1.minio.plugins.modules import diagnosis_info as module
 

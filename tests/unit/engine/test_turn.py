@@ -10,8 +10,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._engine import turn as module
-from ansible_collections.oracle1.minio.plugins.module_utils._engine.turn import turn
+from ansible_collections.oracle1.minio.plugins.module_utils._engine import file_lock
+from ansible_collections.oracle1.minio.plugins.module_utils._engine.file_lock import turn
 
 
 @pytest.fixture(autouse=True)
@@ -40,7 +40,7 @@ def test_other_records_do_not_wait(place):
 
 
 def test_nobody_waits_for_ever(place, monkeypatch):
-    monkeypatch.setattr(module, "PATIENCE", 0.05)
+    monkeypatch.setattr(file_lock, "PATIENCE", 0.05)
     with turn("bucket a"):
         with turn("bucket a"):
             pass

@@ -10,7 +10,7 @@ import json
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._engine.written import understood
+from ansible_collections.oracle1.minio.plugins.module_utils._engine.validation import understood
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import MANIFEST
 
 SECRET = "a-secret-nobody-may-see"

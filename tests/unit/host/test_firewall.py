@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 from jinja2 import Environment
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import firewall, free_address
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import firewall, vip
 from ansible_collections.oracle1.minio.plugins.plugin_utils._addresses import (
     by_family,
     client_addresses,
@@ -79,7 +79,7 @@ vrrp_instance intranet {
 }
 vrrp_instance mail { virtual_ipaddress { 192.0.2.9 } }
 """
-    assert free_address.router_ids(settings) == [7]
+    assert vip.router_ids(settings) == [7]
 
 
 def test_networks_of_containers_are_no_addresses_for_clients():

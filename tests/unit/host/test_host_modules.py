@@ -22,12 +22,12 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.testing import patch_module_args
 
 from ansible_collections.oracle1.minio.plugins.action import host as action
-from ansible_collections.oracle1.minio.plugins.module_utils._node import (
+from ansible_collections.oracle1.minio.plugins.module_utils._converge import (
     accounts,
-    host_files,
     packages,
+    units,
 )
-from ansible_collections.oracle1.minio.plugins.module_utils._node import host_units as units
+from ansible_collections.oracle1.minio.plugins.module_utils._converge import files as host_files
 
 MODULES = "ansible_collections.oracle1.minio.plugins.modules"
 NOBODY = "nobody-of-this-name"

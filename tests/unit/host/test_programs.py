@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 from test_host_modules import run
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import programs
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import ownership
 
 OURS = """[Unit]
 Description=MinIO object storage server of oracle1
@@ -23,30 +23,30 @@ Documentation=https://github.com/oracle1/oracle1.minio
 @pytest.fixture
 def host(tmp_path, monkeypatch) -> Path:
     """A folder in the place of the host's files, with two programs."""
-    monkeypatch.setattr(programs, "BEFORE", f"{tmp_path}/before")
-    monkeypatch.setattr(programs, "PACKAGED", f"{tmp_path}/lib")
-    monkeypatch.setattr(programs, "runs", lambda unit: False)
-    monkeypatch.setattr(programs, "changed_settings", lambda *packages: [])
+    monkeypatch.setattr(ownership, "BEFORE", f"{tmp_path}/before")
+    monkeypatch.setattr(ownership, "PACKAGED", f"{tmp_path}/lib")
+    monkeypatch.setattr(ownership, "runs", lambda unit: False)
+    monkeypatch.setattr(ownership, "changed_settings", lambda *packages: [])
     (tmp_path / "etc/sites").mkdir(parents=True)
     (tmp_path / "lib").mkdir()
     minio, sites = f"{tmp_path}/etc/minio.service", f"{tmp_path}/etc/sites"
     found = {
-        "minio": programs.Program(
+        "minio": ownership.Program(
             minio,
             "github.com/oracle1/oracle1.minio",
             (minio,),
             (minio, f"{tmp_path}/etc/minio"),
             (f"{tmp_path}/opt",),
         ),
-        "nginx": programs.Program(f"{tmp_path}/drop-in", "", (f"{sites}/*",), (sites,)),
+        "nginx": ownership.Program(f"{tmp_path}/drop-in", "", (f"{sites}/*",), (sites,)),
     }
-    monkeypatch.setattr(programs, "PROGRAMS", found)
+    monkeypatch.setattr(ownership, "PROGRAMS", found)
     return tmp_path
 
 
 def test_on_a_bare_host_nothing_is_used_and_nothing_ours(host):
     nothing = {"ours": False, "before": False, "used": []}
-    assert programs.state() == {"minio": nothing, "nginx": nothing}
+    assert ownership.state() == {"minio": nothing, "nginx": nothing}
 
 
 def test_a_cluster_of_an_earlier_release_is_known_by_its_marks(host):
@@ -54,8 +54,8 @@ def test_a_cluster_of_an_earlier_release_is_known_by_its_marks(host):
     (host / "drop-in").write_text("[Service]\n")
     (host / "etc/sites/console").touch()
     ours = {"ours": True, "before": False, "used": []}
-    assert programs.state() == {"minio": ours, "nginx": ours}
-    assert programs.foreign(["minio", "nginx"]) == []
+    assert ownership.state() == {"minio": ours, "nginx": ours}
+    assert ownership.foreign(["minio", "nginx"]) == []
 
 
 def test_what_somebody_else_has_is_named(host):
@@ -63,17 +63,17 @@ def test_what_somebody_else_has_is_named(host):
     # The page that every package brings is no use of it.
     (host / "etc/sites/default").touch()
     (host / "etc/sites/intranet").touch()
-    assert programs.used("minio") == [f"{host}/etc/minio.service"]
-    assert programs.used("nginx") == [f"{host}/etc/sites/intranet"]
+    assert ownership.used("minio") == [f"{host}/etc/minio.service"]
+    assert ownership.used("nginx") == [f"{host}/etc/sites/intranet"]
 
 
 def test_another_mc_is_told_before_ours_hides_it(tmp_path, monkeypatch):
-    monkeypatch.setattr(programs, "CLIENTS", (f"{tmp_path}/ours", f"{tmp_path}/other"))
-    assert programs.hidden_client() == ""
+    monkeypatch.setattr(ownership, "CLIENTS", (f"{tmp_path}/ours", f"{tmp_path}/other"))
+    assert ownership.hidden_client() == ""
     (tmp_path / "other").touch()
-    assert programs.hidden_client() == f"{tmp_path}/other"
+    assert ownership.hidden_client() == f"{tmp_path}/other"
     (tmp_path / "ours").symlink_to("nowhere")
-    assert programs.hidden_client() == ""
+    assert ownership.hidden_client() == ""
 
 
 def test_what_was_there_is_kept_once_and_put_back(host):
@@ -82,42 +82,42 @@ def test_what_was_there_is_kept_once_and_put_back(host):
     settings.write_text("MINIO_KMS_SECRET_KEY=theirs")
     settings.chmod(0o640)
     (host / "lib/minio.service").touch()
-    programs.keep("minio")
-    assert programs.state()["minio"] == {"ours": True, "before": True, "used": []}
+    ownership.keep("minio")
+    assert ownership.state()["minio"] == {"ours": True, "before": True, "used": []}
 
     unit.write_text(OURS)
     settings.unlink()
-    assert programs.foreign(["minio"]) == []
-    assert programs.kept(["minio", "nginx"]) == ["minio"]
-    programs.put_back("minio")
+    assert ownership.foreign(["minio"]) == []
+    assert ownership.kept(["minio", "nginx"]) == ["minio"]
+    ownership.put_back("minio")
     assert (unit.read_text(), settings.read_text()) == ("theirs", "MINIO_KMS_SECRET_KEY=theirs")
     assert settings.stat().st_mode & 0o777 == 0o640
-    assert programs.kept(["minio"]) == [] and programs.foreign(["minio"]) == ["minio"]
+    assert ownership.kept(["minio"]) == [] and ownership.foreign(["minio"]) == ["minio"]
 
 
 @pytest.mark.parametrize("there", [None, "lib/minio.service", "opt"])
 def test_a_package_or_data_that_was_there_stays(host, there):
     if there:
         (host / there).mkdir()
-    programs.keep("minio")
-    assert programs.state()["minio"]["before"] is bool(there)
+    ownership.keep("minio")
+    assert ownership.state()["minio"]["before"] is bool(there)
 
 
 def test_a_run_that_was_killed_before_the_copy_was_whole_begins_again(host):
     (host / "before/minio.part/files").mkdir(parents=True)
     (host / "etc/minio.service").write_text("theirs")
-    assert programs.foreign(["minio"]) == ["minio"]
-    programs.keep("minio")
+    assert ownership.foreign(["minio"]) == ["minio"]
+    ownership.keep("minio")
     (host / "etc/minio.service").unlink()
-    programs.put_back("minio")
+    ownership.put_back("minio")
     assert (host / "etc/minio.service").read_text() == "theirs"
 
 
 def test_the_root_directory_keeps_its_mode(host):
     before, mask = os.stat("/").st_mode, os.umask(0o077)
     try:
-        programs.keep("minio")
-        programs.put_back("minio")
+        ownership.keep("minio")
+        ownership.put_back("minio")
         assert os.stat("/").st_mode == before
     finally:
         os.umask(mask)
@@ -127,8 +127,8 @@ def test_the_root_directory_keeps_its_mode(host):
 def test_changed_settings_of_a_package_are_found_in_the_words_of_dpkg_and_rpm():
     dpkg = "??5?????? c /etc/nginx/sites-available/default\n??5??????   /usr/share/nginx/a\n"
     rpm = "S.5....T.  c /etc/nginx/nginx.conf\n.......T.  c /etc/nginx/mime.types\nmissing   d /x\n"
-    assert programs.changed(dpkg) == ["/etc/nginx/sites-available/default"]
-    assert programs.changed(rpm) == ["/etc/nginx/nginx.conf"]
+    assert ownership.changed(dpkg) == ["/etc/nginx/sites-available/default"]
+    assert ownership.changed(rpm) == ["/etc/nginx/nginx.conf"]
 
 
 def test_the_module_takes_over_what_somebody_uses_only_when_told(host, monkeypatch):
@@ -136,11 +136,11 @@ def test_the_module_takes_over_what_somebody_uses_only_when_told(host, monkeypat
     told = {"names": ["minio", "nginx"], "state": "kept"}
     refused = run("host_programs", **told)
     assert f"Others use minio here ({host}/etc/minio.service)" in refused["msg"]
-    assert programs.kept(["minio", "nginx"]) == []
+    assert ownership.kept(["minio", "nginx"]) == []
 
     told["used"] = ["minio"]
     for check in (True, False):
         assert run("host_programs", check=check, **told)["names"] == ["minio", "nginx"]
     assert run("host_programs", **told)["changed"] is False
     assert run("host_programs", names=["minio"], state="returned")["names"] == ["minio"]
-    assert not programs.is_ours("minio") and programs.is_ours("nginx")
+    assert not ownership.is_ours("minio") and ownership.is_ours("nginx")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import membership
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import membership
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _members as members
 
 NODES = ["minio1", "minio2", "minio3"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import host
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import system as host
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import verify
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import system
 

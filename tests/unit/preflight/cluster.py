@@ -11,7 +11,7 @@ from pathlib import Path
 
 import yaml
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node.programs import PROGRAMS
+from ansible_collections.oracle1.minio.plugins.module_utils._facts.ownership import PROGRAMS
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
     hosts as preflight_hosts,
 )

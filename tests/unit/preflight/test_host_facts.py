@@ -17,8 +17,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import host as host_module
-from ansible_collections.oracle1.minio.plugins.module_utils._node import host_drives
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import drives, system
 
 SBIN = os.pathsep.join((os.environ["PATH"], "/usr/sbin", "/sbin"))
 FORMAT_JSON = """{"version":"1","format":"xl","id":"7f46b2fc-e4f2-45e2-8da4-f5a933cebd1b","xl":{"version":"3",\
@@ -48,13 +47,13 @@ def fixture_listener(request):
 
 def test_a_listener_is_found_with_its_process(listener):
     address, port = listener
-    (found,) = host_module.listening([port])
+    (found,) = system.listening([port])
     assert found == {
         "port": port,
         "address": address,
         "pid": os.getpid(),
         "process": Path("/proc/self/comm").read_text().strip(),
-        "unit": host_module.unit_of(Path("/proc/self/cgroup").read_text()),
+        "unit": system.unit_of(Path("/proc/self/cgroup").read_text()),
     }
 
 
@@ -73,7 +72,7 @@ def test_a_listener_is_found_with_its_process(listener):
     ],
 )
 def test_a_process_belongs_to_its_innermost_unit(groups, unit):
-    assert host_module.unit_of(groups) == unit
+    assert system.unit_of(groups) == unit
 
 
 @pytest.mark.parametrize(("holders", "owner"), [(["1", "7"], 7), (["1"], 1)])
@@ -84,15 +83,15 @@ def test_a_socket_that_systemd_keeps_belongs_to_the_process_that_uses_it(
         os, "listdir", lambda path: ["self", *holders] if path == "/proc" else ["3"]
     )
     monkeypatch.setattr(os, "readlink", lambda _path: "socket:[5]")
-    assert host_module._owners({"5"}) == {"5": owner}
+    assert system._owners({"5"}) == {"5": owner}
 
 
 def test_a_port_that_nobody_listens_on_is_not_listed(listener):
     _address, port = listener
     with socket.create_connection(listener) as client:
         # A connection from this port is no listener on it.
-        assert host_module.listening([client.getsockname()[1]]) == []
-    assert host_module.listening([port])
+        assert system.listening([client.getsockname()[1]]) == []
+    assert system.listening([port])
 
 
 def test_only_silence_is_no_answer(listener, monkeypatch):
@@ -107,11 +106,11 @@ def test_only_silence_is_no_answer(listener, monkeypatch):
     monkeypatch.setattr(socket, "create_connection", connect)
     # One says yes, one says no, one has no address yet.
     places = [f"{address} {port}", "127.0.0.1 1", "no-such-host.invalid 9001"]
-    assert host_module.silent([*places, "198.18.0.1 9001"], 5) == ["198.18.0.1 9001"]
+    assert system.silent([*places, "198.18.0.1 9001"], 5) == ["198.18.0.1 9001"]
 
 
 def test_names_are_resolved_and_the_unknown_is_an_error():
-    known, unknown = host_module.resolve(["localhost", "no-such-host.invalid", "localhost"], 5)
+    known, unknown = system.resolve(["localhost", "no-such-host.invalid", "localhost"], 5)
     assert known["error"] is None
     assert set(known["addresses"]) & {"127.0.0.1", "::1"}
     assert (unknown["name"], unknown["addresses"]) == ("no-such-host.invalid", [])
@@ -121,13 +120,13 @@ def test_names_are_resolved_and_the_unknown_is_an_error():
 def test_a_resolver_that_does_not_answer_is_not_waited_for(monkeypatch):
     monkeypatch.setattr(socket, "getaddrinfo", lambda *_args, **_keywords: time.sleep(1.5) or [])
     start = time.monotonic()
-    (answer,) = host_module.resolve(["slow"], 0.1)
+    (answer,) = system.resolve(["slow"], 0.1)
     assert time.monotonic() - start < 1
     assert answer["error"] == "no answer within 0.1 s"
 
 
 def test_the_system_is_described_in_gos_words():
-    facts = host_module.system()
+    facts = system.system()
     assert facts["architecture"] == {"x86_64": "amd64", "aarch64": "arm64"}.get(
         platform.machine(), platform.machine()
     )
@@ -137,12 +136,12 @@ def test_the_system_is_described_in_gos_words():
 
 
 def test_a_python_without_the_packages_of_the_distribution_is_named(monkeypatch):
-    monkeypatch.setattr(host_module.importlib.util, "find_spec", lambda name: None)
-    monkeypatch.setattr(host_module.sys, "prefix", "/usr")
-    assert host_module.other_python(host_module.sys.executable) == ""
-    assert host_module.other_python("/usr/bin/python2") == host_module.sys.executable
-    monkeypatch.setattr(host_module.importlib.util, "find_spec", lambda name: name)
-    assert host_module.other_python("/usr/bin/python2") == ""
+    monkeypatch.setattr(system.importlib.util, "find_spec", lambda name: None)
+    monkeypatch.setattr(system.sys, "prefix", "/usr")
+    assert system.other_python(system.sys.executable) == ""
+    assert system.other_python("/usr/bin/python2") == system.sys.executable
+    monkeypatch.setattr(system.importlib.util, "find_spec", lambda name: name)
+    assert system.other_python("/usr/bin/python2") == ""
 
 
 @pytest.mark.parametrize(
@@ -155,29 +154,27 @@ def test_a_python_without_the_packages_of_the_distribution_is_named(monkeypatch)
     ],
 )
 def test_peers_that_services_would_ask_through_a_proxy_are_told(environment, found):
-    assert host_module.proxied(["minio1", "minio2"], environment) == found
+    assert system.proxied(["minio1", "minio2"], environment) == found
 
 
 def test_own_addresses_leave_loopback_out():
-    assert not any(
-        address.startswith("127.") or address == "::1" for address in host_module.addresses()
-    )
+    assert not any(address.startswith("127.") or address == "::1" for address in system.addresses())
 
 
 def test_the_cluster_is_known_by_the_unit_that_the_role_writes():
     template = (
         Path(__file__).parents[3] / "roles/minio_server/templates/minio.service.j2"
     ).read_text()
-    assert host_module.cluster(template.replace("{{ minio_cluster_name }}", "berlin")) == "berlin"
-    assert host_module.cluster("[Unit]\nDescription=MinIO\n") == host_module.cluster("") == ""
+    assert system.cluster(template.replace("{{ minio_cluster_name }}", "berlin")) == "berlin"
+    assert system.cluster("[Unit]\nDescription=MinIO\n") == system.cluster("") == ""
 
 
 def test_the_clock_is_disciplined_or_not_or_unknown():
-    assert host_module.synchronized() in (True, False, None)
+    assert system.synchronized() in (True, False, None)
 
 
 def test_mounts_are_read_by_their_mount_point():
-    found = host_drives.mounts(MOUNTINFO)
+    found = drives.mounts(MOUNTINFO)
     assert found["/mnt/minio/drive1"] == {
         "point": "/mnt/minio/drive1",
         "source": "/dev/vdb",
@@ -191,16 +188,16 @@ def test_mounts_are_read_by_their_mount_point():
 
 
 def test_this_machines_root_is_a_mount():
-    assert host_drives.mounts()["/"]["number"]
+    assert drives.mounts()["/"]["number"]
 
 
 def test_a_mounted_drive_is_known_by_its_mount(tmp_path):
     path = str(tmp_path)
     number = f"{os.major(tmp_path.stat().st_dev)}:{os.minor(tmp_path.stat().st_dev)}"
-    mounted = host_drives.mounts(
+    mounted = drives.mounts(
         f"90 25 {number} / {path} rw - xfs /dev/vdb rw\n91 90 7:4 / {path}/below rw - xfs /dev/vdc rw\n"
     )
-    drive = host_drives.drive({"path": path + "/"}, mounted)
+    drive = drives.drive({"path": path + "/"}, mounted)
     assert (drive["path"], drive["mounted"], drive["number"], drive["submounts"]) == (
         path,
         True,
@@ -211,7 +208,7 @@ def test_a_mounted_drive_is_known_by_its_mount(tmp_path):
 
 
 def test_a_directory_that_does_not_exist_yet_is_judged_by_its_parent(tmp_path):
-    drive = host_drives.drive({"path": f"{tmp_path}/a/b"}, host_drives.mounts())
+    drive = drives.drive({"path": f"{tmp_path}/a/b"}, drives.mounts())
     assert (drive["exists"], drive["mounted"], drive["size"], drive["device"]["named_by"]) == (
         False,
         False,
@@ -229,7 +226,7 @@ def test_format_json_of_a_server_is_read(tmp_path):
     (tmp_path / ".minio.sys" / "format.json").write_text(FORMAT_JSON)
     (tmp_path / "bucket").mkdir()
     (tmp_path / "lost+found").mkdir()
-    drive = host_drives.drive({"path": str(tmp_path)}, {})
+    drive = drives.drive({"path": str(tmp_path)}, {})
     assert drive["format_json"]["deployment_id"] == "7f46b2fc-e4f2-45e2-8da4-f5a933cebd1b"
     assert drive["format_json"]["this"] == drive["format_json"]["sets"][0][0]
     assert (drive["content"], drive["format_error"]) == (["bucket"], "")
@@ -246,7 +243,7 @@ def test_format_json_of_a_server_is_read(tmp_path):
 def test_a_broken_format_json_is_an_error_and_no_empty_drive(tmp_path, text, error):
     (tmp_path / ".minio.sys").mkdir()
     (tmp_path / ".minio.sys" / "format.json").write_text(text)
-    content, why = host_drives.read_format(str(tmp_path))
+    content, why = drives.read_format(str(tmp_path))
     assert content is None
     assert why.endswith(error)
 
@@ -265,7 +262,7 @@ def test_signatures_are_read(tmp_path, tool, signature, label):
         handle.truncate(16 * 1024**2)
     if tool:
         subprocess.run([*tool, str(image)], check=True, capture_output=True, env={"PATH": SBIN})
-    found = host_drives.probe(str(image))
+    found = drives.probe(str(image))
     assert (found["signature"], found["label"]) == (signature, label)
 
 
@@ -275,16 +272,16 @@ def test_a_signature_that_cannot_be_read_is_not_taken_for_none(tmp_path, monkeyp
         "run",
         lambda *_args, **_keywords: (_ for _ in ()).throw(FileNotFoundError("blkid")),
     )
-    assert host_drives.probe(str(tmp_path / "image"))["signature"] is None
+    assert drives.probe(str(tmp_path / "image"))["signature"] is None
 
 
 def test_a_device_that_is_no_block_device_is_said_so():
-    drive = host_drives.drive({"path": "/nowhere", "device": "/dev/null"}, {})
+    drive = drives.drive({"path": "/nowhere", "device": "/dev/null"}, {})
     assert (drive["device"]["exists"], drive["device"]["block"]) == (True, False)
 
 
 def test_a_label_that_nothing_carries_is_not_found():
-    assert host_drives.find_device({"label": "NO-SUCH-LABEL-1"}) == ("", "label")
+    assert drives.find_device({"label": "NO-SUCH-LABEL-1"}) == ("", "label")
 
 
 @pytest.mark.parametrize(
@@ -308,7 +305,7 @@ def test_names_that_cloud_init_removes_at_the_next_boot_are_seen(header, templat
     read = {
         "/etc/cloud/templates/hosts.debian.tmpl": f"127.0.1.1 {{{{fqdn}}}} {{{{hostname}}}}\n{template}"
     }.get
-    assert host_module.lost_at_boot(["minio1", "minio2", "minio3"], hosts, read) == lost
+    assert system.lost_at_boot(["minio1", "minio2", "minio3"], hosts, read) == lost
 
 
 def test_the_module_answers_fast_and_in_check_mode(tmp_path):
@@ -345,16 +342,16 @@ def test_the_controller_is_found_behind_sudo_and_in_its_networks(monkeypatch):
         "/proc/self/stat": "30 (python3 (x)) S 20 30",
         "/proc/20/environ": "A=b\0SSH_CONNECTION=192.0.2.5 5000 192.0.2.11 22\0",
     }
-    monkeypatch.setattr(host_module, "read_text", lambda path: files.get(path, ""))
-    assert host_module.ssh_client() == "192.0.2.5"
-    assert host_module.outside("192.0.2.5", ["::1", "192.0.2.0/24"]) == ""
-    assert host_module.outside("192.0.2.5", ["fd00::/8", "198.51.100.7"]) == "192.0.2.5"
+    monkeypatch.setattr(system, "read_text", lambda path: files.get(path, ""))
+    assert system.ssh_client() == "192.0.2.5"
+    assert system.outside("192.0.2.5", ["::1", "192.0.2.0/24"]) == ""
+    assert system.outside("192.0.2.5", ["fd00::/8", "198.51.100.7"]) == "192.0.2.5"
     files["/proc/20/environ"], files["/proc/20/stat"] = "", "20 (init) S 1 1"
-    assert host_module.ssh_client() == ""
+    assert system.ssh_client() == ""
 
 
 def test_the_unit_tells_which_release_has_installed_the_server():
     unit = "[Unit]\nDescription=MinIO object storage server of oracle1\n"
-    assert host_module.is_former(f"{unit}AssertPathIsMountPoint=/mnt/minio/drive1\n")
-    assert not host_module.is_former(f"{unit}Wants=mnt-minio-drive1.mount\n")
-    assert not host_module.is_former("[Unit]\nAssertPathIsMountPoint=/srv\n")
+    assert system.is_former(f"{unit}AssertPathIsMountPoint=/mnt/minio/drive1\n")
+    assert not system.is_former(f"{unit}Wants=mnt-minio-drive1.mount\n")
+    assert not system.is_former("[Unit]\nAssertPathIsMountPoint=/srv\n")

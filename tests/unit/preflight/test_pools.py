@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import host
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import system
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
     pools as preflight_pools,
 )
@@ -121,7 +121,7 @@ pools:
 def test_what_a_node_was_told_is_read_from_its_files_and_nothing_else(
     environment, configuration, expected
 ):
-    assert host.pools(environment, configuration) == expected
+    assert system.pools(environment, configuration) == expected
 
 
 def test_renamed_node_needs_consent_to_the_outage():

@@ -6,8 +6,8 @@ import json
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import running_servers
-from ansible_collections.oracle1.minio.plugins.module_utils._node.host_drives import mounts
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import running_servers
+from ansible_collections.oracle1.minio.plugins.module_utils._facts.drives import mounts
 
 CONTAINER = "b" * 64
 

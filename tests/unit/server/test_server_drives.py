@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node.drives import (
+from ansible_collections.oracle1.minio.plugins.module_utils._facts.drives import fstab
+from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.drive_plan import (
     judge,
     mount_unit,
     new_drives,
 )
-from ansible_collections.oracle1.minio.plugins.module_utils._node.host_drives import fstab
 
 PROGRAM = Path(__file__).resolve().parents[3] / "roles/minio_server/files/minio_drives.py"
 PATH = "/mnt/d1"

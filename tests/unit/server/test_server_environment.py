@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import environment as env
+from ansible_collections.oracle1.minio.plugins.module_utils._common import envfile
 
 VALUES = st.text(st.characters(codec="utf-8"), max_size=40) | st.text(
     "'\"\\ $`#;=a\t\n", max_size=8
@@ -64,32 +64,32 @@ LINES = [
 
 @pytest.mark.parametrize(("text", "found"), SYSTEMD)
 def test_systemd_reads(text: str, found: dict[str, str]) -> None:
-    assert env.parse_systemd(text) == found
+    assert envfile.parse_systemd(text) == found
 
 
 @pytest.mark.parametrize(("text", "found"), SERVER)
 def test_the_server_reads(text: str, found: dict[str, str]) -> None:
-    assert env.parse_server(text) == found
+    assert envfile.parse_server(text) == found
 
 
 @pytest.mark.parametrize(("value", "line"), LINES)
 def test_a_value_becomes_a_line(value: object, line: str) -> None:
-    assert env.render({"A": value}) == [line]
+    assert envfile.render({"A": value}) == [line]
 
 
 def test_null_is_left_out_and_order_is_kept() -> None:
-    assert env.render({"B": 1, "A": None, "C": 2}) == ["B=1", "C=2"]
+    assert envfile.render({"B": 1, "A": None, "C": 2}) == ["B=1", "C=2"]
 
 
 @given(st.dictionaries(st.from_regex(r"\A[A-Z][A-Z0-9_]{0,8}\Z"), VALUES, max_size=4))
 def test_both_read_back_what_was_written_or_it_is_refused(variables: dict[str, str]) -> None:
     try:
-        text = "\n".join(env.render(variables)) + "\n"
-    except env.UnwritableError as error:
+        text = "\n".join(envfile.render(variables)) + "\n"
+    except envfile.UnwritableError as error:
         assert any(name in str(error) for name in variables)
         return
-    assert env.parse_systemd(text) == variables
-    assert env.parse_server(text) == variables
+    assert envfile.parse_systemd(text) == variables
+    assert envfile.parse_server(text) == variables
 
 
 @given(
@@ -98,13 +98,13 @@ def test_both_read_back_what_was_written_or_it_is_refused(variables: dict[str, s
     )
 )
 def test_everything_without_a_single_quote_can_be_written(value: str) -> None:
-    assert env.parse_systemd(env.render({"A": value})[0]) == {"A": value}
+    assert envfile.parse_systemd(envfile.render({"A": value})[0]) == {"A": value}
 
 
 @pytest.mark.parametrize("value", ["line\nbreak", "it's \\$ both", "'\" first", "bell\a"])
 def test_what_cannot_be_written_is_refused_without_showing_it(value: str) -> None:
-    with pytest.raises(env.UnwritableError) as refused:
-        env.render({"MINIO_SITE_NAME": value})
+    with pytest.raises(envfile.UnwritableError) as refused:
+        envfile.render({"MINIO_SITE_NAME": value})
     assert "MINIO_SITE_NAME" in str(refused.value)
     assert value not in str(refused.value)
 
@@ -119,7 +119,7 @@ def test_secrets_are_masked_longest_first() -> None:
         "MINIO_X_TOKEN": "ab",
     }
     log = "root-name said hidden-word-2 then hidden-word in rack4 from /etc/minio/kms.key, ab"
-    assert env.mask(log, env.secrets_of(variables)) == (
+    assert envfile.mask(log, envfile.secrets_of(variables)) == (
         "******** said ******** then ******** in rack4 from /etc/minio/kms.key, ab"
     )
 
@@ -127,14 +127,16 @@ def test_secrets_are_masked_longest_first() -> None:
 def test_what_the_role_writes_itself_is_refused_in_the_settings_with_all_other_faults() -> None:
     own = {"MINIO_ROOT_USER": "a", "MINIO_VOLUMES": None}
     settings = {"MINIO_VOLUMES": "/mnt", "MINIO_NOTIFY_NATS_ENABLE_ours": True, "_MINIO_X": "b"}
-    assert env.lines(own, settings) == [
+    assert envfile.lines(own, settings) == [
         "MINIO_ROOT_USER=a",
         "MINIO_VOLUMES=/mnt",
         "MINIO_NOTIFY_NATS_ENABLE_ours=on",
         "_MINIO_X=b",
     ]
     with pytest.raises(ValueError, match="two pools") as raised:
-        env.lines(own, {"MINIO_ROOT_USER": "b", "MINIO_CONFIG": "c", "PATH": "d"}, ["two pools"])
+        envfile.lines(
+            own, {"MINIO_ROOT_USER": "b", "MINIO_CONFIG": "c", "PATH": "d"}, ["two pools"]
+        )
     assert str(raised.value).split("; ")[1::2] == [
         "MINIO_ROOT_USER is written by this role",
         "MINIO_CONFIG is written by this role",

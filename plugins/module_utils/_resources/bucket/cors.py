@@ -17,7 +17,7 @@ from xml.etree import ElementTree
 from ..._api.errors import NotPossible
 from ..._engine.canonical import located, names
 from ..._engine.model import filled
-from ..._engine.written import from_json, unwrapped
+from ..._engine.validation import from_json, unwrapped
 from . import rules as shared
 from .rules import inner, tag
 

@@ -18,7 +18,7 @@ from xml.etree import ElementTree
 
 from ..._api.errors import NotPossible
 from ..._engine.canonical import located, only_keys, text, words
-from ..._engine.written import VALUE, from_json, unwrapped
+from ..._engine.validation import VALUE, from_json, unwrapped
 from . import rules as shared
 from .rules import inner, tag
 

@@ -23,7 +23,7 @@ from ..._api.errors import NotPossible, Problem, Rejected
 from ..._engine.canonical import size
 from ..._engine.model import SENT
 from ..._engine.source import Source
-from ..._engine.written import VALUE
+from ..._engine.validation import VALUE
 from . import rules as shared
 from .facets import FACETS
 from .rules import Rule, Wish, inner, tag

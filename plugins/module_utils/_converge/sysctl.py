@@ -15,7 +15,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from .process import read_file
+from .._common.basics import read_file
 
 HEADER = (
     "# Written by Ansible (oracle1.minio.host). A line with 'was' is the value to go back to.\n"

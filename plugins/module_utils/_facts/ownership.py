@@ -17,7 +17,7 @@ import subprocess
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from .host import read_text, runs
+from .system import read_text, runs
 
 UNITS = "/etc/systemd/system"
 PACKAGED = "/lib/systemd/system"

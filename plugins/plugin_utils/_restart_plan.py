@@ -19,7 +19,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node.encryption import SERVICES
+from ansible_collections.oracle1.minio.plugins.module_utils._facts.encryption import SERVICES
 from ansible_collections.oracle1.minio.plugins.module_utils._node.process import (
     NOT_COMPARED,
     settings_change,

@@ -17,7 +17,7 @@ import subprocess
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from .host import read_text
+from .system import read_text
 
 _OCTAL = re.compile(r"\\([0-7]{3})")
 _NOTHING_FOUND = 2

@@ -21,8 +21,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from .host import HOSTS_TEMPLATE
-from .host_drives import mounts
+from .._facts.drives import mounts
+from .._facts.system import HOSTS_TEMPLATE
 
 MODES = {"file": "0644", "json": "0644", "directory": "0755"}
 HOSTS = "/etc/hosts"

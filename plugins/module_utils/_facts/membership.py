@@ -13,20 +13,20 @@ import os
 import re
 from typing import Any
 
-from . import host, programs
+from . import ownership, system
 from .running_servers import expand
 
 RECORD = "/etc/oracle1-minio-members.json"
-UNITS = programs.UNITS
+UNITS = ownership.UNITS
 _HOST = re.compile(r"^https?://\[?(.*?)\]?(?::\d+)?/")
 
 
 def found() -> dict[str, Any]:
     """The module member_info describes the keys."""
-    pools = host.pools(
-        host.read_text("/etc/default/minio"), host.read_text("/etc/minio/config.yml")
+    pools = system.pools(
+        system.read_text("/etc/default/minio"), system.read_text("/etc/minio/config.yml")
     )
-    ours = programs.is_ours("minio")
+    ours = ownership.is_ours("minio")
     return {
         "record": record(),
         "written": os.stat(RECORD).st_mtime if os.path.exists(RECORD) else 0,
@@ -38,7 +38,7 @@ def found() -> dict[str, Any]:
 
 def record() -> dict[str, Any]:
     try:
-        return dict(json.loads(host.read_text(RECORD)))
+        return dict(json.loads(system.read_text(RECORD)))
     except (TypeError, ValueError):
         return {}
 
@@ -51,7 +51,7 @@ def nodes(pools: list[list[str]]) -> list[str]:
 
 def parts() -> list[str]:
     runs = {
-        "load_balancer": programs.is_ours("nginx"),
+        "load_balancer": ownership.is_ours("nginx"),
         "watchdog": os.path.exists(f"{UNITS}/minio-watchdog.service"),
         "monitoring": _is_enabled("prometheus"),
         "exporter": _is_enabled("prometheus-node-exporter"),
@@ -61,6 +61,6 @@ def parts() -> list[str]:
 
 
 def _is_enabled(name: str) -> bool:
-    return programs.is_ours(name) and os.path.lexists(
+    return ownership.is_ours(name) and os.path.lexists(
         f"{UNITS}/multi-user.target.wants/{name}.service"
     )

@@ -13,7 +13,8 @@ from typing import Any, NoReturn
 
 from ansible.module_utils.basic import AnsibleModule
 
-from . import accounts, host_files, host_units, packages, tuning
+from . import accounts, files, packages, sysctl
+from . import units as host_units
 
 UNIT_FILES = "/etc/systemd/"
 
@@ -136,7 +137,7 @@ class Part:
         }
         for path, values in wanted.items():
             if values is not None:
-                found, differences = tuning.ensure(self._module, path, values)
+                found, differences = sysctl.ensure(self._module, path, values)
                 self._diff += differences
                 self._done["kernel"] = {
                     key: self._done["kernel"].get(key, []) + names for key, names in found.items()
@@ -147,8 +148,8 @@ class Part:
         for item in self._wish["files"]:
             item = {**item, **{key: item[key] or shared[key] for key in shared}}
             try:
-                found = host_files.ensure(self._module, item)
-            except (host_files.CannotWrite, OSError) as error:
+                found = files.ensure(self._module, item)
+            except (files.CannotWrite, OSError) as error:
                 self._fail(str(error))
             if found is not None:
                 self._done["paths"] = [*self._done["paths"], item["path"]]

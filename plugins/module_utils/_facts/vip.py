@@ -17,7 +17,7 @@ import subprocess
 import time
 from collections.abc import Iterator
 
-from .host import read_text
+from .system import read_text
 
 KEEPALIVED = "/etc/keepalived/keepalived.conf"
 ARP = 0x0806

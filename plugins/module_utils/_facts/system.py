@@ -30,7 +30,7 @@ import urllib.request
 from collections.abc import Collection, Container, Sequence
 from typing import Any, Callable
 
-from .environment import parse_systemd
+from .._common.envfile import parse_systemd
 
 GO_ARCHITECTURES = {
     "x86_64": "amd64",

@@ -19,10 +19,10 @@ import subprocess
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Callable
 
+from .._common.envfile import parse_systemd
+from .drives import mounts, read_format
 from .encryption import STATIC, STATIC_FILE
-from .environment import parse_systemd
-from .host import read_text
-from .host_drives import mounts, read_format
+from .system import read_text
 
 # The image of the vendor names files of these names below /run/secrets, also where there are none.
 _SECRETS = "/run/secrets"
@@ -197,7 +197,7 @@ def outer_path(
 ) -> str:
     """Where the host has the directory that the server calls `path`; empty where it has none.
 
-    inside, host: mounts of the server and of the host, as host_drives.mounts returns them.
+    inside, host: mounts of the server and of the host, as drives.mounts returns them.
     """
     mount = _holding(path, {point: mount["point"] for point, mount in inside.items()})
     if mount is None or inside[mount]["fstype"] == "overlay":
