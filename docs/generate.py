@@ -184,11 +184,18 @@ def role_defaults(role: str) -> dict[str, Any]:
     return defaults
 
 
+def role_spec(role: str) -> dict[str, Any]:
+    """The argument spec of the role itself, without private variables. Other entry points are not in the reference."""
+    path = ROOT / "roles" / role / "meta/argument_specs.yml"
+    specs = yaml.safe_load(path.read_text())["argument_specs"]
+    # minio_cluster has no tasks, and so no "main".
+    spec = specs.get("main") or specs["cluster"]
+    options = spec.get("options") or {}
+    return {**spec, "options": {name: options[name] for name in options if name[:2] != "__"}}
+
+
 def role_page(role: str, plays: list[tuple[str, dict[str, Any]]]) -> str:
-    specs = yaml.safe_load((ROOT / "roles" / role / "meta/argument_specs.yml").read_text())[
-        "argument_specs"
-    ]
-    (spec,) = specs.values()
+    spec = role_spec(role)
     body = [line for part in paragraphs(spec.get("description")) for line in [*wrap(part, ""), ""]]
     users = [(name, play) for name, play in plays if f"{COLLECTION}.{role}" in role_names(play)]
     if users:
@@ -320,16 +327,15 @@ def variables_page() -> str:
     for path in sorted((ROOT / "roles").glob("*/meta/argument_specs.yml")):
         role = path.parts[-3]
         defaults = role_defaults(role)
-        for spec in yaml.safe_load(path.read_text())["argument_specs"].values():
-            for name, option in (spec.get("options") or {}).items():
-                said = re.split(r"(?<=[.]) ", paragraphs(option["description"])[0])[0]
-                cells = [
-                    f"[`{name}`](../../roles/{role}/README.md)",
-                    type_name(option),
-                    default_cell(name, option, defaults),
-                    said.rstrip("."),
-                ]
-                rows[name] = "| " + " | ".join(cell.replace("|", r"\|") for cell in cells) + " |"
+        for name, option in role_spec(role)["options"].items():
+            said = re.split(r"(?<=[.]) ", paragraphs(option["description"])[0])[0]
+            cells = [
+                f"[`{name}`](../../roles/{role}/README.md)",
+                type_name(option),
+                default_cell(name, option, defaults),
+                said.rstrip("."),
+            ]
+            rows[name] = "| " + " | ".join(cell.replace("|", r"\|") for cell in cells) + " |"
     short = "What you can set in an inventory. Each name links to its role, which has the full description and the computed defaults"
     head = ["| variable | type | default | meaning |", "|---|---|---|---|"]
     return page(
@@ -376,8 +382,7 @@ def pages() -> dict[Path, str]:
     for specs in sorted((ROOT / "roles").glob("*/meta/argument_specs.yml")):
         role = specs.parts[-3]
         result[Path("roles") / role / "README.md"] = role_page(role, plays)
-        (spec,) = yaml.safe_load(specs.read_text())["argument_specs"].values()
-        short = spec["short_description"]
+        short = role_spec(role)["short_description"]
         index += wrap(
             f"- [`{COLLECTION}.{role}`](../../roles/{role}/README.md): {markdown(short)}", ""
         )

@@ -74,6 +74,19 @@ def role_file(role: str, name: str) -> dict[str, Any]:
     return load(path) or {} if path in files() else {}
 
 
+def entry_points(role: str) -> dict[str, dict[str, Any]]:
+    """The role's argument specs, by entry point."""
+    return role_file(role, "meta/argument_specs.yml").get("argument_specs") or {}
+
+
+def public_options(role: str) -> dict[str, Any]:
+    """The variables that users may set: the options of the role's own spec, without private ones."""
+    specs = entry_points(role)
+    # minio_cluster has no tasks, and so no "main".
+    options = (specs.get("main") or specs["cluster"])["options"]
+    return {name: option for name, option in options.items() if not name.startswith("__")}
+
+
 def variables(role: str, kind: str) -> dict[str, Any]:
     """The role's defaults or vars: one file, or a folder with a file for each topic."""
     found = under(f"roles/{role}/{kind}/main.yml", f"roles/{role}/{kind}/main/")

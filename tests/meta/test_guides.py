@@ -52,12 +52,8 @@ VARIABLE = re.compile(r"(?<![\w./{$\"-])minio_[a-z0-9_]*[a-z0-9]\b(?![@{\[/.-]\w
 
 @cache
 def options() -> frozenset[str]:
-    specs = [
-        repository.role_file(role, "meta/argument_specs.yml")["argument_specs"]
-        for role in repository.roles()
-    ]
     return (
-        frozenset(name for spec in specs for entry in spec.values() for name in entry["options"])
+        frozenset(name for role in repository.roles() for name in repository.public_options(role))
         | FURTHER
     )
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from functools import partial
 from pathlib import PurePosixPath
 from typing import Callable
@@ -104,6 +105,70 @@ def test_a_role_is_complete(role: str) -> None:
     # EL has no packages of Prometheus, and the role refuses it in words.
     wanted = {"Debian", "Ubuntu"} | (set() if role == "minio_prometheus" else {"EL"})
     assert {platform["name"] for platform in info["galaxy_info"]["platforms"]} >= wanted
+
+
+def role_calls() -> Iterator[tuple[str, str, str, set[str]]]:
+    """Each call of a role by another role or a playbook: the caller, the role, the entry point, and the names in `vars`."""
+    calls = [
+        (task.path, task.data[module], task.data)
+        for task in repository.tasks()
+        for module in rules.RUNS_ROLE & task.data.keys()
+    ]
+    calls += [
+        (path, {"name": item["role"]}, item)
+        for path, play in repository.plays()
+        for item in play.get("roles") or []
+        if isinstance(item, dict)
+    ]
+    for path, call, task in calls:
+        role = call["name"].rpartition(".")[2]
+        entry = call.get("tasks_from", "main")
+        # A templated name cannot be resolved here.
+        if "{{" not in role + entry and not path.startswith(f"roles/{role}/"):
+            yield path, role, entry, set(task.get("vars") or {})
+
+
+@pytest.mark.parametrize("role", repository.roles())
+def test_entry_points_used_from_outside_declare_their_private_variables(role: str) -> None:
+    """A variable that Ansible must not evaluate during validation is named in the spec's description instead."""
+    specs = repository.entry_points(role)
+    code = " ".join(
+        repository.text(path)
+        for folder in ("tasks", "vars", "templates", "handlers")
+        for path in repository.under(f"roles/{role}/{folder}/")
+    )
+    used = set(re.findall(r"\b__minio_\w+", code))
+    wrong = []
+    for path, called, entry, passed in role_calls():
+        if called != role:
+            continue
+        if entry not in specs:
+            wrong.append(f"{path}: the entry point {entry} of {role} has no argument spec")
+            continue
+        declared = {*(specs[entry].get("options") or {})}
+        declared |= set(re.findall(r"__minio_\w+", str(specs[entry].get("description"))))
+        wrong += [
+            f"{path}: the spec {entry} of {role} does not declare {name}"
+            for name in sorted((passed & used) - declared)
+        ]
+    agree(wrong)
+
+
+@pytest.mark.parametrize("role", repository.roles())
+def test_entry_point_specs_have_a_task_file_and_typed_options(role: str) -> None:
+    """Private variables get no default, because Ansible does not apply the defaults of a spec."""
+    wrong = []
+    for entry, spec in repository.entry_points(role).items():
+        if entry != "cluster" and f"roles/{role}/tasks/{entry}.yml" not in repository.files():
+            wrong.append(f"{entry} has no task file")
+        if not spec.get("short_description"):
+            wrong.append(f"{entry} has no short_description")
+        for name, option in (spec.get("options") or {}).items():
+            if not (option.get("type") and option.get("description")):
+                wrong.append(f"{entry}: {name} needs a type and a description")
+            if name.startswith("__") and "default" in option:
+                wrong.append(f"{entry}: {name} is private and must have no default")
+    agree(wrong)
 
 
 def test_plays_list_roles_by_their_full_names() -> None:

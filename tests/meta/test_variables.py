@@ -88,9 +88,7 @@ def defaults(role: str) -> dict[str, Any]:
 
 
 def options(role: str) -> dict[str, Any]:
-    """Of the one entry point."""
-    (spec,) = repository.role_file(role, "meta/argument_specs.yml")["argument_specs"].values()
-    return spec["options"]
+    return repository.public_options(role)
 
 
 def strings(value: Any) -> Iterator[str]:

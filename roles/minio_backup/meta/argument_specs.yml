@@ -78,3 +78,12 @@ argument_specs:
         description: 'For a restore: whether to write into a cluster that has buckets, users or groups already.'
         type: bool
         default: false
+
+  run:
+    short_description: Internal. Make a backup now, if scheduled backups are installed
+
+  restore:
+    short_description: Internal. Restore a backup into the cluster
+
+  remove:
+    short_description: Internal. Remove the backup script and timer, and keep the backups

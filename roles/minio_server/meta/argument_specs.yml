@@ -131,3 +131,104 @@ argument_specs:
         description: Whether removing the server also deletes everything on its drives.
         type: bool
         default: false
+      __minio_server_new_drive_buckets: &new_drive_buckets
+        description: Internal. Names of the cluster's buckets. Each empty drive gets a directory for each bucket before MinIO sees the drive.
+        type: list
+        elements: str
+
+  release:
+    short_description: Internal. Download or build the MinIO and mc binaries on the controller
+    options:
+      __minio_release_components:
+        description: The binaries to get. Both if unset.
+        type: list
+        elements: str
+        choices: [server, client]
+
+  prepare:
+    short_description: Internal. Mount the drives and install the binary and configuration, without a restart
+
+  drives:
+    short_description: Internal. Format and mount new drives, and hand them to the running server
+    options:
+      __minio_server_new_drive_buckets: *new_drive_buckets
+
+  client:
+    short_description: Internal. Install mc and configure its alias
+
+  healer:
+    short_description: Internal. Install or remove the minio-healer service
+
+  compare:
+    short_description: Internal. Compare the running server with the inventory
+    description: Registers the result of M(oracle1.minio.server_info) as C(__minio_server_state).
+
+  degraded:
+    short_description: Internal. Reject changes that are unsafe while a node is down
+
+  service:
+    short_description: Internal. Start stopped servers, and restart those with an outdated binary or configuration
+    description:
+      - When the list of pools changes, pass the nodes of the new pools in C(__minio_server_added), an empty list if a pool is removed.
+        It is not an option, because callers may pass an undefined value.
+
+  restart:
+    short_description: Internal. Do a rolling restart of all nodes
+
+  restart_node:
+    short_description: Internal. Restart this node if the cluster keeps write quorum
+
+  node:
+    short_description: Internal. Start, restart or check the server of one node
+    options:
+      __minio_server_action:
+        description:
+          - The state for M(oracle1.minio.server_restart).
+          - V(spared) waits until the node is safe to stop. V(serving) waits until it is healthy.
+        type: str
+        required: true
+        choices: [started, spared, restarted, serving]
+      __minio_server_round:
+        description: The step of the rolling restart that this call belongs to.
+        type: dict
+        options:
+          nodes:
+            description: The nodes to act on. All if unset.
+            type: list
+            elements: str
+          kind:
+            description: V(alone) for one node at a time (if unset), V(together) for all at once, V(start) for stopped servers.
+            type: str
+            choices: [alone, together, start]
+          guard:
+            description: Whether to check that the cluster keeps write quorum without the node. If unset, true except with V(together).
+            type: bool
+      __minio_server_again:
+        description: Set for a second V(spared) check of the same node. Skips the smoke test and the heal, which the first check has done.
+        type: bool
+
+  prove:
+    short_description: Internal. Copy a release to the node and verify its checksum and version
+
+  switch:
+    short_description: Internal. Activate a release that is on the nodes, and restart them
+    options:
+      __minio_server_release_dir:
+        description: Directory of the release to activate. That of C(minio_release) if unset. A rollback passes the previous one.
+        type: str
+      __minio_server_present:
+        description: The hosts that take part. C(ansible_play_hosts) if unset. A rescue block passes all hosts, including failed ones.
+        type: list
+        elements: str
+      __minio_server_together:
+        description: The reason to restart all nodes at once. A rolling restart if empty or unset.
+        type: str
+
+  stop:
+    short_description: Internal. Stop and disable MinIO and the healer
+
+  leave:
+    short_description: Internal. Stop a node whose pool was removed, and keep its data
+
+  remove:
+    short_description: Internal. Uninstall MinIO, the healer and mc, and unmount the drives

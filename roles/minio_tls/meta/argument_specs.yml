@@ -50,3 +50,13 @@ argument_specs:
           - trusted
           - dropped
         default: trusted
+
+  rotation:
+    short_description: Internal. Find out which phases of a CA rotation are still to do
+    description: Sets the fact C(__minio_tls_due), with a boolean for each phase.
+
+  served:
+    short_description: Internal. Wait until every service presents a certificate of the new CA
+
+  remove:
+    short_description: Internal. Remove the certificate, its key and the TLS group

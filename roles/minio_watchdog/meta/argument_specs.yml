@@ -22,3 +22,6 @@ argument_specs:
           - A host that takes none, because it has no power or is cut off, is always fenced.
         type: bool
         default: false
+
+  remove:
+    short_description: Internal. Stop and remove the watchdog
