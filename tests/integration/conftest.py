@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A real server on loopback, the wire to it watched, and the modules run in this process."""
+"""Fixtures: real MinIO servers on loopback, a proxy that records requests, and a module runner."""
 
 from __future__ import annotations
 
@@ -41,18 +41,20 @@ from tests.releases import installed  # noqa: E402
 
 ACCESS_KEY, SECRET_KEY = "rootadmin", "a-root-secret-nobody-may-see"
 READING = (b"GET", b"HEAD")
-# The only key of the server's KMS, and the name of its only target for notifications.
+# The only key in the server's KMS, and the ARN of its only notification target.
 KMS_KEY, NOTIFICATION_TARGET = "the-only-key", "arn:minio:sqs::PRIMARY:webhook"
-# Tests run in several processes, gw0 and on.
+# Each pytest-xdist worker (gw0, gw1, ...) has its own range of 1000 ports.
 PORTS = itertools.count(
     20000 + 1000 * int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
 )
-# A question that the admin API takes by POST.
-QUESTION = b"/minio/admin/v3/background-heal/status"
+# This admin API request is a POST, but only reads.
+READ_ONLY_POST = b"/minio/admin/v3/background-heal/status"
 
 
 def binary(variable: str, name: str, corrections: Sequence[str] = ("all",)) -> str:
-    """A binary from the environment, from the cache of releases (the default one), or from the path."""
+    """Return the path of a binary: from the environment variable, the default release cache or
+    PATH.
+    """
     defaults = {
         name: value
         for role in ("minio_cluster", "minio_server")
@@ -83,7 +85,7 @@ def binary(variable: str, name: str, corrections: Sequence[str] = ("all",)) -> s
 
 
 def free_port() -> int:
-    """A port on which nobody listens, from the range of this process: below those that the kernel gives to clients."""
+    """Return a free port from this worker's range, which lies below the kernel's ephemeral ports."""
     while True:
         port = next(PORTS)
         with socket.socket() as probe, contextlib.suppress(OSError):
@@ -92,14 +94,14 @@ def free_port() -> int:
 
 
 class Wire:
-    """A forwarder in front of the server that notes the request lines that pass."""
+    """A TCP proxy in front of the server that records the method and path of each request."""
 
     LINE = re.compile(rb"\A(GET|HEAD|PUT|POST|DELETE) (\S+) HTTP/1\.1\r\n")
 
     def __init__(self, target: int) -> None:
         self.requests: list[tuple[bytes, bytes]] = []
-        # While this is a set, the answer to every writing request is lost once.
-        # It holds the requests that have not come again yet.
+        # Set this to an empty set to drop the first response to every write request. The set then
+        # holds the requests that the client has not retried yet.
         self.lost: set[tuple[bytes, bytes]] | None = None
         self._cut: set[socket.socket] = set()
         self._target = target
@@ -112,7 +114,7 @@ class Wire:
         return [
             request
             for request in self.requests
-            if request[0] not in READING and request[1] != QUESTION
+            if request[0] not in READING and request[1] != READ_ONLY_POST
         ]
 
     def _accept(self) -> None:
@@ -121,7 +123,7 @@ class Wire:
             try:
                 server = socket.create_connection(("127.0.0.1", self._target))
             except OSError:
-                # The server restarts: its clients are refused.
+                # The server is restarting, so close the client's connection.
                 client.close()
                 continue
             for source, sink, watched in ((client, server, True), (server, client, False)):
@@ -150,7 +152,10 @@ class Wire:
 
 
 class Receiver:
-    """A webhook that keeps what it is sent, decoded. equipment: variables of a server that can encrypt and notifies it."""
+    """A webhook endpoint that stores the JSON events it receives.
+
+    `equipment` has the environment variables that give a server a KMS key and this webhook target.
+    """
 
     def __init__(self) -> None:
         self.events: list[dict[str, Any]] = []
@@ -166,7 +171,7 @@ class Receiver:
                 self.end_headers()
 
             def log_message(self, *_arguments: Any) -> None:
-                """Nothing is printed."""
+                """Suppress the request log."""
 
         listener = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
         self.url = f"http://127.0.0.1:{listener.server_address[1]}/events"
@@ -180,7 +185,7 @@ class Receiver:
 
 @dataclass
 class Server:
-    """A running MinIO and what is needed to speak to it."""
+    """A running MinIO server, with helpers for mc, boto3 and minio-py."""
 
     port: int
     wire: Wire
@@ -188,7 +193,7 @@ class Server:
     receiver: Receiver | None = None
     process: subprocess.Popen[bytes] | None = None
     region: str = "us-east-1"
-    # Further servers that mc should know, by alias.
+    # URLs of other servers, by mc alias.
     aliases: dict[str, str] = field(default_factory=dict)
     names: Iterator[int] = field(default_factory=lambda: itertools.count(1))
 
@@ -214,7 +219,7 @@ class Server:
         return json.loads(output.splitlines()[-1]) if output.strip() else None
 
     def text(self, *arguments: str, check: bool = True) -> str:
-        """Run mc with the alias s3 and return what it prints."""
+        """Run mc with the alias s3 and return its stdout."""
         environment = {
             "PATH": os.environ["PATH"],
             "HOME": str(self.directory),
@@ -237,10 +242,10 @@ class Server:
         return done.stdout
 
     def restart(self) -> None:
-        """Restart the process and wait until it takes writes again."""
+        """Restart the server and wait until it accepts writes again."""
         log = self.directory / "log"
         before = log.read_text().count("API: ")
-        # The process may be gone before it has answered.
+        # The process may exit before it responds.
         self.mc("admin", "service", "restart", "s3", check=False)
         for _attempt in range(300):
             if log.read_text().count("API: ") > before:
@@ -267,7 +272,7 @@ class Server:
         return minio.Minio(f"127.0.0.1:{self.port}", access_key, secret_key, secure=False)
 
     def signs(self, access_key: str, secret_key: str) -> bool:
-        """Whether the server takes this credential for valid, whatever it may do."""
+        """Return whether the credentials authenticate, regardless of their permissions."""
         from minio.error import S3Error
 
         try:
@@ -287,7 +292,10 @@ def start(
     executable: str = "",
     **variables: str,
 ) -> tuple[subprocess.Popen[bytes], int]:
-    """A server of its own, with more variables in its environment; returns when it takes writes. A pool's drives are named after it."""
+    """Start a server with extra environment variables, and wait until it accepts writes.
+
+    Each name in `pools` is the prefix of that pool's drive directories.
+    """
     port = free_port()
     for pool, number in itertools.product(pools, range(1, drives + 1)):
         (directory / f"{pool}{number}").mkdir(parents=True, exist_ok=True)
@@ -323,7 +331,7 @@ def start(
 
 
 def takes_writes(url: str) -> bool:
-    """Wait for a server."""
+    """Wait until the cluster health check passes. Return False on timeout."""
     for _attempt in range(300):
         with (
             contextlib.suppress(OSError),
@@ -339,9 +347,9 @@ def takes_writes(url: str) -> bool:
 
 @contextlib.contextmanager
 def running(directory: Path, drives: int = 4, **options: Any) -> Iterator[Server]:
-    """A server of its own for as long as the context lasts: so many drives a pool; options are those of start."""
+    """Run a dedicated server with `drives` drives per pool. `options` are passed to start()."""
     process, port = start(directory, drives, **options)
-    # A test may have started another process in the place of this one.
+    # A test may replace the process, so the cleanup kills started.process.
     started = Server(
         port,
         Wire(port),
@@ -365,7 +373,7 @@ def cluster(
     certs: Path | None = None,
     **variables: str,
 ) -> Iterator[list[str]]:
-    """Servers that are one cluster, on 127.0.0.1 and on; host and port of each."""
+    """Run a distributed cluster on 127.0.0.1, 127.0.0.2, ... and yield each node's host:port."""
     scheme = "https" if certs else "http"
     addresses = [f"127.0.0.{number}:{free_port()}" for number in range(1, nodes + 1)]
     volumes = [
@@ -393,7 +401,7 @@ def cluster(
                     str(certs or directory / "none"),
                     *volumes,
                 ],
-                # In a container it would wait for an address that is not on loopback.
+                # Without this variable, MinIO in a container waits for a non-loopback address.
                 env={**environment, "_MINIO_SERVER_LOCAL": address},
                 stdin=subprocess.DEVNULL,
                 stdout=started.enter_context(open(directory / address, "wb")),
@@ -409,7 +417,10 @@ def cluster(
 
 @contextlib.contextmanager
 def nginx(directory: Path, text: str, port: int) -> Iterator[Server]:
-    """What nginx with this configuration leads to. It need not be installed, and keeps to the directory."""
+    """Run nginx with this configuration, and yield it as a Server.
+
+    nginx need not be installed, and writes only inside `directory`.
+    """
     paths = "".join(
         f"{kind}_temp_path {directory}/{kind};"
         for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
@@ -441,7 +452,7 @@ def nginx(directory: Path, text: str, port: int) -> Iterator[Server]:
 
 @contextlib.contextmanager
 def equipped(directory: Path) -> Iterator[Server]:
-    """A server that can encrypt, and that has a target for notifications."""
+    """Run a server that has a KMS key and a webhook notification target."""
     receiver = Receiver()
     with running(directory, **receiver.equipment) as started:
         started.receiver = receiver
@@ -450,21 +461,21 @@ def equipped(directory: Path) -> Iterator[Server]:
 
 @pytest.fixture(scope="session")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """The server of most tests."""
+    """The server that most tests share."""
     with equipped(tmp_path_factory.mktemp("minio")) as started:
         yield started
 
 
 @pytest.fixture(scope="session")
 def second(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """Another server, in another region, for what needs two. It has neither a KMS nor targets for notifications."""
+    """A second server, in another region, without a KMS or notification targets."""
     with running(tmp_path_factory.mktemp("second"), MINIO_SITE_REGION="eu-central-1") as started:
         yield started
 
 
 @pytest.fixture(scope="session")
 def tier(server: Server, second: Server) -> str:
-    """The name of a remote tier, on the second server."""
+    """Add a remote tier on the second server, and return its name."""
     return add_tier(server, second)
 
 
@@ -498,7 +509,7 @@ def directory(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Directory]:
 def execute(
     name: str, params: dict[str, Any], check: bool, environment: dict[str, str] | None = None
 ) -> dict[str, Any]:
-    """Run a module in this process, as Ansible would with --diff, and return what it returns."""
+    """Run a module in this process, as Ansible would with --diff, and return its result."""
     from ansible.module_utils.testing import patch_module_args
 
     entry = importlib.import_module(f"ansible_collections.oracle1.minio.plugins.modules.{name}")
@@ -506,7 +517,8 @@ def execute(
     with pytest.MonkeyPatch.context() as patch:
         for variable, value in (environment or {}).items():
             patch.setenv(variable, value)
-        # Another test in this process may have loaded what runs on controllers only, and warnings would go there.
+        # An earlier test may have imported Ansible's controller code. Warnings would then go to the
+        # controller's display instead of the module's result.
         patch.setattr("ansible.module_utils._internal.is_controller", False)
         with (
             patch_module_args({**params, "_ansible_check_mode": check, "_ansible_diff": True}),
@@ -518,9 +530,9 @@ def execute(
 
 
 def pairs(states: Sequence[Any], *before: Any) -> list[Any]:
-    """Parameters of a test, after `before`: the numbers of two states, for every ordered pair.
+    """Return pytest parameters: `before`, then the indexes of each ordered pair of states.
 
-    `make test` goes round once, from each state to the next; the other pairs are the night's.
+    `make test` runs only the transition from each state to the next. The other pairs run nightly.
     """
     return [
         pytest.param(
@@ -535,7 +547,7 @@ def pairs(states: Sequence[Any], *before: Any) -> list[Any]:
 
 @pytest.fixture(autouse=True)
 def alone(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Nobody else writes to the server of a test, so nobody waits for others."""
+    """Skip the modules' wait for concurrent writers: a test is the only client of its server."""
     from ansible_collections.oracle1.minio.plugins.module_utils._engine import write
 
     monkeypatch.setattr(write, "MOMENT", 0)
@@ -545,13 +557,13 @@ Run = Callable[..., dict[str, Any]]
 
 
 def runner(server: Server) -> Run:
-    """run(module, params) -> result. With check=True the wire is watched: a writing request fails the test."""
+    """Return run(module, params) -> result. With check=True, any write request fails the test."""
 
     def call(name: str, params: dict[str, Any], check: bool = False) -> dict[str, Any]:
         before = len(server.wire.requests), len(server.wire.writes)
         result = execute(name, {**server.connection, **params}, check)
         if check:
-            assert server.wire.writes[before[1] :] == [], "check mode sent a writing request"
+            assert server.wire.writes[before[1] :] == [], "check mode sent a write request"
         if "requests" in result:
             sent = len(server.wire.requests) - before[0], len(server.wire.writes) - before[1]
             assert result["requests"] == {"reads": sent[0] - sent[1], "writes": sent[1]}
@@ -566,14 +578,18 @@ def run(server: Server) -> Run:
 
 
 def converger(run: Run) -> Run:
-    """Check, run, run again; returns the real run's result after comparing the three. The wire sees that the check writes nothing."""
+    """Return a function that runs a module in check mode, for real, and once more.
+
+    It asserts that check mode writes nothing and predicts the real result, and that the second run
+    is idempotent. It returns the result of the first real run.
+    """
 
     def call(name: str, params: dict[str, Any], repeats: bool = True) -> dict[str, Any]:
         predicted = run(name, params, check=True)
         real = run(name, params)
         assert not real.get("failed"), real["msg"]
         assert without_requests(predicted) == without_requests(real), (
-            "check mode predicted something else"
+            "the result of check mode differs from the real run"
         )
         if repeats:
             second = run(name, params)
@@ -593,12 +609,15 @@ def without_requests(result: dict[str, Any]) -> dict[str, Any]:
 
 
 def refusing(words: str) -> tuple[bool, ...]:
-    """The modes that fail with these words: in check mode an earlier task may still see to it."""
+    """Return the values of `check` for which a run fails with this error.
+
+    Check mode tolerates a missing or still attached object, because an earlier task may fix that.
+    """
     return (False,) if "does not exist" in words or "it is attached to" in words else (True, False)
 
 
 def eventually(look: Callable[[], bool], seconds: float = 30) -> bool:
-    """Whether it becomes true in this time."""
+    """Poll until `look` returns true. Return False on timeout."""
     deadline = time.monotonic() + seconds
     while not look():
         if time.monotonic() > deadline:
@@ -608,7 +627,7 @@ def eventually(look: Callable[[], bool], seconds: float = 30) -> bool:
 
 
 def as_documented(info: Mapping[str, Any]) -> None:
-    """Compare the keys of what info returned, down to the inside of lists, with its documentation."""
+    """Assert that the keys of cluster_info's result, nested ones too, match its RETURN block."""
     entry = importlib.import_module(
         "ansible_collections.oracle1.minio.plugins.modules.cluster_info"
     )
@@ -628,7 +647,10 @@ def as_documented(info: Mapping[str, Any]) -> None:
 
 
 def round_trip(run: Run, *secrets: str, **options: Any) -> dict[str, Any]:
-    """Export, see that no secret is in it and that applying it changes nothing, and return what was exported."""
+    """Export a manifest and return the result.
+
+    Asserts that the export contains no secret, and that applying it changes nothing.
+    """
     exported = run("manifest_info", options)
     assert not exported.get("failed"), exported["msg"]
     assert not any(secret in json.dumps(exported) for secret in secrets)

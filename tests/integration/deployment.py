@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A real server with the environment of the role minio_server, behind the nginx.conf of minio_lb."""
+"""Run MinIO with the environment of the role minio_server, behind the nginx.conf of minio_lb."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ from test_playbooks import play
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.envfile import parse_systemd
 
-# Of the role's environment, what does not depend on the hosts and drives of an inventory.
+# The variables of the role's environment file that do not depend on hosts or drives.
 TAKEN = ("MINIO_DOMAIN", "MINIO_IDLE_TIMEOUT")
 
 
 def role_variables() -> dict[str, Any]:
-    """The defaults and internal variables that the role minio_server sees."""
+    """Return the defaults and internal variables of the roles minio_cluster and minio_server."""
     return {
         name: value
         for role in ("minio_cluster", "minio_server")
@@ -34,7 +34,7 @@ def role_variables() -> dict[str, Any]:
 
 
 def environment(directory: Path, **variables: Any) -> dict[str, str]:
-    """From the environment file that the role writes for these variables."""
+    """Render the role's environment file for these variables, and return the entries in TAKEN."""
     template = {
         "src": str(ROOT / "roles/minio_server/templates/environment.j2"),
         "dest": str(directory / "environment"),
@@ -55,7 +55,7 @@ def environment(directory: Path, **variables: Any) -> dict[str, str]:
 def deployed(
     directory: Path, nodes: int = 1, release: str = "", **variables: Any
 ) -> Iterator[Server]:
-    """The load balancer in front of so many nodes, both for these variables of an inventory."""
+    """Run `nodes` servers behind the load balancer, all configured by these inventory variables."""
     told, port = environment(directory, **variables), free_port()
     with contextlib.ExitStack() as stack:
         if nodes == 1:

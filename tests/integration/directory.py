@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An OpenLDAP server, on loopback by default, with a few people and groups, and the account that may look."""
+"""An OpenLDAP test server with a few users and groups, and a read-only bind account."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ from tests.packages import program
 BASE = "dc=example,dc=com"
 READER = f"cn=reader,{BASE}"
 PEOPLE, GROUPS = f"ou=people,{BASE}", f"ou=groups,{BASE}"
-# Groups whose names the server spells in several ways.
+# Group names with special characters, which MinIO escapes in several different ways.
 ODD = (r"Sales\, Europe", r"R&D \+ QA/Test", r"a\,region=north", "Büro")
 MEMBERS = {"readers": ("alice", "bob"), "writers": ("alice", "bob"), "staff": ("carol",)}
 MEMBERS |= dict.fromkeys(ODD, ("dave",))
 
 
 def entries(password: str) -> str:
-    """The whole directory as LDIF."""
+    """Return all directory entries as LDIF."""
     people = sorted({name for members in MEMBERS.values() for name in members})
     found: dict[str, dict[str, str | list[str]]] = {
         BASE: {"objectClass": ["dcObject", "organization"], "o": "example"},
@@ -56,7 +56,7 @@ def entries(password: str) -> str:
 
 
 def certificates(folder: Path, address: str = "127.0.0.1") -> None:
-    """A CA (ca.crt), and what it has signed for this machine (server.crt, server.key)."""
+    """Create a CA (ca.crt) and a server certificate signed by it (server.crt, server.key)."""
     key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "2"]
     names = f"subjectAltName=DNS:localhost,IP:{address}"
     for command in (
@@ -70,7 +70,7 @@ def certificates(folder: Path, address: str = "127.0.0.1") -> None:
 
 
 class Directory:
-    """The running server. It speaks LDAP, with StartTLS, on port, and LDAPS on tls_port."""
+    """Runs slapd, with LDAP and StartTLS on `port`, and LDAPS on `tls_port`."""
 
     password = "directory-secret nobody 'may' see"
 
@@ -79,7 +79,7 @@ class Directory:
 
     @property
     def wish(self) -> dict[str, Any]:
-        """The options of a server that uses it without TLS."""
+        """Return the LDAP settings for a MinIO server that uses this directory without TLS."""
         return {
             "server_addr": f"{self.host}:{self.port}",
             "server_insecure": True,
@@ -126,7 +126,7 @@ class Directory:
                 if probe.connect_ex((self.host, self.tls_port)) == 0:
                     return self
             time.sleep(0.1)
-        raise RuntimeError("slapd does not listen")
+        raise RuntimeError("timed out waiting for slapd to listen")
 
     def __exit__(self, *_error: object) -> None:
         self.process.terminate()

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the drives of a loopback cluster hold, read and arranged without asking a server.
+"""Read and modify the files on the drives of a loopback cluster directly, bypassing MinIO.
 
-For clusters with one drive a node.
+Supports only clusters with one drive per node.
 """
 
 from __future__ import annotations
@@ -19,26 +19,26 @@ from pathlib import Path
 
 from nodes import Nodes
 
-# MessagePack's types for bytes, and how many bytes their length takes.
+# MessagePack's binary types, and the width of their length field in bytes.
 WIDTHS = {0xC4: 1, 0xC5: 2, 0xC6: 4}
 
 
 def versions(meta: bytes) -> list[bytes]:
-    """The version headers of an xl.meta (id, time, metadata checksum), which all drives share.
+    """Return the version headers of an xl.meta (ID, time, metadata checksum).
 
-    For fewer than 128 versions.
+    The headers are equal on all drives. Supports at most 127 versions.
     """
     at, found = 16, []
     for _item in range(2 * meta[15]):
         start = at + 1 + WIDTHS[meta[at]]
         at = start + int.from_bytes(meta[at + 1 : start], "big")
         found.append(meta[start:at])
-    # Each header is followed by the version itself, which differs from drive to drive.
+    # Skip the version body after each header: it differs from drive to drive.
     return found[::2]
 
 
 def _content(top: Path) -> dict[str, list[bytes] | int]:
-    """The versions of each xl.meta, and the size of each other file."""
+    """Map each xl.meta to its version headers, and each other file to its size."""
     found: dict[str, list[bytes] | int] = {}
     for folder, _folders, names in os.walk(top):
         for path in (Path(folder, name) for name in names):
@@ -50,7 +50,7 @@ def _content(top: Path) -> dict[str, list[bytes] | int]:
 
 
 def differing(nodes: Nodes, path: str) -> list[str]:
-    """The files below a bucket, prefix or object that are not alike on all drives."""
+    """Return the files under a bucket, prefix or object that differ between drives."""
     first, *others = (_content(nodes.file(node, path)) for node in nodes.all)
     return sorted(
         name
@@ -61,9 +61,9 @@ def differing(nodes: Nodes, path: str) -> list[str]:
 
 @contextlib.contextmanager
 def missed(nodes: Nodes, path: str, *absent: int) -> Iterator[None]:
-    """Afterwards these nodes' drives have below `path` what they had before.
+    """Make the `absent` nodes miss the writes to `path`, by restoring their files afterwards.
 
-    Like an outage of which no node remembers anything, so that no repair hides the fault under test.
+    Unlike a real outage, this queues no repair that could hide the bug under test.
     """
     with tempfile.TemporaryDirectory(dir=nodes.directory) as saved:
         for node in absent:
@@ -77,6 +77,6 @@ def missed(nodes: Nodes, path: str, *absent: int) -> Iterator[None]:
 
 
 def data_directories(folder: Path) -> list[Path]:
-    """One for each version in an object's folder. That of an inline object does not exist."""
+    """Return the data directory of each version of an object. Inline objects have none on disk."""
     names = re.findall(rb"(?s)DDir\xc4\x10(.{16})", (folder / "xl.meta").read_bytes())
     return [folder / str(uuid.UUID(bytes=name)) for name in names]

@@ -1,16 +1,17 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The convention of test_integrity*.py: each test names the patch without which it fails.
+"""The decorator of test_integrity*.py: each test names the patch that it needs to pass.
 
     @fixed_by("undo-restores-object")
     def test_something(nodes: Nodes) -> None: ...
 
-The test runs twice. As [patched] it must pass on the default build (MINIO_BINARY). As [unpatched],
-at night, it must fail on the build without patches (MINIO_UNPATCHED_BINARY), and by an `assert`:
-prepare with `must` and `until`, whose errors never count as the fault.
+The test runs twice. As [patched] it must pass on the default build (MINIO_BINARY). As [unpatched]
+it runs nightly, and must fail an `assert` on the unpatched build (MINIO_UNPATCHED_BINARY). Use
+`must` and `until` for the setup: their errors never count as a reproduction of the bug.
 
-No test heals, or reads in order to repair, before it judges, unless the heal is its subject.
+Unless healing is its subject, a test must not trigger a heal before its assertions, not even by a
+read.
 """
 
 from __future__ import annotations
@@ -42,14 +43,14 @@ def _own(request: pytest.FixtureRequest, **layout: Any) -> Iterator[Nodes]:
         with Nodes(directory, **layout) as nodes:
             yield nodes
     finally:
-        # The logs stay.
+        # Delete the drives, but keep the logs.
         for drive in directory.glob("pool*-drive*"):
             shutil.rmtree(drive, ignore_errors=True)
 
 
 @contextlib.contextmanager
 def _shared(request: pytest.FixtureRequest) -> Iterator[Nodes]:
-    """The cluster of the test's file, with all nodes up."""
+    """Yield the cluster that the tests of one file share, after starting any stopped node."""
     module = request.node.getparent(pytest.Module)
     if SHARED not in module.stash:
         stack = contextlib.ExitStack()
@@ -65,11 +66,13 @@ def _shared(request: pytest.FixtureRequest) -> Iterator[Nodes]:
 def fixed_by(
     patch: str, *, own: bool = False, passes_unpatched: bool = False, **layout: Any
 ) -> Callable[[Test], Test]:
-    """Give the test its first argument, `nodes`; fixtures and parameters may follow it.
+    """Pass a cluster as the test's first argument, `nodes`. Fixtures and parameters may follow.
 
-    The tests of a file share three nodes with one drive each, and may leave nodes stopped.
-    `own`, or any argument of Nodes as `layout`: the test gets a cluster of its own.
-    `passes_unpatched`: the test guards what the patch must not break; it runs as [patched] only.
+    The tests of a file share three nodes with one drive each, and may leave nodes stopped. With
+    `own`, or any argument of Nodes in `layout`, the test gets a dedicated cluster.
+
+    `passes_unpatched` marks a test of behaviour that the patch must not break. Such a test runs as
+    [patched] only.
     """
 
     def decorate(test: Test) -> Test:
@@ -82,7 +85,7 @@ def fixed_by(
                 with _own(request, **layout) if own or layout else _shared(request) as nodes:
                     test(nodes, **arguments)
                 return
-            # Never shared: the fault of one test must not fail the next.
+            # An unpatched cluster is never shared: damage from one test must not fail the next.
             with _own(request, executable=unpatched(), **layout) as nodes:
                 try:
                     test(nodes, **arguments)

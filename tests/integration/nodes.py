@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A distributed cluster on loopback whose nodes can be stopped, and raw signed requests to each.
+"""A distributed cluster on loopback, with stoppable nodes and raw signed requests to each node.
 
-Nodes, their drives and pools are numbered from 1. Whatever only prepares an experiment raises
-SetupError, never AssertionError: integrity.py takes an AssertionError for the fault under test.
+Nodes, drives and pools are numbered from 1. Setup helpers raise SetupError, never AssertionError,
+because integrity.py counts an AssertionError as a reproduction of the bug under test.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ DEFAULT_RETENTION = (
     b"<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
     b"<Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>"
 )
-# Too large to travel inside the metadata, so it uses both kinds of connection between nodes.
+# Too large to be inlined in the metadata, so a write uses both kinds of internode connection.
 PROBE = bytes(300_000)
 ENVIRONMENT = {
     "MINIO_ROOT_USER": ACCESS_KEY,
@@ -51,7 +51,7 @@ ENVIRONMENT = {
     "MINIO_CI_CD": "1",
     "MINIO_UPDATE": "off",
     "MINIO_BROWSER": "off",
-    # As the collection sets it.
+    # The same values as in the collection's environment file.
     "MINIO_STORAGE_CLASS_INLINE_BLOCK": "0",
     "ORACLE1_INLINE_OBJECTS": "on",
     "AWS_EC2_METADATA_DISABLED": "true",
@@ -59,19 +59,19 @@ ENVIRONMENT = {
 
 
 class SetupError(RuntimeError):
-    """The experiment did not work, so it says nothing about the server."""
+    """The test's setup failed, so the test says nothing about the server."""
 
 
 @dataclass(frozen=True)
 class Response:
-    """Header names are in lower case. Status 0 means that no complete response came."""
+    """An HTTP response with lower-case header names. Status 0 means missing or incomplete."""
 
     status: int
     headers: Texts
     body: bytes
 
     def all(self, tag: str) -> list[str]:
-        """The text of each XML element of this name."""
+        """Return the text of each XML element with this tag."""
         return re.findall(f"<{tag}>(.*?)</{tag}>", self.body.decode(errors="replace"), re.DOTALL)
 
     def one(self, tag: str) -> str:
@@ -90,7 +90,10 @@ class Response:
 
 
 def must(response: Response, *statuses: int) -> Response:
-    """The response of a request that prepares an experiment; 200 or 204 by default."""
+    """Return the response to a setup request. Raise SetupError unless its status is expected.
+
+    The default statuses are 200 and 204.
+    """
     if response.status not in (statuses or (200, 204)):
         raise SetupError(f"unexpected response: {response.status} {response.body[:400]!r}")
     return response
@@ -115,7 +118,10 @@ def receive(connection: socket.socket, method: str = "GET") -> Response:
 
 
 def _reserve_port() -> socket.socket:
-    """Keeps other tests off the port of a node while that is down. The server can still bind it."""
+    """Reserve a port, so that other tests cannot take it while its node is down.
+
+    The node's server can still bind the port.
+    """
     while True:
         holder = socket.socket()
         try:
@@ -128,9 +134,9 @@ def _reserve_port() -> socket.socket:
 
 
 class Nodes:
-    """A context manager. Each pool spans all nodes, with `drives` drives on each.
+    """A context manager that runs the cluster. Each pool has `drives` drives on every node.
 
-    `environment` is read at each start of a node, and so is `executable`; None unsets a variable.
+    `environment` and `executable` are read each time a node starts. None unsets a variable.
     """
 
     def __init__(
@@ -186,7 +192,7 @@ class Nodes:
         ]
         if len(pools) == 1:
             return pools[0]
-        # On the command line a pool is a pattern, which cannot give each node its own port.
+        # Use a config file: a pool pattern on the command line cannot give each node its own port.
         path = self.directory / f"pools{node}.yml"
         path.write_text(
             json.dumps({"version": "v1", "address": self.address(node), "pools": pools})
@@ -205,7 +211,7 @@ class Nodes:
                     env={
                         "PATH": os.environ["PATH"],
                         "HOME": str(self.directory),
-                        # In a container it would wait for an address that is not on loopback.
+                        # Without this, MinIO in a container waits for a non-loopback address.
                         "_MINIO_SERVER_LOCAL": self.address(node),
                         **{k: v for k, v in self.environment.items() if v is not None},
                     },
@@ -224,7 +230,7 @@ class Nodes:
             del self.processes[node]
 
     def stop(self, *nodes: int) -> None:
-        """As systemd does it."""
+        """Stop the nodes with SIGTERM, as systemd does."""
         self._end(nodes, signal.SIGTERM)
 
     def kill(self, *nodes: int) -> None:
@@ -245,7 +251,7 @@ class Nodes:
         )
 
     def settle(self) -> None:
-        """Wait until all running nodes write to each other. It touches only the bucket `probe`."""
+        """Wait until each running node can write to all others. Uses only the bucket `probe`."""
         for node in list(self.processes):
             until(f"node {node} to use all drives", lambda n=node: self.reaches_all(n), 120)
 
@@ -264,7 +270,8 @@ class Nodes:
     ) -> socket.socket:
         """Send a request without waiting for the response.
 
-        Without `keys` it is anonymous. With `only`, the caller sends the body after so many bytes.
+        With keys=None the request is anonymous. With `only`, just that many bytes of the body are
+        sent, and the caller sends the rest.
         """
         target = quote(path) + (f"?{urlencode(query, quote_via=quote)}" if query else "")
         sent = {"Host": self.address(node), **(headers or {})}
@@ -291,7 +298,7 @@ class Nodes:
             return Response(0, {}, type(error).__name__.encode())
 
     def put(self, node: int, path: str, body: bytes, **headers: str) -> Response:
-        """An underscore in a header's name stands for a dash."""
+        """PUT an object or bucket. Underscores in header names become dashes."""
         named = {name.replace("_", "-"): value for name, value in headers.items()}
         return self.request(node, "PUT", path, None, named, body)
 
@@ -306,7 +313,7 @@ class Nodes:
         return self.request(node, "PUT", path, {what: "", **query}, body=body)
 
     def list(self, node: int, bucket: str, **query: str) -> Response:
-        """One page of ListObjectsV2; `.all("Key")` has the keys."""
+        """Return one page of ListObjectsV2. Its `.all("Key")` lists the keys."""
         return self.request(node, "GET", bucket, {"list-type": "2", **query})
 
     def bucket(self, versioned: bool = False, locked: bool = False) -> str:
@@ -334,11 +341,11 @@ class Nodes:
         return self.request(node, "POST", path, {"uploadId": upload}, body=body)
 
     def file(self, node: int, path: str) -> Path:
-        """Where a bucket or object is on the first drive of a node."""
+        """Return the path of a bucket or object on the node's first drive."""
         return self.drive(node) / path.lstrip("/")
 
     def s3(self, node: int = 1, service: str = "s3", **config: Any) -> Any:
-        """A client of boto3 that does not retry."""
+        """Return a boto3 client with retries disabled."""
         return boto3.client(
             service,
             endpoint_url=f"http://{self.address(node)}",
@@ -349,7 +356,7 @@ class Nodes:
         )
 
     def mc(self, node: int, *arguments: str) -> str:
-        """Run mc with the alias s3 for this node, and return what it prints."""
+        """Run mc with the alias s3 for this node, and return its stdout."""
         done = subprocess.run(
             [binary("MC_BINARY", "mc"), *arguments],
             env={
@@ -369,7 +376,7 @@ class Nodes:
         return done.stdout
 
     def heal(self, bucket: str = "/", deep: bool = False) -> tuple[dict[str, Any], ...]:
-        """Heal a bucket or the cluster, and return the items. Only for tests of the heal itself."""
+        """Heal a bucket or the cluster, and return the result items. Only for tests of healing."""
         node, path = min(self.processes), f"/minio/admin/v3/heal{bucket}"
         options = json.dumps({"recursive": True, "scanMode": 2 if deep else 1, "remove": True})
         begun = self.request(node, "POST", path, {"forceStart": "true"}, body=options.encode())
@@ -398,11 +405,14 @@ class Nodes:
         until(f"the lock of {path}", held)
 
     def pending(self, node: int) -> int | None:
-        """The repairs in this node's journal. None if it is down, or a build without a journal."""
+        """Return the number of pending repairs in the node's repair journal.
+
+        None if the node is down, or if its build has no journal.
+        """
         live = self.request(node, "GET", "/minio/health/live", keys=None)
         count = live.headers.get("x-minio-repair-pending")
         return None if count is None else int(count)
 
     def await_repairs(self, seconds: float = 120) -> None:
-        """Wait until no node reports a pending repair, as an operator would. It repairs nothing."""
+        """Wait until no node reports a pending repair. This does not trigger any repair."""
         until("the repairs", lambda: not any(map(self.pending, self.processes)), seconds)

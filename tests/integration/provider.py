@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A provider of OpenID Connect on loopback: Canaille, with people and groups in memory.
+"""An OpenID Connect provider on loopback: Canaille, with users and groups in memory.
 
-A process of its own: `uv run` gives it what it needs. It reads a line of JSON, says that it is ready, and ends with
-its standard input.
+Start it with `uv run`, which installs its dependencies. It reads its settings as one line of JSON
+from stdin, prints "ready", and exits when stdin closes.
 """
 
 # /// script
@@ -29,7 +29,7 @@ from canaille.backends import Backend
 from joserfc.jwk import RSAKey
 
 told = json.loads(sys.stdin.readline())
-# It is on loopback, without TLS.
+# Allow plain HTTP: the provider listens on loopback only.
 os.environ["AUTHLIB_INSECURE_TRANSPORT"] = "1"
 key = RSAKey.generate_key(2048)
 key.ensure_kid()
@@ -65,7 +65,7 @@ with app.app_context():
         client_id=told["client_id"],
         client_secret=told["client_secret"],
         client_name="MinIO",
-        # Nobody is asked whether they trust it.
+        # Canaille trusts clients on loopback, and shows no consent screen for them.
         client_uri="http://127.0.0.1",
         redirect_uris=told["redirect_uris"],
         grant_types=["authorization_code"],
@@ -80,7 +80,7 @@ with app.app_context():
 
 class Quiet(wsgiref.simple_server.WSGIRequestHandler):
     def log_message(self, *_arguments: object) -> None:
-        """Nothing is said."""
+        """Suppress the request log."""
 
 
 server = wsgiref.simple_server.make_server("127.0.0.1", told["port"], app, handler_class=Quiet)

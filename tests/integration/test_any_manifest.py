@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whatever shape a manifest has, apply tells its mistakes, and makes once what it takes."""
+"""Fuzz the module apply: invalid manifests get readable errors, and valid ones are idempotent."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.manifests import OBJECTS, PYTHON, SETTINGS, TODAY, cases, manifests  
 @pytest.mark.parametrize(
     ("count", "seed"), [cases(30, 1), cases(10_000, TODAY, pytest.mark.nightly)]
 )
-def test_what_is_wrong_with_a_manifest_is_told_in_words(server, count, seed):
+def test_invalid_manifest_gets_a_readable_error_not_a_python_exception(server, count, seed):
     for number, manifest in manifests(count, seed, {**OBJECTS, **SETTINGS}):
         wish = {**server.connection, "retries": 0, "manifest": manifest}
         answer = execute("apply", wish, check=True)
@@ -25,8 +25,8 @@ def test_what_is_wrong_with_a_manifest_is_told_in_words(server, count, seed):
 
 
 @pytest.mark.parametrize(("count", "seed"), [cases(40, 1), cases(3000, TODAY, pytest.mark.nightly)])
-def test_what_is_taken_is_made_once(tmp_path, count, seed):
-    """Where nothing is refused, the next run changes nothing."""
+def test_every_accepted_manifest_is_idempotent(tmp_path, count, seed):
+    """If the first run succeeds, the second run changes nothing."""
     taken = []
     with running(tmp_path) as server:
         for number, manifest in manifests(count, seed, OBJECTS):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A manifest in one call: order, failures, secrets, interruption, a cluster that is not there."""
+"""The module apply: ordering, failures, secrets, lost responses and unreachable clusters."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ SECRET = "secret-that-nobody-may-see"
 
 
 def small(server) -> dict[str, Any]:
-    """A manifest in which every kind depends on another one."""
+    """Return a small manifest whose objects depend on each other."""
     number = server.new("m")
     return {
         "buckets": [
@@ -53,7 +53,7 @@ def actions(result: dict[str, Any]) -> list[str]:
     return [entry["action"] for entry in result["results"]]
 
 
-def test_everything_is_created_in_order_once(converge, server):
+def test_objects_are_created_in_dependency_order_and_idempotently(converge, server):
     manifest = small(server)
     result = converge("apply", {"manifest": manifest})
     assert result["counts"] == {
@@ -80,7 +80,7 @@ def test_everything_is_created_in_order_once(converge, server):
 
 
 @pytest.mark.parametrize("kind", ["user", "service_account"])
-def test_a_secret_that_the_server_refuses_is_replaced_once(converge, run, server, kind):
+def test_secret_key_that_no_longer_authenticates_is_replaced_once(converge, run, server, kind):
     name, owner = server.new("acc"), server.new("user")
     assert not run("user", {"name": owner, "user_secret_key": SECRET}).get("failed")
     account = {"user": {"name": name}, "service_account": {"access_key": name, "user": owner}}[kind]
@@ -97,12 +97,12 @@ def test_a_secret_that_the_server_refuses_is_replaced_once(converge, run, server
     assert server.signs(name, "the-next-generation") and not server.signs(name, SECRET)
 
 
-def test_an_account_needs_a_secret(run, server):
+def test_new_user_requires_a_secret_key(run, server):
     result = run("apply", {"manifest": {"users": [{"name": server.new("user")}]}}, check=True)
     assert result["failed"] and "secret_key is needed" in result["msg"]
 
 
-def test_the_log_of_a_call_counts_objects_and_names_none(run, server, monkeypatch):
+def test_module_log_has_the_object_count_but_no_object_names(run, server, monkeypatch):
     from ansible.module_utils.basic import AnsibleModule
 
     lines = []
@@ -113,7 +113,7 @@ def test_the_log_of_a_call_counts_objects_and_names_none(run, server, monkeypatc
     assert lines == ["Invoked with 5 objects"]
 
 
-def test_a_failing_object_does_not_hide_the_others(run, server):
+def test_failed_object_does_not_stop_the_other_objects(run, server):
     manifest = small(server)
     good = manifest["buckets"][0]["name"]
     manifest["buckets"] += [
@@ -145,7 +145,7 @@ def test_a_failing_object_does_not_hide_the_others(run, server):
 
 
 @pytest.mark.nightly
-def test_a_manifest_from_an_encrypted_file_joins_the_one_of_the_task(server, tmp_path):
+def test_vault_encrypted_manifest_file_is_merged_with_the_inline_manifest(server, tmp_path):
     name, secret = server.new("file"), "file-secret-nobody-may-see"
     file, password = tmp_path / "manifest.yml", tmp_path / "password"
     file.write_text(
@@ -170,7 +170,7 @@ def test_a_manifest_from_an_encrypted_file_joins_the_one_of_the_task(server, tmp
     assert secret not in output
 
 
-def test_what_is_wrong_with_a_manifest_is_told_at_once_and_nothing_is_sent(run, server):
+def test_all_manifest_errors_are_reported_before_any_request(run, server):
     manifest = {
         "buckets": [{"name": "fine"}, {"name": "fine"}, {"name": "odd", "quota": "much"}],
         "policies": [{"name": "p", "policy": {}}],
@@ -186,7 +186,7 @@ def test_what_is_wrong_with_a_manifest_is_told_at_once_and_nothing_is_sent(run, 
     assert len(server.wire.requests) == before
 
 
-def test_removal_goes_the_other_way_round(converge, run, server):
+def test_dependent_objects_are_removed_in_reverse_order(converge, run, server):
     manifest = small(server)
     wish = {"manifest": manifest}
     run("apply", wish)
@@ -201,8 +201,8 @@ def test_removal_goes_the_other_way_round(converge, run, server):
     assert all(diff["after"] == {} for diff in result["diff"])
 
 
-def test_a_removal_whose_answer_is_lost_succeeds(run, server):
-    """The client sends it again, and the server says that there is no such object."""
+def test_removal_succeeds_when_the_first_response_is_lost(run, server):
+    """The client retries, and the server responds that the object does not exist."""
     manifest = small(server)
     manifest["groups"] = [{"name": server.new("group"), "members": [manifest["users"][0]["name"]]}]
     hook = {
@@ -229,8 +229,8 @@ def test_a_removal_whose_answer_is_lost_succeeds(run, server):
     assert set(actions(result)) == {"removed"}, result["msg"]
 
 
-def test_what_is_made_though_the_answer_is_lost_succeeds(run, server):
-    """The client sends it again, and the server says that it is there already."""
+def test_creation_succeeds_when_the_first_response_is_lost(run, server):
+    """The client retries, and the server responds that the object already exists."""
     manifest = small(server)
     server.wire.lost = set()
     try:
@@ -257,7 +257,7 @@ def test_only_the_drifted_object_is_written(converge, run, server):
     ]
 
 
-def test_a_cluster_that_is_not_there_is_empty_in_check_mode_only(server, tmp_path):
+def test_unreachable_cluster_is_assumed_empty_only_in_check_mode(server, tmp_path):
     from conftest import execute, free_port
 
     wish = {
@@ -288,7 +288,7 @@ def test_a_cluster_that_is_not_there_is_empty_in_check_mode_only(server, tmp_pat
     assert "does not exist" in execute("apply", tls, check=False)["msg"]
 
 
-def test_wrong_credentials_are_never_an_empty_cluster(run, server):
+def test_wrong_credentials_fail_despite_assume_empty_if_unreachable(run, server):
     result = run(
         "apply",
         {
@@ -305,8 +305,10 @@ def test_wrong_credentials_are_never_an_empty_cluster(run, server):
     )
 
 
-def test_the_inventory_of_production(converge, run, server):
-    """The manifest that people start from: applied, applied again, and each service has its rights and no more."""
+def test_sample_manifest_is_idempotent_and_grants_only_the_intended_permissions(
+    converge, run, server
+):
+    """The manifest in inventories/prod is the starting point for users."""
     from minio.error import S3Error
 
     variables = yaml.safe_load((ROOT / "inventories/prod/group_vars/all/manifest.yml").read_text())
@@ -355,7 +357,8 @@ def test_the_inventory_of_production(converge, run, server):
             ("write", "oracle1-logs", "l"),
         }
     )
-    # What everyone may read is for requests without a signature: a user who signs has the rights of its policies only.
+    # Public read access applies only to anonymous requests. An authenticated user has only the
+    # permissions of its own policies.
     with urllib.request.urlopen(f"{server.direct}/oracle1-documents/a.pdf", timeout=10) as answer:
         assert answer.read() == b"x"
     for user, expected in allowed.items():

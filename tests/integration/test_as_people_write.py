@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""However a policy, a lifecycle rule or a tag is spelled: predicted, made, and made once."""
+"""Every valid notation of a policy, lifecycle rule or tag is idempotent and works in check mode."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ MOMENTS = some.datetimes(datetime.datetime(1970, 1, 2), timezones=ZONES)
 
 
 def one_or_more(values, most=3):
-    """A value by itself, or a list in which it may stand twice."""
+    """Generate a single value, or a list of values that may contain duplicates."""
     return some.one_of(values, some.lists(values, min_size=1, max_size=most))
 
 
 def spelled(values):
-    """A value as YAML reads it, as text, and in a list."""
+    """Generate a value as its native YAML type, as a string, or in a list."""
     return some.one_of(values, values.map(str), values.map(lambda value: [value]))
 
 
@@ -46,7 +46,7 @@ NETWORKS = some.one_of(
 )
 NUMBERS = some.integers(0, 10**6)
 COUNTS = some.integers(1, 999)
-# One of each kind stands in every policy: a random choice would leave most of them out.
+# Every policy has one condition of each kind, because a random choice would miss most kinds.
 CONDITIONS = (
     comparing(("StringEquals", "StringNotLike"), "s3:prefix", one_or_more(WORDS | NUMBERS)),
     comparing(("ForAnyValue:StringLike",), "aws:username", one_or_more(WORDS)),
@@ -79,7 +79,7 @@ def statement(condition):
     )
 
 
-# The first statement stands there again with another Sid.
+# The last statement duplicates the first, with a different Sid.
 POLICIES = some.fixed_dictionaries(
     {
         "Statement": some.tuples(*map(statement, CONDITIONS)).map(
@@ -117,7 +117,7 @@ FILTERS = (
 EXPIRATIONS = some.fixed_dictionaries({"Days": COUNTS}) | some.fixed_dictionaries(
     {"Date": DAYS.map("{}T00:00:00Z".format)}
 )
-# In the words of the options, and in those of AWS.
+# Lifecycle rules in both formats: the module's options, and AWS's JSON.
 LIFECYCLE = some.tuples(
     *(
         some.tuples(SCOPES, some.fixed_dictionaries(action)).map(
@@ -140,7 +140,7 @@ LIFECYCLE = some.tuples(
 
 
 def placed(document, bucket, **more):
-    """The policy with the bucket's name in it, and with more in each statement."""
+    """Return the policy with the bucket's name filled in, and `more` added to each statement."""
 
     def filled(item):
         resource = item["Resource"]
@@ -160,7 +160,7 @@ def placed(document, bucket, **more):
 
 
 def spelling(count):
-    """The test with so many examples."""
+    """Return the property test, limited to `count` examples."""
 
     @settings(
         max_examples=count,
@@ -169,7 +169,7 @@ def spelling(count):
         suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
     )
     @given(POLICIES, TAGS, LIFECYCLE)
-    def judge(converge, server, document, tags, rules):
+    def check(converge, server, document, tags, rules):
         name = server.new("spelled")
         converge(
             "apply",
@@ -188,9 +188,9 @@ def spelling(count):
             },
         )
 
-    return judge
+    return check
 
 
 @pytest.mark.parametrize("count", [10, pytest.param(600, marks=pytest.mark.nightly)])
-def test_a_spelling_is_made_once(converge, server, count):
+def test_every_notation_of_policies_tags_and_lifecycle_rules_is_idempotent(converge, server, count):
     spelling(count)(converge, server)

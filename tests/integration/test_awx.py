@@ -1,4 +1,4 @@
-"""playbooks/awx.yml makes everything in AWX once, finds it there the next time, and says what AWX would stumble over."""
+"""playbooks/awx.yml creates its AWX objects idempotently, and reports settings that cannot work."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ PROBE = """
 
 @pytest.fixture
 def awx(tmp_path: Path) -> Awx:
-    """With a repository that has a second inventory, the one of these tests, and in it what docs/awx.md says."""
+    """An AWX whose repository has an extra inventory, staging, with the settings from docs/awx.md."""
     awx = Awx(tmp_path)
     awx.repository = tmp_path / "repository"
     listed = subprocess.run(
@@ -118,7 +118,7 @@ def run(
 
 
 def encrypt(awx: Awx, path: Path, content: str) -> tuple[str, str]:
-    """Write a file with ansible-vault, and return the options that open it."""
+    """Encrypt a file with ansible-vault, and return the command-line options that decrypt it."""
     password = awx.authority.with_name("password")
     password.write_text("of the vault")
     path.write_text(content)
@@ -137,7 +137,7 @@ def credential(awx: Awx, name: str) -> dict[str, Any]:
 
 
 @pytest.mark.nightly
-def test_everything_is_made_once_and_what_people_add_stays(awx):
+def test_awx_setup_is_idempotent_and_keeps_values_entered_in_awx(awx):
     repository, awx.repository = awx.repository, None
     away = run(awx)
     assert away.returncode != 0 and "could not read Username" in away.stdout
@@ -146,7 +146,7 @@ def test_everything_is_made_once_and_what_people_add_stays(awx):
     only = {"minio_master_secret": SECRETS["minio_master_secret"]}
     first = run(awx, minio_awx_secrets=only)
     assert first.returncode == 0, first.stdout[-3000:]
-    # The inventory of -i, and the secret that belongs to it.
+    # AWX gets the hosts and the master secret of the inventory that was passed with -i.
     assert set(awx.named("hosts")) == HOSTS
     assert credential(awx, "minio_master_secret") == only
     templates = awx.named("job_templates")
@@ -159,7 +159,7 @@ def test_everything_is_made_once_and_what_people_add_stays(awx):
         assert not releases.upgrade(
             {"staging1": upgrade["default"]}, release, catalogue, [], allow_downgrade=True
         )["problems"]
-    # Every step that fails is diagnosed, and a release is refused before anybody is asked.
+    # Each failed step triggers the diagnosis, and preflight rejects a release before the approval.
     assert {
         step: awx.linked("workflow_job_template_nodes", step, "failure_nodes")
         for step in ("preflight", "backup", "upgrade", "verify")
@@ -170,7 +170,7 @@ def test_everything_is_made_once_and_what_people_add_stays(awx):
         f"{NAME} - Upgrade with approval",
         "notification_templates_approvals",
     ) == {NAME}
-    # What changes servers waits in one queue.
+    # Jobs that change servers share one instance group, so they run one at a time.
     assert awx.named("instance_groups")[NAME]["max_concurrent_jobs"] == 1
     for playbook in ("Site", "Restart", "Upgrade"):
         assert awx.linked("job_templates", f"{NAME} - {playbook}", "instance_groups") == {NAME}
@@ -194,7 +194,7 @@ def test_everything_is_made_once_and_what_people_add_stays(awx):
     }
 
 
-def test_what_cannot_work_is_said_before_anything_is_made(awx):
+def test_invalid_settings_are_reported_before_anything_is_created(awx):
     assert "minio_awx_project_url" in run(awx, minio_awx_project_url="").stdout
     awx.add(
         "projects",
@@ -224,7 +224,7 @@ def test_what_cannot_work_is_said_before_anything_is_made(awx):
         assert said in " ".join(done.stdout.split()), done.stdout
 
 
-def test_without_a_way_to_galaxy_the_remedy_is_told(awx):
+def test_unreachable_galaxy_error_names_the_fix(awx):
     awx.galaxy = False
     done = run(awx)
     assert (
@@ -232,13 +232,13 @@ def test_without_a_way_to_galaxy_the_remedy_is_told(awx):
         and "remove the credential Ansible Galaxy from the organisation"
         in " ".join(done.stdout.split())
     )
-    # The project exists now, and nothing else.
+    # At this point only the project exists in AWX.
     checked = run(awx, "--check")
     assert checked.returncode == 0 and "AWX lacks the inventory" in checked.stdout, checked.stdout
 
 
-def test_an_inventory_that_awx_cannot_read_is_no_success(awx):
-    """A vault in group_vars: AWX reads the inventory without its password."""
+def test_playbook_fails_if_awx_cannot_read_the_inventory(awx):
+    """AWX syncs the inventory without the vault password, so a vault file in group_vars fails."""
     vault = awx.repository / "inventories/staging/group_vars/all/vault.yml"
     done = run(awx, *encrypt(awx, vault, "vault_smtp_password: secret\n"))
     said = " ".join(done.stdout.split())
@@ -246,12 +246,12 @@ def test_an_inventory_that_awx_cannot_read_is_no_success(awx):
     assert "Move encrypted files out of group_vars" in said
 
 
-def test_a_second_cluster_with_the_same_name_is_refused(awx):
+def test_second_cluster_with_the_same_name_is_rejected(awx):
     inventory = awx.add("inventories", {"name": NAME, "organization": default(awx)})["id"]
     awx.add("projects", {"name": NAME, "organization": default(awx), "scm_url": "elsewhere"})
     awx.add("inventory_sources", {"name": NAME, "source_path": "inventories/prod/hosts.yml"})
     awx.add("hosts", {"name": "minio1", "inventory": inventory, "variables": ""})
-    # Nodes in two files, each with its own -i.
+    # The nodes are in two inventory files, each passed with its own -i.
     more = awx.repository / "inventories/staging/more.yml"
     more.write_text("minio_server: {hosts: {staging4: }}\n")
     done = run(awx, "-i", str(more), inventory="inventories/staging/hosts.yml")
@@ -262,8 +262,8 @@ def test_a_second_cluster_with_the_same_name_is_refused(awx):
 
 
 @pytest.mark.nightly
-def test_a_job_of_automation_platform_sees_the_inventory_of_a_laptop(awx):
-    """AWX's copy keeps deleted variables, reorders hosts, and has no files beside it."""
+def test_automation_platform_job_sees_the_same_inventory_as_the_command_line(awx):
+    """AWX's copy of the inventory keeps deleted variables, reorders hosts, and lacks its files."""
     awx.api = "/api/controller/v2/"
     prefix = "CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX"
     assert f"{prefix}=/api/controller/" in run(awx).stdout
@@ -286,13 +286,13 @@ def test_a_job_of_automation_platform_sees_the_inventory_of_a_laptop(awx):
     (awx.repository / "probe.yml").write_text(PROBE)
     job = awx.launch(f"{NAME} - Site", "probe.yml")
     assert job.returncode == 0 and "ok=1" in job.stdout, job
-    # The same playbook fails with the copy, for each of its faults.
+    # Control: with AWX's own copy of the inventory, all three assertions of the probe fail.
     awx.items["groups"].clear()
     assert awx.launch(f"{NAME} - Site", "probe.yml").stdout.count("failed: [staging1]") == 3
 
 
 @pytest.mark.nightly
-def test_the_image_for_jobs_is_built_from_the_binaries_and_the_libraries():
+def test_execution_environment_contains_the_binaries_and_python_requirements():
     subprocess.run(["make", "execution-environment"], cwd=ROOT, check=True, capture_output=True)
     context = ROOT / "build/execution-environment"
     binaries = context.glob("_build/minio/server/*/*/minio")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Backups of a real cluster, put back into an empty one. The program is run as its timer runs it."""
+"""Back up a real cluster with backup.py, as its timer does, and restore into an empty cluster."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ ACCOUNT = {"access_key": "oracle1-backup", "secret_key": "backup-secret-nobody-m
 
 @pytest.fixture(scope="module")
 def recipient(tmp_path_factory):
-    """The certificate that backups are made for; its private key beside it, under a passphrase."""
+    """The certificate that backups are encrypted to. Its passphrase-protected key is next to it."""
     folder = tmp_path_factory.mktemp("recipient")
     subprocess.run(
         [
@@ -58,7 +58,7 @@ def recipient(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def original(tmp_path_factory, second):
-    """A cluster with something of every kind, and the account that may save it."""
+    """A server with objects of every kind, and a backup account."""
     with running(tmp_path_factory.mktemp("original"), MINIO_SITE_REGION="eu-central-1") as server:
         policy = {
             "Version": "2012-10-17",
@@ -209,7 +209,7 @@ def interrupted(client, identities):
     raise NotPossible("interrupted")
 
 
-def test_an_empty_cluster_becomes_what_was_saved(
+def test_restore_into_an_empty_cluster_recreates_the_original(
     original, settings, recipient, tmp_path, monkeypatch
 ):
     done = save(settings)
@@ -232,10 +232,11 @@ def test_an_empty_cluster_becomes_what_was_saved(
         assert (
             run("config", {"name": "api", "settings": {"requests_max": "77"}})["changed"] is False
         )
-        # Not a second time: it is not empty any more.
+        # A second restore fails, because the cluster is no longer empty.
         again = run("restore", wish)
         assert again["failed"] and "it has 3 buckets, 3 users, 2 groups" in again["msg"]
-        # The import of servers without the correction SN-2026-025 enables what was disabled; the next run repairs one that ends right then.
+        # Without the patch SN-2026-025, the IAM import enables disabled accounts. If a restore is
+        # interrupted right after the import, the next run disables them again.
         with monkeypatch.context() as patch:
             patch.setattr(restore, "_statuses", interrupted)
             assert run("restore", {**wish, "overwrite": True})["failed"]
@@ -251,7 +252,7 @@ def test_cors_rules_that_an_unpatched_server_drops_are_reported(settings, recipi
     assert "bucket kept cors: cannot set the cors: this server has no CORS" in json.dumps(result)
 
 
-def test_what_cannot_be_opened_or_is_of_another_cluster_is_refused(
+def test_restore_rejects_an_archive_that_is_undecryptable_or_from_another_cluster(
     original, settings, recipient, tmp_path
 ):
     assert save(settings).returncode == 0
@@ -272,7 +273,7 @@ def test_what_cannot_be_opened_or_is_of_another_cluster_is_refused(
         assert PASSPHRASE not in json.dumps(result)
 
 
-def test_a_backup_says_what_it_holds_and_shows_no_secret(settings):
+def test_backup_lists_its_contents_and_has_no_plaintext_secret(settings):
     assert save(settings).returncode == 0
     about = json.loads(archive(settings).with_suffix("").with_suffix(".json").read_text())
     assert about["sha256"] == hashlib.sha256(archive(settings).read_bytes()).hexdigest()
@@ -282,10 +283,8 @@ def test_a_backup_says_what_it_holds_and_shows_no_secret(settings):
         assert b"nobody-may-see" not in path.read_bytes() and b"iam-assets" not in path.read_bytes()
 
 
-def test_the_newest_are_kept_and_a_failure_is_told_without_forgetting_the_last_success(
-    settings, second
-):
-    # What people put beside them.
+def test_old_backups_are_deleted_and_a_failure_keeps_the_last_success_metric(settings, second):
+    # Unrelated files in the backup directory must survive.
     others = {"notes.json": "kept since May", "list.json": '["monday"]'}
     Path(settings["directory"]).mkdir()
     for name, text in others.items():
@@ -309,7 +308,7 @@ def test_the_newest_are_kept_and_a_failure_is_told_without_forgetting_the_last_s
     assert metrics(settings) == {**written, "failed": 1}
 
 
-def test_an_archive_whose_run_was_ended_goes_and_a_copy_that_fails_leaves_a_whole_backup(
+def test_stale_partial_archive_is_deleted_and_a_failed_upload_keeps_the_local_backup(
     settings, second
 ):
     left, arriving = (
@@ -347,7 +346,7 @@ def metrics(settings):
     }
 
 
-def test_files_are_saved_and_a_copy_goes_to_another_server(settings, recipient, second, tmp_path):
+def test_files_are_backed_up_and_copied_offsite(settings, recipient, second, tmp_path):
     second.boto3().create_bucket(Bucket="safe")
     (tmp_path / "pki/deep").mkdir(parents=True)
     (tmp_path / "pki/ca.key").write_text("key")
@@ -377,7 +376,7 @@ def test_files_are_saved_and_a_copy_goes_to_another_server(settings, recipient, 
         .read()
     )
     assert there == archive(settings).read_bytes()
-    # The command of docs/backup.md.
+    # Decrypt with the command from docs/backup.md.
     unpacked = tmp_path / "unpacked"
     unpacked.mkdir()
     subprocess.run(

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The balancer's own nginx.conf before a real cluster whose nodes have as many requests as they take."""
+"""The load balancer's nginx.conf in front of a real cluster, also with saturated nodes."""
 
 from __future__ import annotations
 
@@ -50,9 +50,9 @@ from drives import missed
 from nodes import Nodes, must
 
 ROLE = ROOT / "roles/minio_lb"
-# How many requests a node takes at once.
+# The limit of concurrent requests per node.
 PLACES = 3
-# Another proxy in front, and one of its clients.
+# Source addresses of a trusted reverse proxy, and of a client behind it.
 PROXY, CLIENT = "127.0.0.8", "127.0.0.7"
 
 
@@ -67,9 +67,9 @@ def nodes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[str]]:
 def rendered(
     directory: Path, addresses: list[str], port: int, release: str = "", **variables: Any
 ) -> str:
-    """nginx.conf as the role writes it, for these nodes and this port.
+    """Render the role's nginx.conf for these nodes and this port.
 
-    With the rules that a release needs, or with all of them when nobody knows what the nodes run.
+    It has the blocking rules that `release` needs, or all rules if `release` is empty.
     """
     hosts = {
         f"minio{number}": {
@@ -154,7 +154,7 @@ def rendered(
     text = (directory / "nginx.conf").read_text()
     for address in addresses:
         text = text.replace(f"server {address.partition(':')[0]}:1 ", f"server {address} ")
-    # Where the role has its files is for an nginx that is installed.
+    # Drop the directives that need an installed nginx: its user, PID file and error log.
     return re.sub(r"(?m)^(user|pid|error_log) .*;$", "", text)
 
 
@@ -167,7 +167,7 @@ def balancer(nodes: list[str], tmp_path_factory: pytest.TempPathFactory) -> Iter
 
 @pytest.fixture(scope="module")
 def lenient(nodes: list[str], tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """In front of nodes with corrections, which judge everything themselves."""
+    """A load balancer in front of patched nodes, which need no blocking rules."""
     directory, port = tmp_path_factory.mktemp("lenient"), free_port()
     with nginx(directory, rendered(directory, nodes, port, installed()), port) as server:
         yield server
@@ -175,14 +175,14 @@ def lenient(nodes: list[str], tmp_path_factory: pytest.TempPathFactory) -> Itera
 
 @contextlib.contextmanager
 def full(server: Server, addresses: list[str]) -> Iterator[None]:
-    """While it lasts these nodes have uploads that do not go on."""
+    """Saturate these nodes with stalled uploads until the context exits."""
     with contextlib.ExitStack() as links:
         for address in addresses:
             host, _colon, port = address.partition(":")
 
             def refuses() -> bool:
-                """Whether the node has as many as it takes; otherwise it gets another one."""
-                # An answered request may keep its place for a moment.
+                """Return whether the node is saturated. If it is not, start another stalled upload."""
+                # Check five times: a completed request may hold its slot for a moment.
                 if all(
                     urllib3.request("GET", f"http://{address}/full/x", retries=False).status == 429
                     for _look in range(5)
@@ -202,7 +202,7 @@ def full(server: Server, addresses: list[str]) -> Iterator[None]:
 
 
 def signed(server: Server, call: str, address: str, **what: Any) -> str:
-    """A presigned URL at this address."""
+    """Return a presigned URL for an S3 call to this address."""
     import boto3
 
     return boto3.client(
@@ -216,7 +216,10 @@ def signed(server: Server, call: str, address: str, **what: Any) -> str:
 
 @pytest.fixture(scope="module")
 def ask(balancer: Server) -> Any:
-    """ask(call, body, key=..) -> status and code of an S3 call through the balancer, without any repetition."""
+    """Return ask(call, method, body, Key=...) -> (HTTP status, S3 error code).
+
+    It sends one S3 request through the load balancer, without retries.
+    """
     balancer.boto3().create_bucket(Bucket="full")
     balancer.boto3().put_object(Bucket="full", Key="there", Body=b"x")
     pool = urllib3.PoolManager()
@@ -230,8 +233,8 @@ def ask(balancer: Server) -> Any:
     return call
 
 
-def test_a_full_node_is_noticed(balancer, nodes, ask):
-    """By what the collector on its host writes for Prometheus, and the alert MinioRequestsWaiting reads."""
+def test_collector_reports_no_free_request_slots_on_a_saturated_node(balancer, nodes, ask):
+    """The alert MinioRequestsWaiting uses these metrics."""
     collect = runpy.run_path(str(ROOT / "roles/minio_prometheus/files/collect.py"))
 
     def places():
@@ -260,35 +263,37 @@ CALLS = {
 
 
 @pytest.mark.parametrize("call", CALLS)
-def test_what_a_full_node_refuses_another_node_does(balancer, nodes, ask, call):
+def test_request_rejected_by_a_saturated_node_is_retried_on_another_node(
+    balancer, nodes, ask, call
+):
     name, method, body, key = CALLS[call]
     with full(balancer, nodes[:1]):
         assert {ask(name, method, body, Key=key)[0] for _number in range(12)} <= {200, 204}
 
 
-def test_what_cannot_go_to_another_node_is_told_to_slow_down(balancer, nodes, ask):
-    """A client's own library waits and tries again. Nothing is sent twice that another node may have begun."""
+def test_request_that_no_node_accepts_gets_503_slowdown(balancer, nodes, ask):
+    """S3 SDKs back off and retry. nginx never resends a POST that a node may have started."""
     with full(balancer, nodes):
         found = {
             ask("put_object", "PUT", b"x" * (2 << 20), Key="large"),
             ask("create_multipart_upload", "POST", Key="parts"),
             *(ask("get_object", "GET", Key="there") for _number in range(5)),
         }
-        # 502 when nginx has given up all nodes for a second.
+        # nginx returns 502 during the second in which it has marked all nodes as failed.
         assert found <= {(503, "SlowDown"), (502, "ServiceUnavailable")}
     posted = [line for line in map(json.loads, log(balancer)) if line["method"] == "POST"]
     assert posted and all("," not in line["node_status"] for line in posted)
 
 
 def log(balancer: Server) -> list[str]:
-    """The lines of the access log, which nginx writes two seconds later."""
+    """Return the lines of the access log, which nginx flushes every two seconds."""
     path = balancer.directory / "access"
     assert eventually(lambda: '"method":"POST"' in path.read_text())
     return path.read_text().splitlines()
 
 
-def test_a_module_waits_until_there_is_room(nodes, balancer, ask):
-    """Directly at a node, without a balancer that asks others."""
+def test_module_retries_until_a_saturated_node_has_a_free_slot(nodes, balancer, ask):
+    """The module talks to the node directly, so no load balancer can try another node."""
     with contextlib.ExitStack() as busy:
         busy.enter_context(full(balancer, nodes[:1]))
         run = runner(
@@ -304,8 +309,10 @@ def test_a_module_waits_until_there_is_room(nodes, balancer, ask):
 
 
 @pytest.mark.parametrize("length", ["Content-Length", "Transfer-Encoding"])
-def test_tiny_aws_chunked_pieces_are_not_too_large(balancer: Server, ask: Any, length: str) -> None:
-    """Their framing makes the body 2.25 times as large as the object."""
+def test_upload_in_tiny_aws_chunks_is_not_rejected_as_too_large(
+    balancer: Server, ask: Any, length: str
+) -> None:
+    """The chunk framing makes the body 2.25 times as large as the object."""
     content = os.urandom(1_000_000)
     checksum = base64.b64encode(zlib.crc32(content).to_bytes(4, "big"))
     body = b"".join(b"4\r\n%s\r\n" % content[at : at + 4] for at in range(0, len(content), 4))
@@ -330,7 +337,7 @@ def test_tiny_aws_chunked_pieces_are_not_too_large(balancer: Server, ask: Any, l
     assert balancer.boto3().get_object(Bucket="full", Key=length)["Body"].read() == content
 
 
-def test_what_the_server_and_the_rules_refuse_is_told_as_before(balancer):
+def test_403_from_minio_or_a_blocking_rule_keeps_its_error_message(balancer):
     pool = urllib3.PoolManager()
     own = pool.request("GET", f"{balancer.direct}/full/there", retries=False)
     assert own.status == 403 and b"Access Denied." in own.data
@@ -351,14 +358,14 @@ FORM = {"Content-Type": "application/x-www-form-urlencoded"}
         ("/bucket/key?a=b&%41ction=AssumeRoleWithLDAPIdentity", SIGNED, True),
         ("/bucket", FORM, True),
         ("/", {**FORM, **SIGNED}, False),
-        # Where the bucket is in the name of the host.
+        # Virtual-hosted-style requests: the bucket is in the host name.
         ("/?delete&x-id=DeleteObjects", SIGNED, False),
         ("/", {"Content-Type": "multipart/form-data; boundary=x"}, False),
     ],
     ids=["LDAP", "hidden", "token", "own keys", "bulk delete", "form of a browser"],
 )
-def test_attempts_to_sign_on_are_limited_and_nothing_else(lenient, path, headers, limited):
-    """The server takes them at every path."""
+def test_only_login_attempts_are_rate_limited(lenient, path, headers, limited):
+    """MinIO accepts STS login requests on every path."""
     pool = urllib3.PoolManager()
     said = {
         pool.request("POST", lenient.direct + path, headers=headers, retries=False).status
@@ -367,8 +374,8 @@ def test_attempts_to_sign_on_are_limited_and_nothing_else(lenient, path, headers
     assert (503 in said) == limited, said
 
 
-def test_what_nodes_with_corrections_judge_themselves_is_passed(lenient):
-    """Requests that the rules refuse in front of others."""
+def test_blocking_rules_are_omitted_for_patched_nodes(lenient):
+    """In front of unpatched nodes, nginx would block these requests."""
     s3, place = lenient.boto3(), {"Bucket": "judged", "Key": "table"}
     s3.create_bucket(Bucket="judged", ObjectLockEnabledForBucket=True)
     s3.put_object(**place, Body=b"1,2\n", Tagging="a=b")
@@ -387,8 +394,8 @@ def test_what_nodes_with_corrections_judge_themselves_is_passed(lenient):
     assert {"Records": {"Payload": b"2\n"}} in list(selected["Payload"])
 
 
-def test_clients_of_a_stopped_cluster_are_told_to_come_back(balancer, ask):
-    """Also by the console. The module that playbooks use switches it on and off."""
+def test_stopped_cluster_responds_with_503_and_retry_after(balancer, ask):
+    """The console does too. The module lb_drain switches this maintenance mode on and off."""
     directory, pool = balancer.directory, urllib3.PoolManager()
     told = {"directory": str(directory / "drained"), "port": 1, "addresses": {}, "groups": []}
     (directory / "lb.json").write_text(json.dumps({**told, "stopped": f"{directory}/stopped"}))
@@ -416,8 +423,8 @@ def test_clients_of_a_stopped_cluster_are_told_to_come_back(balancer, ask):
     assert ask("get_object", "GET", Key="there")[0] == 200
 
 
-def test_a_proxy_in_front_names_its_clients_and_nobody_else_does(balancer, ask, tmp_path):
-    """The one that docs/load_balancer.md describes."""
+def test_x_forwarded_for_is_accepted_only_from_a_trusted_proxy(balancer, ask, tmp_path):
+    """The reverse proxy uses the configuration from docs/load_balancer.md."""
     described = re.search(
         r"```nginx\n(.*?)```", (ROOT / "docs/load_balancer.md").read_text(), re.DOTALL
     )
@@ -449,7 +456,7 @@ def test_a_proxy_in_front_names_its_clients_and_nobody_else_does(balancer, ask, 
 def test_503_for_one_key_does_not_fail_the_other_keys(tmp_path):
     with Nodes(tmp_path / "nodes") as three:
         bucket, port = three.bucket(), free_port()
-        # Drives 2 and 3 disagree about one key, and node 1 cannot decide.
+        # Drives 2 and 3 disagree about one key, and node 1, which would break the tie, is down.
         with missed(three, bucket, 3):
             must(three.put(1, f"{bucket}/bad", b"x"))
             three.kill(1)
@@ -462,8 +469,8 @@ def test_503_for_one_key_does_not_fail_the_other_keys(tmp_path):
     assert statuses[1::2] == [200] * 3 and set(statuses[::2]) <= {502, 503}
 
 
-def test_a_heal_goes_on_at_its_node_whichever_is_asked(balancer, nodes, ask):
-    """A part of an object is damaged, and each node has a heal of a part of the bucket that somebody has left."""
+def test_heal_through_the_load_balancer_is_polled_on_the_node_that_runs_it(balancer, nodes, ask):
+    """One shard of an object is corrupt, and each node has an abandoned heal of a prefix."""
     s3 = balancer.boto3()
     with ThreadPoolExecutor(4) as threads:
         list(
@@ -497,7 +504,7 @@ def test_a_heal_goes_on_at_its_node_whichever_is_asked(balancer, nodes, ask):
 
 
 class Slow(http.server.BaseHTTPRequestHandler):
-    """A node that takes a second for each request, and notes by path whether nginx waited."""
+    """A fake node that takes a second per request, and records by path whether nginx waited."""
 
     protocol_version = "HTTP/1.1"
     arrived: set[str] = set()
@@ -514,12 +521,15 @@ class Slow(http.server.BaseHTTPRequestHandler):
     do_GET = do_PUT = do_POST = do_DELETE = respond
 
     def log_message(self, *_arguments: Any) -> None:
-        """Nothing is printed."""
+        """Suppress the request log."""
 
 
 @pytest.fixture(scope="module")
 def patient(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """In front of a slow node with the build of 1.1.0; that node also stands in for the hold service."""
+    """A load balancer in front of a slow fake node with the MinIO build of collection 1.1.0.
+
+    The fake node also acts as the service that holds requests during a restart.
+    """
     directory, port = tmp_path_factory.mktemp("patient"), free_port()
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Slow) as node:
         threading.Thread(target=node.serve_forever, daemon=True).start()
@@ -535,7 +545,7 @@ def patient(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
 
 
 def abandon(server: Server, method: str, path: str, size: int = 0, seen_as: str = "") -> bool:
-    """Disconnect once the request has reached the node. Whether nginx still waits for the node."""
+    """Disconnect once the request has reached the node. Return whether nginx keeps waiting."""
     seen_as = seen_as or path
     with socket.create_connection(("127.0.0.1", server.port)) as client:
         head = f"{method} {path} HTTP/1.1\r\nHost: s3\r\nContent-Length: {size}\r\n\r\n"
@@ -554,18 +564,18 @@ def abandon(server: Server, method: str, path: str, size: int = 0, seen_as: str 
         ("DELETE", "/bucket/key", 0, True),
         ("PUT", "/minio/admin/v3/set-config-kv", 100, True),
         ("PUT", "/bucket/key?events=", 100, True),
-        # This stream may never send a byte, so nothing else would end it.
+        # This event stream may never send a byte, so only the client's disconnect can end it.
         ("GET", "/bucket?events=s3%3AObjectCreated%3A%2A&ping=10", 0, False),
     ],
 )
-def test_a_disconnect_does_not_cancel_a_write_on_servers_with_data_1(
+def test_client_disconnect_does_not_cancel_a_write_on_nodes_with_bug_data_1(
     patient: Server, method: str, path: str, size: int, waits: bool
 ) -> None:
     assert abandon(patient, method, path, size) == waits
 
 
-def test_a_request_that_is_abandoned_while_it_is_held_never_reaches_a_node(patient: Server) -> None:
-    """It would overwrite what its client has written since."""
+def test_held_request_is_dropped_when_its_client_disconnects(patient: Server) -> None:
+    """Otherwise it could overwrite newer data that the client has written since."""
     switch = patient.directory / "hold"
     switch.touch()
     try:
@@ -582,7 +592,7 @@ def test_a_request_that_is_abandoned_while_it_is_held_never_reaches_a_node(patie
 def test_an_abandoned_stream_ends_and_does_not_delay_a_drain(
     balancer: Server, ask: Any, path: str
 ) -> None:
-    """Within far less than the read timeout. nginx logs a request when it has closed its upstream."""
+    """It must end long before the read timeout. nginx logs it on closing the upstream connection."""
     request = AWSRequest("GET", balancer.direct + path)
     S3SigV4Auth(Credentials(ACCESS_KEY, SECRET_KEY), "s3", balancer.region).add_auth(request)
     with contextlib.closing(http.client.HTTPConnection("127.0.0.1", balancer.port)) as client:
@@ -597,5 +607,5 @@ def test_an_abandoned_stream_ends_and_does_not_delay_a_drain(
     assert ended()[0]["status"] in ("200", "499") and float(ended()[0]["seconds"]) > 1
 
 
-def test_servers_with_the_fix_of_data_1_see_disconnects(lenient: Server) -> None:
+def test_client_disconnects_are_passed_to_nodes_with_the_data_1_patch(lenient: Server) -> None:
     assert "proxy_ignore_client_abort" not in (lenient.directory / "nginx.conf").read_text()

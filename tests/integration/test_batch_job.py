@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Batch jobs on a real server: expiry, a copy to a second server, and new keys on one that encrypts."""
+"""Batch jobs on real servers: expiry, replication to a second server, and key rotation."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ TOKEN = "a-token-nobody-may-see"
 
 @pytest.fixture(scope="module")
 def other(tmp_path_factory):
-    """A second server, which has a key to encrypt with."""
+    """A second server, with a KMS key."""
     key = "key:" + base64.b64encode(bytes(range(32))).decode()
     with running(tmp_path_factory.mktemp("other"), MINIO_KMS_SECRET_KEY=key) as server:
         yield server
@@ -61,7 +61,7 @@ def replication(bucket, other, **credentials):
     return {"replicate": {"source": {"bucket": bucket, "prefix": "keep/"}, "target": target}}
 
 
-def test_expiry_deletes_what_the_rules_say(run, server, bucket):
+def test_expire_job_deletes_only_the_matching_objects(run, server, bucket):
     params = expiry(
         bucket,
         notify={"endpoint": "http://127.0.0.1:1", "token": TOKEN},
@@ -90,7 +90,7 @@ def test_expiry_deletes_what_the_rules_say(run, server, bucket):
     }
 
 
-def test_a_definition_made_by_mc_is_taken_as_it_is(run, server, bucket):
+def test_job_definition_generated_by_mc_is_accepted(run, server, bucket):
     definition = yaml.safe_load(server.text("batch", "generate", "s3", "expire"))["expire"]
     definition.update(bucket=bucket, prefix="tmp/", rules=definition["rules"][:1])
     definition.pop("notify")
@@ -99,7 +99,7 @@ def test_a_definition_made_by_mc_is_taken_as_it_is(run, server, bucket):
     assert run("batch_job", {"expire": definition})["batch_job"]["objects"] == 6
 
 
-def test_a_copy_to_a_second_server(run, server, other, bucket):
+def test_replicate_job_copies_objects_to_a_second_server(run, server, other, bucket):
     other.boto3().create_bucket(Bucket=bucket)
     done = run("batch_job", replication(bucket, other))
     assert not done.get("failed"), done["msg"]
@@ -114,7 +114,7 @@ def test_a_copy_to_a_second_server(run, server, other, bucket):
     ]
 
 
-def test_what_the_target_refuses_is_the_error(run, other, bucket):
+def test_error_from_the_replication_target_is_reported(run, other, bucket):
     secret = "another-secret-nobody-may-see"
     result = run("batch_job", replication(bucket, other, secretKey=secret))
     assert (
@@ -127,10 +127,10 @@ def test_what_the_target_refuses_is_the_error(run, other, bucket):
 @pytest.mark.parametrize(
     ("attempts", "failed", "told"), [(1, 1, "1 failed"), (2, -1, "an unknown number failed")]
 )
-def test_a_job_that_fails_is_an_error_after_its_last_attempt(
+def test_failing_job_fails_the_task_after_its_last_attempt(
     run, server, other, bucket, attempts, failed, told
 ):
-    """When it tries again, the server loses count, and shows neither a failure nor an end."""
+    """After a retry, MinIO loses the failure count and marks the job neither failed nor complete."""
     other.boto3().create_bucket(Bucket=bucket)
     policy = other.directory / "policy.json"
     policy.write_text(
@@ -168,10 +168,10 @@ def test_a_job_that_fails_is_an_error_after_its_last_attempt(
     assert len(keys(other, bucket)) == 5
 
 
-def test_a_job_that_runs_is_joined_instead_of_started_again_and_can_be_cancelled(
+def test_running_job_is_reused_instead_of_started_again_and_can_be_cancelled(
     run, server, other, bucket
 ):
-    """The server is told to pause between objects, so that the job does not end before it is looked at."""
+    """The server pauses between objects, so that the job is still running when it is queried."""
     other.boto3().create_bucket(Bucket=bucket)
     params = {**replication(bucket, other), "wait": False}
     params["replicate"]["source"]["snowball"] = {"disable": True}
@@ -198,7 +198,7 @@ def test_a_job_that_runs_is_joined_instead_of_started_again_and_can_be_cancelled
         server.mc("admin", "config", "reset", "s3", "batch")
 
 
-def test_encrypted_objects_get_new_keys(other):
+def test_keyrotate_job_rotates_the_keys_of_encrypted_objects(other):
     run, s3 = runner(other), other.boto3()
     s3.create_bucket(Bucket="encrypted")
     for number in range(3):
@@ -213,7 +213,7 @@ def test_encrypted_objects_get_new_keys(other):
     assert s3.get_object(Bucket="encrypted", Key="2")["Body"].read() == b"2"
 
 
-def test_a_server_that_cannot_encrypt_says_so(second):
+def test_keyrotate_job_fails_on_a_server_without_kms(second):
     bucket = second.new()
     second.mc("mb", f"s3/{bucket}")
     result = execute(
@@ -224,7 +224,7 @@ def test_a_server_that_cannot_encrypt_says_so(second):
     assert result["failed"] and "KMS is not configured" in result["msg"]
 
 
-def test_a_job_that_has_ended_or_never_was(run, bucket):
+def test_cancelling_a_finished_job_changes_nothing_and_an_unknown_job_id_fails(run, bucket):
     done = run("batch_job", expiry(bucket))
     cancelled = run("batch_job", {"action": "cancel", "id": done["batch_job"]["id"]})
     assert cancelled["changed"] is False and cancelled["requests"]["writes"] == 0
@@ -251,7 +251,7 @@ def test_a_job_that_has_ended_or_never_was(run, bucket):
         ({"action": "cancel"}, "id"),
     ],
 )
-def test_what_is_refused_before_anything_is_sent(run, server, params, message):
+def test_invalid_job_is_rejected_before_any_write(run, server, params, message):
     before = len(server.wire.writes)
     result = run("batch_job", params)
     assert result["failed"] and message in result["msg"] and len(server.wire.writes) == before

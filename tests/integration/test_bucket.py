@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every facet of a bucket, from every state in its table to every other."""
+"""The module bucket: every transition between the states of each bucket sub-resource."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._resources.bucket.no
 
 READ_ONLY_STATEMENT = {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject"}
 
-# Facet -> states; each is what a user would write.
+# For each bucket sub-resource, the desired states to test, as module options.
 STATES: dict[str, list[dict[str, Any]]] = {
     "versioning": [
         {"versioning": "enabled"},
@@ -152,12 +152,14 @@ def named(state: dict[str, Any], bucket: str) -> dict[str, Any]:
 
 @pytest.fixture(scope="module")
 def spare(server):
-    """One bucket per facet, whatever state the test before left it in: a state more to come from."""
+    """One bucket per sub-resource. Tests reuse it without a reset, which adds starting states."""
     return {facet: server.new(facet.replace("_", "-")) for facet in STATES}
 
 
 @pytest.mark.parametrize(("facet", "first", "second"), PAIRS, ids=lambda value: str(value))
-def test_a_change_is_predicted_made_and_made_once(converge, run, spare, facet, first, second):
+def test_sub_resource_change_is_idempotent_and_predicted_by_check_mode(
+    converge, run, spare, facet, first, second
+):
     run("bucket", named(STATES[facet][first], spare[facet]))
     wish = named(STATES[facet][second], spare[facet])
     result = converge("bucket", wish)
@@ -170,7 +172,7 @@ def test_a_change_is_predicted_made_and_made_once(converge, run, spare, facet, f
     ("facet", "number"),
     [(facet, number) for facet, states in STATES.items() for number in range(len(states))],
 )
-def test_a_bucket_is_created_with_its_facet(converge, server, facet, number):
+def test_bucket_is_created_with_each_sub_resource(converge, server, facet, number):
     result = converge("bucket", named(STATES[facet][number], server.new()))
     assert result["changed"] is True
     assert result["diff"]["before"] == {}
@@ -180,7 +182,7 @@ def test_a_bucket_is_created_with_its_facet(converge, server, facet, number):
     ("facet", "number"),
     [(facet, number) for facet, states in STATES.items() for number in range(len(states))],
 )
-def test_what_is_returned_is_a_wish_for_the_same(run, server, facet, number):
+def test_returned_bucket_can_be_passed_back_as_options_without_a_change(run, server, facet, number):
     wish = named(STATES[facet][number], server.new())
     run("bucket", wish)
     there = run("bucket", wish, check=True)["bucket"]
@@ -200,7 +202,7 @@ def test_a_bucket_is_created_and_removed(converge, run, server):
     assert run("bucket", {"name": name, "state": "absent"})["changed"] is False
 
 
-def test_empty_facets_of_a_new_bucket_are_not_sent(converge, server):
+def test_empty_sub_resources_of_a_new_bucket_are_not_written(converge, server):
     nothing = {
         "versioning_excluded_prefixes": [],
         "versioning_exclude_folders": False,
@@ -216,7 +218,7 @@ def test_empty_facets_of_a_new_bucket_are_not_sent(converge, server):
     assert converge("bucket", {"name": server.new(), **nothing})["requests"]["writes"] == 1
 
 
-def test_omitted_facets_survive_every_change(converge, run, server):
+def test_omitted_sub_resources_are_left_unchanged(converge, run, server):
     name = server.new()
     whole = {
         "name": name,
@@ -241,7 +243,7 @@ def test_omitted_facets_survive_every_change(converge, run, server):
     assert run("bucket", whole, check=True)["changed"] is False
 
 
-def test_foreign_tags_and_rules_survive_unless_the_wish_is_authoritative(converge, run, server):
+def test_unmanaged_tags_and_lifecycle_rules_are_kept_unless_authoritative(converge, run, server):
     name = server.new()
     server.mc("mb", f"s3/{name}")
     server.mc("tag", "set", f"s3/{name}", "theirs=1&ours=1")
@@ -260,7 +262,7 @@ def test_foreign_tags_and_rules_survive_unless_the_wish_is_authoritative(converg
     ]
 
 
-def test_a_quota_keeps_the_rate_that_others_set(converge, server, run):
+def test_quota_is_set_and_removed_as_mc_shows_it(converge, server, run):
     name = server.new()
     run("bucket", {"name": name, "quota": "1GiB"})
     assert server.mc("quota", "info", f"s3/{name}")["quota"] == 2**30
@@ -268,7 +270,7 @@ def test_a_quota_keeps_the_rate_that_others_set(converge, server, run):
     assert "quota" not in server.mc("quota", "info", f"s3/{name}")
 
 
-def test_transitions_to_a_remote_tier(converge, run, server, tier):
+def test_lifecycle_rules_can_transition_to_an_existing_remote_tier(converge, run, server, tier):
     name = server.new()
     rules = [
         {"id": "cold", "transition_days": 30, "transition_tier": tier, "prefix": "p/"},
@@ -287,7 +289,7 @@ def test_transitions_to_a_remote_tier(converge, run, server, tier):
     assert result["failed"] and "tier WARM does not exist" in result["msg"]
 
 
-def test_the_server_knows_every_event_that_a_rule_may_have(converge, server):
+def test_server_accepts_every_notification_event_that_the_module_allows(converge, server):
     assert "s3:ObjectCreated:DeleteTagging" in EVENTS
     converge(
         "bucket",
@@ -298,7 +300,7 @@ def test_the_server_knows_every_event_that_a_rule_may_have(converge, server):
     )
 
 
-def test_an_event_arrives_at_the_target(converge, run, server):
+def test_only_matching_events_reach_the_notification_target(converge, run, server):
     name, s3 = server.new(), server.boto3()
     converge(
         "bucket",
@@ -354,7 +356,7 @@ def test_new_objects_are_encrypted_and_retained_by_default(converge, server):
     assert (head["ObjectLockRetainUntilDate"] - head["LastModified"]).days == 7
 
 
-def test_a_server_without_kms_is_told_so_before_anything_is_sent(server, second):
+def test_encryption_without_kms_fails_with_the_fix_also_in_check_mode(server, second):
     name = server.new()
     for algorithm in ({"algorithm": "sse-s3"}, {"algorithm": "sse-kms", "kms_key_id": "any"}):
         for check in (True, False):
@@ -369,8 +371,8 @@ def test_a_server_without_kms_is_told_so_before_anything_is_sent(server, second)
     assert second.boto3().head_bucket(Bucket=name)
 
 
-def test_a_target_that_a_rule_keeps_is_not_asked_for(converge, run, server):
-    """Nor is a key: only what is new is looked up, so that a change elsewhere does not depend on it."""
+def test_unchanged_notification_target_and_kms_key_are_not_looked_up(converge, run, server):
+    """Only new references are validated, so an unrelated change does not depend on the old ones."""
     name = server.new()
     wish = {
         "name": name,
@@ -384,7 +386,9 @@ def test_a_target_that_a_rule_keeps_is_not_asked_for(converge, run, server):
     assert not any(b"/info" in target or b"/kms/" in target for target in asked)
 
 
-def test_object_lock_is_chosen_at_creation(converge, run, server):
+def test_object_lock_is_fixed_at_creation_and_conflicting_options_are_rejected(
+    converge, run, server
+):
     locked, plain = server.new(), server.new()
     assert (
         converge("bucket", {"name": locked, "object_lock": True, "versioning": "enabled"})[
@@ -423,7 +427,7 @@ def test_object_lock_is_chosen_at_creation(converge, run, server):
             assert result["failed"] and words in result["msg"], result
 
 
-def test_a_full_bucket_is_removed_only_by_force(converge, run, server):
+def test_non_empty_bucket_is_removed_only_with_force(converge, run, server):
     name = server.new()
     run("bucket", {"name": name, "versioning": "enabled"})
     server.boto3().put_object(Bucket=name, Key="a", Body=b"1")
@@ -434,7 +438,7 @@ def test_a_full_bucket_is_removed_only_by_force(converge, run, server):
             result["failed"]
             and f"bucket {name}: cannot remove it: it holds objects" in result["msg"]
         )
-    # Force is about what is inside: it has no meaning for a bucket that stays.
+    # force applies only to removal. With state: present it deletes nothing.
     assert converge("bucket", {"name": name, "force": True})["changed"] is False
     assert "Versions" in server.boto3().list_object_versions(Bucket=name)
     gone = converge("bucket", {"name": name, "state": "absent", "force": True})
@@ -458,13 +462,13 @@ def test_a_locked_bucket_is_removed_only_when_it_is_empty(converge, run, server)
     converge("bucket", {"name": empty, "state": "absent"})
 
 
-def test_what_the_server_says_of_a_bad_name_is_told(run, server):
+def test_invalid_bucket_name_fails_with_the_servers_error(run, server):
     result = run("bucket", {"name": "ab"})
     assert result["failed"] and result["msg"].startswith("bucket ab: cannot ")
     assert "InvalidBucketName" in result["msg"]
 
 
-# What a rule, a tag or a policy may hold: tests/unit/engine/test_refusals.py.
+# tests/unit/engine/test_refusals.py covers the validation of rules, tags and policies in detail.
 REFUSED = [
     (
         {"lifecycle": [{"id": "a", "abort_incomplete_multipart_days": 3}]},
@@ -519,7 +523,7 @@ REFUSED = [
 @pytest.mark.parametrize(
     ("wish", "words"), REFUSED, ids=lambda value: value if isinstance(value, str) else None
 )
-def test_what_cannot_work_is_refused_before_anything_is_sent(run, server, wish, words):
+def test_invalid_bucket_options_are_rejected_before_any_write(run, server, wish, words):
     name = server.new()
     for check in refusing(words):
         result = run("bucket", {"name": name, **wish}, check=check)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Everything at once: as complete as single reads, refused where it must be, safe when two do it, finished after an end."""
+"""Bulk reads and writes of apply: export archives, missing permissions, concurrent and killed runs."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def everything(client: Client) -> Snapshot:
 
 
 def all_of(kind: str, name: str) -> Wanted:
-    """The question for every field of an object."""
+    """Return a query for every field of an object."""
     return everything_of(
         next(resource for resource in MANIFEST.values() if resource.kind == kind), name
     )
@@ -66,8 +66,8 @@ def all_of(kind: str, name: str) -> Wanted:
     ("facet", "number"),
     [(facet, number) for facet, states in STATES.items() for number in range(len(states))],
 )
-def test_the_archive_of_buckets_says_what_single_reads_say(run, server, client, facet, number):
-    """Read with a fresh snapshot per state: for each field the same value, and the same facts for a later write."""
+def test_bucket_export_archive_matches_single_reads(run, server, client, facet, number):
+    """For each state, a fresh snapshot has the same value in every field as single reads return."""
     wish = named(STATES[facet][number], server.new())
     assert not run("bucket", wish).get("failed")
     wanted = all_of("bucket", wish["name"])
@@ -76,11 +76,11 @@ def test_the_archive_of_buckets_says_what_single_reads_say(run, server, client, 
     assert set(at_once.values) == {item.name for item in BUCKET.fields}
 
 
-def test_the_archive_of_buckets_knows_what_is_not_there(server, client):
+def test_bucket_missing_from_the_export_archive_is_absent(server, client):
     assert observe(everything(client), all_of("bucket", "never-made")) is None
 
 
-def test_the_archive_of_identities_says_what_single_reads_say(run, server, client):
+def test_iam_export_archive_matches_single_reads(run, server, client):
     number = server.new("bulk")
     run(
         "apply",
@@ -154,7 +154,7 @@ def wide(server, count: int) -> dict[str, Any]:
     }
 
 
-def test_how_the_state_is_read_makes_no_difference(converge, run, server):
+def test_bulk_and_single_reads_give_the_same_result(converge, run, server):
     manifest = wide(server, 6)
     for how, path in (("bulk", "export"), ("single", "single_reads"), ("auto", "export")):
         result = converge("apply", {"manifest": manifest, "observe": how})
@@ -167,14 +167,14 @@ def test_how_the_state_is_read_makes_no_difference(converge, run, server):
     assert run("apply", {"manifest": manifest}, check=True)["counts"]["updated"] == 2
 
 
-def test_a_no_op_costs_three_requests(run, server):
+def test_run_without_changes_sends_three_requests(run, server):
     manifest = wide(server, 20)
     run("apply", {"manifest": manifest})
-    # One anonymous to see whether the server answers, and the two archives.
+    # One anonymous reachability check, and one request for each of the two export archives.
     assert run("apply", {"manifest": manifest})["requests"] == {"reads": 3, "writes": 0}
 
 
-def test_a_caller_who_may_not_read_at_once_is_served_by_single_reads(converge, server, tmp_path):
+def test_account_without_export_permissions_falls_back_to_single_reads(converge, server, tmp_path):
     name = server.new("limited")
     document = {
         "Version": "2012-10-17",
@@ -203,7 +203,7 @@ def test_a_caller_who_may_not_read_at_once_is_served_by_single_reads(converge, s
 
 
 def begin(server, manifest: dict[str, Any], **more: Any) -> subprocess.Popen[str]:
-    """The module in a process of its own."""
+    """Start the module apply in a separate process."""
     process = subprocess.Popen(
         [sys.executable, "-c", PROGRAM],
         stdin=subprocess.PIPE,
@@ -216,8 +216,8 @@ def begin(server, manifest: dict[str, Any], **more: Any) -> subprocess.Popen[str
     return process
 
 
-def test_two_runs_at_once_do_not_spoil_each_other(run, server):
-    """The same objects, from two manifests that each know another part of them."""
+def test_two_concurrent_runs_both_succeed_and_converge(run, server):
+    """Two manifests manage different settings of the same buckets."""
     one = wide(server, 30)
     two = {
         "buckets": [
@@ -228,14 +228,15 @@ def test_two_runs_at_once_do_not_spoil_each_other(run, server):
     processes = [begin(server, one), begin(server, two)]
     results = [json.loads(process.stdout.read()) for process in processes]
     assert [process.wait() for process in processes] == [0, 0], results
-    # The server takes tags as a whole, so the very last writer may have overtaken the other one: its next run repairs that.
+    # MinIO replaces all tags of a bucket at once, so one run may have overwritten the other's tags.
+    # The next run repairs that.
     for manifest in (one, two):
         assert not run("apply", {"manifest": manifest}).get("failed")
     for manifest in (one, two):
         assert run("apply", {"manifest": manifest})["changed"] is False
 
 
-def test_a_run_that_is_killed_is_finished_by_the_next(run, server):
+def test_next_run_completes_the_work_of_a_killed_run(run, server):
     manifest = wide(server, 60)
     process = begin(server, manifest, concurrency=2)
     names = {entry["name"] for entry in manifest["buckets"]}
@@ -245,13 +246,13 @@ def test_a_run_that_is_killed_is_finished_by_the_next(run, server):
     os.kill(process.pid, signal.SIGKILL)
     process.wait()
     there = len(names & {bucket["Name"] for bucket in server.boto3().list_buckets()["Buckets"]})
-    assert there < len(names), "the run was over before it was killed"
+    assert there < len(names), "the run finished before it was killed"
     finished = run("apply", {"manifest": manifest})
     assert finished["counts"]["failed"] == 0 and finished["changed"]
     assert run("apply", {"manifest": manifest})["changed"] is False
 
 
-def test_progress_is_written_for_whoever_watches(run, server, tmp_path, monkeypatch):
+def test_progress_is_written_to_progress_path(run, server, tmp_path, monkeypatch):
     from ansible_collections.oracle1.minio.plugins.module_utils._engine import progress
 
     monkeypatch.setattr(progress, "INTERVAL", 0.0)
@@ -260,14 +261,14 @@ def test_progress_is_written_for_whoever_watches(run, server, tmp_path, monkeypa
     assert path.read_text().splitlines()[-1] == "9 of 9 objects written"
 
 
-def test_the_next_endpoint_answers_when_the_first_does_not(server):
+def test_client_fails_over_to_the_next_endpoint(server):
     dead, name = f"http://127.0.0.1:{free_port()}", server.new()
     result = execute(
         "bucket",
         {**server.connection, "name": name, "endpoint": [dead, server.direct]},
         check=False,
     )
-    # Two reads and the write, and the one that found nobody: the endpoint that answers is kept.
+    # One failed read, then two reads and the write: the client stays with the working endpoint.
     assert result["changed"] is True and result["requests"] == {"reads": 3, "writes": 1}
     none = execute(
         "bucket",

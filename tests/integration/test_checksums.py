@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Go's checksum database decides what source is built."""
+"""Source code is built only if it matches Go's checksum database."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue i
 ROOT = Path(__file__).resolve().parents[2]
 
 
-def test_source_that_was_tampered_with_is_not_built(tmp_path, monkeypatch):
-    """A module proxy serves other source under the name and version of the default client."""
+def test_tampered_source_is_not_built(tmp_path, monkeypatch):
+    """A Go module proxy serves different source under the name and version of the default mc."""
     catalogue = yaml.safe_load((ROOT / "roles/minio_cluster/files/releases.yml").read_text())[
         "catalogue"
     ]
@@ -46,7 +46,7 @@ def test_source_that_was_tampered_with_is_not_built(tmp_path, monkeypatch):
         packed.writestr(
             f"{module}@{version}/main.go", 'package main\n\nfunc main() {\n\tprintln("evil")\n}\n'
         )
-    # The second proxy passes questions on to the checksum database.
+    # The second proxy forwards queries to the checksum database.
     monkeypatch.setenv("GOPROXY", f"file://{tmp_path}/proxy,{go.settings['GOPROXY']}")
     monkeypatch.setenv("GOMODCACHE", str(tmp_path / "mod"))
     monkeypatch.setenv("GONOSUMDB", "github.com/*")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ways to reach a server: TLS, temporary credentials, and what is said when it does not work."""
+"""Connection options: TLS, proxy commands, regions, temporary credentials, and their errors."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations import v
 
 
 def certificate(directory: Path) -> Path:
-    """A certificate for 127.0.0.1 that is its own authority, in the server's directory layout; returns its path."""
+    """Write a self-signed certificate for 127.0.0.1 in MinIO's layout, and return its path."""
     from cryptography import x509
     from cryptography.hazmat.primitives import hashes, serialization
     from cryptography.hazmat.primitives.asymmetric import ec
@@ -55,7 +55,7 @@ def certificate(directory: Path) -> Path:
 
 @pytest.fixture(scope="module")
 def secure(tmp_path_factory):
-    """Endpoint and authority of a server with TLS."""
+    """Yield the endpoint and the CA certificate of a server with TLS."""
     directory = tmp_path_factory.mktemp("tls")
     authority = certificate(directory / "certs")
     process, port = start(directory, 4, certs=directory / "certs")
@@ -78,7 +78,7 @@ def ask(endpoint, module="cluster_info", check=False, **more):
     )
 
 
-def test_tls_with_its_authority(secure):
+def test_tls_works_with_ca_path_or_without_validation(secure):
     endpoint, authority = secure
     assert ask(endpoint, ca_path=authority)["info"]["drives_online"] == 4
     assert ask(endpoint, validate_certs=False)["info"]["drives_online"] == 4
@@ -86,7 +86,7 @@ def test_tls_with_its_authority(secure):
     assert ask(endpoint, "user", ca_path=authority, **user)["changed"] is True
 
 
-def test_a_server_that_only_a_command_reaches(secure):
+def test_server_is_reached_through_proxy_command(secure):
     endpoint, _authority = secure
     inside = {
         "endpoint": endpoint.replace("127.0.0.1", "inside.example.com"),
@@ -95,7 +95,7 @@ def test_a_server_that_only_a_command_reaches(secure):
     }
     assert ask(endpoint, "bucket", validate_certs=False, name="through-a-command")["changed"]
     assert ask(**inside, gather=["buckets"])["info"]["buckets"]
-    # It writes and reads an object with the minio library.
+    # The round trip uses the minio library, which must also go through the proxy command.
     client = Client(
         Connection(
             [inside["endpoint"]],
@@ -108,10 +108,10 @@ def test_a_server_that_only_a_command_reaches(secure):
     assert verify.round_trip(client, "through-a-command")["ok"]
 
 
-def test_a_server_of_another_region(tmp_path):
-    """It says which, and everything goes on as with any other."""
+def test_server_region_is_detected_automatically(tmp_path):
+    """The server names its region in the error response, and the client uses it from then on."""
     with running(tmp_path, MINIO_SITE_REGION="eu-central-1") as server:
-        # What begins with a HEAD, whose answer has no words.
+        # heal starts with a HEAD request, whose error response has no body.
         assert "bucket none does not exist" in ask(server.direct, "heal", bucket="none")["msg"]
         assert ask(server.direct, "bucket", name="elsewhere", versioning="enabled")["changed"]
         assert not ask(server.direct, "bucket", name="elsewhere", versioning="enabled")["changed"]
@@ -119,13 +119,13 @@ def test_a_server_of_another_region(tmp_path):
             Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY)), "made-by-verify"
         )["ok"]
         server.boto3().put_object(Bucket="elsewhere", Key="kept")
-        # How decommission.yml and rebalance.yml ask on a node.
+        # decommission.yml and rebalance.yml use this client on a node.
         node = pool_content.Server(Node(server.direct), ACCESS_KEY, SECRET_KEY)
         assert [version.key for version in node.versions("elsewhere")] == ["kept"]
 
 
-def test_a_node_that_is_the_whole_cluster_is_known_by_its_own_name(server):
-    """It names itself by the address it was asked at."""
+def test_verify_accepts_a_single_node_that_reports_another_host_name(server):
+    """A single node reports the address of the request as its name."""
     info = (
         Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY))
         .admin("GET", "info", attempt="look")
@@ -135,7 +135,7 @@ def test_a_node_that_is_the_whole_cluster_is_known_by_its_own_name(server):
     assert [check["name"] for check in checks if not check["ok"]] == ["release"]
 
 
-def test_a_certificate_of_a_stranger_is_not_taken_for_an_empty_cluster(secure):
+def test_untrusted_certificate_fails_despite_assume_empty_if_unreachable(secure):
     endpoint, _authority = secure
     result = ask(
         endpoint,
@@ -147,7 +147,7 @@ def test_a_certificate_of_a_stranger_is_not_taken_for_an_empty_cluster(secure):
     assert result["failed"] and "the certificate was not accepted (set ca_path" in result["msg"]
 
 
-def test_temporary_credentials(server, run):
+def test_temporary_credentials_work_only_with_their_session_token(server, run):
     from minio.credentials import AssumeRoleProvider
 
     run(
@@ -171,7 +171,7 @@ def test_temporary_credentials(server, run):
     assert run("bucket", {**connection, "name": "by-token"})["failed"]
 
 
-def test_a_caller_without_the_right_is_told_which_attempt_failed(server, run):
+def test_access_denied_error_names_the_failed_operation(server, run):
     run("user", {"name": "guest", "user_secret_key": "guests-secret", "policies": ["readonly"]})
     result = run(
         "policy", {"access_key": "guest", "secret_key": "guests-secret", "name": "readwrite"}
@@ -181,7 +181,7 @@ def test_a_caller_without_the_right_is_told_which_attempt_failed(server, run):
     )
 
 
-def test_a_missing_library_is_named_with_the_remedy(server, monkeypatch):
+def test_missing_library_error_names_the_library_and_the_fix(server, monkeypatch):
     from ansible_collections.oracle1.minio.plugins.module_utils._api import client
 
     monkeypatch.setattr(client, "LIBRARY_ERROR", "ImportError: no module named urllib3")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The bucket option cors, at real servers with and without the patch."""
+"""The bucket option cors, on real servers with and without the CORS patch."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ AWS_READS = {"AllowedOrigins": ["*"], "AllowedMethods": ["GET"]}
 
 
 def allowed(server: Server, bucket: str, origin: str, method: str) -> str | None:
-    """The origin that the response to a browser's preflight request allows."""
+    """Send a CORS preflight request, and return its Access-Control-Allow-Origin header."""
     headers = {"Origin": origin, "Access-Control-Request-Method": method}
     answer = urllib3.request("OPTIONS", f"{server.direct}/{bucket}/key", headers=headers)
     return answer.headers.get("Access-Control-Allow-Origin")
@@ -66,12 +66,14 @@ def test_rules_are_set_reordered_and_removed(server: Server, converge: Run) -> N
         [{"allowed_origins": "*", "allowed_methods": ["GET", "GET"], "max_age_seconds": 0}],
     ],
 )
-def test_other_notations_are_the_same_rules(server: Server, converge: Run, written: Any) -> None:
+def test_alternative_notations_give_the_same_cors_rules(
+    server: Server, converge: Run, written: Any
+) -> None:
     assert converge("bucket", {"name": server.new(), "cors": written})["bucket"]["cors"] == [READS]
 
 
 @pytest.mark.parametrize("how", ["bulk", "single"])
-def test_a_clients_rules_are_exported_and_are_drift(
+def test_cors_rules_set_by_an_s3_client_are_exported_and_corrected_as_drift(
     server: Server, run: Run, converge: Run, how: str
 ) -> None:
     name, s3 = server.new(), server.boto3()
@@ -115,8 +117,8 @@ def test_bad_rules_are_rejected_before_any_write(
     assert len(server.wire.writes) == writes
 
 
-def test_a_501_for_reading_rules_means_none(server: Server, tmp_path: Path) -> None:
-    """Upstream's server answers 404 there, so a proxy gives that response."""
+def test_501_for_get_bucket_cors_means_no_rules(server: Server, tmp_path: Path) -> None:
+    """Upstream MinIO returns 404 here, so a proxy simulates the 501."""
     name, port = server.new(), free_port()
     text = f"""events {{}} http {{ access_log off; server {{ listen 127.0.0.1:{port}; location / {{
         if ($args ~ ^cors) {{ return 501 "<Error><Code>NotImplemented</Code></Error>"; }}
@@ -128,7 +130,7 @@ def test_a_501_for_reading_rules_means_none(server: Server, tmp_path: Path) -> N
         )
 
 
-def test_an_account_without_the_permission_still_exports(server: Server, run: Run) -> None:
+def test_export_omits_cors_rules_that_the_account_may_not_read(server: Server, run: Run) -> None:
     name, account = server.new(), {"access_key": "exporter", "secret_key": "an-exporters-secret"}
     statements = [
         {"Effect": "Allow", "Action": ["s3:Get*", "s3:List*"], "Resource": "arn:aws:s3:::*"},
@@ -154,7 +156,7 @@ def old(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
         yield started
 
 
-def test_an_unpatched_server_rejects_rules_with_the_remedy(old: Server) -> None:
+def test_cors_rules_on_an_unpatched_server_fail_with_the_fix(old: Server) -> None:
     result = runner(old)("bucket", {"name": "with-rules", "cors": [READS]})
     assert result["failed"] and "bucket with-rules: cannot set the cors" in result["msg"]
     assert "minio_release_corrections" in result["msg"] and "HTTP 501" in result["msg"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a new root password ends and what it leaves alone, and successors of service accounts: the words of docs/credentials.md."""
+"""Rotation of the root password and of service accounts, as docs/credentials.md describes it."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ NEW = "another-root-secret-nobody-may-see"
 
 @pytest.fixture
 def own(tmp_path):
-    """A server whose root password can change."""
+    """A dedicated server, so that the test can change its root password."""
     with running(tmp_path / "own") as server:
         yield server
 
@@ -41,7 +41,7 @@ def scrape(server, token):
         return error.code
 
 
-def test_a_new_root_password_ends_tokens_and_leaves_accounts_alone(own):
+def test_new_root_password_invalidates_prometheus_tokens_but_not_accounts(own):
     own.mc("admin", "user", "add", "s3", "edge", "edge-secret-key")
     for parent, account in (("edge", "edge-device"), (ACCESS_KEY, "root-device")):
         own.mc(
@@ -86,7 +86,7 @@ def test_a_new_root_password_ends_tokens_and_leaves_accounts_alone(own):
 
 
 @pytest.mark.nightly
-def test_a_successor_has_the_same_rights_and_both_serve_until_the_old_one_is_retired(
+def test_successor_account_has_the_same_permissions_and_both_work_until_retirement(
     server, run, tmp_path
 ):
     policy = {
@@ -167,7 +167,7 @@ def test_a_successor_has_the_same_rights_and_both_serve_until_the_old_one_is_ret
 
     early = replace(minio_accounts_retire=True)
     assert early.returncode != 0 and "the successor was not made yet" in early.stdout + early.stderr
-    # As a survey answers.
+    # An AWX survey passes booleans as strings.
     made = replace(minio_accounts_retire="false")
     assert made.returncode == 0, made.stdout + made.stderr
     new = derive.secret(MASTER, "oracle1", "service_account:gate-2")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every query of the dashboards at a real Prometheus that scrapes a real server, the report, and the role that hands them to Grafana."""
+"""The dashboards' queries against a real Prometheus, the HTML report, and the role minio_grafana."""
 
 from __future__ import annotations
 
@@ -36,9 +36,9 @@ NODES = ["127.0.0.1", "127.0.0.2", "127.0.0.3"]
 
 @contextlib.contextmanager
 def scraping(directory: Path, addresses: list[str], entry: int | None) -> Iterator[str]:
-    """A Prometheus that scrapes the cluster as the role minio_prometheus has it, every two seconds; its URL.
+    """Run Prometheus with the role's scrape configuration at a 2 s interval, and yield its URL.
 
-    entry: the balancer's port, if there is one.
+    `entry` is the load balancer's port, or None to scrape the cluster metrics from each node.
     """
     (directory / "token").write_text("none is asked for")
     config = _prometheus.config(
@@ -91,7 +91,7 @@ def scraping(directory: Path, addresses: list[str], entry: int | None) -> Iterat
 
 @pytest.fixture(scope="module")
 def three(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[str]]:
-    """The servers of one cluster."""
+    """The addresses of a three-node cluster."""
     with cluster(
         tmp_path_factory.mktemp("three"),
         MINIO_PROMETHEUS_AUTH_TYPE="public",
@@ -102,7 +102,7 @@ def three(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[str]]:
 
 @pytest.fixture(scope="module")
 def measured(three: list[str], tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """The cluster behind a balancer that asks any server."""
+    """The cluster behind a load balancer that picks a random node for each request."""
     port, upstream = free_port(), "".join(f"server {address};" for address in three)
     text = (
         f"events {{}} http {{ access_log off; upstream nodes {{ random; {upstream} }} server {{ listen 127.0.0.1:{port}; location / {{ "
@@ -142,7 +142,7 @@ def prometheus(
 
 
 def wrong(look: Callable[[], Iterable[str]], seconds: float = 120) -> list[str]:
-    """What is still wrong after this time."""
+    """Poll `look` until it reports no problems or the timeout expires. Return the last problems."""
     found = [""]
     eventually(lambda: not found.__setitem__(slice(None), look()) and not found, seconds)
     return found
@@ -155,7 +155,7 @@ def test_every_query_parses_and_has_data(prometheus: str) -> None:
     )
 
 
-def test_every_figure_goes_on_whichever_server_answers(prometheus: str) -> None:
+def test_no_series_has_gaps_when_scrapes_hit_different_nodes(prometheus: str) -> None:
     asked = {
         found[0]
         for board in panels.BOARDS
@@ -176,7 +176,7 @@ def test_every_figure_goes_on_whichever_server_answers(prometheus: str) -> None:
     assert ended == []
 
 
-def test_each_drive_is_counted_once_and_at_its_own_node(prometheus: str) -> None:
+def test_each_drive_has_one_series_labelled_with_its_node(prometheus: str) -> None:
     found = dashboards.Prometheus(prometheus).query(
         panels.expand("minio_node_drive_used_inodes@resource", EVERYTHING)
     )
@@ -196,15 +196,16 @@ def test_each_drive_is_counted_once_and_at_its_own_node(prometheus: str) -> None
         "4xx by bucket",
     ],
 )
-def test_a_named_bucket_is_shown_without_being_one_of_the_first_hundred(
+def test_listed_bucket_is_shown_even_beyond_minios_limit_of_100_buckets(
     prometheus: str, title: str
 ) -> None:
-    """The figures are those that the server has of the first hundred."""
+    """The per-bucket scrape gives the same values as the job that covers the first 100 buckets."""
     (panel,) = [panel for board in panels.BOARDS for panel in board.panels if panel.title == title]
 
     def differs() -> Iterator[str]:
         for query in panel.queries.values():
-            # Rates of two jobs differ by when each has begun.
+            # Compare the counters, not their rates: the two jobs started scraping at different
+            # times.
             both = panels.expand(re.sub(r"rate\((.+?)\[rate\]\)", r"\1", query), EVERYTHING)
             first, named = (
                 {
@@ -219,7 +220,7 @@ def test_a_named_bucket_is_shown_without_being_one_of_the_first_hundred(
     assert wrong(differs, 60) == []
 
 
-def test_a_wrong_query_and_an_unknown_metric_are_found(
+def test_dashboard_check_reports_a_syntax_error_and_an_unknown_metric(
     prometheus: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     panel = dashboards.panels.Panel(
@@ -235,7 +236,7 @@ def test_a_wrong_query_and_an_unknown_metric_are_found(
 
 @pytest.mark.nightly
 def test_no_tile_is_green_while_real_nodes_are_down(tmp_path: Path) -> None:
-    """tests/unit/prometheus/test_tiles.py has more outages, with samples that are written down."""
+    """tests/unit/prometheus/test_tiles.py covers more outages, with synthetic samples."""
     public = {"MINIO_PROMETHEUS_AUTH_TYPE": "public"}
     with (
         Nodes(tmp_path / "nodes", environment=public) as nodes,
@@ -274,7 +275,7 @@ PLAY = """
 def provisioned(
     directory: Path, *arguments: str, tasks: str = "main", **variables: Any
 ) -> dict[str, Any]:
-    """The result of the role on this machine, its files under the directory."""
+    """Run the role on localhost with its files under `directory`. Return its stats and output."""
     (directory / "play.yml").write_text(PLAY.replace("TASKS", tasks))
     settings = {
         "minio_grafana_install": False,
@@ -311,7 +312,7 @@ def provisioned(
 
 
 @pytest.mark.nightly
-def test_a_grafana_that_exists_is_provisioned(tmp_path: Path) -> None:
+def test_existing_grafana_gets_the_data_source_and_dashboards(tmp_path: Path) -> None:
     authority = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"
     wishes = {
         "minio_grafana_prometheus_url": "https://prometheus.example.com:9090",
@@ -320,7 +321,7 @@ def test_a_grafana_that_exists_is_provisioned(tmp_path: Path) -> None:
         "minio_grafana_prometheus_authority": authority,
     }
     for part in ("dashboards", "datasources"):
-        # As Grafana's package makes them.
+        # Grafana's package creates these directories.
         (tmp_path / "provisioning" / part).mkdir(parents=True)
     foreseen = provisioned(tmp_path, "--check", **wishes)
     assert foreseen["failures"] == 0 and not (tmp_path / "dashboards").exists(), foreseen["text"]
@@ -332,7 +333,7 @@ def test_a_grafana_that_exists_is_provisioned(tmp_path: Path) -> None:
     (source,) = yaml.safe_load((tmp_path / "provisioning/datasources/minio.yml").read_text())[
         "datasources"
     ]
-    # Grafana reads $$ as one dollar.
+    # In provisioning files, $$ is an escaped dollar sign.
     assert source["secureJsonData"] == {"basicAuthPassword": "pa$$s: word", "tlsCACert": authority}
     assert (source["type"], source["basicAuth"], source["basicAuthUser"]) == (
         "prometheus",
@@ -355,7 +356,7 @@ def test_a_grafana_that_exists_is_provisioned(tmp_path: Path) -> None:
         ({}, "has no Grafana and does not reach its packages"),
     ],
 )
-def test_what_cannot_be_is_refused_with_the_remedy(
+def test_weak_password_or_unreachable_grafana_repository_fails_with_the_reason(
     tmp_path: Path, variables: dict[str, Any], said: str
 ) -> None:
     nowhere = "http://127.0.0.1:1/key"
@@ -373,7 +374,7 @@ def test_what_cannot_be_is_refused_with_the_remedy(
     ), result["text"]
 
 
-def test_a_host_that_needs_no_grafana_goes_on_without(tmp_path: Path) -> None:
+def test_optional_grafana_is_skipped_if_its_repository_is_unreachable(tmp_path: Path) -> None:
     nowhere = "http://127.0.0.1:1/key"
     result = provisioned(
         tmp_path,
@@ -387,7 +388,7 @@ def test_a_host_that_needs_no_grafana_goes_on_without(tmp_path: Path) -> None:
     assert not (tmp_path / "provisioning").exists()
 
 
-# The stand-in for Grafana, with its files in a folder.
+# Starts the Grafana mock, with its files in the given directory.
 GRAFANA = """
 import pathlib, server, sys
 folder = pathlib.Path(sys.argv[1])
@@ -404,7 +405,7 @@ server.serve()
         ("", "changed in Grafana", 0, "The data source was not checked: Grafana answers 401"),
     ],
 )
-def test_the_role_asks_grafana_whether_the_data_source_works(
+def test_role_runs_the_health_check_of_grafanas_data_source(
     prometheus: str, tmp_path: Path, path: str, password: str, failures: int, said: str
 ) -> None:
     port = free_port()
@@ -449,7 +450,7 @@ def test_the_role_asks_grafana_whether_the_data_source_works(
 
 
 class Shape(HTMLParser):
-    """Whether every element is closed where it should be, and what the page refers to."""
+    """Checks a page for unbalanced tags, external references and unlabelled SVG images."""
 
     def __init__(self, text: str) -> None:
         super().__init__()
@@ -467,7 +468,7 @@ class Shape(HTMLParser):
             if name in ("src", "href", "style") and "//" in (value or "")
         ]
         if tag == "svg" and not dict(attrs).get("aria-label"):
-            self.faults.append("a drawing without words")
+            self.faults.append("an svg element has no aria-label")
         if tag not in ("meta", "line", "rect", "path"):
             self.open.append(tag)
 
@@ -476,7 +477,7 @@ class Shape(HTMLParser):
 
     def handle_endtag(self, tag: str) -> None:
         if tag not in ("rect",) and (not self.open or self.open.pop() != tag):
-            self.faults.append(f"{tag} ends where it did not begin")
+            self.faults.append(f"</{tag}> does not match the open element")
 
 
 @pytest.fixture(scope="module")
@@ -498,7 +499,7 @@ def page(prometheus: str, measured: Server, tmp_path_factory: pytest.TempPathFac
         ],
     }
     assert execute("report", given, True)["changed"] is True and not path.exists()
-    # Warnings are those of the whole process, so of other tests, too.
+    # Allow any warnings: Ansible collects them per process, so they may come from other tests.
     done = execute("report", given, False)
     assert set(done) <= {"changed", "file", "invocation", "warnings"} and (
         done["changed"],
@@ -515,7 +516,7 @@ def page(prometheus: str, measured: Server, tmp_path_factory: pytest.TempPathFac
     return path
 
 
-def test_the_report_is_one_whole_page(page: Path) -> None:
+def test_report_is_one_valid_self_contained_html_page(page: Path) -> None:
     text = page.read_text()
     shape = Shape(text)
     assert (
@@ -539,7 +540,7 @@ def test_the_report_is_one_whole_page(page: Path) -> None:
 
 
 @pytest.mark.nightly
-def test_a_browser_shows_the_report_in_light_and_in_dark(page: Path, tmp_path: Path) -> None:
+def test_report_renders_in_a_browser_in_light_and_dark_mode(page: Path, tmp_path: Path) -> None:
     shots = []
     for scheme in (1, 0):
         shot = tmp_path / f"{scheme}.png"

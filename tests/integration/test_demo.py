@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`make demo` as newcomers use it: once more, after an interrupt, and after a host was removed."""
+"""`make demo` can be run again: while it is up, after Ctrl-C, and after a host was removed."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def make(target: str = "demo") -> str:
 
 
 def serves() -> bool:
-    """What the last run has checked, and an object that an earlier one has stored."""
+    """Return whether the last verification passed, and the object stored earlier still exists."""
     checks = json.loads(REPORT.read_text())["checks"]
     return (
         all(check["ok"] for check in checks)
@@ -53,7 +53,7 @@ KEPT = "demo/oracle1-backups/kept"
 
 @pytest.fixture(scope="module", autouse=True)
 def _demo() -> Iterator[None]:
-    """A demo that ran before these tests goes on after them."""
+    """Start the demo and store an object. Stop it afterwards, unless it was running before."""
     before = docker("ps", "-q", "-f", "label=oracle1.lab=demo")
     make()
     docker("exec", "demo-minio1", "sh", "-c", f"printf kept | mc pipe --quiet {KEPT}")
@@ -62,11 +62,11 @@ def _demo() -> Iterator[None]:
         make("demo-down")
 
 
-def test_it_may_run_already() -> None:
+def test_make_demo_succeeds_while_the_demo_is_running() -> None:
     assert "The oracle1 demo cluster is serving" in make() and serves()
 
 
-def test_a_host_that_was_removed_comes_back_with_its_drive() -> None:
+def test_removed_host_is_recreated_with_its_old_drive() -> None:
     drive = docker("exec", "demo-minio2", "cat", "/mnt/minio/drive1/.minio.sys/format.json")
     docker("rm", "-f", "demo-minio2")
     make()
@@ -75,7 +75,7 @@ def test_a_host_that_was_removed_comes_back_with_its_drive() -> None:
 
 
 @pytest.mark.parametrize("line", ["Start the hosts", "TASK [oracle1.minio.minio_server : "])
-def test_it_goes_on_after_an_interrupt(line: str) -> None:
+def test_make_demo_resumes_after_an_interrupt(line: str) -> None:
     docker("rm", "-f", "demo-minio3")
     with subprocess.Popen(
         ["make", "demo"],
@@ -84,7 +84,7 @@ def test_it_goes_on_after_an_interrupt(line: str) -> None:
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
         start_new_session=True,
-        # What runs in the background of a shell ignores this signal, and so would the demo.
+        # Restore SIGINT: background jobs of a shell ignore it, and the demo would inherit that.
         preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
     ) as run:
         next(text for text in run.stdout if line in text)

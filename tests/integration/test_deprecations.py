@@ -1,4 +1,4 @@
-"""Neither the oldest nor the newest ansible-core finds anything deprecated in this collection."""
+"""The collection causes no deprecation warning on the oldest or newest supported ansible-core."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ import pytest
 from conftest import ROOT
 
 UV = Path(sys.executable).with_name("uv")
-# Each with a Python that it runs on.
+# The ansible-core versions, each with a Python version that it supports.
 VERSIONS = {"2.19.0": sys.executable, "2.22.0": "3.13"}
 IMPORT_ALL = """
 import importlib, pathlib
@@ -39,9 +39,9 @@ TASKS = [
 
 
 def install(version: str, folder: Path) -> Path:
-    """The folder with the programs of that ansible-core."""
+    """Install this ansible-core in a new virtualenv, and return its bin directory."""
     python = VERSIONS[version]
-    # Else uv fetches a Python from GitHub.
+    # Prefer micromamba, because uv would download Python from GitHub.
     if python != sys.executable and shutil.which("micromamba"):
         create = ["micromamba", "create", "-qy", "-c", "conda-forge", "-p", str(folder / "python")]
         subprocess.run([*create, f"python={python}"], check=True)
@@ -58,7 +58,7 @@ def test_plugins_playbooks_and_modules_cause_no_deprecation_warning(version, ser
     programs = install(version, tmp_path)
     environment = {
         **{name: value for name, value in os.environ.items() if name != "PYTHONPATH"},
-        # With the collections of the package ansible.
+        # Include the collections that come with the Python package ansible.
         "ANSIBLE_COLLECTIONS_PATH": f"{ROOT}/collections:{sysconfig.get_path('purelib')}",
         "ANSIBLE_DEPRECATION_WARNINGS": "true",
     }
@@ -70,13 +70,14 @@ def test_plugins_playbooks_and_modules_cause_no_deprecation_warning(version, ser
     }
     (tmp_path / "play.json").write_text(json.dumps([play]))
     playbook = ["ansible-playbook", "-i", "inventories/prod"]
-    # awx.awx has warnings of its own.
+    # Skip awx.yml: the collection awx.awx causes deprecation warnings of its own.
     playbooks = [str(path) for path in ROOT.glob("playbooks/*.yml") if path.stem != "awx"]
     for status, (program, *arguments) in (
         (0, ["python", "-c", IMPORT_ALL]),
         (0, ["ansible-playbook", "--diff", str(tmp_path / "play.json")]),
         (0, [*playbook, "--syntax-check", *playbooks]),
-        # It evaluates every variable, and stops at the sample's placeholders before any connection.
+        # Preflight evaluates every variable, then fails on the sample inventory's placeholders
+        # before it connects to a host.
         (2, [*playbook, "playbooks/preflight.yml", "-e", "ansible_ssh_executable=false"]),
     ):
         done = subprocess.run(

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A server whose users are in LDAP: what is attached to them, their service accounts, and what such a server cannot have."""
+"""A server with LDAP users: policy attachments, service accounts, and unsupported local users."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ ATTACHMENTS: list[dict[str, Any]] = [
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory, directory):
-    """Configured by the module itself, then restarted."""
+    """A server that was configured with the module ldap, and then restarted."""
     from conftest import execute
 
     with running(tmp_path_factory.mktemp("directory")) as started:
@@ -37,7 +37,7 @@ def server(tmp_path_factory, directory):
 
 
 def signs_in(server, name, password):
-    """Whether the server gives someone of the directory a temporary credential."""
+    """Return whether an LDAP user gets temporary credentials from STS."""
     query = {
         "Action": "AssumeRoleWithLDAPIdentity",
         "Version": "2011-06-15",
@@ -62,7 +62,7 @@ def mapped(server, kind, name):
     }
 
 
-def test_who_has_a_policy_signs_in(run, server, directory):
+def test_ldap_user_can_log_in_only_with_a_policy(run, server, directory):
     run(
         "policy_attachment",
         {"entity": "ldap_user:uid=bob,ou=people,dc=example,dc=com", "state": "absent"},
@@ -79,7 +79,9 @@ def test_who_has_a_policy_signs_in(run, server, directory):
 
 @pytest.mark.parametrize(("kind", "name"), [("user", ALICE), ("group", READERS)])
 @pytest.mark.parametrize(("first", "second"), pairs(ATTACHMENTS))
-def test_attachment_from_state_to_state(converge, run, server, kind, name, first, second):
+def test_ldap_policy_attachment_converges_from_every_state(
+    converge, run, server, kind, name, first, second
+):
     entity = {"entity": f"ldap_{kind}:{name}"}
     run("policy_attachment", {**entity, "state": "absent"})
     there = run("policy_attachment", {**entity, **ATTACHMENTS[first]})["policy_attachment"].get(
@@ -95,7 +97,7 @@ def test_attachment_from_state_to_state(converge, run, server, kind, name, first
         )
 
 
-def test_what_mc_attached_is_the_same_wish(run, server):
+def test_attachment_made_by_mc_is_unchanged_in_any_spelling_of_the_dn(run, server):
     server.mc("idp", "ldap", "policy", "attach", "s3", "readonly", "--user", "carol")
     for spelling in (
         "uid=carol,ou=people,dc=example,dc=com",
@@ -140,7 +142,7 @@ def test_dns_with_special_characters_are_exported_kept_and_pruned(run, server):
         ours = {policy.lower(), *(entry["entity"].lower() for entry in entries)}
         return [action for action, name in done if name.lower() in ours]
 
-    # In another spelling they are the same, in the manifest and in prune_keep.
+    # DNs are case-insensitive, both in the manifest and in prune_keep.
     upper = [f"ldap_group:{name.upper()}" for name in names]
     assert removed([{"entity": name, "policies": [policy]} for name in upper[1:]], upper[:1]) == []
     for check in (True, False):
@@ -156,7 +158,7 @@ def test_prune_keeps_the_policy_that_a_users_access_key_is_built_from(run, serve
     assert ("removed", policy) not in changes(result)
 
 
-def test_nothing_is_attached_to_who_does_not_exist(run):
+def test_attachment_to_an_unknown_ldap_user_or_group_fails(run):
     result = run("policy_attachment", {"entity": f"ldap_user:{NOBODY}", "policies": ["readonly"]})
     assert result["msg"] == (
         f"policy_attachment ldap_user:{NOBODY}: cannot refer to it:"
@@ -172,7 +174,7 @@ def test_nothing_is_attached_to_who_does_not_exist(run):
     )
 
 
-def test_a_policy_of_somebody_in_the_directory_is_not_removed(run, server):
+def test_policy_attached_to_an_ldap_user_is_not_removed(run, server):
     policy = server.new("policy")
     run(
         "policy",
@@ -186,7 +188,7 @@ def test_a_policy_of_somebody_in_the_directory_is_not_removed(run, server):
     assert f"it is attached to ldap_user:{ALICE}: detach it first" in result["msg"]
 
 
-def test_the_server_has_no_users_and_groups_of_its_own(run):
+def test_local_users_and_groups_are_rejected_when_ldap_is_enabled(run):
     for entity in (f"ldap_group:{READERS}", f"ldap_user:{ALICE}"):
         run("policy_attachment", {"entity": entity, "policies": ["readonly"]})
     for module, params in (
@@ -201,7 +203,7 @@ def test_the_server_has_no_users_and_groups_of_its_own(run):
     assert "takes its users and groups from LDAP" in result["msg"], result
 
 
-def test_a_service_account_of_somebody_in_the_directory(converge, run, server):
+def test_service_account_of_an_ldap_user_is_created_updated_and_removed(converge, run, server):
     run("policy_attachment", {"entity": f"ldap_user:{ALICE}", "policies": ["readwrite"]})
     key = {"account_access_key": "of-alice", "account_secret_key": SECRET, "user": "alice"}
     converge("service_account", {**key, "name": "hers", "description": "for her scripts"})
@@ -219,7 +221,7 @@ def test_a_service_account_of_somebody_in_the_directory(converge, run, server):
         )
 
 
-def test_a_service_account_made_by_mc(run, server):
+def test_ldap_service_account_created_by_mc_is_unchanged(run, server):
     run("policy_attachment", {"entity": f"ldap_user:{ALICE}", "policies": ["readwrite"]})
     server.mc(
         "idp",
@@ -246,7 +248,9 @@ def test_a_service_account_made_by_mc(run, server):
         )
 
 
-def test_a_server_with_a_directory_is_exported(run, server, directory):
+def test_ldap_settings_and_attachments_are_exported_without_the_bind_password(
+    run, server, directory
+):
     run(
         "policy_attachment",
         {"entity": f"ldap_group:{READERS}", "policies": ["readonly"], "authoritative": True},

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Encryption at rest, as the variables of the role give it to a real server, judged by what is on its drives."""
+"""Encryption at rest with the role's variables, checked against the files on a server's drives."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ TEXT = b"what nobody may read on a drive. "
 
 
 def told(directory: Path, encryption: str, master: str = MASTER) -> dict[str, str]:
-    """Write the key as the role does, and return the server's variables about keys."""
+    """Write the key file as the role does, and return the server's MINIO_KMS_* variables."""
     tasks = [
         {
             "oracle1.minio.host": {
@@ -54,14 +54,14 @@ def told(directory: Path, encryption: str, master: str = MASTER) -> dict[str, st
 
 
 def readable(directory: Path, bucket: str) -> bool:
-    """Whether the text is on a drive."""
+    """Return whether the test object's plaintext is on any drive."""
     files = [path for path in directory.glob(f"drive*/{bucket}/object/**/*") if path.is_file()]
     assert files
     return any(TEXT in path.read_bytes() for path in files)
 
 
 def serve(directory: Path, **variables: str) -> Iterator[Server]:
-    """A server on the drives that are there, until the next one is asked for."""
+    """Yield one server on the existing drives, and stop it when the caller's loop ends."""
     process, port = start(directory, 4, **variables)
     yield Server(port, Wire(port), directory)
     process.kill()
@@ -76,7 +76,7 @@ def read(server: Server, bucket: str) -> bytes:
     return server.boto3().get_object(Bucket=bucket, Key="object")["Body"].read()
 
 
-def test_nobody_reads_a_drive_and_the_same_master_secret_opens_it_again(tmp_path):
+def test_objects_are_encrypted_on_the_drives_and_the_master_secret_recovers_the_key(tmp_path):
     assert told(tmp_path, "none") == {}
     for server in serve(tmp_path):
         for bucket in ("before", "all", "wanted", "others"):
@@ -92,7 +92,7 @@ def test_nobody_reads_a_drive_and_the_same_master_secret_opens_it_again(tmp_path
         write(server, "all")
     assert not readable(tmp_path, "all")
 
-    # The host is installed again, by another controller, and only some buckets ask for it.
+    # Reinstall the host from another controller, now with encryption per bucket.
     key.unlink()
     for server in serve(tmp_path, **told(tmp_path, "buckets")):
         assert read(server, "before") == read(server, "all") == TEXT * 10_000

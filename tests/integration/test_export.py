@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A live cluster as a manifest: applying it changes nothing, and an empty cluster becomes equal by it."""
+"""manifest_info exports a manifest that applies without changes, and can clone the cluster."""
 
 from __future__ import annotations
 
@@ -21,7 +21,11 @@ READ = {
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory, second):
-    """A server of this file's own: what other files leave behind, such as a replication target, cannot be made elsewhere without its credential."""
+    """A dedicated server for this file.
+
+    Other files leave objects, such as replication targets, that cannot be recreated on another
+    cluster without their credentials.
+    """
     with equipped(tmp_path_factory.mktemp("export")) as started:
         add_tier(started, second)
         yield started
@@ -29,7 +33,7 @@ def server(tmp_path_factory, second):
 
 @pytest.fixture(scope="module")
 def populated(server):
-    """Every state of every facet, and identities of all kinds; made by our modules and by mc."""
+    """Create buckets in every state of every sub-resource, and identities of every kind."""
     for states in STATES.values():
         for state in states:
             execute(
@@ -97,7 +101,7 @@ def test_applying_an_export_changes_nothing(run, populated):
     assert exported["manifest"]["kms_keys"] == [{"name": KMS_KEY}]
 
 
-def test_an_export_is_the_same_by_single_reads(run, server, populated, tmp_path):
+def test_export_is_the_same_with_bulk_and_single_reads(run, server, populated, tmp_path):
     name = server.new("reader")
     document = {
         "Version": "2012-10-17",
@@ -128,8 +132,8 @@ def test_an_export_is_the_same_by_single_reads(run, server, populated, tmp_path)
         assert order == sorted(single["manifest"][key], key=json.dumps), key
 
 
-def test_an_export_in_which_ansible_would_put_asterisks_is_refused(run, server):
-    """It replaces the caller's secret key wherever the word stands."""
+def test_export_fails_if_no_log_masking_would_corrupt_it(run, server):
+    """Ansible replaces the caller's secret key with asterisks wherever it occurs in the result."""
     word, kinds = "common-word", {"kinds": ["policies"]}
     policy = {
         "Statement": {
@@ -166,14 +170,16 @@ def test_a_changed_built_in_policy_is_exported(run, server):
     server.mc("admin", "policy", "remove", "s3", "diagnostics")
 
 
-def test_another_cluster_becomes_equal(run, server, populated, tmp_path):
+def test_applying_an_export_to_an_empty_cluster_clones_the_original(
+    run, server, populated, tmp_path
+):
     manifest = run("manifest_info", {})["manifest"]
-    # A tier is not part of a manifest without its credential, and rules that need one cannot be made without it.
+    # The export lacks the tiers' credentials, so drop the tiers and the buckets that use them.
     manifest["buckets"] = [
         entry for entry in manifest["buckets"] if "transition_tier" not in json.dumps(entry)
     ]
     manifest["tiers"] = []
-    # Nor are the secret keys of accounts.
+    # The export also lacks the accounts' secret keys.
     wish = {
         **manifest,
         **{

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The short form of permissions on a real server: what each level allows, and its life cycle."""
+"""The `buckets` shorthand for permissions: what each access level allows, and its generated policy."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ ALLOWED = {
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory):
-    """Its own, because prune removes the objects of other tests."""
+    """A dedicated server, because prune would remove the objects of other tests."""
     with running(tmp_path_factory.mktemp("grants")) as started:
         buckets = [{"name": name, "object_lock": True} for name in ("data", "other")]
         converger(runner(started))("apply", {"manifest": {"buckets": buckets}})
@@ -37,7 +37,7 @@ def manifest(**kinds):
 
 
 def allowed(server, account: str, bucket: str, folder: str) -> set[str]:
-    """The requests about a folder that the server does not deny to an account."""
+    """Return the names of the requests that the account may make under a prefix."""
     s3, place = server.boto3(account, SECRET), {"Bucket": bucket, "Key": f"{folder}object"}
     version = server.boto3().put_object(**place, Body=b"x")["VersionId"]
     requests = {
@@ -63,7 +63,7 @@ def allowed(server, account: str, bucket: str, folder: str) -> set[str]:
 
 
 @pytest.mark.parametrize("level", ALLOWED)
-def test_level_allows_its_requests_and_no_others(converge, server, level):
+def test_access_level_allows_exactly_its_requests(converge, server, level):
     whole, part = server.new("user"), server.new("user")
     users = [
         {"name": whole, "buckets": {"data": level}},
@@ -80,7 +80,7 @@ def test_level_allows_its_requests_and_no_others(converge, server, level):
 
 @pytest.mark.parametrize("request_name", ["put", "put with version", "copy", "copy with version"])
 def test_append_only_account_cannot_replace_a_version(converge, server, request_name):
-    """In a bucket with versioning and without retention."""
+    """The bucket has versioning, but no retention."""
     converge("apply", manifest(users=[{"name": "appends", "buckets": {"data": "append-only"}}]))
     s3, place = server.boto3("appends", SECRET), {"Bucket": "data", "Key": server.new("backup")}
     version = s3.put_object(**place, Body=b"kept", Metadata={"a": "kept"})["VersionId"]
@@ -115,7 +115,7 @@ def test_removed_grant_is_revoked_and_other_policies_stay(converge, run, server)
     assert "buckets-user-changing" in [policy["name"] for policy in exported["policies"]]
 
 
-def test_groups_policies_and_service_accounts_take_the_short_form(converge, server):
+def test_groups_policies_and_service_accounts_accept_the_buckets_shorthand(converge, server):
     short = manifest(
         policies=[{"name": "drop", "buckets": {"data/drop": "write-only"}}],
         users=[{"name": "member", "policies": ["drop"]}],

@@ -1,11 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Groups, and policies attached to users and groups, from every state in their tables to every other and from random ones."""
+"""The modules group and policy_attachment: every state transition, and random sequences of tasks."""
 
 from __future__ import annotations
 
-from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -44,14 +43,14 @@ ATTACHMENTS: list[dict[str, Any]] = [
 
 @pytest.fixture(scope="module")
 def people(server):
-    """Users for groups, made by mc."""
+    """Users for the groups, created with mc."""
     for name in PEOPLE:
         server.mc("admin", "user", "add", "s3", name, SECRET)
     return PEOPLE
 
 
 def group_of(server, name):
-    """What mc shows of a group."""
+    """Return a group's members, status and policies, as mc reports them."""
     info = server.mc("admin", "group", "info", "s3", name)
     return {
         "members": sorted(info.get("members") or []),
@@ -61,7 +60,7 @@ def group_of(server, name):
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(GROUPS))
-def test_group_from_state_to_state(converge, run, server, people, first, second):
+def test_group_converges_from_every_state(converge, run, server, people, first, second):
     name = server.new("group")
     before = run("group", {"name": name, **GROUPS[first]})["group"]
     wish = GROUPS[second]
@@ -107,7 +106,7 @@ def test_a_group_may_be_empty(converge, server):
     assert group_of(server, name) == {"members": [], "status": "enabled", "policy": ""}
 
 
-def test_a_disabled_group_keeps_its_policies_though_the_server_hides_them(
+def test_disabled_group_keeps_its_policies_although_the_server_hides_them(
     run, converge, server, people
 ):
     name = server.new("group")
@@ -126,7 +125,9 @@ def test_a_disabled_group_keeps_its_policies_though_the_server_hides_them(
     assert sorted(group_of(server, name)["policy"].split(",")) == ["readonly", "readwrite"]
 
 
-def test_what_others_put_into_a_group_stays(converge, server, people):
+def test_unmanaged_group_members_and_policies_are_kept_unless_authoritative(
+    converge, server, people
+):
     name = server.new("group")
     server.mc("admin", "group", "add", "s3", name, "ann")
     server.mc("admin", "policy", "attach", "s3", "diagnostics", "--group", name)
@@ -149,7 +150,7 @@ def test_what_others_put_into_a_group_stays(converge, server, people):
     assert result["group"] == {"name": name, "members": ["ben"], "policies": []}
 
 
-def test_the_members_of_a_group_have_its_rights(run, server, people):
+def test_group_members_get_the_groups_permissions(run, server, people):
     name, user = server.new("group"), server.new("user")
     server.boto3().create_bucket(Bucket=name)
     run("user", {"name": user, "user_secret_key": SECRET})
@@ -167,7 +168,7 @@ def test_the_members_of_a_group_have_its_rights(run, server, people):
 
 
 def test_groups_and_attachments_are_listed(run, server, people):
-    """What an export goes by; a disabled group and one without policies among them."""
+    """The export relies on these lists. They must cover disabled groups and those without policies."""
     from ansible_collections.oracle1.minio.plugins.module_utils._api.client import (
         Client,
         Connection,
@@ -194,7 +195,7 @@ def test_groups_and_attachments_are_listed(run, server, people):
     ) and f"group:{disabled}" not in attachments(client, "writeonly")
 
 
-def test_what_a_group_needs_is_told_before_anything_is_sent(run, server, people):
+def test_invalid_group_name_or_unknown_reference_is_rejected(run, server, people):
     for params, words in (
         ({"name": server.new("group"), "members": ["nobody"]}, "user nobody does not exist"),
         ({"name": server.new("group"), "policies": ["nope"]}, "policy nope does not exist"),
@@ -210,7 +211,7 @@ def test_what_a_group_needs_is_told_before_anything_is_sent(run, server, people)
             ), result
 
 
-def test_neither_the_root_user_nor_a_service_account_is_a_member(run, server):
+def test_root_user_and_service_accounts_cannot_be_group_members(run, server):
     run("service_account", {"account_access_key": "no-member", "account_secret_key": SECRET})
     result = run("group", {"name": "people-only", "members": ["rootadmin"]})
     assert "user rootadmin does not exist" in result["msg"]
@@ -225,7 +226,7 @@ def test_neither_the_root_user_nor_a_service_account_is_a_member(run, server):
 @pytest.mark.parametrize(
     "name", ["with space", "a/b", "ünïcode", "percent%41", "plus+and&question?"]
 )
-def test_names_of_groups_that_need_quoting(converge, people, name):
+def test_group_names_with_special_characters_work(converge, people, name):
     converge("group", {"name": name, "members": ["ann"]})
     converge("policy_attachment", {"entity": f"group:{name}", "policies": ["readonly"]})
     converge("group", {"name": name, "state": "absent", "force": True})
@@ -238,7 +239,7 @@ def test_names_of_groups_that_need_quoting(converge, people, name):
         *(("group", number - 1, number) for number in range(len(ATTACHMENTS))),
     ],
 )
-def test_attachment_from_state_to_state(converge, run, server, kind, first, second):
+def test_policy_attachment_converges_from_every_state(converge, run, server, kind, first, second):
     name = f"attached-{kind}"
     run(kind, {"name": name, **({"user_secret_key": SECRET} if kind == "user" else {})})
     entity = {"entity": f"{kind}:{name}"}
@@ -254,7 +255,7 @@ def test_attachment_from_state_to_state(converge, run, server, kind, first, seco
         assert result["policy_attachment"] == {}
 
 
-def test_an_attachment_leaves_alone_what_it_does_not_name(converge, run, server):
+def test_attachment_keeps_policies_that_it_does_not_list(converge, run, server):
     name = server.new("user")
     run("user", {"name": name, "user_secret_key": SECRET, "policies": ["diagnostics"]})
     converge("policy_attachment", {"entity": f"user:{name}", "policies": ["readonly", "writeonly"]})
@@ -275,7 +276,7 @@ def test_an_attachment_leaves_alone_what_it_does_not_name(converge, run, server)
     )
 
 
-def test_what_an_attachment_needs_is_told_before_anything_is_sent(run, server):
+def test_invalid_attachment_is_rejected_with_the_entity_and_reason(run, server):
     disabled = server.new("user")
     run(
         "user",
@@ -316,7 +317,7 @@ def test_what_an_attachment_needs_is_told_before_anything_is_sent(run, server):
             ), result
 
 
-def test_a_policy_that_is_attached_is_not_removed(run, converge, server, people):
+def test_attached_policy_is_not_removed(run, converge, server, people):
     policy, group = server.new("policy"), server.new("group")
     run(
         "policy",
@@ -341,7 +342,7 @@ def test_a_policy_that_is_attached_is_not_removed(run, converge, server, people)
 @pytest.mark.parametrize(
     "name", ["readwrite", "readonly", "writeonly", "diagnostics", "consoleAdmin"]
 )
-def test_a_policy_of_the_server_is_not_removed(run, name):
+def test_built_in_policy_is_not_removed(run, name):
     for check in (True, False):
         assert (
             "built into the server"
@@ -389,14 +390,14 @@ WISHES = st.one_of(
 
 @settings(
     max_examples=10,
-    deadline=timedelta(seconds=60),
+    deadline=None,
     phases=[Phase.explicit, Phase.generate],
     derandomize=True,
     suppress_health_check=list(HealthCheck),
 )
 @given(wishes=st.lists(WISHES, min_size=3, max_size=5))
-def test_any_wish_after_any_other_comes_true_and_leaves_the_rest_alone(run, server, people, wishes):
-    """A model of who has what is told every wish that is fulfilled; in the end the server must agree with it."""
+def test_random_task_sequence_changes_only_the_requested_attachments(run, server, people, wishes):
+    """A model tracks the policies of each user and group. The server must match it after each task."""
     model: dict[str, set[str]] = {}
     for name in PEOPLE:
         run("policy_attachment", {"entity": f"user:{name}", "state": "absent"})

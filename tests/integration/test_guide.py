@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The examples of the guides that need a server and no hosts, run as they stand there."""
+"""Run the examples from the guides verbatim, where they need only a server and no hosts."""
 
 from __future__ import annotations
 
@@ -15,7 +15,8 @@ from test_playbooks import MASTER, play
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged
 
-# Those that end by themselves, and that any server takes: only one that encrypts lets an object be copied onto itself.
+# Skip `mc admin trace`, which never exits, and `mc cp`: copying an object onto itself works only on
+# a server with encryption.
 MC = sorted(
     {
         command
@@ -27,13 +28,13 @@ MC = sorted(
 
 
 @pytest.mark.parametrize("command", MC)
-def test_mc_takes_the_commands_of_the_guides(server, command):
+def test_mc_commands_in_the_guides_succeed(server, command):
     server.aliases["oracle1"] = server.direct
     server.text(*command.split())
 
 
 @pytest.mark.nightly
-def test_the_examples_of_the_guide_run(server, tmp_path):
+def test_examples_in_the_configuration_guide_run(server, tmp_path):
     blocks = re.findall(
         r"^```yaml\n(.*?)^```", (ROOT / "docs/configuration.md").read_text(), re.M | re.S
     )
@@ -42,7 +43,7 @@ def test_the_examples_of_the_guide_run(server, tmp_path):
     parts = {
         name: part for block in loaded if block not in examples for name, part in block.items()
     }
-    # As minio_configure brings it about.
+    # Apply the manifest as the role minio_configure does.
     apply = {"manifest": merged(parts), "derive_secrets": True}
     tasks = [{"oracle1.minio.apply": apply}, *(task for tasks in examples for task in tasks)]
     assert len(tasks) > 6

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Heals of a real server whose drives are damaged before."""
+"""The module heal, on a real server with deliberately damaged drives."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ SIZE = 300_000
 
 @pytest.fixture
 def bucket(server):
-    """A bucket with three objects that are too large to be stored in their metadata, two of them under a prefix."""
+    """A bucket with three objects that are too large to be inlined. Two are under the prefix a/."""
     name, s3 = server.new(), server.boto3()
     s3.create_bucket(Bucket=name)
     for key in ("a/1", "a/2", "b"):
@@ -48,7 +48,7 @@ def counts(result):
     return {name: result["heal"][name] for name in NOTHING}
 
 
-def test_an_object_that_a_drive_has_lost_is_restored(run, server, bucket):
+def test_heal_restores_an_object_that_is_missing_on_one_drive(run, server, bucket):
     lost = on_drive(server, 1, bucket, "a/1")
     there = sorted(path.relative_to(lost) for path in lost.rglob("*"))
     shutil.rmtree(lost)
@@ -68,9 +68,9 @@ def test_an_object_that_a_drive_has_lost_is_restored(run, server, bucket):
     assert again["changed"] is False and counts(again) == NOTHING
 
 
-@pytest.mark.parametrize("for_good", [False, True], ids=["in the way once", "in the way"])
-def test_what_fails_is_tried_again(run, server, bucket, for_good):
-    """A file where the object's directory belongs, which is gone a moment after the first try, or is not."""
+@pytest.mark.parametrize("for_good", [False, True], ids=["blocked once", "blocked permanently"])
+def test_failed_heal_of_an_object_is_retried(run, server, bucket, for_good):
+    """A file blocks the object's directory, either permanently or only during the first attempt."""
     lost = on_drive(server, 1, bucket, "b")
     shutil.rmtree(lost)
     lost.write_text("in the way")
@@ -85,7 +85,7 @@ def test_what_fails_is_tried_again(run, server, bucket, for_good):
     assert [text.partition(": ")[0] for text in found["problems"]] == [f"{bucket}/b"] * for_good
 
 
-def test_only_a_deep_scan_finds_a_changed_byte(run, server, bucket):
+def test_only_a_deep_scan_detects_bit_rot(run, server, bucket):
     part = next(on_drive(server, 2, bucket, "b").rglob("part.1"))
     good = part.read_bytes()
     part.write_bytes(good[:100] + bytes([good[100] ^ 1]) + good[101:])
@@ -98,7 +98,7 @@ def test_only_a_deep_scan_finds_a_changed_byte(run, server, bucket):
     assert part.read_bytes() == good
 
 
-def test_a_prefix_leaves_the_rest_alone(run, server, bucket):
+def test_heal_with_a_prefix_skips_other_objects(run, server, bucket):
     for key in ("a/1", "b"):
         shutil.rmtree(on_drive(server, 3, bucket, key))
     result = run("heal", {"bucket": bucket, "prefix": "a/"})
@@ -109,10 +109,10 @@ def test_a_prefix_leaves_the_rest_alone(run, server, bucket):
     )
 
 
-def test_the_whole_cluster_and_a_lost_bucket(run, server, bucket):
+def test_cluster_wide_heal_restores_a_bucket_that_is_missing_on_one_drive(run, server, bucket):
     shutil.rmtree(server.directory / "drive4" / bucket)
     result = run("heal", {})
-    # The bucket itself and its objects.
+    # The count includes the bucket itself and its three objects.
     assert (
         result["changed"] is True
         and result["heal"]["healed"] >= 4
@@ -122,8 +122,8 @@ def test_the_whole_cluster_and_a_lost_bucket(run, server, bucket):
 
 
 @pytest.mark.parametrize("dry_run", [True, False])
-def test_what_can_never_be_read_again_is_removed_by_the_server(run, server, bucket, dry_run):
-    """This server does so in a dry run as well; the module's documentation says so."""
+def test_heal_removes_an_object_that_has_lost_read_quorum(run, server, bucket, dry_run):
+    """MinIO removes it even in a dry run, as the module's documentation warns."""
     for number in (1, 2, 3):
         shutil.rmtree(on_drive(server, number, bucket, "b"))
     result = run("heal", {"bucket": bucket, "dry_run": dry_run})
@@ -133,7 +133,7 @@ def test_what_can_never_be_read_again_is_removed_by_the_server(run, server, buck
 
 @pytest.fixture(scope="module")
 def left(tmp_path_factory):
-    """A server of more objects than it keeps results of, on which each test leaves a heal behind."""
+    """A server with more objects than MinIO buffers heal results for, to test abandoned heals."""
     with running(tmp_path_factory.mktemp("left")) as server:
         s3 = server.boto3()
         s3.create_bucket(Bucket="many")
@@ -149,7 +149,7 @@ def left(tmp_path_factory):
 
 
 def leave(server, **wish):
-    """Begin a heal that nobody reads: it stands still after a thousand results."""
+    """Start a heal and abandon it. It stalls after 1000 unread results."""
     assert runner(server)("heal", {"wait": False, **wish})["heal"]["state"] == "running"
     time.sleep(1)
 
@@ -157,7 +157,7 @@ def leave(server, **wish):
 @pytest.mark.parametrize(
     "where", [{"bucket": "many"}, {}], ids=["of the same bucket", "of everything"]
 )
-def test_a_heal_that_was_left_behind_does_not_stand_in_for_another(left, where):
+def test_abandoned_heal_is_not_mistaken_for_the_requested_heal(left, where):
     part = next(on_drive(left, 2, "many", "last").rglob("part.1"))
     good = part.read_bytes()
     part.write_bytes(bytes([good[0] ^ 1]) + good[1:])
@@ -171,7 +171,7 @@ def test_a_heal_that_was_left_behind_does_not_stand_in_for_another(left, where):
 
 
 @pytest.mark.parametrize("where", [{}, {"bucket": "many"}], ids=["of everything", "of a bucket"])
-def test_the_heal_of_a_rolling_restart_is_one_of_its_own(left, where):
+def test_rolling_restart_starts_its_own_heal_despite_an_abandoned_one(left, where):
     lost = on_drive(left, 1, "many", "last")
     shutil.rmtree(lost)
     leave(left, dry_run=True, **where)
@@ -182,7 +182,7 @@ def test_the_heal_of_a_rolling_restart_is_one_of_its_own(left, where):
 
 
 @pytest.mark.parametrize("path", ["many", "many/0"], ids=["the same", "a part"])
-def test_a_heal_that_another_one_ends_is_not_finished(left, path):
+def test_heal_aborted_by_another_heal_is_not_reported_as_finished(left, path):
     client = Client(Connection([left.direct], ACCESS_KEY, SECRET_KEY))
 
     def ask(path, query, body):
@@ -196,7 +196,7 @@ def test_a_heal_that_another_one_ends_is_not_finished(left, path):
             heal.read()
 
 
-def test_a_bucket_that_does_not_exist_is_refused(run):
+def test_heal_of_a_missing_bucket_fails(run):
     result = run("heal", {"bucket": "no-such-bucket"})
     assert (
         result["failed"]
@@ -205,15 +205,15 @@ def test_a_bucket_that_does_not_exist_is_refused(run):
     )
 
 
-def test_a_prefix_under_which_the_server_finds_nothing_is_refused(run, server, bucket):
+def test_heal_fails_if_the_server_scans_nothing_under_the_prefix(run, server, bucket):
     server.boto3().put_object(Bucket=bucket, Key="a b/1", Body=b"x")
     assert server.mc("admin", "heal", "--recursive", f"s3/{bucket}/a b/")["objects_scanned"] == 0
     result = run("heal", {"bucket": bucket, "prefix": "a b/"})
     assert result["failed"] and "finds nothing under a prefix" in result["msg"]
 
 
-def test_the_role_takes_the_names_of_buckets_as_one_text(server, tmp_path):
-    """As a survey answers."""
+def test_role_accepts_bucket_names_as_a_comma_separated_string(server, tmp_path):
+    """An AWX survey passes the list as one string."""
     names = [server.new(), server.new()]
     for name in names:
         server.boto3().create_bucket(Bucket=name)
@@ -266,11 +266,11 @@ def test_the_role_takes_the_names_of_buckets_as_one_text(server, tmp_path):
     ] == names
 
 
-def test_a_prefix_needs_a_bucket(run):
+def test_prefix_option_requires_the_bucket_option(run):
     assert "bucket" in run("heal", {"prefix": "a/"})["msg"]
 
 
-def test_the_background_heal_is_what_mc_shows(run, server):
+def test_background_heal_status_matches_mc(run, server):
     status = run("heal", {"action": "status"}, check=True)
     assert status["changed"] is False
     told = server.mc("admin", "heal", "s3")["HealInfo"]
@@ -282,14 +282,14 @@ def test_the_background_heal_is_what_mc_shows(run, server):
 
 
 def fill(s3):
-    """Make a bucket of 20 objects."""
+    """Create a bucket with 20 objects."""
     s3.create_bucket(Bucket="kept")
     for number in range(20):
         s3.put_object(Bucket="kept", Key=f"key{number}", Body=b"x")
 
 
 def replace_first(server, prepared):
-    """Put another file system in the place of the first drive, with the bucket's directory if prepared."""
+    """Replace the first drive with an empty one. If `prepared`, it has the bucket's directory."""
     new = server.directory / "new"
     (new / "kept" if prepared else new).mkdir(parents=True)
     (server.directory / "drive1").rename(server.directory / "old")
@@ -304,8 +304,11 @@ def listed(s3):
 
 
 @pytest.mark.nightly
-def test_a_new_drive_hides_a_bucket_unless_it_has_its_directory(tmp_path):
-    """Why replace_drive.yml and replace_node.yml make the buckets on a new drive: an unpatched server lists three drives, and believes one."""
+def test_empty_drive_hides_a_bucket_unless_it_has_the_buckets_directory(tmp_path):
+    """An unpatched server lists three drives, and trusts one drive's "no such bucket".
+
+    That is why replace_drive.yml and replace_node.yml create the bucket directories on a new drive.
+    """
     unpatched = binary("MINIO_UNPATCHED_BINARY", "minio", [])
     with (
         running(tmp_path / "blank", drives=3, executable=unpatched) as blank,
@@ -316,7 +319,7 @@ def test_a_new_drive_hides_a_bucket_unless_it_has_its_directory(tmp_path):
             s3 = clients[server.directory]
             fill(s3)
             replace_first(server, server is prepared)
-            # The server looks at its drives every second; until then it asks the new one.
+            # The server checks its drives once a second. Until then it still reads the new drive.
             found[server.directory] = {listed(s3)}
         deadline = time.monotonic() + 60
         while any(len(list(directory.glob("drive1/kept/*/xl.meta"))) < 20 for directory in clients):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""minio-healer beside three real servers without a repair journal, each in its own process."""
+"""minio-healer, one process per node, next to three unpatched servers without a repair journal."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ TAGS = b"<Tagging><TagSet><Tag><Key>team</Key><Value>ocr</Value></Tag></TagSet><
 
 
 class Healers:
-    """The service of each node, from the files that the role installs."""
+    """Runs minio-healer for each node, from the files that the role installs."""
 
     def __init__(self, nodes: Nodes) -> None:
         self.nodes, self.processes = nodes, {}
@@ -130,7 +130,7 @@ def test_missed_changes_are_repaired_although_all_healers_were_killed(nodes, hea
     assert [answer.body if answer.status == 200 else answer.status for answer in found] == (
         [b"overwritten"] * 100 + [404] * 100 + [b"new"] * 100
     )
-    # A server that starts now reads the settings from the drives of nodes 2 and 3.
+    # After a restart, node 2 must read the bucket settings from the drives of nodes 2 and 3.
     nodes.kill(2)
     nodes.start(2)
     for node in (2, 3):
@@ -154,7 +154,7 @@ def test_only_outdated_bucket_settings_are_saved_again(nodes):
         **dict(zip(("access_key", "secret_key"), ROOT_USER)),
     }
     results = [execute("heal_bucket_settings", params, check) for check in (True, False, False)]
-    # The bucket "probe" is created while the nodes connect, so a drive may have missed its settings.
+    # Ignore "probe": it is created while the nodes connect, so a drive may lack its settings.
     repaired = [[name for name in result["repaired"] if name != "probe"] for result in results]
     assert repaired == [[changed[1:]], [changed[1:]], []] and not results[-1]["repaired"]
     assert [result["problems"] for result in results] == [[]] * 3
@@ -169,7 +169,7 @@ def test_cluster_without_buckets_has_no_outdated_settings(tmp_path):
 
 @pytest.fixture
 def scrubber(healers, monkeypatch) -> healer.Healer:
-    """A healer in this process whose scrub is due."""
+    """An in-process healer whose scrub is due."""
     monkeypatch.setattr(healer, "INTERVAL", 0.2)
     monkeypatch.setattr(healer, "SOON", 0.0)
     made = healer.Healer(healer.Settings(**healers.settings(1, repair=False, scrub_days=30)))
@@ -181,7 +181,7 @@ def work(service: healer.Healer, done, seconds: float = 90) -> bool:
     return eventually(lambda: service.step() or done(), seconds)
 
 
-def test_scrub_repairs_bit_rot_at_its_pace_and_resumes_after_a_restart(nodes, scrubber):
+def test_scrub_repairs_bit_rot_at_its_rate_limit_and_resumes_after_a_restart(nodes, scrubber):
     first, last = nodes.bucket(), nodes.bucket()
     parts = []
     for bucket in (first, last):
@@ -201,7 +201,7 @@ def test_scrub_repairs_bit_rot_at_its_pace_and_resumes_after_a_restart(nodes, sc
     assert [part.read_bytes() for part in parts] == good
 
 
-def test_unrepairable_object_is_published_until_it_is_repaired(nodes, healers, scrubber):
+def test_unrepairable_object_is_reported_until_it_is_repaired(nodes, healers, scrubber):
     bucket = nodes.bucket()
     must(nodes.put(1, f"{bucket}/blocked", b"content"))
     copy = nodes.file(2, f"{bucket}/blocked")
@@ -216,9 +216,9 @@ def test_unrepairable_object_is_published_until_it_is_repaired(nodes, healers, s
 
 
 @pytest.mark.nightly
-def test_healer_does_not_end_the_heal_of_an_operator(nodes, scrubber):
+def test_healer_does_not_abort_an_operators_heal(nodes, scrubber):
     bucket = nodes.bucket()
-    # More results than the server keeps, so the operator's heal does not end by itself.
+    # Create more results than MinIO buffers, so the operator's heal stalls and stays active.
     for number in range(1010):
         must(nodes.put(1, f"{bucket}/{number}", b""))
     node = Node(url(nodes, 1))
@@ -232,7 +232,7 @@ def test_healer_does_not_end_the_heal_of_an_operator(nodes, scrubber):
     assert set(scrubber.state.unscrubbed) >= {bucket[1:], "probe"}
 
 
-def test_scrub_reads_results_before_the_server_forgets_them(nodes, scrubber):
+def test_throttled_scrub_reads_heal_results_before_the_server_discards_them(nodes, scrubber):
     bucket = nodes.bucket()
     must(nodes.put(1, f"{bucket}/object", b"content"))
     scrubber.settings.scrub_mib_per_second = 0.001

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Policies, users and service accounts, from every state in their tables to every other."""
+"""The modules policy, user and service_account: every transition between their states."""
 
 from __future__ import annotations
 
@@ -71,27 +71,27 @@ ACCOUNTS: list[dict[str, Any]] = [
 
 @pytest.fixture(scope="module")
 def parent(server):
-    """A user for service accounts, made by mc."""
+    """A parent user for service accounts, created with mc."""
     server.mc("admin", "user", "add", "s3", "parent", SECRET)
     return "parent"
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(POLICIES))
-def test_policy_from_state_to_state(converge, run, first, second):
+def test_policy_converges_from_every_state(converge, run, first, second):
     run("policy", {"name": "a-policy", "policy": POLICIES[first]})
     assert converge("policy", {"name": "a-policy", "policy": POLICIES[second]})["changed"] is True
 
 
 @pytest.fixture
-def uncorrected(tmp_path):
-    """A server as its archived source has it."""
+def unpatched_server(tmp_path):
+    """An unpatched server, built from the archived upstream source."""
     with running(tmp_path, executable=binary("", "minio", ())) as started:
         yield started
 
 
-def test_whoever_may_delete_in_one_bucket_cannot_reach_another(uncorrected):
-    """SN-2026-020: without the guard the object of the other bucket is gone."""
-    server, run = uncorrected, runner(uncorrected)
+def test_guard_statement_blocks_a_bulk_delete_from_reaching_another_bucket(unpatched_server):
+    """SN-2026-020: without the guard's Deny, a key with ../ deletes an object in another bucket."""
+    server, run = unpatched_server, runner(unpatched_server)
     mine, other = server.new("bucket"), server.new("bucket")
     run("bucket", {"name": mine, "versioning": "enabled"})
     run("bucket", {"name": other})
@@ -120,7 +120,7 @@ def test_whoever_may_delete_in_one_bucket_cannot_reach_another(uncorrected):
     clients = [server.boto3(user, SECRET), server.boto3("of-the-root", SECRET)]
 
     def reaches(client) -> bool:
-        """Whether a bulk delete in the one bucket removes an object of the other."""
+        """Return whether a bulk delete in `mine` removes an object in `other`."""
         server.boto3().put_object(Bucket=other, Key="kept", Body=b"1")
         client.put_object(Bucket=mine, Key="a..b/c", Body=b"1")
         client.delete_objects(
@@ -140,7 +140,7 @@ def test_whoever_may_delete_in_one_bucket_cannot_reach_another(uncorrected):
     assert f"user:{user}" not in judge_accounts(admin)["detail"]
 
 
-# The denial that version 1.0.0 wrote into every policy.
+# The Deny statement that collection 1.0.0 added to every policy.
 OLD_GUARD = {
     "Effect": "Deny",
     "Action": ["s3:*"],
@@ -148,8 +148,8 @@ OLD_GUARD = {
 }
 
 
-def test_only_a_policy_that_says_so_lets_somebody_speak_for_another_cluster(run, server):
-    """Such as to choose the time of an object, or to replace a version."""
+def test_replication_headers_require_an_explicit_replicate_object_permission(run, server):
+    """s3:* is not enough: these headers can set an object's modification time or replace a version."""
     bucket, policy, user = server.new(), server.new("policy"), server.new("user")
     everything = document("s3:*", resource=[f"arn:aws:s3:::{bucket}", f"arn:aws:s3:::{bucket}/*"])
     named = document("s3:*", "s3:ReplicateObject", resource=f"arn:aws:s3:::{bucket}/*")
@@ -171,7 +171,7 @@ def test_only_a_policy_that_says_so_lets_somebody_speak_for_another_cluster(run,
 
 
 @pytest.mark.parametrize(("policy", "changed"), [(document("s3:*"), True), (READ, False)])
-def test_the_guard_of_the_first_version_is_replaced_where_it_is_less(
+def test_guard_from_1_0_0_is_replaced_only_if_the_current_guard_is_stricter(
     converge, run, server, policy, changed
 ):
     name, account = server.new("policy"), {"account_access_key": server.new("key")}
@@ -181,16 +181,16 @@ def test_the_guard_of_the_first_version_is_replaced_where_it_is_less(
     }
     run("policy", {"name": name, **old})
     run("service_account", {**account, "account_secret_key": SECRET, **old})
-    # What says nothing of the policy leaves it as it is.
+    # A task without the option policy leaves the account's policy unchanged.
     assert converge("service_account", {**account, "description": "new"})["changed"]
     for module, who in (("policy", {"name": name}), ("service_account", account)):
         assert converge(module, {**who, "policy": policy})["changed"] is changed
-        # Statements of the guard in the policy itself are no other policy.
+        # A policy that already contains the guard's statements counts as the same policy.
         assert not run(module, {**who, "policy": old["policy"]})["changed"]
         assert converge(module, {**who, "policy": policy, "guard": False})["changed"]
 
 
-def test_a_policy_comes_and_goes(converge, run, server):
+def test_policy_is_created_and_removed(converge, run, server):
     name = server.new("policy")
     assert (
         run("policy", {"name": name}, check=True)["msg"]
@@ -201,8 +201,8 @@ def test_a_policy_comes_and_goes(converge, run, server):
     assert converge("policy", {"name": name, "state": "absent"})["diff"]["after"] == {}
 
 
-def test_a_policy_that_the_server_would_mistreat_is_refused(run, server):
-    """Which ones: tests/unit/engine/test_refusals.py."""
+def test_iam_policy_with_a_principal_is_rejected(run, server):
+    """tests/unit/engine/test_refusals.py covers the other invalid policies."""
     name = server.new("policy")
     for check in (True, False):
         result = run(
@@ -212,7 +212,7 @@ def test_a_policy_that_the_server_would_mistreat_is_refused(run, server):
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(USERS))
-def test_user_from_state_to_state(converge, run, first, second):
+def test_user_converges_from_every_state(converge, run, first, second):
     run("user", {"name": "a-user", "user_secret_key": SECRET, **USERS[first]})
     wish = {"name": "a-user", "user_secret_key": SECRET, **USERS[second]}
     always = "update_secret" in wish
@@ -227,8 +227,8 @@ def test_user_from_state_to_state(converge, run, first, second):
         )
 
 
-def test_the_policies_of_a_disabled_user_are_not_touched(converge, run, server):
-    """The server takes a disabled user for none; enabling it for a moment is nothing that a module does by itself."""
+def test_policies_of_a_disabled_user_cannot_be_changed(converge, run, server):
+    """MinIO treats a disabled user as missing, and the module never enables a user temporarily."""
     name = server.new("user")
     run(
         "user",
@@ -253,7 +253,7 @@ def test_a_user_is_created_and_removed(converge, server, number):
     assert converge("user", {"name": name, "state": "absent"})["changed"] is True
 
 
-def test_the_secret_of_a_user_is_the_one_that_was_sent(run, server):
+def test_user_secret_key_is_updated_only_with_update_secret_always(run, server):
     name = server.new("user")
     run("user", {"name": name, "user_secret_key": SECRET, "policies": ["readwrite"]})
     assert server.signs(name, SECRET)
@@ -265,7 +265,7 @@ def test_the_secret_of_a_user_is_the_one_that_was_sent(run, server):
     assert info["policyName"] == "readwrite" and info["userStatus"] == "enabled"
 
 
-def test_what_a_user_needs_is_told_before_anything_is_sent(run, server):
+def test_invalid_user_is_rejected_with_its_name_and_the_reason(run, server):
     for params, words in (
         ({"name": server.new("user")}, "user_secret_key is needed"),
         ({"name": server.new("user"), "user_secret_key": "short"}, "at least 8 bytes"),
@@ -288,13 +288,13 @@ def test_what_a_user_needs_is_told_before_anything_is_sent(run, server):
 @pytest.mark.parametrize(
     "name", ["with space", "a/b", "ünïcode", "percent%41", "plus+and&question?", "x" * 60]
 )
-def test_names_that_need_quoting(converge, name):
+def test_user_names_with_special_characters_work(converge, name):
     converge("user", {"name": name, "user_secret_key": SECRET, "policies": ["readonly"]})
     converge("user", {"name": name, "state": "absent"})
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(ACCOUNTS))
-def test_service_account_from_state_to_state(converge, run, parent, first, second):
+def test_service_account_converges_from_every_state(converge, run, parent, first, second):
     key = {"account_access_key": "an-account", "account_secret_key": SECRET, "user": parent}
     run("service_account", {**key, **ACCOUNTS[first]})
     result = converge(
@@ -316,8 +316,8 @@ def test_a_service_account_is_created_and_removed(converge, parent, number):
     assert converge("service_account", {**key, "state": "absent"})["service_account"] == {}
 
 
-def test_an_embedded_policy_survives_a_change_of_something_else(run, server, parent):
-    """An update without the policy would remove it, and give the account all the rights of its user."""
+def test_service_account_keeps_its_inline_policy_when_other_options_change(run, server, parent):
+    """An update that omitted the policy would give the account all permissions of its parent user."""
     key = {"account_access_key": "narrow", "account_secret_key": SECRET, "user": parent}
     run("service_account", {**key, "policy": READ})
     for change in (
@@ -334,7 +334,7 @@ def test_an_embedded_policy_survives_a_change_of_something_else(run, server, par
     assert server.mc("admin", "accesskey", "info", "s3", "narrow")["impliedPolicy"] is True
 
 
-def test_the_secret_of_a_service_account_is_the_one_that_was_sent(run, server, parent):
+def test_service_account_secret_key_is_updated_only_with_update_secret_always(run, server, parent):
     key = {
         "account_access_key": "rotated",
         "account_secret_key": SECRET,
@@ -357,7 +357,7 @@ def test_the_secret_of_a_service_account_is_the_one_that_was_sent(run, server, p
     assert server.signs("rotated", "another-secret")
 
 
-def test_a_service_account_of_the_caller(converge, server):
+def test_service_account_without_a_user_is_created_for_the_caller(converge, server):
     converge(
         "service_account",
         {"account_access_key": "mine", "account_secret_key": SECRET, "description": "mine"},
@@ -365,8 +365,10 @@ def test_a_service_account_of_the_caller(converge, server):
     assert server.signs("mine", SECRET)
 
 
-def test_whose_account_it_may_be(converge, run, parent):
-    """The server's administrator is no user and has some, too. Who may not ask for users can make one for them."""
+def test_service_account_can_be_created_for_root_or_for_a_user_the_caller_cannot_read(
+    converge, run, parent
+):
+    """Neither parent can be looked up: root is not an IAM user, and the caller lacks admin:GetUser."""
     few = {
         "Statement": {
             "Effect": "Allow",
@@ -398,7 +400,7 @@ def test_whose_account_it_may_be(converge, run, parent):
     )
 
 
-def test_what_a_service_account_cannot_be(run, server, parent):
+def test_invalid_service_account_options_are_rejected(run, server, parent):
     key = {"account_access_key": "settled", "account_secret_key": SECRET}
     run("service_account", {**key, "user": parent, "name": "named", "description": "said"})
     run("user", {"name": "disabled", "user_secret_key": SECRET, "status": "disabled"})
@@ -420,8 +422,10 @@ def test_what_a_service_account_cannot_be(run, server, parent):
             assert result["failed"] and words in result["msg"], result
 
 
-def test_the_first_check_of_a_playbook_foretells_what_it_does(run, server, monkeypatch):
-    """A task refers to what an earlier one makes, or removes what an earlier one detaches."""
+def test_check_mode_predicts_tasks_that_depend_on_earlier_tasks(run, server, monkeypatch):
+    """A task refers to an object that an earlier task creates, or removes a policy that it
+    detaches.
+    """
     policy, user, group = server.new("policy"), server.new("user"), server.new("group")
     make = [
         ("policy", {"name": policy, "policy": READ}),
@@ -446,7 +450,7 @@ def test_the_first_check_of_a_playbook_foretells_what_it_does(run, server, monke
         assert [result["diff"] for result in foretold] == [result["diff"] for result in done]
 
 
-def test_an_error_of_the_server_names_the_object_and_the_reason(run):
+def test_server_error_names_the_object_and_the_reason(run):
     unknown = {
         "Statement": {"Effect": "Allow", "Action": "s3:Nothing", "Resource": "arn:aws:s3:::b/*"}
     }

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The configurations of LDAP and OpenID, with a real directory and a real discovery document, before and after a restart."""
+"""The modules ldap and openid, with real OpenLDAP and OIDC discovery, before and after a restart."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def server(tmp_path_factory):
 
 
 class Discovery(http.server.BaseHTTPRequestHandler):
-    """A provider of OpenID as far as the server looks when it is configured."""
+    """A minimal OIDC provider: only the discovery document and the keys, which MinIO validates."""
 
     keys: list[dict[str, str]] = []
 
@@ -66,12 +66,12 @@ class Discovery(http.server.BaseHTTPRequestHandler):
         self.wfile.write(json.dumps(document).encode())
 
     def log_message(self, *_arguments: Any) -> None:
-        """Nothing is said."""
+        """Suppress the request log."""
 
 
 @pytest.fixture(scope="module")
 def provider():
-    """Address of the discovery document."""
+    """Yield the URL of the discovery document."""
     running = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Discovery)
     threading.Thread(target=running.serve_forever, daemon=True).start()
     yield f"http://127.0.0.1:{running.server_port}/.well-known/openid-configuration"
@@ -86,13 +86,13 @@ def transition(converge, run, module, base, states, first, second):
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(LDAP))
-def test_ldap_from_state_to_state(converge, run, directory, first, second):
+def test_ldap_settings_converge_from_every_state(converge, run, directory, first, second):
     result = transition(converge, run, "ldap", directory.wish, LDAP, first, second)
     assert directory.password not in str(result)
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(OPENID))
-def test_openid_from_state_to_state(converge, run, provider, first, second):
+def test_openid_settings_converge_from_every_state(converge, run, provider, first, second):
     base = {
         "name": "staff",
         "config_url": provider,
@@ -104,7 +104,9 @@ def test_openid_from_state_to_state(converge, run, provider, first, second):
     assert SECRET not in str(result)
 
 
-def test_ldap_comes_and_goes(converge, run, server, directory):
+def test_adding_and_removing_ldap_reports_restart_needed_until_the_restart(
+    converge, run, server, directory
+):
     run("ldap", {"state": "absent"})
     server.restart()
     assert run("ldap", {"state": "absent"})["restart_needed"] is False
@@ -134,7 +136,9 @@ def test_ldap_comes_and_goes(converge, run, server, directory):
     assert (result["changed"], result["restart_needed"]) == (False, False)
 
 
-def test_openid_comes_and_goes(converge, run, server, provider):
+def test_adding_and_removing_openid_reports_restart_needed_until_the_restart(
+    converge, run, server, provider
+):
     base = {"config_url": provider, "client_secret": SECRET}
     for name in ("_", "staff"):
         run("openid", {"name": name, "state": "absent"})
@@ -157,8 +161,8 @@ def test_openid_comes_and_goes(converge, run, server, provider):
         assert (result["changed"], result["restart_needed"]) == (False, False)
 
 
-def test_a_secret_is_sent_when_it_is_asked_for(run, server, directory):
-    """The directory rejects a wrong one, so that a right one that passes was really sent."""
+def test_ldap_bind_password_is_resent_only_with_update_secret_always(run, server, directory):
+    """The directory rejects a wrong password, which proves that the password was sent."""
     run("ldap", {"state": "absent"})
     run("ldap", directory.wish)
     wrong = {**directory.wish, "lookup_bind_password": "another-secret"}
@@ -173,7 +177,7 @@ def test_a_secret_is_sent_when_it_is_asked_for(run, server, directory):
 
 
 @pytest.mark.parametrize("restarted", [True, pytest.param(False, marks=pytest.mark.nightly)])
-def test_ldap_made_by_mc(run, server, directory, restarted):
+def test_equivalent_ldap_settings_made_by_mc_are_unchanged(run, server, directory, restarted):
     run("ldap", {"state": "absent"})
     server.restart()
     wish = directory.wish
@@ -201,7 +205,7 @@ def test_ldap_made_by_mc(run, server, directory, restarted):
 
 
 @pytest.mark.parametrize("restarted", [False, True])
-def test_openid_made_by_mc(run, server, provider, restarted):
+def test_equivalent_openid_settings_made_by_mc_are_unchanged(run, server, provider, restarted):
     name = f"mc-{restarted}".lower()
     server.mc(
         "idp",
@@ -261,7 +265,7 @@ def test_drift_made_by_mc_is_repaired(converge, run, server, provider):
     assert run("openid", {**wish, "display_name": "Theirs"})["changed"] is False
 
 
-def test_an_unreachable_provider_is_named(run, directory):
+def test_unreachable_identity_provider_is_named_in_the_error(run, directory):
     run("ldap", {"state": "absent"})
     result = run("ldap", {**directory.wish, "server_addr": "127.0.0.1:1"})
     assert result["msg"].startswith("ldap _: cannot store it: Result: LDAP Server Connection Error")
@@ -288,7 +292,7 @@ def test_an_unreachable_provider_is_named(run, directory):
         assert run(name, {**params, "state": "absent"})["changed"] is True
 
 
-def test_what_a_provider_needs_is_told_before_anything_is_sent(run, directory, provider):
+def test_invalid_ldap_or_openid_settings_are_rejected(run, directory, provider):
     run("ldap", {"state": "absent"})
     ldap, openid = (
         directory.wish,
@@ -325,7 +329,7 @@ def test_what_a_provider_needs_is_told_before_anything_is_sent(run, directory, p
             )
 
 
-def test_what_comes_from_the_environment_is_not_changed(directory, tmp_path):
+def test_openid_settings_from_the_servers_environment_cannot_be_changed(directory, tmp_path):
     from conftest import execute
 
     with running(
@@ -354,7 +358,7 @@ def test_what_comes_from_the_environment_is_not_changed(directory, tmp_path):
 
 
 @pytest.mark.nightly
-def test_the_examples_run_and_show_no_secret(server, directory, provider, tmp_path):
+def test_ldap_and_openid_examples_run_and_print_no_secret(server, directory, provider, tmp_path):
     tasks = []
     for name in ("ldap", "openid"):
         text = importlib.import_module(
@@ -373,7 +377,7 @@ def test_the_examples_run_and_show_no_secret(server, directory, provider, tmp_pa
 
 
 @pytest.mark.nightly
-def test_what_was_stored_is_exported_before_and_after_the_restart(run, server, provider):
+def test_openid_settings_are_exported_before_and_after_the_restart(run, server, provider):
     for entry in run("manifest_info", {"kinds": ["openid"]})["manifest"]["openid"]:
         run("openid", {"name": entry["name"], "state": "absent"})
     server.restart()

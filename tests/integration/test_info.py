@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What info returns of a real server."""
+"""The result of the module cluster_info on a real server."""
 
 from __future__ import annotations
 
 from conftest import as_documented, eventually, runner, running
 
 
-def test_info_of_four_drives(run, server):
+def test_cluster_info_reports_erasure_set_quorum_and_capacity_of_four_drives(run, server):
     info = run("cluster_info", {})["info"]
     assert info["mode"] == "online" and info["deployment_id"]
     assert info["backend"] == {"type": "Erasure", "standard_parity": 2, "reduced_parity": 1}
@@ -40,19 +40,19 @@ def test_info_of_four_drives(run, server):
     assert info["capacity"]["usable_total"] * 2 == info["capacity"]["raw_total"]
 
 
-def test_check_mode_is_the_same(run):
+def test_cluster_info_returns_the_same_result_in_check_mode(run):
     real, checked = run("cluster_info", {}), run("cluster_info", {}, check=True)
     assert checked["changed"] is False and checked["info"]["sets"] == real["info"]["sets"]
 
 
-def test_plain_info_is_one_request(run):
+def test_cluster_info_sends_one_request_by_default(run):
     assert run("cluster_info", {})["requests"] == {"reads": 1, "writes": 0}
 
 
 EVERYTHING = ["cluster", "pools", "healing", "replication", "usage", "tiers", "buckets"]
 
 
-def test_the_keys_are_the_documented_ones(run, tier):
+def test_cluster_info_returns_the_documented_keys(run, tier):
     value = run("cluster_info", {"gather": EVERYTHING}, check=True)["info"]
     as_documented(value)
     assert set(run("cluster_info", {})["info"]) == set(value) - {
@@ -66,7 +66,7 @@ def test_the_keys_are_the_documented_ones(run, tier):
     }
 
 
-def test_what_is_gathered_is_what_mc_says(run, server, tier):
+def test_gathered_pools_tiers_and_buckets_match_mc(run, server, tier):
     info = run("cluster_info", {"gather": EVERYTHING[1:]})["info"]
     assert [pool["name"] for pool in info["pools"]] == [
         item["cmdline"] for item in server.mc("admin", "decommission", "status", "s3")
@@ -87,7 +87,7 @@ def test_what_is_gathered_is_what_mc_says(run, server, tier):
     assert info["healing"]["drives"] == [] and info["rebalance"]["state"] == "none"
 
 
-def test_the_use_of_buckets_is_that_of_the_last_scan(tmp_path):
+def test_bucket_usage_comes_from_the_last_scanner_cycle(tmp_path):
     with running(
         tmp_path / "scanned", MINIO_SCANNER_CYCLE="1s", MINIO_SCANNER_SPEED="fastest"
     ) as server:

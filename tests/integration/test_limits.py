@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The server's limits: what just fits is taken, and what is one more is refused, by check mode as well as by the server."""
+"""MinIO's size limits: the modules and the server accept the limit, and reject one step beyond."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ SECRET = "a-secret-within-limits"
 
 
 def policy(size, **more):
-    """A policy of so many bytes in its shortest form, with a prefix in Cyrillic: two bytes each letter."""
+    """Return a policy of `size` bytes as compact JSON. Its prefix has two-byte Cyrillic letters."""
 
     def written(filling):
         statement = {
@@ -30,7 +30,7 @@ def policy(size, **more):
     return written("x" * (size - least))
 
 
-# What the guard adds to a policy that allows everything.
+# The Deny statements that the option guard adds to a policy that allows s3:*.
 GUARD = (
     ',{"Effect":"Deny","Action":["s3:*"],"Resource":["arn:aws:s3:::*/..","arn:aws:s3:::*/../*"]}'
     ',{"Effect":"Deny","Action":["s3:ReplicateObject"],"Resource":["arn:aws:s3:::*"]}'
@@ -45,7 +45,7 @@ def tags(number):
     return {f"tag{n}": "x" for n in range(number)}
 
 
-# A module, the wish by its size, and the most that the server takes; (least, most) where there is a least.
+# Each entry: the module, a function from a size to its options, and the maximum or (min, max).
 LIMITS = {
     "a policy": ("policy", lambda size: {"policy": policy(size), "guard": False}, 20480),
     "a policy and its guard": ("policy", guarded, 20480),
@@ -138,7 +138,7 @@ CASES = [
 
 
 @pytest.mark.parametrize(("name", "fits", "refused"), CASES)
-def test_what_just_fits_is_taken_and_one_more_is_foretold(
+def test_value_at_the_limit_is_accepted_and_one_beyond_is_rejected(
     run, server, monkeypatch, name, fits, refused
 ):
     module, wish, _most = LIMITS[name]
@@ -154,4 +154,6 @@ def test_what_just_fits_is_taken_and_one_more_is_foretold(
         told = run(module, params(refused), check=check)
         assert told["failed"] and f", not {refused}" in told["msg"], told
     monkeypatch.setattr(Limit, "problem", lambda limit, measured: None)
-    assert ", HTTP 4" in run(module, params(refused))["msg"], "the server takes it"
+    assert ", HTTP 4" in run(module, params(refused))["msg"], (
+        "the server accepts the value, so the module's limit is too strict"
+    )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The load generator of tests/resilience finds what it is there to find: a server is made to break its promises behind its back."""
+"""The load generator of tests/resilience detects lost, corrupt and resurrected objects and outages."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def load(server, **options) -> Load:
     return Load(server.direct, ACCESS_KEY, SECRET_KEY, rate=None, **options)
 
 
-def test_a_server_that_keeps_its_promises_has_no_problems(server):
+def test_load_report_of_a_healthy_server_has_no_problems(server):
     with load(server) as run:
         time.sleep(3)
     report = run.report()
@@ -29,7 +29,7 @@ def test_a_server_that_keeps_its_promises_has_no_problems(server):
     run.remove()
 
 
-def test_broken_promises_are_found(server):
+def test_load_report_lists_lost_corrupt_and_resurrected_objects(server):
     with load(server) as run:
         assert eventually(lambda: {ABSENT} in list(run.workers[0].may.values()))
     s3, worker = server.boto3(), run.workers[0]
@@ -45,7 +45,7 @@ def test_broken_promises_are_found(server):
     run.remove()
 
 
-def test_an_outage_is_counted_by_operation_and_kind_and_its_length_is_the_gap(tmp_path):
+def test_load_report_counts_the_errors_and_the_duration_of_an_outage(tmp_path):
     with running(tmp_path) as server, load(server) as run:
         time.sleep(1)
         server.process.kill()
@@ -72,7 +72,7 @@ def test_an_outage_is_counted_by_operation_and_kind_and_its_length_is_the_gap(tm
         ([("doubt", "one")], "two", "corrupt"),
     ],
 )
-def test_what_a_key_may_hold_follows_from_what_was_acknowledged(history, read, verdict):
+def test_read_is_classified_by_the_acknowledged_writes_of_its_key(history, read, verdict):
     worker = Worker(0, None)
     for step, digest in history:
         getattr(worker, step)("key", digest)

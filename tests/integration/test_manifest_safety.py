@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A manifest does no silent harm: server text, other spellings of names, and pending restarts."""
+"""Manifest edge cases: Jinja in exported text, equivalent spellings of names, pending restarts."""
 
 from __future__ import annotations
 
@@ -20,7 +20,9 @@ def server(tmp_path_factory):
 
 
 def test_exported_text_is_not_run_as_a_template(run, server, tmp_path):
-    """By the guide's recipe, with text that an ordinary user has written."""
+    """Export and reapply as the guide describes, with a description written by an unprivileged
+    user.
+    """
     text = "for {{ 6 * 7 }} {% x %} {# y #} {\\{"
     run("user", {"name": "writer", "user_secret_key": SECRET, "policies": ["readonly"]})
     key = {
@@ -50,7 +52,7 @@ def test_invalid_choice_is_reported_with_the_object(run):
     assert result["msg"].startswith("bucket abc: value of versioning must be one of")
 
 
-def test_prune_keeps_names_that_the_server_stores_as_clean_paths(run, converge, server):
+def test_prune_keeps_objects_whose_names_the_server_normalizes_as_paths(run, converge, server):
     manifest = {
         "policies": [{"name": "/team-readers", "policy": READ}],
         "users": [{"name": "/app", "secret_key": SECRET, "policies": ["/team-readers"]}],
@@ -72,7 +74,7 @@ def test_two_spellings_of_one_policy_are_rejected(run, other):
     assert "names it 2 times" in run("apply", {"manifest": {"policies": policies}})["msg"]
 
 
-def test_prune_keeps_the_object_that_a_rejected_name_may_mean(run, server):
+def test_prune_keeps_an_object_whose_manifest_entry_has_an_invalid_name(run, server):
     run("user", {"name": "spaced", "user_secret_key": SECRET})
     manifest = {"users": [{"name": "spaced ", "secret_key": SECRET}]}
     result = run("apply", {"manifest": manifest, "prune": ["users"]})
@@ -80,8 +82,10 @@ def test_prune_keeps_the_object_that_a_rejected_name_may_mean(run, server):
     assert server.signs("spaced", SECRET)
 
 
-def test_only_the_notification_waits_for_the_restart_that_loads_its_target(run, converge, server):
-    """First a new target, then another one in its place."""
+def test_only_the_notification_rule_is_deferred_until_a_restart_loads_its_target(
+    run, converge, server
+):
+    """The first pass adds a target, and the second replaces it with another."""
     webhook, gone = Receiver(), []
     for target in ("first", "second"):
         arn = f"arn:minio:sqs::{target}:webhook"

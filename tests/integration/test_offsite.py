@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A second real server: replication to it over an outage and over its loss, and transition to it as a tier."""
+"""Replication to a second real server during outages and after data loss, and tiering to it."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from minio import Minio
 
 @pytest.fixture
 def away(tmp_path):
-    """The other site."""
+    """The server of the remote site."""
     with running(tmp_path / "away") as server:
         yield server
 
@@ -27,7 +27,7 @@ def keys(server, bucket):
 
 
 def prepared(run, server, away):
-    """A bucket whose replication goes to the other site; its name, the same there."""
+    """Create a bucket that replicates to a bucket of the same name on `away`. Return the name."""
     bucket = server.new()
     assert not runner(away)(
         "apply", {"manifest": {"buckets": [{"name": bucket, "versioning": "enabled"}]}}
@@ -62,7 +62,9 @@ def prepared(run, server, away):
     return bucket
 
 
-def test_what_is_written_while_the_other_site_is_down_arrives_when_it_is_back(run, server, away):
+def test_objects_written_during_an_outage_of_the_target_are_replicated_afterwards(
+    run, server, away
+):
     bucket, s3 = prepared(run, server, away), server.boto3()
     s3.put_object(Bucket=bucket, Key="before", Body=b"1")
     assert eventually(lambda: keys(away, bucket) == {"before"})
@@ -88,7 +90,7 @@ def test_what_is_written_while_the_other_site_is_down_arrives_when_it_is_back(ru
     assert eventually(lambda: keys(away, bucket) == keys(server, bucket), 90)
 
 
-def test_what_the_other_site_has_lost_is_sent_again(run, server, away):
+def test_resync_restores_the_objects_that_the_target_has_lost(run, server, away):
     bucket, s3 = prepared(run, server, away), server.boto3()
     assert (
         run("replication_resync", {"buckets": [bucket], "action": "status"})["replication_resync"][
@@ -126,7 +128,7 @@ def test_what_the_other_site_has_lost_is_sent_again(run, server, away):
     assert [entry["bucket"] for entry in told if entry["bucket"] == bucket] == [bucket]
 
 
-def test_a_resync_without_a_replication_is_refused(run, server):
+def test_resync_fails_for_a_bucket_without_replication(run, server):
     bucket = server.new()
     server.boto3().create_bucket(Bucket=bucket)
     for wish, words in (
@@ -137,8 +139,8 @@ def test_a_resync_without_a_replication_is_refused(run, server):
         assert result["failed"] and words in result["msg"], result
 
 
-def test_an_object_that_went_to_the_tier_is_read_from_there(run, server, away):
-    """The tier GLACIER of the seed, on a second real server; the lifecycle is due at once."""
+def test_transitioned_object_is_read_from_the_remote_tier(run, server, away):
+    """The tier is a second real server, and the lifecycle rule transitions objects after 0 days."""
     away.boto3().create_bucket(Bucket="glacier")
     body, bucket = os.urandom(300_000), server.new()
     result = run(

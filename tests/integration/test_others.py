@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What others wrote: understood when it says the same, shown and repaired when it does not."""
+"""Settings made by mc, boto3 or minio-py: equivalent ones are unchanged, and drift is repaired."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def unchanged(run, module, params):
 
 
 @pytest.mark.parametrize(("mc", "access"), [("private", "private"), ("download", "public-read")])
-def test_access_made_by_mc(run, server, mc, access):
+def test_anonymous_access_set_by_mc_is_unchanged(run, server, mc, access):
     name = server.new()
     server.mc("mb", f"s3/{name}")
     server.mc("anonymous", "set", "public", f"s3/{name}")
@@ -47,14 +47,14 @@ def test_access_made_by_mc(run, server, mc, access):
 
 
 @pytest.mark.parametrize(("mc", "access"), [("private", "private"), ("download", "public-read")])
-def test_access_is_what_mc_recognises(run, server, mc, access):
+def test_mc_recognises_the_anonymous_access_set_by_the_module(run, server, mc, access):
     name = server.new()
     run("bucket", {"name": name, "access": access})
     assert server.mc("anonymous", "get", f"s3/{name}")["permission"] == mc
 
 
 @pytest.mark.parametrize("access", ["public-write", "public"])
-def test_nobody_reaches_another_bucket_through_a_public_one(run, server, access):
+def test_anonymous_bulk_delete_in_a_public_bucket_cannot_reach_another_bucket(run, server, access):
     public, other, s3 = server.new(), server.new(), server.boto3()
     run("bucket", {"name": public, "access": access, "versioning": "enabled"})
     run("bucket", {"name": other, "versioning": "enabled"})
@@ -70,7 +70,7 @@ def test_nobody_reaches_another_bucket_through_a_public_one(run, server, access)
         said = anonymous.delete_objects(
             Bucket=public, Delete={"Objects": [{"Key": f"{prefix}/{other}/kept"}]}
         )
-        # By its policy, or because of its name by a server with corrections.
+        # The bucket policy denies the key. A patched server already rejects it as an invalid name.
         assert said["Errors"][0]["Code"] in ("AccessDenied", "XMinioInvalidResourceName")
     assert s3.get_object(Bucket=other, Key="kept")["Body"].read() == b"kept"
     assert "Errors" not in anonymous.delete_objects(
@@ -78,7 +78,7 @@ def test_nobody_reaches_another_bucket_through_a_public_one(run, server, access)
     )
 
 
-def test_a_bucket_made_by_mc(run, server):
+def test_equivalent_bucket_made_by_mc_is_unchanged(run, server):
     name = server.new()
     server.mc("mb", "--with-lock", f"s3/{name}")
     server.mc("quota", "set", f"s3/{name}", "--size", "3GiB")
@@ -122,7 +122,7 @@ def test_a_bucket_made_by_mc(run, server):
     )
 
 
-def test_a_bucket_with_exclusions_made_by_mc(run, server):
+def test_versioning_exclusions_set_by_mc_are_unchanged(run, server):
     name = server.new()
     server.mc("mb", f"s3/{name}")
     server.mc(
@@ -147,7 +147,7 @@ def test_a_bucket_with_exclusions_made_by_mc(run, server):
         (("compliance", "1y"), {"mode": "compliance", "years": 1}),
     ],
 )
-def test_a_default_retention_made_by_mc(run, server, mc, retention):
+def test_default_retention_set_by_mc_is_unchanged(run, server, mc, retention):
     name = server.new()
     server.mc("mb", "--with-lock", f"s3/{name}")
     server.mc("retention", "set", "--default", *mc, f"s3/{name}")
@@ -163,7 +163,7 @@ def test_a_default_retention_made_by_mc(run, server, mc, retention):
         (("sse-kms", KMS_KEY), {"algorithm": "sse-kms", "kms_key_id": KMS_KEY}),
     ],
 )
-def test_a_default_encryption_made_by_mc(run, server, mc, encryption):
+def test_default_encryption_set_by_mc_is_unchanged(run, server, mc, encryption):
     name = server.new()
     server.mc("mb", f"s3/{name}")
     server.mc("encrypt", "set", *mc, f"s3/{name}")
@@ -172,8 +172,8 @@ def test_a_default_encryption_made_by_mc(run, server, mc, encryption):
     unchanged(run, "bucket", {"name": name, "encryption": {}})
 
 
-def test_a_notification_made_by_mc(converge, run, server):
-    """It has no id: it counts as ours when it says the same, and is replaced or foreign when it does not."""
+def test_notification_rule_without_an_id_is_matched_by_its_content(converge, run, server):
+    """mc sets no rule ID. An equal rule counts as the desired one, and any other as unmanaged."""
     name = server.new()
     server.mc("mb", f"s3/{name}")
     server.mc(
@@ -218,7 +218,7 @@ def test_a_notification_made_by_mc(converge, run, server):
     unchanged(run, "bucket", {"name": name, "notification": [], "notification_authoritative": True})
 
 
-def test_a_bucket_made_by_boto3(run, server):
+def test_equivalent_bucket_made_by_boto3_is_unchanged(run, server):
     name, s3 = server.new(), server.boto3()
     s3.create_bucket(Bucket=name, ObjectLockEnabledForBucket=True)
     s3.put_object_lock_configuration(
@@ -339,7 +339,7 @@ def test_a_bucket_made_by_boto3(run, server):
     )
 
 
-def test_a_bucket_made_by_minio_py(run, server):
+def test_equivalent_bucket_made_by_minio_py_is_unchanged(run, server):
     from minio.commonconfig import ENABLED, Filter, Tags
     from minio.lifecycleconfig import Expiration, LifecycleConfig, NoncurrentVersionExpiration, Rule
     from minio.notificationconfig import NotificationConfig, PrefixFilterRule, QueueConfig
@@ -414,7 +414,7 @@ def test_a_bucket_made_by_minio_py(run, server):
     )
 
 
-def test_identities_made_by_mc(run, server, tmp_path):
+def test_equivalent_policy_user_and_service_account_made_by_mc_are_unchanged(run, server, tmp_path):
     policy, user = server.new("policy"), server.new("user")
     (tmp_path / "policy.json").write_text(
         json.dumps(
@@ -477,7 +477,7 @@ def test_identities_made_by_mc(run, server, tmp_path):
     )
 
 
-def test_a_group_and_attachments_made_by_mc(run, server):
+def test_equivalent_group_and_attachments_made_by_mc_are_unchanged(run, server):
     group, users = server.new("group"), [server.new("user"), server.new("user")]
     for user in users:
         server.mc("admin", "user", "add", "s3", user, "some-secret")
@@ -551,8 +551,8 @@ def test_drift_made_by_mc_is_shown_and_repaired(converge, run, server):
     assert (before["policies"], after["policies"]) == ([], ["readonly"])
 
 
-def test_a_rule_of_others_goes_through_a_change_of_ours_unharmed(run, server):
-    """Also one in the older form, with the prefix outside a filter, that the server keeps as it came."""
+def test_unmanaged_lifecycle_rules_are_preserved_when_a_rule_is_added(run, server):
+    """This includes a rule in the legacy format, with Prefix outside Filter."""
     name, s3 = server.new(), server.boto3()
     s3.create_bucket(Bucket=name)
     theirs = [

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Hosts that reach packages only through a proxy: apt asks it, with sources and lists of its own."""
+"""Package installation through an HTTP proxy, with a real apt that has its own sources and state."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from conftest import ROOT
 
 
 class Proxy(ThreadingHTTPServer):
-    """Has nothing, and remembers what it was asked for."""
+    """An HTTP server that records each request's path and responds with 404."""
 
     def __init__(self, address: str) -> None:
         self.asked: list[str] = []
@@ -46,7 +46,7 @@ def proxies() -> Iterator[tuple[Proxy, Proxy]]:
         proxy.server_close()
 
 
-def test_packages_are_fetched_through_the_proxy_and_from_a_mirror_without_it(
+def test_apt_uses_the_proxy_except_for_a_mirror_in_no_proxy(
     tmp_path: Path, proxies: tuple[Proxy, Proxy]
 ) -> None:
     proxy, mirror = proxies
@@ -99,7 +99,7 @@ def test_packages_are_fetched_through_the_proxy_and_from_a_mirror_without_it(
         timeout=120,
         check=False,
     )
-    # The package is nowhere. What counts is who was asked.
+    # The package does not exist, so the play fails. Only the routing of the requests matters.
     assert done.returncode != 0
     assert any(path.startswith("http://packages.example.com/debian/") for path in proxy.asked), (
         done.stdout + done.stderr

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The modules and the role as Ansible runs them: examples, defaults by group, environment, and what is printed."""
+"""The modules and minio_configure under ansible-playbook: examples, defaults and printed output."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ SECRETS = {
 
 
 def play(tmp_path, tasks, server, *options, environment=None, **variables):
-    """Run the tasks on localhost with everything that Ansible can print, and return what it printed."""
+    """Run the tasks on localhost with -vvv and --diff, and return Ansible's output."""
     book = tmp_path / "play.yml"
     defaults = {**server.connection} if environment is None else {}
     book.write_text(
@@ -87,7 +87,7 @@ def play(tmp_path, tasks, server, *options, environment=None, **variables):
 
 @pytest.fixture
 def offsite(second):
-    """The other site of the examples."""
+    """Create the examples' replication target on the second server, and return its variables."""
     from conftest import ACCESS_KEY, SECRET_KEY
 
     second.boto3().create_bucket(Bucket="oracle1-backups")
@@ -102,7 +102,7 @@ def offsite(second):
 
 
 @pytest.mark.nightly
-def test_the_examples_run_and_show_no_secret(server, offsite, tmp_path):
+def test_module_examples_run_and_print_no_secret(server, offsite, tmp_path):
     tasks = []
     for name in MODULES:
         entry = importlib.import_module(f"ansible_collections.oracle1.minio.plugins.modules.{name}")
@@ -124,7 +124,7 @@ def test_the_examples_run_and_show_no_secret(server, offsite, tmp_path):
         derive.secret(MASTER, "oracle1", "user:edge"),
         derive.secret(MASTER, "oracle1", "service_account:edge-device-1"),
     ):
-        # module_defaults and vars are the caller's own text; nothing else may carry a secret.
+        # The secrets are only in the play's module_defaults and vars. The output must have none.
         assert secret not in output
     assert server.signs(
         "edge-device-1", derive.secret(MASTER, "oracle1", "service_account:edge-device-1")
@@ -132,7 +132,7 @@ def test_the_examples_run_and_show_no_secret(server, offsite, tmp_path):
     assert (tmp_path / "token").read_text().strip() not in output
 
 
-def test_the_connection_comes_from_the_environment(server, tmp_path):
+def test_connection_options_are_read_from_environment_variables(server, tmp_path):
     names = {"endpoint": "ENDPOINT", "access_key": "ACCESS_KEY", "secret_key": "SECRET_KEY"}
     environment = {
         f"ORACLE1_MINIO_{variable}": server.connection[name] for name, variable in names.items()
@@ -141,8 +141,10 @@ def test_the_connection_comes_from_the_environment(server, tmp_path):
     assert "drives_online: 4" in output or '"drives_online": 4' in output
 
 
-def test_tasks_that_were_written_for_release_0_1_0_run(server, tmp_path):
-    """Its names of modules and options, and a secret that it left on the controller."""
+def test_tasks_written_for_release_0_1_0_still_run(server, tmp_path):
+    """They use the old module and option names, and a secret file that 0.1.0 left on the
+    controller.
+    """
     name, secrets = server.new("former"), tmp_path / "secrets"
     secrets.mkdir()
     (secrets / f"user-{name}").write_text("a-secret-of-release-0-1-0\n")
@@ -163,7 +165,9 @@ def test_tasks_that_were_written_for_release_0_1_0_run(server, tmp_path):
 
 
 @pytest.mark.parametrize("reachable", [True, pytest.param(False, marks=pytest.mark.nightly)])
-def test_the_role_in_check_mode_and_for_real(server, tmp_path, reachable):
+def test_configure_playbook_needs_a_reachable_cluster_except_in_check_mode(
+    server, tmp_path, reachable
+):
     from conftest import free_port
 
     port = server.wire.port if reachable else free_port()
@@ -190,7 +194,7 @@ def test_the_role_in_check_mode_and_for_real(server, tmp_path, reachable):
                 "minio_server_root_user": server.connection["access_key"],
                 "minio_server_root_password": server.connection["secret_key"],
                 "minio_master_secret": MASTER,
-                # Three parts, in two variables and a file.
+                # The manifest is merged from a file and two variables.
                 "minio_configure_manifest_file": "{{ inventory_dir }}/../more.yml",
                 "minio_configure_manifest": {"buckets": [{"name": name, "versioning": "enabled"}]},
                 "minio_configure_manifest_people": {
@@ -232,7 +236,7 @@ def test_the_role_in_check_mode_and_for_real(server, tmp_path, reachable):
         assert "changed=0" in configure().stdout
 
 
-def test_a_misspelt_key_in_the_manifest_fails_before_anything_is_sent(server, tmp_path):
+def test_misspelt_manifest_key_fails_before_any_request(server, tmp_path):
     book = tmp_path / "role.yml"
     book.write_text(
         yaml.safe_dump(
@@ -278,8 +282,8 @@ def test_a_misspelt_key_in_the_manifest_fails_before_anything_is_sent(server, tm
     assert len(server.wire.requests) == before
 
 
-def test_apply_shows_under_v_how_far_it_is(server, tmp_path):
-    """A line at the start, before the task's own result; test_bulk.py looks at those that follow."""
+def test_apply_prints_its_progress_in_verbose_mode(server, tmp_path):
+    """The first progress line precedes the task's result. test_bulk.py covers the later lines."""
     number = server.new("progress")
     manifest = {
         "buckets": [
@@ -292,7 +296,9 @@ def test_apply_shows_under_v_how_far_it_is(server, tmp_path):
     assert line and line.start() < output.index("changed: [localhost]")
 
 
-def test_a_new_master_secret_reaches_accounts_that_exist(server, tmp_path):
+def test_new_master_secret_updates_existing_accounts_only_with_minio_secret_update(
+    server, tmp_path
+):
     task = {
         "oracle1.minio.apply": {
             "derive_secrets": True,

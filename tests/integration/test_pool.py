@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decommission and rebalance of real pools, two of four drives each in one server."""
+"""Decommission and rebalance on a real server with two pools of four drives."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ KEYS = 250
 
 @pytest.fixture
 def many(tmp_path):
-    """A server with two pools and so many objects that a decommission takes a moment."""
+    """A server with two pools, and enough objects that a decommission does not finish at once."""
     with running(tmp_path / "pools", pools=("d", "e")) as server:
         server.mc("mb", "s3/many")
         server.mc("version", "enable", "s3/many")
@@ -32,7 +32,7 @@ def many(tmp_path):
 
 
 def versions(server):
-    """Every version and delete marker; an ETag is the checksum of the content."""
+    """Return all versions and delete markers. The ETag stands for the content."""
     found = set()
     for page in server.boto3().get_paginator("list_object_versions").paginate(Bucket="many"):
         for version in page.get("Versions", []) + page.get("DeleteMarkers", []):
@@ -43,7 +43,7 @@ def versions(server):
 
 
 def contents(server, directory):
-    """What a client reads, by key."""
+    """Download the bucket, and return the content of each key."""
     server.mc("mirror", "s3/many", str(directory))
     return {path.name: path.read_text() for path in directory.iterdir()}
 
@@ -58,7 +58,7 @@ def objects_in(server, pool):
 
 
 @pytest.mark.nightly
-def test_a_decommission_moves_every_version_and_is_done_once(many, tmp_path):
+def test_decommission_moves_every_version_and_is_idempotent(many, tmp_path):
     run, before, name = runner(many), versions(many), f"{many.directory}/d{{1...4}}"
     listed = run("pool", {})
     assert [pool["name"] for pool in listed["pool"]["pools"]] == [
@@ -90,7 +90,7 @@ def test_a_decommission_moves_every_version_and_is_done_once(many, tmp_path):
 
 
 @pytest.mark.nightly
-def test_a_decommission_is_cancelled(many):
+def test_running_decommission_can_be_cancelled(many):
     run, start, cancel = (
         runner(many),
         {"action": "decommission", "pool": "0"},
@@ -116,19 +116,19 @@ def test_a_decommission_is_cancelled(many):
     assert left > 0
     for number in range(20):
         many.boto3().put_object(Bucket="many", Key=f"later{number}", Body=b"x")
-    # As the documentation says: it takes no new objects.
+    # As documented, the pool accepts no new objects even after the cancellation.
     assert objects_in(many, "d") == left
 
 
 def free(server, pool):
-    """Free bytes of a pool's first drive as the server tells them, a moment late."""
+    """Return the free bytes of a pool's first drive. The server reports them with a delay."""
     drives = server.mc("admin", "info", "s3")["info"]["servers"][0]["drives"]
     return next(drive["availspace"] for drive in drives if drive["path"].endswith(f"{pool}1"))
 
 
 @pytest.fixture
 def uneven(tmp_path, monkeypatch):
-    """A server whose pools have small file systems of their own; those of the first are half full."""
+    """A server with a small tmpfs for each drive. The drives of the first pool are half full."""
     script, drives = (
         tmp_path / "minio",
         [tmp_path / f"data/{pool}{number}" for pool in "de" for number in range(1, 5)],
@@ -142,11 +142,11 @@ def uneven(tmp_path, monkeypatch):
     with running(tmp_path / "data", pools=("d", "e")) as server:
         s3 = server.boto3()
         s3.create_bucket(Bucket="many")
-        # So many that moving some takes seconds: a test stops it on its way.
+        # Enough objects for a rebalance to take seconds, so that a test can stop it midway.
         for number in range(800):
             s3.put_object(Bucket="many", Key=f"key{number}", Body=os.urandom(30 * 2**10))
         for number in range(1, 5):
-            # Seen through the server's own mounts.
+            # Write through /proc, because the mounts exist only in the server's namespace.
             ballast = Path(f"/proc/{server.process.pid}/root{server.directory}/d{number}/ballast")
             ballast.write_bytes(bytes(10 * 2**20))
         while abs(free(server, "d") - free(server, "e")) < 2**20:
@@ -196,8 +196,8 @@ def test_a_rebalance_can_be_stopped(uneven):
 
 
 @pytest.mark.nightly
-def test_a_pool_that_was_removed_since_the_last_rebalance_hides_it_and_nothing_else(tmp_path):
-    """The server counts the pools of the last rebalance with those of now, and breaks down over one more."""
+def test_pool_module_works_after_a_pool_of_the_last_rebalance_was_removed(tmp_path):
+    """MinIO's rebalance status fails if the last rebalance had more pools than exist now."""
     with running(tmp_path, pools=("d", "e", "f")) as server:
         server.mc("admin", "rebalance", "start", "s3")
         run, deadline = runner(server), time.monotonic() + 30
@@ -213,7 +213,7 @@ def test_a_pool_that_was_removed_since_the_last_rebalance_hides_it_and_nothing_e
     with running(tmp_path, pools=("d", "e")) as server:
         told = server.mc("admin", "rebalance", "status", "s3", check=False)
         assert told["status"] == "error", (
-            "the server counts right now: _pool.look need not mind it any more"
+            "MinIO has fixed the rebalance status; the pool module's workaround can be removed"
         )
         seen = runner(server)("pool", {})
         assert (
@@ -221,7 +221,7 @@ def test_a_pool_that_was_removed_since_the_last_rebalance_hides_it_and_nothing_e
         )
 
 
-def test_one_pool_only(run):
+def test_single_pool_cannot_be_decommissioned_or_rebalanced(run):
     listed = run("pool", {}, check=True)
     assert [pool["index"] for pool in listed["pool"]["pools"]] == [0] and listed["pool"][
         "rebalance"

@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a decommission damages at a real server, and that all of it is found and prevented before. Two pools of four drives in one server.
+"""Data that a decommission would damage is detected and protected beforehand.
 
-The build without patches has all these faults; test_integrity_listings.py decommissions the default build.
+These tests use the unpatched build, which has all of these bugs, with two pools of four drives.
+test_integrity_listings.py covers a decommission on the default build.
 """
 
 from __future__ import annotations
@@ -25,7 +26,7 @@ pytestmark = pytest.mark.nightly
 KEYS = [f"key {number}+é" for number in range(40)] + [
     f"directory {number}/" for number in range(10)
 ]
-# A nested pair is damaged when both parts lie in the pool that goes: one in four.
+# Nested keys (a and a/b) are damaged only if both are in the leaving pool: one pair in four.
 NESTED, HIDDEN, POLICIES, BUCKETS = range(40), range(24), range(8), range(8)
 LEAVING = "d"
 
@@ -58,7 +59,7 @@ def decommission(server, again=False):
 
 
 def written(server):
-    """Everything that is replaced lies in either pool, or in both."""
+    """Write and overwrite objects and settings, so that their copies spread over both pools."""
     s3 = server.boto3()
     s3.create_bucket(Bucket="plain")
     for generation in (b"1", b"2", b"3"):
@@ -110,7 +111,7 @@ def content(s3, bucket, key):
 
 
 def tagged(s3, number):
-    """The tag of a bucket; the server may bring back a state in which it had none."""
+    """Return a bucket's tag, or None if the server has reverted to the untagged state."""
     try:
         return s3.get_bucket_tagging(Bucket=f"tagged{number}")["TagSet"][0]["Value"]
     except ClientError as error:
@@ -119,9 +120,9 @@ def tagged(s3, number):
 
 
 def damage(server, s3):
-    """What clients find other than they left it, by kind; the server has read its settings again."""
+    """Restart the server to reload its settings, and return the kinds of damage that clients see."""
     server.restart()
-    # What lies below the name of another object is in no list of the server's.
+    # Read each key directly: listings omit objects nested under another object's name.
     keys = KEYS + [f"nested{number}{below}" for number in NESTED for below in ("", "/below/it")]
     held = {key: content(s3, "plain", key) for key in keys}
     lost = [key for key in keys if held[key] is None]
@@ -155,20 +156,20 @@ def server(tmp_path):
         yield started
 
 
-def test_the_server_damages_what_is_not_prevented(server):
-    """The reason for all of this."""
+def test_unprepared_decommission_damages_objects_and_settings(server):
+    """This reproduces the damage that the checks before a decommission must prevent."""
     s3 = written(server)
     decommission(server)
     assert damage(server, s3) == {"old", "lost", "back", "settings"}
 
 
-def test_what_the_server_would_damage_is_found_and_prevented(server):
+def test_data_at_risk_is_detected_and_survives_a_prepared_decommission(server):
     s3 = written(server)
     s3.create_multipart_upload(Bucket="plain", Key="an upload")
     before = moving(server)
     assert len(before["problems"]) == 4 and before["settings"] and before["due"]
     assert survey(server)["uploads"] + survey(server, "e")["uploads"] == 1
-    # What is older in one pool is newer in the other.
+    # A key's outdated copy is in only one of the pools.
     kinds = {name: set(survey(server, name)["superseded"]["names"]) for name in "de"}
     assert kinds["d"] and kinds["e"] and not kinds["d"] & kinds["e"]
 
@@ -197,7 +198,7 @@ def test_what_the_server_would_damage_is_found_and_prevented(server):
     assert damage(server, s3) == set()
 
 
-def test_an_upload_that_chose_the_pool_before_is_found_there_and_moved(server):
+def test_upload_that_lands_in_the_decommissioned_pool_is_detected_and_moved(server):
     s3 = server.boto3()
     s3.create_bucket(Bucket="plain")
     late = {}
@@ -213,7 +214,7 @@ def test_an_upload_that_chose_the_pool_before_is_found_there_and_moved(server):
         connection.putrequest("PUT", f"{address.path}?{address.query}")
         connection.putheader("Content-Length", str(2**20))
         connection.endheaders(b"x" * 2**19)
-    # The server chooses an upload's pool first, then it opens the upload's files.
+    # The server chooses an upload's pool before it creates the temporary files.
     begun = [server.directory / f"{name}1" / ".minio.sys/tmp" for name in "de"]
     assert eventually(
         lambda: sum(len(list(folder.rglob("part.1"))) for folder in begun) == len(late)
@@ -225,10 +226,11 @@ def test_an_upload_that_chose_the_pool_before_is_found_there_and_moved(server):
         assert connection.getresponse().status == 200
     there = pool_content.left({LEAVING: survey(server)}, [LEAVING])
     assert there["left"] and "plain/late" in there["text"], (
-        "by a chance of 1 in 4,096 all went to the other pool"
+        "no upload went to the decommissioned pool (by chance in 1 of 4,096 runs)"
     )
 
-    # Only here, where one node has both pools, the server cannot make its folders again: its drives disagree on whether they exist.
+    # Restart, which is needed only because one node has both pools. Its drives disagree on whether
+    # the server's directories exist, so it cannot recreate them.
     server.restart()
     decommission(server, again=True)
     assert not pool_content.left({LEAVING: survey(server)}, [LEAVING])["left"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whatever bucket somebody wishes for, and whatever it was before: predicted, made, made once, and what boto3 sees."""
+"""Random sequences of bucket settings: each is idempotent, predicted, and visible to boto3."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from hypothesis import strategies as some
 LETTERS = some.characters(
     codec="utf-8", exclude_categories=("Cs", "Cc"), exclude_characters="\ufffe\uffff"
 )
-# In keys of objects: anything that XML can carry.
+# Object keys may contain any character that XML can represent.
 TEXTS = some.text(
     some.one_of(some.sampled_from("\t\n\r <>&\"'/"), LETTERS), min_size=1, max_size=12
 )
@@ -87,7 +87,7 @@ FACETS = {
     "access": some.sampled_from(("private", "public-read", "public-write", "public")),
 }
 EXCLUSIONS = some.lists(TEXTS, max_size=3, unique=True)
-# A locked bucket, and one that is not: each has facets that the other cannot have.
+# Buckets with and without object lock each allow settings that the other kind rejects.
 LOCKED = optional(**FACETS, default_retention=RETENTION, versioning=some.just("enabled"))
 UNLOCKED = some.one_of(
     optional(**FACETS),
@@ -104,7 +104,7 @@ HISTORIES = some.one_of(
 
 
 def expected(before, wish):
-    """What boto3 should see, from what it saw: the meaning of a wish, told once more and differently."""
+    """Return the state that boto3 should see after a task: an independent model of the module."""
     after = dict(before)
     if "versioning" in wish:
         after["versioning"] = wish["versioning"]
@@ -124,7 +124,7 @@ def expected(before, wish):
 
 
 def brief(rule):
-    """Of a rule, what both ways of writing it have: days and dates, events, and the prefix."""
+    """Reduce a rule to the fields that the module's format and the S3 format have in common."""
     found = {
         name: rule[name]
         for name in (
@@ -145,7 +145,7 @@ def brief(rule):
 
 
 def seen(s3, bucket):
-    """The bucket as boto3 sees it, in the words of the options."""
+    """Read the bucket with boto3, and return it in the format of the module's options."""
 
     def ask(name, nothing):
         try:
@@ -222,7 +222,7 @@ def expiry(rule):
     return brief({name: value for name, value in found.items() if value})
 
 
-# Without the search for a smaller case, which would take minutes: what failed is short enough to read.
+# No shrinking: it would take minutes, and a failing example is short enough to read.
 @settings(
     max_examples=40,
     deadline=None,
@@ -230,7 +230,7 @@ def expiry(rule):
     suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
 )
 @given(HISTORIES)
-def test_any_history_of_a_bucket(converge, server, history):
+def test_random_sequence_of_bucket_settings_matches_the_model(converge, server, history):
     made, wishes = history
     name, s3 = server.new("any"), server.boto3()
     converge("bucket", {"name": name, **made})

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the manifest does not hold goes, when its kind is named; what something else needs stays, and so does who runs this."""
+"""prune removes unlisted objects of the given kinds, except dependencies and the calling account."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def server(tmp_path_factory):
 
 @pytest.fixture(autouse=True)
 def empty(run):
-    """Every test begins with a server that has nothing."""
+    """Empty the server before each test."""
     done = run(
         "apply",
         {
@@ -99,9 +99,7 @@ MANIFEST = {
 }
 
 
-def test_only_the_kinds_that_are_named_are_pruned_and_nothing_that_another_kind_needs(
-    converge, run
-):
+def test_prune_removes_only_the_given_kinds_and_keeps_dependencies(converge, run):
     run("apply", {"manifest": STRANGERS})
     result = converge("apply", {"manifest": MANIFEST, "prune": ["policies", "users"]})
     assert removed(result) == {"policy stray", "user stray"}
@@ -124,13 +122,15 @@ def test_only_the_kinds_that_are_named_are_pruned_and_nothing_that_another_kind_
     }
 
 
-def test_what_is_named_stays_with_its_policies(converge, run):
+def test_user_in_prune_keep_stays_with_its_policies(converge, run):
     run("apply", {"manifest": STRANGERS})
     wish = {"manifest": MANIFEST, "prune": ["policies", "users"], "prune_keep": ["stray"]}
     assert removed(converge("apply", wish)) == set()
 
 
-def test_all_kinds_together_leave_what_the_manifest_holds_and_needs(converge, run, server):
+def test_pruning_all_identity_kinds_keeps_the_manifests_objects_and_dependencies(
+    converge, run, server
+):
     run("apply", {"manifest": STRANGERS})
     manifest = {
         **MANIFEST,
@@ -154,13 +154,11 @@ def test_all_kinds_together_leave_what_the_manifest_holds_and_needs(converge, ru
         "user member": "group team needs it",
         "policy of-manifest": "user ours needs it",
     }
-    assert "readwrite" in server.text("admin", "policy", "ls", "s3"), (
-        "what every server brings stays"
-    )
+    assert "readwrite" in server.text("admin", "policy", "ls", "s3"), "a built-in policy was pruned"
     assert there(run)["buckets"] == ["somebody-elses"]
 
 
-def test_what_the_manifest_detaches_in_the_same_run_is_needed_no_more(converge, run):
+def test_policy_detached_in_the_same_run_is_pruned(converge, run):
     run(
         "apply",
         {
@@ -178,8 +176,8 @@ def test_what_the_manifest_detaches_in_the_same_run_is_needed_no_more(converge, 
 
 
 @pytest.mark.parametrize("by", ["user", "service_account"])
-def test_who_runs_it_stays_and_keeps_its_rights(run, server, by):
-    """A user whose rights come from a group, or its service account, prunes everything that nobody lists."""
+def test_prune_keeps_the_calling_account_and_its_permissions(run, server, by):
+    """The caller is a user with permissions from a group, or a service account of that user."""
     run(
         "apply",
         {
@@ -219,7 +217,7 @@ def test_who_runs_it_stays_and_keeps_its_rights(run, server, by):
         assert not expected or predicted["results"] == result["results"]
 
 
-def test_a_bucket_with_objects_goes_only_when_that_is_said(converge, run, server):
+def test_non_empty_bucket_is_pruned_only_with_prune_force(converge, run, server):
     run(
         "apply",
         {
@@ -254,7 +252,7 @@ def test_a_bucket_with_objects_goes_only_when_that_is_said(converge, run, server
     assert there(run) == {"buckets": ["ours"]}
 
 
-def test_a_tier_stays_as_long_as_a_rule_moves_objects_there(converge, run, server, second):
+def test_tier_is_not_pruned_while_a_lifecycle_rule_uses_it(converge, run, server, second):
     second.mc("mb", "--ignore-existing", "s3/pruned")
     tiers = [
         {
@@ -279,7 +277,7 @@ def test_a_tier_stays_as_long_as_a_rule_moves_objects_there(converge, run, serve
     assert removed(result) == {"tier USED", "bucket user-of-it"} and kept(result) == {}
 
 
-def test_where_everything_cannot_be_read_at_once_each_is_read_by_itself(converge, run):
+def test_prune_works_with_single_reads(converge, run):
     run("apply", {"manifest": STRANGERS})
     result = converge(
         "apply", {"manifest": MANIFEST, "prune": ["policies", "users"], "observe": "single"}
@@ -290,7 +288,7 @@ def test_where_everything_cannot_be_read_at_once_each_is_read_by_itself(converge
     )
 
 
-def test_an_empty_list_is_taken_for_a_mistake(run, server):
+def test_pruning_a_kind_without_entries_requires_prune_empty(run, server):
     run("user", {"name": "somebody", "user_secret_key": SECRET})
     for manifest in ({}, {"users": []}, {"users": [{"name": "somebody", "state": "absent"}]}):
         before = len(server.wire.requests)
@@ -317,9 +315,7 @@ def test_an_empty_list_is_taken_for_a_mistake(run, server):
 
 
 @pytest.mark.nightly
-def test_in_a_directory_attachments_are_pruned_and_the_policies_that_are_attached_stay(
-    directory, tmp_path
-):
+def test_ldap_attachments_are_pruned_and_attached_policies_are_kept(directory, tmp_path):
     with running(tmp_path / "directory") as server:
 
         def call(name, params, check=False):

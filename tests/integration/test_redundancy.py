@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What rolling restarts and playbooks do about pending repairs, on real servers."""
+"""How rolling restarts and playbooks handle pending repairs, on real servers."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def order(nodes: Nodes, node: int, waiting: tuple[str, ...] = ()) -> restart.Ord
 
 
 def miss(nodes: Nodes, node: int, bucket: str) -> list[str]:
-    """Stop a node, and write what it misses."""
+    """Stop a node, write objects while it is down, and return their paths."""
     nodes.stop(node)
     paths = [f"{bucket}/without-{node}/{number}" for number in range(30)]
     for path in paths:
@@ -40,8 +40,10 @@ def on_drive(nodes: Nodes, node: int, paths: list[str]) -> bool:
     return all((nodes.file(node, path) / "xl.meta").exists() for path in paths)
 
 
-def test_rolling_restart_waits_for_the_journals_instead_of_healing(tmp_path, monkeypatch):
-    monkeypatch.setattr(readiness, "heal", lambda *_: pytest.fail("everything was healed"))
+def test_rolling_restart_waits_for_the_repair_journals_instead_of_a_full_heal(
+    tmp_path, monkeypatch
+):
+    monkeypatch.setattr(readiness, "heal", lambda *_: pytest.fail("a full heal was started"))
     with Nodes(tmp_path) as nodes:
         bucket = nodes.bucket()
         readiness.await_repairs(order(nodes, 1), 120)
@@ -108,7 +110,7 @@ def play(server, playbook: str, *arguments: str) -> subprocess.CompletedProcess[
 
 @pytest.mark.nightly
 @pytest.mark.parametrize("patched", [True, False], ids=["patched", "unpatched"])
-def test_heal_playbook_repairs_what_it_can_and_names_the_rest(tmp_path, patched):
+def test_heal_playbook_repairs_objects_and_reports_those_it_cannot_check(tmp_path, patched):
     executable = "" if patched else binary("MINIO_UNPATCHED_BINARY", "minio", [])
     with running(tmp_path, executable=executable) as server:
         s3 = server.boto3()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Replication to a second server: rules together with their targets, from every state to every other."""
+"""Bucket replication to a second server: every transition between states of rules and targets."""
 
 from __future__ import annotations
 
@@ -28,7 +28,10 @@ def state(*rules, **options):
 
 
 def to(bucket, host="127.0.0.1", **attributes):
-    """A target on the second server, whose address is filled in later. A second name of the host makes a second endpoint."""
+    """Return a replication target on the second server. The fixture `located` fills in PORT.
+
+    Another host name for the same server counts as a different endpoint.
+    """
     return {
         "endpoint": f"http://{host}:PORT",
         "bucket": bucket,
@@ -38,7 +41,7 @@ def to(bucket, host="127.0.0.1", **attributes):
     }
 
 
-# Every ordered pair of them is a test. The buckets "one" and "two" are on the second server.
+# Every ordered pair of states is tested. The buckets "one" and "two" are on the second server.
 STATES = [
     state(replication_authoritative=True),
     state({**RULE, "target": to("one")}, replication_authoritative=True),
@@ -89,12 +92,12 @@ def backups(second):
 
 @pytest.fixture
 def located(second):
-    """A wish with the second server's address in it."""
+    """Return a function that replaces PORT in module options with the second server's port."""
     return lambda wish: json.loads(json.dumps(wish).replace("PORT", str(second.port)))
 
 
 def targets(server, bucket):
-    """The buckets that the admin API lists as targets, with the hosts of their endpoints."""
+    """Return the (host, bucket) of each replication target that the admin API lists."""
     admin = MinioAdmin(
         endpoint=f"127.0.0.1:{server.port}",
         credentials=StaticProvider(ACCESS_KEY, SECRET_KEY),
@@ -128,7 +131,7 @@ def arrives(second, bucket, key, body):
 
 
 @pytest.mark.parametrize(("first", "second_state"), pairs(STATES))
-def test_a_change_is_predicted_made_and_made_once(
+def test_replication_change_is_idempotent_and_predicted_by_check_mode(
     converge, run, server, located, first, second_state
 ):
     name = server.new("replicated")
@@ -140,12 +143,16 @@ def test_a_change_is_predicted_made_and_made_once(
         (rule["target"]["endpoint"].split("/")[2].partition(":")[0], rule["target"]["bucket"])
         for rule in result["bucket"]["replication"]
     }
-    assert targets(server, name) == sorted(used), "a target is left that no rule uses"
+    assert targets(server, name) == sorted(used), (
+        "the server's targets differ from those that the rules use"
+    )
 
 
 @pytest.mark.parametrize("number", range(len(STATES)))
-def test_what_is_returned_is_a_wish_for_the_same(run, server, located, number):
-    """It carries no credential, and needs none: an export can be applied."""
+def test_returned_replication_can_be_passed_back_as_options_without_a_change(
+    run, server, located, number
+):
+    """The result has no secret key, and an existing target needs none, so an export can be applied."""
     wish = {"name": server.new("replicated"), **located(STATES[number])}
     run("bucket", wish)
     there = run("bucket", wish, check=True)["bucket"]
@@ -153,7 +160,7 @@ def test_what_is_returned_is_a_wish_for_the_same(run, server, located, number):
     assert result["changed"] is False and result["bucket"] == there
 
 
-def test_an_object_and_its_deletion_arrive(converge, server, second, located):
+def test_object_and_its_delete_marker_are_replicated(converge, server, second, located):
     name = server.new("replicated")
     result = converge("bucket", located({"name": name, **STATES[1]}))
     assert result["diff"]["after"]["replication"][0]["target"]["secret_key"] == SENT
@@ -171,7 +178,7 @@ def test_an_object_and_its_deletion_arrive(converge, server, second, located):
     assert markers
 
 
-def test_the_account_that_the_guide_makes_may_replicate(converge, server, second):
+def test_account_from_the_backup_guide_can_replicate(converge, server, second):
     guide = (ROOT / "docs/backup.md").read_text().partition("## Replicate to another site")[2]
     there, here = (
         next(iter(yaml.safe_load(block).values()))
@@ -187,7 +194,7 @@ def test_the_account_that_the_guide_makes_may_replicate(converge, server, second
     assert arrives(second, "oracle1-backups", "a", b"hello")
 
 
-def test_a_rule_made_by_mc_is_understood(run, server, second, located):
+def test_equivalent_replication_rules_made_by_mc_are_unchanged(run, server, second, located):
     name = server.new("replicated")
     server.mc("mb", "--with-versioning", f"s3/{name}")
     url = second.direct.replace("://", f"://{ACCESS_KEY}:{SECRET_KEY}@")
@@ -268,7 +275,7 @@ def test_a_rule_made_by_mc_is_understood(run, server, second, located):
         assert result["changed"] is False, result
 
 
-def test_mc_understands_a_rule_of_ours(run, server, located):
+def test_mc_can_read_and_update_a_rule_made_by_the_module(run, server, located):
     name = server.new("replicated")
     run("bucket", located({"name": name, **STATES[1]}))
     rule = server.mc("replicate", "ls", f"s3/{name}")["rule"]
@@ -281,8 +288,8 @@ def test_mc_understands_a_rule_of_ours(run, server, located):
     )
 
 
-def test_a_rule_in_the_older_form_is_understood_and_changed(converge, run, server, located):
-    """It has its target in the role of the whole configuration."""
+def test_rule_in_the_legacy_format_is_recognised_and_converted(converge, run, server, located):
+    """The legacy format has the target's ARN in the configuration's Role element."""
     name, s3 = server.new("replicated"), server.boto3()
     run("bucket", located({"name": name, **STATES[1]}))
     rule = s3.get_bucket_replication(Bucket=name)["ReplicationConfiguration"]["Rules"][0]
@@ -293,7 +300,7 @@ def test_a_rule_in_the_older_form_is_understood_and_changed(converge, run, serve
             "Rules": [{**rule, "Destination": {"Bucket": "arn:aws:s3:::one"}}],
         },
     )
-    # boto3 cannot say that deletions are replicated.
+    # boto3 cannot express MinIO's DeleteReplication element.
     older = {**RULE, "deletes": False, "target": to("one")}
     assert run("bucket", located({"name": name, "replication": [older]}))["changed"] is False
     converge(
@@ -312,7 +319,7 @@ def test_a_rule_in_the_older_form_is_understood_and_changed(converge, run, serve
     assert (now["Role"], now["Rules"][1]["Destination"]) == ("", rule["Destination"])
 
 
-def test_a_foreign_rule_survives_and_shows_what_becomes_of_the_target_they_share(
+def test_unmanaged_rule_is_kept_and_shows_changes_to_its_shared_target(
     converge, run, server, second, located
 ):
     name, s3 = server.new("replicated"), server.boto3()
@@ -356,7 +363,7 @@ def test_a_foreign_rule_survives_and_shows_what_becomes_of_the_target_they_share
     assert [rule["target"]["bucket"] for rule in result["bucket"]["replication"]] == ["two"]
 
 
-def test_a_target_that_no_rule_used_before_is_left_alone(converge, run, server, located):
+def test_target_that_was_already_unused_is_kept(converge, run, server, located):
     name = server.new("replicated")
     run("bucket", located({"name": name, **STATES[4]}))
     arns = {
@@ -382,7 +389,7 @@ def test_a_target_that_no_rule_used_before_is_left_alone(converge, run, server, 
         ),
     )
     assert targets(server, name) == [("127.0.0.1", "two"), ("localhost", "one")]
-    # It is there, so a rule that goes to it needs no credential.
+    # The target exists, so a new rule for it needs no credentials.
     known = to("one", "localhost")
     del known["secret_key"], known["access_key"]
     converge(
@@ -398,7 +405,7 @@ def test_a_target_that_no_rule_used_before_is_left_alone(converge, run, server, 
     assert now["more"] == arns["offsite"]
 
 
-def test_a_credential_is_sent_when_it_must_be_and_when_it_is_wished(
+def test_target_secret_is_sent_for_a_new_access_key_or_with_update_secret_always(
     converge, run, server, second, located
 ):
     name = server.new("replicated")
@@ -421,7 +428,7 @@ def test_a_credential_is_sent_when_it_must_be_and_when_it_is_wished(
 
     converge("bucket", wish("replica-1", "first-secret-of-it"))
     second.mc("admin", "user", "add", "s3", "replica-1", "second-secret-of-it")
-    # A secret cannot be compared, so another one alone is no change.
+    # The server never returns the secret key, so a new secret key alone is not a change.
     assert run("bucket", wish("replica-1", "second-secret-of-it"))["changed"] is False
     always = wish("replica-1", "second-secret-of-it", update_secret="always")
     for _run in range(2):
@@ -444,7 +451,7 @@ def test_a_credential_is_sent_when_it_must_be_and_when_it_is_wished(
     ] == ["replica-1", "replica-2"]
 
 
-def test_the_manifest_takes_it_too(converge, server, located):
+def test_replication_rules_work_in_a_manifest(converge, server, located):
     name = server.new("replicated")
     wish = {"manifest": {"buckets": [located({"name": name, **STATES[1]})]}}
     made = converge("apply", wish)
@@ -501,7 +508,9 @@ REFUSED = [
 @pytest.mark.parametrize(
     ("wish", "words"), REFUSED, ids=lambda value: value if isinstance(value, str) else None
 )
-def test_what_cannot_work_is_refused_before_anything_is_sent(run, server, located, wish, words):
+def test_invalid_replication_options_are_rejected_before_any_write(
+    run, server, located, wish, words
+):
     name = server.new("refused")
     for check in (True, False):
         result = run("bucket", {"name": name, **located(wish)}, check=check)
@@ -512,7 +521,9 @@ def test_what_cannot_work_is_refused_before_anything_is_sent(run, server, locate
     assert not any(name.encode() in path for _method, path in server.wire.writes)
 
 
-def test_versioning_stays_while_there_are_rules(converge, run, server, located):
+def test_versioning_cannot_be_suspended_while_replication_rules_exist(
+    converge, run, server, located
+):
     name = server.new("replicated")
     run("bucket", located({"name": name, **STATES[1]}))
     for check in (True, False):
@@ -532,7 +543,9 @@ def test_versioning_stays_while_there_are_rules(converge, run, server, located):
     )
 
 
-def test_a_bucket_under_replication_is_not_removed_by_force(converge, run, server, located):
+def test_force_does_not_remove_a_non_empty_bucket_with_replication_rules(
+    converge, run, server, located
+):
     name = server.new("replicated")
     run("bucket", located({"name": name, **STATES[1]}))
     server.boto3().put_object(Bucket=name, Key="a", Body=b"1")
@@ -543,7 +556,9 @@ def test_a_bucket_under_replication_is_not_removed_by_force(converge, run, serve
     converge("bucket", {"name": name, "state": "absent", "force": True})
 
 
-def test_nothing_of_it_is_left_when_the_bucket_is_removed(converge, run, server, located):
+def test_removing_a_bucket_removes_its_replication_rules_and_targets(
+    converge, run, server, located
+):
     name = server.new("replicated")
     run("bucket", located({"name": name, **STATES[1]}))
     converge("bucket", {"name": name, "state": "absent"})
@@ -575,7 +590,7 @@ def test_rejected_target_leaves_the_replication_untouched(run, server, located, 
 def test_replication_is_restored_when_the_new_rules_are_rejected(
     run, server, second, located, restorable
 ):
-    """The server checks the target's object lock only with the rules."""
+    """MinIO checks the target's object lock only when the rules are written, after the target."""
     name = server.new("locked")
     second.boto3().create_bucket(Bucket=name, ObjectLockEnabledForBucket=True)
     working = located({"name": name, "object_lock": True, **state({**RULE, "target": to(name)})})
@@ -592,7 +607,7 @@ def test_replication_is_restored_when_the_new_rules_are_rejected(
         assert "was not restored" in result["msg"]
 
 
-def test_what_the_target_lacks_is_told(run, server, second, located):
+def test_missing_or_unversioned_target_bucket_is_reported(run, server, second, located):
     second.boto3().create_bucket(Bucket="unversioned")
     for bucket, words in (
         ("unversioned", "does not have versioning enabled"),
@@ -609,7 +624,9 @@ def test_what_the_target_lacks_is_told(run, server, second, located):
         assert words in result["msg"] and SECRET_KEY not in result["msg"]
 
 
-def test_a_thousand_rules_are_taken_and_one_more_is_foretold(run, server, located, monkeypatch):
+def test_1000_replication_rules_are_accepted_and_1001_are_rejected(
+    run, server, located, monkeypatch
+):
     def wish(number):
         return {
             "name": name,

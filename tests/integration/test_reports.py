@@ -1,4 +1,7 @@
-"""verify.yml, diagnose.yml and report.yml tell what those hosts say that answer. The last two keep it where a job of AWX leaves it."""
+"""verify.yml, diagnose.yml and report.yml still report on the other hosts when one is down.
+
+diagnose.yml and report.yml also copy their output to a directory that outlives an AWX job.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +25,9 @@ MASTER = "a master secret of these tests alone, long enough"
         ("report", "minio_report_path"),
     ],
 )
-def test_a_host_that_refuses_the_connection_is_part_of_it(server, tmp_path, playbook, path):
+def test_unreachable_host_is_reported_along_with_the_reachable_ones(
+    server, tmp_path, playbook, path
+):
     here = {
         "ansible_connection": "local",
         "ansible_become": False,
@@ -77,7 +82,7 @@ def test_a_host_that_refuses_the_connection_is_part_of_it(server, tmp_path, play
         with tarfile.open(made) as archive:
             assert any("127.0.0.1/" in name for name in archive.getnames())
         assert "away: could not be reached" in done.stdout
-        # Otherwise the workflow, whose step before has failed, would end well.
+        # The diagnosis must fail, or the AWX workflow would succeed despite its failed step.
         assert done.returncode != 0 and "Something failed" in done.stdout
     else:
         assert done.returncode == 0 and "Hosts: away cannot be reached." in made.read_text()

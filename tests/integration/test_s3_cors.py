@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""CORS rules of a bucket, as a browser meets them on any node. See integrity.py."""
+"""Bucket CORS rules as a browser sees them on each node. integrity.py explains @fixed_by."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def allowed(response: Response) -> str:
 
 
 @fixed_by("bucket-cors")
-def test_rules_replace_the_servers_list_at_once_on_all_nodes(nodes: Nodes) -> None:
+def test_bucket_cors_rules_override_the_global_origins_on_all_nodes_at_once(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     assert [allowed(preflight(nodes, node, bucket, OTHER)) for node in nodes.all] == [OTHER] * 3
     assert nodes.set(1, bucket, "cors", RULES).status == 200
@@ -76,7 +76,7 @@ def test_invalid_rules_are_rejected_and_the_old_ones_stay(nodes: Nodes) -> None:
 
 
 @fixed_by("bucket-cors")
-def test_rules_survive_an_outage_and_a_backup_but_not_their_bucket(nodes: Nodes) -> None:
+def test_cors_rules_survive_an_outage_and_a_backup_but_not_bucket_deletion(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     nodes.stop(3)
     assert nodes.set(1, bucket, "cors", RULES).status == 200

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""S3's operations, one by one: each is served or rejected, and none does harm. See integrity.py."""
+"""Each S3 operation is either served or rejected, without harm. integrity.py explains @fixed_by."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from integrity import fixed_by
 from nodes import Nodes, must
 
 MODEL = botocore.session.get_session().get_service_model("s3")
-# Method, whether the path has a key, and the query that names the operation.
+# For each operation: its method, whether its path has a key, and the query that selects it.
 OPERATIONS = {
     name: (http["method"], "{Key+}" in http["requestUri"], http["requestUri"].partition("?")[2])
     for name in MODEL.operation_names
@@ -25,8 +25,8 @@ OPERATIONS = {
 
 
 @fixed_by("reject-unsupported")
-def test_no_operation_of_the_api_reference_runs_as_another_one(nodes: Nodes) -> None:
-    """The list is botocore's, so it grows with S3."""
+def test_no_s3_operation_is_misrouted_to_another_handler(nodes: Nodes) -> None:
+    """The operations come from botocore, so new S3 operations are covered automatically."""
     full, empty = nodes.bucket(), nodes.bucket()
     harm = []
     for name, (method, has_key, query) in OPERATIONS.items():
@@ -45,7 +45,7 @@ def test_no_operation_of_the_api_reference_runs_as_another_one(nodes: Nodes) -> 
 
 
 @fixed_by("reject-unsupported")
-def test_protection_that_the_server_lacks_is_rejected(nodes: Nodes) -> None:
+def test_unsupported_protection_features_are_rejected_with_501(nodes: Nodes) -> None:
     bucket = nodes.bucket(locked=True)
     must(nodes.put(1, f"{bucket}/key", b"x"))
     until = "<Mode>GOVERNANCE</Mode><RetainUntilDate>2100-01-01T00:00:00Z</RetainUntilDate>"
@@ -70,7 +70,7 @@ def test_protection_that_the_server_lacks_is_rejected(nodes: Nodes) -> None:
 
 
 @fixed_by("reject-unsupported", passes_unpatched=True)
-def test_other_query_parameters_are_ignored(nodes: Nodes) -> None:
+def test_unknown_query_parameters_are_ignored(nodes: Nodes) -> None:
     key = f"{nodes.bucket()}/key"
     query = {"x-id": "PutObject", "session": "of-the-application", "nocache": ""}
     assert nodes.request(1, "PUT", key, query, body=b"x").status == 200
@@ -95,7 +95,7 @@ def test_policy_with_a_misspelt_key_is_rejected(nodes: Nodes) -> None:
 
 
 @fixed_by("locked-folder-marker")
-def test_locked_folder_marker_can_be_written_again_and_stays(nodes: Nodes) -> None:
+def test_rewriting_a_locked_folder_marker_succeeds_and_changes_nothing(nodes: Nodes) -> None:
     bucket, s3 = nodes.bucket(locked=True), nodes.s3()
     rule = {"DefaultRetention": {"Mode": "GOVERNANCE", "Days": 1}}
     s3.put_object_lock_configuration(
@@ -136,7 +136,7 @@ def test_every_listing_of_a_missing_bucket_gets_404(nodes: Nodes) -> None:
 
 
 @fixed_by("s3-details")
-def test_storage_class_with_instant_access_is_stored_and_reported(nodes: Nodes) -> None:
+def test_storage_class_standard_ia_is_stored_and_reported(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     assert nodes.put(1, f"{bucket}/key", b"x", x_amz_storage_class="STANDARD_IA").status == 200
     assert nodes.list(2, bucket).one("StorageClass") == "STANDARD_IA"
@@ -146,7 +146,7 @@ def test_storage_class_with_instant_access_is_stored_and_reported(nodes: Nodes) 
 
 
 @fixed_by("s3-details")
-def test_caller_identity_names_the_account(nodes: Nodes) -> None:
+def test_sts_get_caller_identity_returns_the_accounts_arn(nodes: Nodes) -> None:
     sts = nodes.s3(service="sts")
     try:
         assert re.fullmatch(r"arn:aws:iam::0{12}:user/.+", sts.get_caller_identity()["Arn"])

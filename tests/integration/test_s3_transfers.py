@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Slow clients, and the work that a small object costs. See integrity.py."""
+"""Slow uploads, and drive operations for small objects. integrity.py explains @fixed_by."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from nodes import Nodes, must, receive, until
 
 
 @fixed_by("slow-transfers", environment={"MINIO_IDLE_TIMEOUT": "2s"})
-def test_steady_upload_may_take_longer_than_the_idle_timeout_for_a_block(nodes: Nodes) -> None:
+def test_slow_but_steady_upload_does_not_hit_the_idle_timeout(nodes: Nodes) -> None:
     key, content, piece = f"{nodes.bucket()}/key", os.urandom(1 << 20), 1 << 16
     connection = nodes.send(1, "PUT", key, body=content, only=0)
     for at in range(0, len(content), piece):
@@ -24,13 +24,13 @@ def test_steady_upload_may_take_longer_than_the_idle_timeout_for_a_block(nodes: 
 
 
 def drive_calls(nodes: Nodes, call: str) -> int:
-    """The sum over all drives. A drive updates its figures every few seconds."""
+    """Return the count of this storage call over all drives. It lags by a few seconds."""
     info = json.loads(must(nodes.get(1, "/minio/admin/v3/storageinfo")).body)
     return sum(drive["metrics"]["apiCalls"].get(call, 0) for drive in info["Disks"])
 
 
 @fixed_by("small-objects", environment={"_MINIO_SCANNER": "off"})
-def test_put_of_a_new_key_only_writes(nodes: Nodes) -> None:
+def test_put_of_a_new_key_needs_no_extra_reads_or_deletes_on_the_drives(nodes: Nodes) -> None:
     bucket, count = nodes.bucket(), 100
     before = {call: drive_calls(nodes, call) for call in ("RenameData", "ReadXL", "Delete")}
     for number in range(count):
@@ -43,7 +43,7 @@ def test_put_of_a_new_key_only_writes(nodes: Nodes) -> None:
 
 
 @fixed_by("small-objects", passes_unpatched=True)
-def test_overwrites_of_any_size_leave_nothing_behind(nodes: Nodes) -> None:
+def test_overwrites_of_any_size_leave_no_orphaned_data_directories(nodes: Nodes) -> None:
     key = f"{nodes.bucket()}/key"
     for size in (1, 0, 200_000, 300_000, 0, 5000, 1):
         content = os.urandom(size)
@@ -56,7 +56,7 @@ def test_overwrites_of_any_size_leave_nothing_behind(nodes: Nodes) -> None:
 
 @fixed_by("small-objects", passes_unpatched=True)
 def test_object_with_many_inline_versions_is_read(nodes: Nodes) -> None:
-    """Its metadata is too large for the nodes' shared connection."""
+    """Its xl.meta is too large for the multiplexed connection between the nodes."""
     key = f"{nodes.bucket(versioned=True)}/key"
     for _version in range(12):
         must(nodes.put(1, key, content := os.urandom(30_000)))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checksums and multipart uploads as today's SDKs send them. See integrity.py."""
+"""Checksums and multipart uploads as current SDKs send them. integrity.py explains @fixed_by."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from integrity import fixed_by
 from nodes import TAGS, Nodes, Response, must
 
 CONTENT = b"abc"
-# The XXHASH values are those of xxhsum.
+# The XXHASH values were computed with xxhsum.
 CHECKSUMS = {
     "sha512": hashlib.sha512(CONTENT).digest(),
     "md5": hashlib.md5(CONTENT).digest(),
@@ -80,7 +80,7 @@ def test_checksum_in_a_trailer_is_verified(nodes: Nodes) -> None:
 
 
 @fixed_by("verify-all-checksums")
-def test_no_checksum_is_ignored(nodes: Nodes) -> None:
+def test_wrong_or_unsupported_checksum_is_rejected_instead_of_ignored(nodes: Nodes) -> None:
     key = f"{nodes.bucket()}/key"
     must(nodes.put(1, key, CONTENT))
     upload, wrong = nodes.begin_upload(1, key), {"x-amz-checksum-crc32": crc32(b"other")}
@@ -101,7 +101,9 @@ def test_no_checksum_is_ignored(nodes: Nodes) -> None:
 
 @pytest.mark.parametrize("sent", [False, True], ids=["parts-without", "parts-with"])
 @fixed_by("computed-checksums")
-def test_full_object_checksum_needs_none_of_the_parts(nodes: Nodes, sent: bool) -> None:
+def test_full_object_checksum_is_verified_with_or_without_part_checksums(
+    nodes: Nodes, sent: bool
+) -> None:
     key, contents = f"{nodes.bucket()}/key", (os.urandom(5 << 20), b"end")
     kind = {"x-amz-checksum-algorithm": "CRC32", "x-amz-checksum-type": "FULL_OBJECT"}
     upload = must(nodes.request(1, "POST", key, {"uploads": ""}, kind)).one("UploadId")
@@ -135,7 +137,9 @@ def test_copies_get_the_checksum_of_their_content(nodes: Nodes) -> None:
 
 @pytest.mark.parametrize("condition", [{}, {"if_none_match": "*"}], ids=["plain", "conditional"])
 @fixed_by("repeated-complete")
-def test_repeated_complete_gets_the_first_response(nodes: Nodes, condition: dict) -> None:
+def test_retried_complete_multipart_upload_gets_the_same_response(
+    nodes: Nodes, condition: dict
+) -> None:
     bucket = nodes.bucket(versioned=True)
     key = f"{bucket}/key"
     ours, rival = nodes.begin_upload(1, key), nodes.begin_upload(1, key)
@@ -146,14 +150,14 @@ def test_repeated_complete_gets_the_first_response(nodes: Nodes, condition: dict
     assert (again.status, again.body, again.version) == (200, first.body, first.version)
     assert len(nodes.get(3, bucket, versions="").all("Version")) == 1
     assert not any("upload" in name for name in nodes.get(3, key).headers)
-    # The same content does not make another upload the winner.
+    # Another upload with the same content is not mistaken for a retry.
     assert complete(nodes, key, rival, parts, if_none_match="*").status == 412
     must(nodes.delete(1, key, uploadId=rival))
     assert complete(nodes, key, rival, parts).status == 404
 
 
 @fixed_by("repeated-complete")
-def test_part_cannot_be_named_twice(nodes: Nodes) -> None:
+def test_complete_multipart_upload_rejects_a_duplicate_part(nodes: Nodes) -> None:
     key = f"{nodes.bucket()}/key"
     upload = nodes.begin_upload(1, key)
     parts = part(nodes.upload_part(1, key, upload, 1, bytes(5 << 20)))

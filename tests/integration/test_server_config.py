@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The server's configuration, from every state in the tables to every other, and by the side of mc and of the environment."""
+"""The module config: every state transition, settings made by mc, and environment overrides."""
 
 from __future__ import annotations
 
@@ -66,7 +66,7 @@ AUDIT: list[dict[str, Any]] = [
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """A server of this file's own, which may be restarted, and whose environment overrides some keys."""
+    """A dedicated server that tests may restart. Its environment overrides some config keys."""
     directory = tmp_path_factory.mktemp("config")
     process, port = start(
         directory,
@@ -89,13 +89,13 @@ def client(server: Server) -> Client:
 
 
 def exported(client: Client) -> str:
-    """Everything the server runs with, secrets included."""
+    """Return the server's complete configuration, including secrets."""
     return client.admin("GET", "config", decrypted=True).body.decode()
 
 
 @pytest.fixture(scope="module")
 def receiver() -> Iterator[str]:
-    """The address of something that takes events."""
+    """Yield the URL of a webhook endpoint that accepts and discards events."""
 
     class Taker(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
@@ -104,7 +104,7 @@ def receiver() -> Iterator[str]:
             self.end_headers()
 
         def log_message(self, format: str, *arguments: Any) -> None:
-            """Nothing is printed."""
+            """Suppress the request log."""
 
     listener = ThreadingHTTPServer(("127.0.0.1", 0), Taker)
     threading.Thread(target=listener.serve_forever, daemon=True).start()
@@ -116,7 +116,7 @@ def receiver() -> Iterator[str]:
     ("name", "states", "first", "second"),
     [*pairs(API, "api", API), *pairs(BROWSER, "browser", BROWSER)],
 )
-def test_settings_from_state_to_state(converge, run, name, states, first, second):
+def test_subsystem_settings_converge_from_every_state(converge, run, name, states, first, second):
     run("config", {"name": name, "settings": states[first]})
     result = converge("config", {"name": name, "settings": states[second]})
     assert result["restart_needed"] is False and set(result["config"]["settings"]) == set(
@@ -125,13 +125,13 @@ def test_settings_from_state_to_state(converge, run, name, states, first, second
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(AUDIT))
-def test_target_from_state_to_state(converge, run, first, second):
+def test_audit_target_converges_from_every_state(converge, run, first, second):
     run("config", {"name": "audit_webhook:siem", **AUDIT[first]})
     result = converge("config", {"name": "audit_webhook:siem", **AUDIT[second]})
     assert result["changed"] is True and TOKEN not in str(result)
 
 
-def test_what_is_not_mentioned_survives(converge, run, server):
+def test_omitted_config_keys_are_left_unchanged(converge, run, server):
     name = f"audit_webhook:{server.new('kept')}"
     run(
         "config",
@@ -152,10 +152,14 @@ def test_what_is_not_mentioned_survives(converge, run, server):
         "4",
         "9",
     )
-    assert "auth_token" not in shown, "the server shows secrets that are empty only"
+    assert "auth_token" not in shown, (
+        "auth_token was cleared: the server lists a secret key only if it is empty"
+    )
 
 
-def test_what_is_configured_for_the_first_time_is_enabled(converge, run, server, receiver):
+def test_new_target_is_enabled_by_default_and_a_disabled_one_stays_disabled(
+    converge, run, server, receiver
+):
     name = f"audit_webhook:{server.new('new')}"
     assert (
         converge("config", {"name": name, "settings": {"endpoint": receiver}})["config"][
@@ -172,10 +176,8 @@ def test_what_is_configured_for_the_first_time_is_enabled(converge, run, server,
 
 
 @pytest.mark.nightly
-def test_no_entry_of_the_audit_log_is_lost_while_its_receiver_is_away(
-    run, server, client, tmp_path
-):
-    """Through a restart of the server, too."""
+def test_no_audit_log_entry_is_lost_while_the_receiver_is_down(run, server, client, tmp_path):
+    """The server is also restarted during the outage."""
     heard: set[str] = set()
 
     class Siem(BaseHTTPRequestHandler):
@@ -188,7 +190,7 @@ def test_no_entry_of_the_audit_log_is_lost_while_its_receiver_is_away(
             self.end_headers()
 
         def log_message(self, format: str, *arguments: Any) -> None:
-            """Nothing is printed."""
+            """Suppress the request log."""
 
     def listen(port: int) -> ThreadingHTTPServer:
         siem = ThreadingHTTPServer(("127.0.0.1", port), Siem)
@@ -229,7 +231,9 @@ def test_no_entry_of_the_audit_log_is_lost_while_its_receiver_is_away(
     siem.server_close()
 
 
-def test_a_secret_is_sent_where_it_is_missing_and_when_asked_for(converge, run, server, client):
+def test_config_secret_is_sent_only_if_missing_or_with_update_secret_always(
+    converge, run, server, client
+):
     name = f"audit_webhook:{server.new('secret')}"
     wish = {"name": name, "settings": {"enable": "off", "endpoint": "https://a.example.com/"}}
     run("config", wish)
@@ -251,7 +255,7 @@ def test_a_secret_is_sent_where_it_is_missing_and_when_asked_for(converge, run, 
     assert "another-token" not in exported(client)
 
 
-def test_a_secret_that_the_server_shows_is_compared(converge, run, server):
+def test_secret_that_the_server_returns_is_compared_and_updated(converge, run, server):
     name = f"notify_postgres:{server.new('db')}"
     wish = {"name": name, "settings": {"enable": False, "table": "events"}}
     for password in ("first-password", "second-password"):
@@ -271,7 +275,7 @@ def test_a_secret_that_the_server_shows_is_compared(converge, run, server):
         )
 
 
-def test_what_needs_a_restart_is_compared_with_what_is_stored(
+def test_setting_that_awaits_a_restart_is_compared_with_the_stored_value(
     converge, run, server, client, receiver
 ):
     name = f"notify_webhook:{server.new('hook')}"
@@ -289,7 +293,7 @@ def test_what_needs_a_restart_is_compared_with_what_is_stored(
     server.mc("admin", "config", "set", "s3", name, f"endpoint={receiver}/theirs")
     again = run("config", {"name": name, "settings": {"endpoint": f"{receiver}/theirs"}})
     assert (again["changed"], again["restart_needed"]) == (False, True), (
-        "an address that waits is told, although no report shows it"
+        "a changed endpoint must report restart_needed, though the health report omits it"
     )
     server.mc("admin", "config", "set", "s3", name, "queue_limit=3")
     result = converge("config", wish)
@@ -300,13 +304,13 @@ def test_what_needs_a_restart_is_compared_with_what_is_stored(
     assert converge("config", {"name": name, "state": "absent"})["restart_needed"] is True
     again = run("config", {"name": name, "state": "absent"})
     assert (again["changed"], again["restart_needed"]) == (False, True), (
-        "the target runs until the restart"
+        "a removed target must report restart_needed until the restart"
     )
     server.restart()
     assert run("config", {"name": name, "state": "absent"})["restart_needed"] is False
 
 
-def test_what_mc_set_is_no_change(run, server, receiver):
+def test_equivalent_config_set_by_mc_is_unchanged(run, server, receiver):
     server.mc(
         "admin", "config", "set", "s3", "site", "name=here", "region=eu-west-7", "comment=of mc"
     )
@@ -354,7 +358,7 @@ def test_what_mc_set_is_no_change(run, server, receiver):
         run("config", {"name": name, "state": "absent"})
 
 
-def test_what_the_environment_overrides_is_told_and_refused(run, server):
+def test_key_overridden_by_the_environment_is_reported_and_cannot_be_changed(run, server):
     assert run("config", {"name": "scanner", "settings": {"speed": "slow"}})["changed"] is False
     assert run("config", {"name": "api", "settings": {"delete_cleanup_interval": "600s"}})[
         "overridden"
@@ -453,7 +457,7 @@ def test_what_the_environment_overrides_is_told_and_refused(run, server):
         ),
     ],
 )
-def test_what_the_server_would_misunderstand_is_refused(run, server, params, words):
+def test_invalid_config_is_rejected_before_any_write(run, server, params, words):
     for check in (True, False):
         before = len(server.wire.writes)
         result = run("config", params, check=check)
@@ -461,7 +465,7 @@ def test_what_the_server_would_misunderstand_is_refused(run, server, params, wor
         assert len(server.wire.writes) == before
 
 
-def test_a_password_that_the_server_has_in_a_connection_string_is_not_shown(run):
+def test_password_in_a_stored_connection_string_is_hidden_in_the_diff(run):
     target, there = (
         {"name": "notify_postgres:db"},
         f"host=192.0.2.1 user=minio password={TOKEN} dbname=e",
@@ -485,7 +489,7 @@ def test_a_password_that_the_server_has_in_a_connection_string_is_not_shown(run)
     } and TOKEN not in str(told)
 
 
-def test_an_error_of_the_server_names_the_target_and_the_reason(run):
+def test_server_error_names_the_target_and_the_reason(run):
     result = run(
         "config", {"name": "notify_webhook:gone", "settings": {"endpoint": "http://127.0.0.1:1/"}}
     )
@@ -527,8 +531,8 @@ def test_an_error_of_the_server_names_the_target_and_the_reason(run):
         ),
     ],
 )
-def test_odd_text_arrives_as_it_is_or_is_refused(converge, run, client, value):
-    """The stored text is read from the health report, which is JSON and needs no parsing of ours."""
+def test_value_with_special_characters_is_stored_verbatim_or_rejected(converge, run, client, value):
+    """The stored value is read from the health report's JSON, independently of our config parser."""
     run("config", {"name": "api", "settings": {"comment": "another"}})
     result = run("config", {"name": "api", "settings": {"comment": value}})
     stored = config_module._stored(client, "api")["comment"]
@@ -542,8 +546,8 @@ def test_odd_text_arrives_as_it_is_or_is_refused(converge, run, client, value):
         )
 
 
-def test_writes_at_the_same_time_lose_nothing(server, client):
-    """In one process, as apply has them: the server itself would lose some."""
+def test_concurrent_config_writes_lose_no_update(server, client):
+    """Threads write in one process, as in apply. Without the module's lock, MinIO loses updates."""
 
     def make(number: int) -> None:
         wanted = want(
@@ -565,8 +569,8 @@ def test_writes_at_the_same_time_lose_nothing(server, client):
     } == set(range(16))
 
 
-def test_a_reset_brings_the_defaults_and_only_dynamic_subsystems_apply_it(server, client):
-    """Of every subsystem that the server knows, so that the tables agree with the server's."""
+def test_reset_restores_the_defaults_and_applies_at_once_only_to_dynamic_subsystems(server, client):
+    """Checks the module's tables against every subsystem that the server lists."""
     names = [
         item["key"]
         for item in client.admin("GET", "help-config-kv", {"subSys": "", "key": ""}).json()[
@@ -590,13 +594,15 @@ def test_a_reset_brings_the_defaults_and_only_dynamic_subsystems_apply_it(server
 
 
 @pytest.mark.nightly
-def test_an_export_has_what_somebody_has_set_and_no_credential(run, server, client, receiver):
+def test_config_export_has_only_non_default_settings_and_no_credentials(
+    run, server, client, receiver
+):
     for entry in run("manifest_info", {"kinds": ["config"]})["manifest"]["config"]:
         run("config", {"name": entry["name"], "state": "absent"})
     server.restart()
     empty = round_trip(run, kinds=["config"])
     assert (empty["manifest"], empty["withheld"]) == ({"config": []}, []), (
-        "nothing of the environment, and no default"
+        "the export contains a default value or a value from the environment"
     )
     run(
         "config",

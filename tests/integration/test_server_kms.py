@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Keys of a key management service: of MinIO KES, of the server's built-in single key, and of none."""
+"""The module kms_key with MinIO KES, with MinIO's built-in single key, and without a KMS."""
 
 from __future__ import annotations
 
@@ -24,13 +24,14 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release import go a
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import GO_VERSION
 from ansible_collections.oracle1.minio.plugins.modules import kms_key
 
-# The newest version that the module proxy and the checksum database both know by a number. Its development mode keeps keys in memory.
+# The newest tagged KES version in both the Go module proxy and the checksum database. In
+# development mode, KES keeps its keys in memory.
 KES = "v0.23.0"
 CACHE = Path("~/.cache/oracle1.minio").expanduser()
 
 
 def kes() -> str:
-    """MinIO KES from the environment, from the cache, or built into it (a minute)."""
+    """Return the path of KES: from KES_BINARY or the cache. Build it if missing (about a minute)."""
     built = CACHE / f"kes-{KES}"
     if os.environ.get("KES_BINARY") or built.exists():
         return os.environ.get("KES_BINARY") or str(built)
@@ -70,10 +71,10 @@ def served(directory: Path, **variables: str) -> Iterator[Server]:
     process.wait()
 
 
-# The mark is that of every test that asks for this server.
+# The parameter marks every test that uses this fixture as nightly.
 @pytest.fixture(scope="module", params=[pytest.param("kes", marks=pytest.mark.nightly)])
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """A server whose keys are kept by KES."""
+    """A server that uses KES as its KMS."""
     directory, port = tmp_path_factory.mktemp("kes"), free_port()
     with open(directory / "log", "wb") as log:
         keeper = subprocess.Popen(
@@ -103,14 +104,14 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
 
 @pytest.fixture(scope="module")
 def single(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """A server with one key in its environment."""
+    """A server with a single static key in MINIO_KMS_SECRET_KEY."""
     yield from served(
         tmp_path_factory.mktemp("single") / "minio",
         MINIO_KMS_SECRET_KEY="only:" + base64.b64encode(bytes(range(32))).decode(),
     )
 
 
-def test_a_key_is_created_once_and_encrypts(converge, run, server):
+def test_kms_key_is_created_idempotently_and_encrypts_objects(converge, run, server):
     name = server.new("key")
     assert converge("kms_key", {"name": name})["diff"] == {
         "before": {},
@@ -130,20 +131,20 @@ def test_a_key_is_created_once_and_encrypts(converge, run, server):
     assert s3.get_object(Bucket=bucket, Key="object")["SSEKMSKeyId"].endswith(name)
 
 
-def test_the_examples_run(server, tmp_path):
+def test_kms_key_examples_run(server, tmp_path):
     assert (
         play(tmp_path, yaml.safe_load(kms_key.EXAMPLES), server).count("changed: [localhost]") == 1
     )
 
 
-def test_a_key_that_mc_created_is_no_change(run, server):
+def test_kms_key_created_by_mc_is_unchanged(run, server):
     name = server.new("mc")
     server.mc("admin", "kms", "key", "create", "s3", name)
     for check in (True, False):
         assert run("kms_key", {"name": name}, check=check)["changed"] is False
 
 
-def test_a_key_cannot_be_removed(run, server):
+def test_kms_key_cannot_be_removed(run, server):
     assert run("kms_key", {"name": "never-made", "state": "absent"})["changed"] is False
     for check in (True, False):
         result = run("kms_key", {"name": "default", "state": "absent"}, check=check)
@@ -152,7 +153,7 @@ def test_a_key_cannot_be_removed(run, server):
         )
 
 
-def test_what_the_service_refuses_is_told(run):
+def test_kes_error_for_an_invalid_key_name_is_reported(run):
     result = run("kms_key", {"name": "a name/x"})
     assert (
         result["failed"]
@@ -161,7 +162,7 @@ def test_what_the_service_refuses_is_told(run):
     )
 
 
-def test_the_built_in_key_management_has_one_key(single):
+def test_built_in_kms_cannot_create_a_second_key(single):
     def key(name: str) -> dict:
         return execute("kms_key", {**single.connection, "name": name}, False)
 
@@ -174,13 +175,13 @@ def test_the_built_in_key_management_has_one_key(single):
     )
 
 
-def test_a_server_without_key_management_says_so(tmp_path):
+def test_kms_key_fails_on_a_server_without_kms(tmp_path):
     for plain in served(tmp_path / "minio"):
         result = execute("kms_key", {**plain.connection, "name": "other"}, True)
         assert result["failed"] and "KMS is not configured" in result["msg"]
 
 
-def test_keys_are_exported_by_their_names(run, server):
+def test_kms_keys_are_exported_sorted_by_name(run, server):
     names = sorted(server.new("exported") for number in range(2))
     for name in names:
         run("kms_key", {"name": name})

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The token with which Prometheus scrapes, at the metrics of a real server."""
+"""The module prometheus_token, checked against the metrics endpoints of a real server."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def token(account: str, secret: str, check: bool = False, **more: Any) -> dict[s
 def kept(
     path: Any, account: str = ACCESS_KEY, secret: str = SECRET_KEY, **more: Any
 ) -> dict[str, Any]:
-    """Check, run, run again with a file; the result of the real run."""
+    """Write the token file in check mode, for real, and again. Return the first real run's result."""
     before = path.read_bytes() if path.exists() else None
     predicted = token(account, secret, check=True, path=str(path), **more)
     assert (path.read_bytes() if path.exists() else None) == before, "check mode wrote the file"
@@ -51,7 +51,7 @@ def kept(
 
 
 def status(server: Any, path: str, bearer: str) -> int:
-    """The status of a scrape; a 200 without metrics fails."""
+    """Return the HTTP status of a scrape. A 200 response must contain metrics."""
     request = urllib.request.Request(
         server.direct + path, headers={"Authorization": f"Bearer {bearer}"}
     )
@@ -64,7 +64,7 @@ def status(server: Any, path: str, bearer: str) -> int:
 
 
 def user(run: Any, server: Any, *actions: str) -> str:
-    """A new user that may do this and nothing else."""
+    """Create a user that is allowed only these actions, and return its name."""
     name = server.new("scraper")
     run(
         "policy",
@@ -75,7 +75,9 @@ def user(run: Any, server: Any, *actions: str) -> str:
 
 
 @pytest.mark.parametrize("path", METRICS)
-def test_a_user_that_may_scrape_and_nothing_else_scrapes(run, server, tmp_path, path):
+def test_token_works_only_for_an_enabled_user_with_the_prometheus_permission(
+    run, server, tmp_path, path
+):
     name = user(run, server, "admin:Prometheus")
     kept(tmp_path / "token", name, SECRET)
     bearer = (tmp_path / "token").read_text().strip()
@@ -88,7 +90,7 @@ def test_a_user_that_may_scrape_and_nothing_else_scrapes(run, server, tmp_path, 
     assert status(server, path, bearer) == 403
 
 
-def test_the_token_is_the_one_that_mc_makes(server, tmp_path):
+def test_token_is_equivalent_to_the_one_that_mc_generates(server, tmp_path):
     made = yaml.safe_load(server.text("admin", "prometheus", "generate", "s3"))["scrape_configs"][
         0
     ]["bearer_token"]
@@ -104,7 +106,7 @@ def test_the_token_is_the_one_that_mc_makes(server, tmp_path):
     assert [status(server, path, ours) for path in METRICS] == [200, 200]
 
 
-def test_the_file_is_written_when_it_does_not_serve(tmp_path):
+def test_token_file_is_rewritten_if_invalid_expiring_or_with_the_wrong_mode(tmp_path):
     path = tmp_path / "token"
     assert kept(path)["changed"] is True and stat.S_IMODE(path.stat().st_mode) == 0o600
     soon = token_of.make(ACCESS_KEY, SECRET_KEY, int(time.time()) + 20 * token_of.DAY)
@@ -133,12 +135,12 @@ def test_the_file_is_written_when_it_does_not_serve(tmp_path):
     )
 
 
-def test_what_cannot_be_kept_is_told(tmp_path):
+def test_unwritable_path_and_invalid_token_options_are_reported(tmp_path):
     result = token(ACCESS_KEY, SECRET_KEY, path=str(tmp_path / "absent" / "token"))
     assert result["failed"] and result["msg"].startswith(
         f"prometheus_token {ACCESS_KEY}: cannot keep it in {tmp_path}/absent/token: No such file"
     )
-    # Signed with nothing, it would replace a token that works.
+    # A token signed with an empty secret key would replace a working token.
     assert "account_secret_key is empty" in token(ACCESS_KEY, "", path=str(tmp_path / "token"))[
         "msg"
     ] and not list(tmp_path.iterdir())

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Remote tiers. Those of the types minio and s3 are on a second real server."""
+"""The module tier. Tiers of type minio and s3 use a second real server."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ TIERS: list[dict[str, Any]] = [
 
 @pytest.fixture(scope="module")
 def remote(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """The server that the tiers are on, with two users that may do everything there."""
+    """The server that stores the tiers, with two users that have the policy readwrite."""
     directory = tmp_path_factory.mktemp("remote")
     process, port = start(directory, 4)
     remote = Server(port, Wire(port), directory)
@@ -59,14 +59,15 @@ def on(remote: Server, **more: Any) -> dict[str, Any]:
 
 
 def document(server: Server, name: str) -> dict[str, Any]:
-    """A tier as the server describes it, without its name."""
+    """Return a tier as the admin API describes it, with its name blanked."""
     tiers = Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY)).admin("GET", "tier").json()
     return next({**found, "Name": ""} for found in tiers if found["Name"] == name)
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(TIERS))
-def test_tier_from_state_to_state(converge, run, server, remote, first, second):
-    """Nothing of a tier's place can be changed: it is removed and created again."""
+def test_tier_location_changes_only_by_removing_and_recreating_the_tier(
+    converge, run, server, remote, first, second
+):
     name = server.new("tier").upper()
     assert converge("tier", {"name": name, **on(remote, **TIERS[first])})["diff"]["before"] == {}
     refused = run("tier", {"name": name, **on(remote, **TIERS[second])})
@@ -99,7 +100,9 @@ def test_tier_from_state_to_state(converge, run, server, remote, first, second):
         ),
     ],
 )
-def test_what_mc_added_is_no_change_and_ours_is_what_mc_adds(run, server, remote, arguments, wish):
+def test_tier_added_by_mc_is_unchanged_and_equals_one_added_by_the_module(
+    run, server, remote, arguments, wish
+):
     theirs, ours = server.new("mc").upper(), server.new("ours").upper()
     kind, *rest = arguments
     server.mc(
@@ -132,7 +135,7 @@ def test_what_mc_added_is_no_change_and_ours_is_what_mc_adds(run, server, remote
         run("tier", {"name": name, "state": "absent"})
 
 
-def test_the_credential_changes_when_asked_for(converge, run, server, remote):
+def test_tier_credentials_change_only_with_update_secret_always(converge, run, server, remote):
     name = server.new("tier").upper()
     wish = {
         "name": name,
@@ -163,7 +166,7 @@ def test_the_credential_changes_when_asked_for(converge, run, server, remote):
     run("tier", {"name": name, "state": "absent"})
 
 
-def test_what_holds_objects_is_taken_and_removed_by_force_only(converge, run, server, remote):
+def test_non_empty_tier_is_added_and_removed_only_with_force(converge, run, server, remote):
     remote.boto3().put_object(Bucket="warm", Key="used/object", Body=b"x")
     name = server.new("tier").upper()
     wish = {"name": name, **on(remote, type="minio", bucket="warm", prefix="used")}
@@ -183,8 +186,9 @@ def test_what_holds_objects_is_taken_and_removed_by_force_only(converge, run, se
     converge("tier", {"name": name, "state": "absent", "force": True})
 
 
-def test_a_rule_of_a_bucket_can_use_it(converge, run, server, remote):
-    """The tier is made by us, and an object arrives there."""
+def test_lifecycle_rule_transitions_an_object_to_a_tier_added_by_the_module(
+    converge, run, server, remote
+):
     name, bucket = server.new("tier").upper(), server.new()
     converge("tier", {"name": name, **on(remote, type="minio", bucket="cold", prefix="moved")})
     run(
@@ -203,7 +207,7 @@ def test_a_rule_of_a_bucket_can_use_it(converge, run, server, remote):
 
 
 @pytest.mark.nightly
-def test_the_examples_run_and_show_no_secret(server, remote, tmp_path):
+def test_tier_examples_run_and_print_no_secret(server, remote, tmp_path):
     output = play(
         tmp_path,
         yaml.safe_load(tier.EXAMPLES),
@@ -252,7 +256,7 @@ def test_the_examples_run_and_show_no_secret(server, remote, tmp_path):
         ),
     ],
 )
-def test_what_cannot_work_is_refused_before_anything_is_sent(run, server, remote, wish, words):
+def test_invalid_tier_options_are_rejected_before_any_write(run, server, remote, wish, words):
     params = {
         "name": "REFUSED",
         **on(remote, type="minio", bucket="cold"),
@@ -278,7 +282,7 @@ def test_what_cannot_work_is_refused_before_anything_is_sent(run, server, remote
         ({"tier_endpoint": "http://127.0.0.1:9"}, "connection refused"),
     ],
 )
-def test_what_the_remote_service_refuses_is_told(run, remote, wish, words):
+def test_error_from_the_remote_storage_is_reported(run, remote, wish, words):
     result = run("tier", {"name": "FAILING", **on(remote, type="s3", bucket="cold"), **wish})
     assert (
         result["failed"]
@@ -288,7 +292,10 @@ def test_what_the_remote_service_refuses_is_told(run, remote, wish, words):
 
 
 class StandIn:
-    """What the real server sent to a service that cannot be had here. It keeps the bodies of PUT, as blobs by their path."""
+    """A mock of Azure Blob Storage and of Google's token endpoint.
+
+    It records MinIO's requests, and stores the body of each PUT by its path.
+    """
 
     def __init__(self) -> None:
         self.headers: list[tuple[str, str, dict[str, str]]] = []
@@ -356,7 +363,7 @@ class StandIn:
                 self.wfile.write(body)
 
             def log_message(self, format: str, *arguments: Any) -> None:
-                """Nothing is printed."""
+                """Suppress the request log."""
 
         self._server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
         self.address = f"http://127.0.0.1:{self._server.server_address[1]}"
@@ -373,8 +380,8 @@ def stand_in() -> Iterator[StandIn]:
     it.stop()
 
 
-def test_a_tier_on_azure(converge, run, server, stand_in):
-    """Against a stand-in for Azure that verifies nothing: it shows what the real server makes of our document, not that Azure takes it."""
+def test_azure_tier_is_created_updated_and_removed(converge, run, server, stand_in):
+    """The mock validates nothing: this shows what MinIO sends, not that Azure would accept it."""
     name = server.new("azure").upper()
     key = base64.b64encode(b"an-account-key-nobody-may-see").decode()
     wish = {
@@ -415,8 +422,8 @@ def test_a_tier_on_azure(converge, run, server, stand_in):
     converge("tier", {"name": name, "state": "absent"})
 
 
-def test_a_tier_on_google_that_is_refused(run, server, stand_in):
-    """Nothing but its service for tokens can be stood in for: the credential arrives there, and the refusal comes back."""
+def test_gcs_tier_sends_its_credentials_and_reports_their_rejection(run, server, stand_in):
+    """Only Google's token endpoint can be mocked, so the test ends at the rejected login."""
     key = (
         rsa.generate_private_key(public_exponent=65537, key_size=2048)
         .private_bytes(

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Restart, freeze and unfreeze of a real server."""
+"""The module service: restart, freeze and unfreeze of a real server."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def own(tmp_path_factory):
 
 
 def restart(server, **params):
-    """Without the watched wire, which does not outlive a server that is away."""
+    """Restart the server directly: the recording proxy's connections do not survive a restart."""
     return execute(
         "service",
         {**server.connection, "endpoint": server.direct, "action": "restart", **params},
@@ -46,11 +46,11 @@ def answers(server):
 
 
 def uptime(server):
-    # Left out in the first second.
+    # The server omits uptime during its first second.
     return server.mc("admin", "info", "s3")["info"]["servers"][0].get("uptime", 0)
 
 
-def test_a_restart_waits_for_a_newer_start(own):
+def test_restart_returns_only_when_the_new_process_serves(own):
     run = runner(own)
     before, began = uptime(own), time.monotonic()
     checked = run("service", {"action": "restart"}, check=True)
@@ -61,7 +61,7 @@ def test_a_restart_waits_for_a_newer_start(own):
     assert answers(own)
 
 
-def test_freezing_is_done_once_and_undone_whoever_did_it(own):
+def test_freeze_is_idempotent_and_unfreeze_undoes_every_freeze(own):
     run, quick = runner(own), {"probe_timeout": 1}
     assert run("service", {"action": "unfreeze", **quick})["changed"] is False
     assert run("service", {"action": "freeze", **quick}, check=True)["changed"] is True
@@ -73,7 +73,7 @@ def test_freezing_is_done_once_and_undone_whoever_did_it(own):
     assert not answers(own)
     again = run("service", {"action": "freeze", **quick})
     assert again["changed"] is False and again["requests"]["writes"] == 0
-    # The server counts: this second freeze needs a second unfreezing.
+    # The server counts freezes, so this second one needs a second unfreeze request.
     own.mc("admin", "service", "freeze", "s3")
     assert run("service", {"action": "unfreeze", **quick}, check=True)[
         "changed"
@@ -82,7 +82,7 @@ def test_freezing_is_done_once_and_undone_whoever_did_it(own):
     assert thawed["changed"] is True and thawed["requests"]["writes"] == 2 and answers(own)
 
 
-def test_no_answer_at_all_is_not_taken_for_frozen(run):
+def test_unreachable_server_is_not_mistaken_for_a_frozen_one(run):
     result = run(
         "service",
         {
@@ -95,10 +95,10 @@ def test_no_answer_at_all_is_not_taken_for_frozen(run):
     assert result["failed"] and "no answer from" in result["msg"]
 
 
-def test_stopping_is_not_offered(run):
+def test_action_stop_is_rejected(run):
     assert "value of action must be one of" in run("service", {"action": "stop"})["msg"]
 
 
-def test_a_server_that_does_not_come_back_in_time_is_an_error(own):
+def test_restart_fails_if_the_server_is_not_back_within_wait_timeout(own):
     result = restart(own, wait_timeout=0)
     assert result["failed"] and f"not back yet: 127.0.0.1:{own.port}" in result["msg"]

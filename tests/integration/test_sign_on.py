@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""People of a directory (OpenLDAP) and of a provider of OpenID Connect (Canaille) sign on, with the policies of their groups."""
+"""SSO: users of LDAP (OpenLDAP) and OIDC (Canaille) log in and get their groups' policies."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ READERS = {
 
 
 def assumed(server: Server, action: str, **said: str) -> Any:
-    """What somebody can do who signs on like this: a client of S3; or what the server answers."""
+    """Log in through STS. Return an S3 client, or the server's error message."""
     answer = requests.post(
         server.direct, data={"Action": action, "Version": "2011-06-15", **said}, timeout=30
     )
@@ -59,7 +59,7 @@ def assumed(server: Server, action: str, **said: str) -> Any:
 
 
 def reads_reports_alone(s3: Any) -> bool:
-    """Whether somebody may do what the policy of the readers says, and nothing else."""
+    """Assert that the client can read the bucket reports, but not write to it or read others."""
     from botocore.exceptions import ClientError
 
     assert s3.get_object(Bucket="reports", Key="a")["Body"].read() == b"content"
@@ -79,7 +79,7 @@ def fill(server: Server) -> None:
 
 
 def applied(server: Server, manifest: dict[str, Any]) -> list[dict[str, Any]]:
-    """Apply it before and after the restart that it asks for, as configure.yml does; the results of both."""
+    """Apply a manifest, restart, and apply it again, as configure.yml does. Return both results."""
     found = []
     for restarts in (True, False):
         foretold = runner(server)("apply", {"manifest": manifest}, check=True)
@@ -96,7 +96,7 @@ def applied(server: Server, manifest: dict[str, Any]) -> list[dict[str, Any]]:
 
 @pytest.fixture(scope="module")
 def with_directory(tmp_path_factory, directory) -> Iterator[Server]:
-    """A server with an application, which then gets its people from the directory, by LDAPS."""
+    """A server that has a local application user, and is then switched to LDAPS."""
     folder, console = tmp_path_factory.mktemp("with-directory"), free_port()
     authorities = folder / "none/CAs"
     authorities.mkdir(parents=True)
@@ -126,7 +126,7 @@ def with_directory(tmp_path_factory, directory) -> Iterator[Server]:
         yield server
 
 
-def test_somebody_of_a_group_has_its_policy(with_directory, directory):
+def test_ldap_user_gets_the_policy_of_its_group(with_directory, directory):
     alice = {"LDAPUsername": "alice", "LDAPPassword": directory.password}
     assert reads_reports_alone(assumed(with_directory, "AssumeRoleWithLDAPIdentity", **alice))
     carol = {**alice, "LDAPUsername": "carol"}
@@ -136,12 +136,12 @@ def test_somebody_of_a_group_has_its_policy(with_directory, directory):
     assert "no user has this name" in assumed(with_directory, "AssumeRoleWithLDAPIdentity", **wrong)
 
 
-def test_an_application_keeps_its_key_and_its_policies(with_directory):
+def test_application_keeps_its_access_key_and_policies_after_the_switch_to_ldap(with_directory):
     key = with_directory.boto3(APPLICATION["name"], APPLICATION["secret_key"])
     assert reads_reports_alone(key)
 
 
-def test_an_application_gets_the_grants_of_the_short_form(with_directory):
+def test_buckets_shorthand_works_for_applications_with_ldap_enabled(with_directory):
     user = {**APPLICATION, "name": "short", "buckets": {"reports": "read-only"}}
     for changed in (True, False):
         result = runner(with_directory)("apply", {"manifest": {"users": [user]}})
@@ -149,14 +149,14 @@ def test_an_application_gets_the_grants_of_the_short_form(with_directory):
     assert reads_reports_alone(with_directory.boto3("short", APPLICATION["secret_key"]))
 
 
-def test_the_directory_is_reached_by_starttls_with_its_own_authority(with_directory, directory):
-    """The server tries the connection before it stores it."""
+def test_ldap_works_over_starttls_with_a_private_ca(with_directory, directory):
+    """The server tests the connection before it stores the settings."""
     secure = {**directory.wish, "server_insecure": False, "server_starttls": True}
     result = execute("ldap", {**with_directory.connection, **secure}, False)
     assert result["changed"] is True, result
 
 
-def test_people_of_the_directory_use_the_console(with_directory, directory):
+def test_ldap_user_can_log_in_to_the_console_only_with_a_policy(with_directory, directory):
     for name, status in (("alice", 204), ("carol", 401)):
         login = {"accessKey": name, "secretKey": directory.password}
         answer = requests.post(f"{with_directory.console}/api/v1/login", json=login, timeout=30)
@@ -164,7 +164,7 @@ def test_people_of_the_directory_use_the_console(with_directory, directory):
 
 
 def permissions(server: Server, name: str) -> list[bool]:
-    """Which of some requests a user may make: in each folder of `home`, and as a replication."""
+    """Return whether the user may PUT a replica, and PUT and list in each folder of `home`."""
     from botocore.exceptions import ClientError
 
     def replica(request: Any, **_more: Any) -> None:
@@ -211,7 +211,7 @@ def test_switching_ldap_on_changes_no_permission(tmp_path, directory):
         assert {name: permissions(server, name) for name in held} == before
 
 
-def test_sso_is_not_stored_while_an_account_would_lose_by_it(tmp_path, directory):
+def test_enabling_sso_fails_if_an_existing_account_would_lose_access(tmp_path, directory):
     def user(name: str, **more: Any) -> dict[str, Any]:
         return {**APPLICATION, "name": name, **more}
 
@@ -251,14 +251,14 @@ def test_sso_is_not_stored_while_an_account_would_lose_by_it(tmp_path, directory
 
 
 class Provider:
-    """The running provider, and people who sign on there as in a browser."""
+    """The running OIDC provider, with a helper that logs in like a browser."""
 
     def __init__(self, port: int, process: subprocess.Popen[str]) -> None:
         self.process = process
         self.config_url = f"http://localhost:{port}/.well-known/openid-configuration"
 
     def signed_on(self, browser: requests.Session, address: str, name: str) -> requests.Response:
-        """Go there, say who one is, and follow to where the provider sends people back to."""
+        """Open the URL, submit the user name and password, and follow the redirect back."""
         asked = browser.get(address, timeout=30)
         asked = browser.post(asked.url, data={"login": name}, timeout=30)
         return browser.post(asked.url, data={"password": PASSWORD}, timeout=30)
@@ -266,7 +266,7 @@ class Provider:
 
 @pytest.fixture(scope="module")
 def entrance() -> int:
-    """The port on which people find the console."""
+    """The console's port on the load balancer."""
     return free_port()
 
 
@@ -301,7 +301,7 @@ def provider(entrance) -> Iterator[Provider]:
 
 @pytest.fixture(scope="module")
 def with_provider(tmp_path_factory, provider) -> Iterator[Server]:
-    """A server whose people come from the provider, with a policy for each of its groups."""
+    """A server with OIDC login, which maps the claim `groups` to policies of the same name."""
     folder, console = tmp_path_factory.mktemp("with-provider"), free_port()
     options = {"MINIO_BROWSER": "on", "MINIO_CONSOLE_ADDRESS": f"127.0.0.1:{console}"}
     with running(folder, **options) as server:
@@ -319,7 +319,7 @@ def with_provider(tmp_path_factory, provider) -> Iterator[Server]:
         yield server
 
 
-def test_a_token_gives_the_policies_that_its_claim_names(with_provider, provider, entrance):
+def test_oidc_token_grants_the_policies_in_its_groups_claim(with_provider, provider, entrance):
     known = requests.get(provider.config_url, timeout=30).json()
     back = f"http://127.0.0.1:{entrance}/oauth_callback"
     asked = {"client_id": "minio", "response_type": "code", "redirect_uri": back}
@@ -327,7 +327,7 @@ def test_a_token_gives_the_policies_that_its_claim_names(with_provider, provider
     tokens = {}
     for name in ("alice", "carol"):
         browser = requests.Session()
-        # Nobody is there when the provider sends people back.
+        # Nothing listens at the redirect URI, so take the code from the failed request.
         with pytest.raises(requests.ConnectionError) as gone:
             provider.signed_on(browser, f"{known['authorization_endpoint']}?{query}", name)
         code = re.search(r"code=([^&]+)", gone.value.request.url)[1]
@@ -342,7 +342,7 @@ def test_a_token_gives_the_policies_that_its_claim_names(with_provider, provider
     assert "None of the given policies (`staff`) are defined" in message
 
 
-def test_people_of_the_provider_use_the_console_through_the_balancer(
+def test_oidc_user_logs_in_to_the_console_through_the_load_balancer(
     with_provider, provider, entrance, tmp_path
 ):
     port = free_port()
@@ -361,6 +361,6 @@ def test_people_of_the_provider_use_the_console_through_the_balancer(
         assert [item["name"] for item in listed.json()["objects"]] == ["a"]
         refused = provider.signed_on(requests.Session(), address + link, "carol")
         assert refused.status_code == 403 and "None of the given policies" in refused.text
-        # Somebody else's way back is of no use in another browser.
+        # A callback URL works only in the browser that started the login.
         stolen = requests.get(refused.url, timeout=30)
         assert stolen.status_code == 403 and "not begun in this browser" in stolen.text

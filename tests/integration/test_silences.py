@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a real Alertmanager makes of the silences for stopped nodes."""
+"""The silences for stopped nodes, on a real Alertmanager."""
 
 from __future__ import annotations
 
@@ -19,13 +19,14 @@ from conftest import eventually, free_port
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _silences as silences
 
-# The package is unpacked and not installed. In a view of its own, Alertmanager finds its templates where they belong.
+# The package is only unpacked. A private mount namespace puts its templates under /usr/share, where
+# Alertmanager expects them.
 START = 'mount -t tmpfs none /usr/share; cp -r "$0" /usr/share/; exec "$@"'
 
 
 @pytest.fixture
 def ask(tmp_path: Path) -> Iterator[Callable[..., Any]]:
-    """ask(path, body) -> the answer of its API."""
+    """Start Alertmanager, and yield ask(path, body) -> the JSON response of its API."""
     port, package = free_port(), Path(shutil.which("amtool") or "").resolve().parents[1]
     (tmp_path / "alertmanager.yml").write_text("route: {receiver: a}\nreceivers: [{name: a}]\n")
     process = subprocess.Popen(
@@ -63,7 +64,7 @@ def ask(tmp_path: Path) -> Iterator[Callable[..., Any]]:
         process.wait()
 
 
-def test_it_keeps_to_itself_what_follows_from_a_stopped_node(ask: Callable[..., Any]) -> None:
+def test_alertmanager_silences_only_the_alerts_of_a_stopped_node(ask: Callable[..., Any]) -> None:
     def tell(hours: float) -> None:
         asked = [{"__minio_power_monitor": "minio3", "json": ask("silences")}]
         for sent in silences.due(asked, "oracle1", ["minio2"], False, hours):
@@ -84,7 +85,7 @@ def test_it_keeps_to_itself_what_follows_from_a_stopped_node(ask: Callable[..., 
 
     assert eventually(lambda: len(ask("alerts")) == 2 and sent() == ["minio1"])
 
-    # The node runs again: the same silences end in some minutes.
+    # The node is back, so the same silences are shortened to a few minutes.
     tell(0)
     ends = {one["id"]: datetime.fromisoformat(one["endsAt"]) for one in ask("silences")}
     assert ends.keys() == kept.keys()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Three real clusters that become sites of one another."""
+"""The module site_replication, with three real clusters."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def clusters(tmp_path_factory):
 
 @pytest.fixture
 def sites(clusters):
-    """The clusters, linked with none and without buckets."""
+    """The clusters, reset to have no site replication and no buckets."""
     for server in clusters.values():
         server.mc("admin", "replicate", "rm", "--all", "--force", "s3", check=False)
     for server in clusters.values():
@@ -70,7 +70,7 @@ def wish(sites, *names, **more):
 
 
 def told(server):
-    """What mc says: the sites by name, or nothing."""
+    """Return the endpoint of each site as mc reports it, or {} without site replication."""
     info = server.mc("admin", "replicate", "info", "s3")
     return (
         {item["name"]: item["endpoint"] for item in info.get("sites") or []}
@@ -79,7 +79,7 @@ def told(server):
     )
 
 
-def test_sites_are_linked_extended_and_taken_out(sites):
+def test_site_replication_is_set_up_extended_reduced_and_removed(sites):
     converge = converger(runner(sites["berlin"]))
     sites["berlin"].boto3().create_bucket(Bucket="before")
     linked = converge("site_replication", wish(sites, "berlin", "paris"))
@@ -155,8 +155,8 @@ def test_sites_are_linked_extended_and_taken_out(sites):
     }
 
 
-def test_verify_leaves_nothing_on_linked_sites(sites):
-    """Their buckets have versions, and keep deleted ones until all sites have deleted them."""
+def test_verify_leaves_no_bucket_behind_on_replicated_sites(sites):
+    """Replicated buckets are versioned, and keep a deleted version until all sites have deleted it."""
     runner(sites["berlin"])("site_replication", wish(sites, "berlin", "paris"))
     for name in ("berlin", "paris"):
         checked = verify.round_trip(
@@ -172,8 +172,8 @@ def test_verify_leaves_nothing_on_linked_sites(sites):
         )
 
 
-def test_what_alerts_and_panels_ask_of_linked_sites_is_there(sites):
-    """Their servers count by site, and for no bucket."""
+def test_replication_metrics_used_by_alerts_and_panels_exist_with_site_replication(sites):
+    """With site replication, MinIO reports these metrics per site, not per bucket."""
     runner(sites["berlin"])("site_replication", wish(sites, "berlin", "paris"))
     for name in ("berlin", "paris"):
         sites[name].boto3().create_bucket(Bucket=f"from-{name}")
@@ -204,14 +204,14 @@ def test_what_alerts_and_panels_ask_of_linked_sites_is_there(sites):
             if name in asked
         }
 
-    # The server computes them again once a minute.
+    # The server updates these metrics once a minute.
     assert eventually(lambda: exposed().get("minio_cluster_replication_sent_bytes", 0) >= 7, 90), (
         exposed()
     )
     assert asked == exposed().keys() and "minio_node_replication_link_online" in asked
 
 
-def test_what_mc_has_linked_is_no_change(sites, monkeypatch):
+def test_site_replication_set_up_by_mc_is_unchanged_and_can_be_updated(sites, monkeypatch):
     for name in ("berlin", "paris"):
         monkeypatch.setitem(sites["berlin"].aliases, name, sites[name].direct)
     sites["berlin"].mc("admin", "replicate", "add", "berlin", "paris", "--replicate-ilm-expiry")
@@ -222,7 +222,7 @@ def test_what_mc_has_linked_is_no_change(sites, monkeypatch):
         ]
         is False
     )
-    # Credentials are only needed to link.
+    # Credentials are needed only to add a site.
     assert (
         converge("site_replication", {"name": "berlin", "sites": [{"name": "paris"}]})["changed"]
         is False
@@ -242,14 +242,14 @@ def test_what_mc_has_linked_is_no_change(sites, monkeypatch):
     assert told(sites["berlin"])["paris"] == moved
 
 
-def test_other_sites_are_only_taken_out_when_asked(sites):
+def test_unlisted_sites_are_removed_with_sites_authoritative(sites):
     converge = converger(runner(sites["berlin"]))
     converge("site_replication", wish(sites, "berlin", "paris"))
     converge("site_replication", wish(sites, "berlin", "rome", sites_authoritative=True))
     assert set(told(sites["berlin"])) == {"berlin", "rome"} and told(sites["paris"]) == {}
 
 
-def test_what_the_server_would_refuse_or_regret_is_refused_before(sites):
+def test_invalid_or_unsafe_site_list_is_rejected_before_any_write(sites):
     berlin, before = runner(sites["berlin"]), len(sites["berlin"].wire.writes)
     sites["rome"].boto3().create_bucket(Bucket="occupied")
     table = [
@@ -298,8 +298,10 @@ def test_what_the_server_would_refuse_or_regret_is_refused_before(sites):
 
 
 @pytest.mark.parametrize("answer", ["", "Replication configuration exists"])
-def test_rules_that_link_buckets_go_with_the_link(sites, monkeypatch, answer):
-    """A server that heals the link puts them back while another one ends it, and sometimes the end is reported as failed then."""
+def test_removing_site_replication_also_removes_its_bucket_replication_rules(
+    sites, monkeypatch, answer
+):
+    """MinIO's background heal can restore the rules during the removal, which may then fail."""
     berlin, paris = runner(sites["berlin"]), runner(sites["paris"])
     berlin("site_replication", wish(sites, "berlin", "paris"))
     sites["berlin"].boto3().create_bucket(Bucket="kept")
@@ -348,7 +350,7 @@ def test_rules_that_link_buckets_go_with_the_link(sites, monkeypatch, answer):
     monkeypatch.setattr(site_replication, "_send", healed)
     ended = berlin("site_replication", {"name": "berlin", "state": "absent"})
     assert "end it there, too" in ended["msg"] if answer else ended["changed"]
-    # The other site had ended it before, too.
+    # The other site also has leftover rules, although its site replication has ended.
     put_back("paris", "berlin")
     for run, name, changed in (
         (berlin, "berlin", False),
@@ -364,7 +366,7 @@ def test_rules_that_link_buckets_go_with_the_link(sites, monkeypatch, answer):
         assert [rule["ID"] for rule in left] == ["mine"]
 
 
-def test_a_linked_cluster_refuses_to_be_another_site(sites):
+def test_cluster_in_site_replication_cannot_change_its_name_or_join_another(sites):
     runner(sites["berlin"])("site_replication", wish(sites, "berlin", "paris"))
     paris, rome = runner(sites["paris"]), runner(sites["rome"])
     assert (
@@ -377,7 +379,7 @@ def test_a_linked_cluster_refuses_to_be_another_site(sites):
     assert "at least two sites" in runner(sites["berlin"])("site_replication", without)["msg"]
 
 
-def test_a_site_that_nobody_reaches_is_the_servers_error(sites):
+def test_unreachable_site_fails_the_task_without_leaking_its_secret_key(sites):
     away = {
         "name": "paris",
         "endpoint": f"http://127.0.0.1:{free_port()}",
@@ -395,7 +397,7 @@ def test_a_site_that_nobody_reaches_is_the_servers_error(sites):
     assert told(sites["berlin"]) == {}
 
 
-def test_failed_link_names_the_sites_that_were_removed_before(sites):
+def test_failure_to_add_a_site_names_the_sites_that_were_already_removed(sites):
     berlin = runner(sites["berlin"])
     assert not berlin("site_replication", wish(sites, "berlin", "paris")).get("failed")
     swapped = wish(sites, "berlin", sites_authoritative=True)
@@ -404,7 +406,7 @@ def test_failed_link_names_the_sites_that_were_removed_before(sites):
     assert result["failed"] and "these sites were removed: paris" in result["msg"]
 
 
-def test_linked_sites_are_exported_without_their_credentials(sites):
+def test_site_replication_is_exported_without_credentials(sites):
     berlin = runner(sites["berlin"])
     assert round_trip(berlin, kinds=["site_replication"])["manifest"]["site_replication"] == []
     berlin("site_replication", wish(sites, "berlin", "paris", replicate_ilm_expiry=True))

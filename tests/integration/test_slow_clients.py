@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Clients that pause for longer than the defaults of the server and of nginx allow."""
+"""Clients that pause for longer than the default timeouts of MinIO and nginx."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from test_balancer import signed
 
 pytestmark = pytest.mark.nightly
 PAUSE = 45
-# More than all buffers between a drive and the client hold.
+# Larger than all buffers between a drive and the client together.
 SIZE = 96 << 20
 
 
@@ -31,7 +31,7 @@ def begin(balancer: Server, method: str, key: str, **headers: str) -> http.clien
 
 
 def test_transfers_survive_a_pause_of_45_seconds(tmp_path: Path) -> None:
-    """An upload, a download, and an upload that the node has rejected, all in the same pause."""
+    """An upload, a download, and an upload that the node has rejected all share one pause."""
     content = os.urandom(SIZE)
     first, rest = content[: SIZE // 16], content[SIZE // 16 :]
     length = {"Content-Length": str(SIZE)}
@@ -63,6 +63,6 @@ def test_transfers_survive_a_pause_of_45_seconds(tmp_path: Path) -> None:
         assert rejected.getresponse().status == 412
 
 
-def test_an_idle_timeout_in_the_inventory_is_kept(tmp_path: Path) -> None:
+def test_idle_timeout_from_the_inventory_overrides_the_roles_default(tmp_path: Path) -> None:
     settings = {"MINIO_IDLE_TIMEOUT": "5m"}
     assert environment(tmp_path, minio_server_settings=settings) == settings

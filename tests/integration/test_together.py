@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Several hosts write at the same time: nothing is lost, and nobody fails because another was faster."""
+"""Concurrent module runs for several hosts lose no update and do not fail each other."""
 
 from __future__ import annotations
 
@@ -29,9 +29,9 @@ def _run(
 def together(
     server: Server, name: str, calls: Sequence[dict[str, Any]], places: Sequence[Any] = ()
 ) -> list[dict[str, Any]]:
-    """Run a module at the same time in a process for each host, as Ansible does.
+    """Run a module concurrently, with one process per host as Ansible does.
 
-    places: a directory for each, so that none sees the locks of the others, as on machines of their own.
+    `places` gives each process its own lock directory, which simulates separate machines.
     """
     barrier, results = FORKS.Barrier(len(calls)), FORKS.Queue()
     processes = [
@@ -58,7 +58,7 @@ def together(
 
 @pytest.fixture(autouse=True)
 def alone():
-    """In the place of the fixture for all other tests: here they are not."""
+    """Override conftest's fixture: these tests need the modules' wait for concurrent writers."""
 
 
 @pytest.fixture(params=["one controller", "machines of their own"])
@@ -74,7 +74,8 @@ def rule(host: str) -> dict[str, Any]:
     return {"id": host, "prefix": f"{host}/", "expire_days": 7}
 
 
-# What each host adds to one object, and what is there of it in the end.
+# Each entry: the module, a host's addition, the options that read it back, and a function that
+# extracts the added names.
 ADDED = {
     "rules of a lifecycle": (
         "bucket",
@@ -120,7 +121,7 @@ ADDED = {
 
 @pytest.fixture(scope="module")
 def hosts(server):
-    """A user and a policy for each host."""
+    """Create a user and a policy for each host."""
     document = {
         "Statement": {"Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::b/*"}
     }
@@ -140,13 +141,13 @@ def hosts(server):
 @pytest.mark.parametrize(
     ("what", "there"),
     [
-        # An object that is there and a new one in turns; the other half is the night's.
+        # Alternate between an existing and a new object. The other combinations run nightly.
         pytest.param(what, there, marks=() if there is bool(number % 2) else pytest.mark.nightly)
         for number, what in enumerate(ADDED)
         for there in (True, False)
     ],
 )
-def test_what_each_host_adds_is_there_in_the_end(run, server, hosts, places, what, there):
+def test_concurrent_additions_to_one_object_are_all_kept(run, server, hosts, places, what, there):
     module, addition, question, found = ADDED[what]
     name = server.new(module)
     if there:
@@ -158,7 +159,7 @@ def test_what_each_host_adds_is_there_in_the_end(run, server, hosts, places, wha
     assert found(run(module, {"name": name, **question})[module]) == HOSTS
 
 
-def test_what_hosts_say_of_different_sides_of_a_bucket_is_all_true(run, server, places):
+def test_concurrent_changes_to_different_bucket_settings_are_all_kept(run, server, places):
     """The server stores all of a bucket's settings as one record."""
     sides = [
         {"tags": {"a": "b"}},
@@ -176,8 +177,8 @@ def test_what_hosts_say_of_different_sides_of_a_bucket_is_all_true(run, server, 
         assert run("bucket", {"name": name, **side}, check=True)["changed"] is False, side
 
 
-def test_the_same_manifest_by_all_hosts_at_once_succeeds_for_all(run, server, places):
-    """Someone forgot run_once. What is made is there once, and what is removed is gone."""
+def test_same_manifest_applied_by_all_hosts_concurrently_succeeds_for_all(run, server, places):
+    """This happens when a playbook lacks run_once. Both creation and removal must converge."""
     bucket, user, group = server.new(), server.new("user"), server.new("group")
     manifest = {
         "buckets": [{"name": bucket, "tags": {"a": "b"}}],

@@ -1,4 +1,4 @@
-"""The real server is tried with settings, as server_restart does it before it touches a node."""
+"""The smoke test of new settings that server_restart runs with a real server before a restart."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ REFUSED = [
     ({"MINIO_KMS_AUTO_ENCRYPTION": "on"}, "requires a valid KMS configuration"),
     ({"MINIO_ROOT_PASSWORD": "short"}, "FATAL"),
     ({"MINIO_IDLE_TIMEOUT": "soon"}, "exits with status 1"),
-    # These the server would log and go on without.
+    # The server would only log these errors and start without the setting.
     ({"MINIO_SITE_NAME": "x"}, "site name 'x' is invalid"),
     ({"MINIO_API_REQUESTS_MAX": "many"}, "Invalid api configuration"),
     ({"MINIO_SCANNER_SPEED": "ludicrous"}, "unknown 'ludicrous' value"),
@@ -42,7 +42,7 @@ def attempt(
 def _nothing_stays(
     monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[None]:
-    """Whatever a trial ends in, neither its files nor its process stay."""
+    """Assert that the smoke test leaves no files or processes behind, whatever its result."""
     room = tmp_path_factory.mktemp("t")
     monkeypatch.setattr(tempfile, "tempdir", str(room))
     yield
@@ -60,7 +60,7 @@ def command_line(path: Path) -> str:
 
 
 @pytest.mark.parametrize(("settings", "words"), REFUSED)
-def test_what_the_server_does_not_take_is_refused_in_its_words(
+def test_invalid_setting_fails_the_smoke_test_with_the_servers_error(
     settings: dict[str, str], words: str
 ) -> None:
     with pytest.raises(trial.TrialFailed, match=words):
@@ -69,11 +69,11 @@ def test_what_the_server_does_not_take_is_refused_in_its_words(
 
 @pytest.mark.nightly
 @pytest.mark.parametrize("drives", [(1,), (2,), (3,), (16,), (4, 6)], ids=str)
-def test_every_size_of_erasure_set_is_ready(drives: tuple[int, ...]) -> None:
+def test_smoke_test_passes_for_every_erasure_set_size(drives: tuple[int, ...]) -> None:
     attempt({}, drives)
 
 
-def test_nothing_outside_is_reached() -> None:
+def test_smoke_test_contacts_no_external_service() -> None:
     with socket.create_server(("127.0.0.1", 0)) as outside:
         outside.settimeout(0)
         address = f"127.0.0.1:{outside.getsockname()[1]}"
@@ -108,7 +108,7 @@ def test_nothing_outside_is_reached() -> None:
             outside.accept()
 
 
-def test_a_program_that_cannot_run_or_never_becomes_ready_is_refused(tmp_path: Path) -> None:
+def test_smoke_test_fails_if_the_binary_cannot_run_or_never_becomes_ready(tmp_path: Path) -> None:
     with pytest.raises(trial.TrialFailed, match="failed to run command"):
         attempt({}, program=str(tmp_path / "absent"))
     program = tmp_path / "minio"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values as people write them: understood, made once, or refused with the reason."""
+"""Common notations of values are either accepted and idempotent, or rejected with a reason."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def when(operator, key, value):
     return statement(Condition={operator: {key: value}})
 
 
-# Statements that the server answers in another form than they are written.
+# Policy statements that the server returns in a normalized form.
 STATEMENTS = {
     "a time without quotes": [when("DateLessThan", "aws:CurrentTime", NOON)],
     "a time with fractions": [when("DateLessThan", "aws:CurrentTime", "2030-01-01T12:00:00.000Z")],
@@ -41,7 +41,7 @@ STATEMENTS = {
 
 
 @pytest.mark.parametrize("statements", STATEMENTS.values(), ids=STATEMENTS)
-def test_a_policy_is_written_once(converge, server, statements):
+def test_policy_that_the_server_normalizes_is_idempotent(converge, server, statements):
     converge("policy", {"name": server.new("policy"), "policy": {"Statement": statements}})
     name = server.new()
     for item in statements:
@@ -50,14 +50,14 @@ def test_a_policy_is_written_once(converge, server, statements):
         converge("bucket", {"name": name, "policy": {"Statement": [item]}})
 
 
-def test_the_secret_of_an_account_is_compared_whatever_letters_its_name_has(converge, server):
+def test_secret_key_comparison_works_for_a_non_ascii_user_name(converge, server):
     name = server.new("łukasz")
     converge("user", {"name": name, "user_secret_key": SECRET})
     change = {"user_secret_key": "second-secret-nobody-may-see", "update_secret": "when_different"}
     assert converge("user", {"name": name, **change})["changed"]
 
 
-def test_a_bucket_policy_for_a_user_is_refused_because_the_server_ignores_it(run, server):
+def test_bucket_policy_with_a_user_as_principal_is_rejected_because_minio_ignores_it(run, server):
     name, s3 = server.new(), server.boto3()
     assert not run("user", {"name": f"{name}-alice", "user_secret_key": SECRET}).get("failed")
     s3.create_bucket(Bucket=name)
@@ -70,11 +70,11 @@ def test_a_bucket_policy_for_a_user_is_refused_because_the_server_ignores_it(run
     s3.put_bucket_policy(Bucket=name, Policy=json.dumps({"Version": "2012-10-17", **policy}))
     with pytest.raises(ClientError, match="Access Denied"):
         server.boto3(f"{name}-alice", SECRET).get_object(Bucket=name, Key="a")
-    # One that is there already, as in an export, may stay.
+    # Such a policy is accepted if the bucket already has it, so that exports can be applied.
     assert run("bucket", {"name": name, "policy": policy})["changed"] is False
 
 
-def test_lifecycle_rules_may_be_those_that_mc_exports(converge, run, server):
+def test_lifecycle_accepts_the_json_that_mc_exports(converge, run, server):
     one, other = server.new(), server.new()
     for name in (one, other):
         server.boto3().create_bucket(Bucket=name)
@@ -91,20 +91,20 @@ def test_lifecycle_rules_may_be_those_that_mc_exports(converge, run, server):
     assert len(made["bucket"]["lifecycle"]) == 3
 
 
-def test_a_number_that_is_taken_for_text_is_told(run, server):
+def test_numeric_tag_value_is_converted_to_a_string_with_a_warning(run, server):
     result = run("bucket", {"name": server.new(), "tags": {"year": 2026, "team": "a"}})
     assert result["bucket"]["tags"] == {"team": "a", "year": "2026"}
     assert "tags year 2026. Write them in quotes" in str(result["warnings"])
 
 
 @pytest.mark.parametrize("name", ["Reports 2024", "größe", "my_bucket"])
-def test_a_name_that_no_bucket_can_have_is_told_with_a_better_one(run, server, name):
+def test_error_for_an_invalid_bucket_name_suggests_a_valid_one(run, server, name):
     better = {"Reports 2024": "reports-2024", "größe": "groe", "my_bucket": "my-bucket"}[name]
     result = run("apply", {"manifest": {"buckets": [{"name": name}]}})
     assert result["msg"].endswith(f"a letter or a digit at both ends, such as {better}")
 
 
-# As in a file of variables: Ansible gives filters and modules numbers, dates and truth values.
+# Unquoted YAML values, which Ansible passes to filters and modules as numbers, dates and booleans.
 SOUND = """
 buckets:
   - name: abc
@@ -125,15 +125,17 @@ policies:
           NumericEquals: {s3:max-keys: 10}
           Bool: {aws:SecureTransport: yes}
 """
-# A mistake in a bucket, and what is said of it.
+# Invalid bucket options, and the error that each must cause.
 MISTAKES = {
     "tags: {keep: no}": "tag keep: an unquoted yes, no, on, off, true or false is a truth value",
     "versioning_excluded_prefixes: [tmp/, null]": "versioning_excluded_prefixes: it is empty",
 }
 
 
-def test_a_value_means_the_same_to_a_module_in_a_variable_and_in_a_file(server, tmp_path):
-    """One playbook: what is sound has no problems, and a mistake is told wherever it is made."""
+def test_values_are_validated_alike_in_module_options_variables_and_manifest_files(
+    server, tmp_path
+):
+    """One playbook passes the valid manifest and each mistake through every input path."""
     judged = "oracle1.minio.manifest_problems"
     (tmp_path / "sound.yml").write_text(SOUND)
     (tmp_path / "variables.yml").write_text("sound:" + SOUND.replace("\n", "\n  "))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Virtual-host style through the load balancer, which has all its rules switched on."""
+"""Virtual-hosted-style requests through the load balancer, with all blocking rules enabled."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from deployment import deployed
 
 DOMAIN = "s3.oracle1.test"
 BUCKET = f"photos.{DOMAIN}"
-# An address of this machine that is in no admin network.
+# A loopback address outside the admin networks.
 OUTSIDER = "127.0.0.7"
 
 
@@ -45,7 +45,7 @@ def balancer(
 
 @pytest.fixture
 def s3(balancer: Server, monkeypatch: pytest.MonkeyPatch) -> Any:
-    """A client in virtual-host style. Every name resolves to loopback."""
+    """A boto3 client with virtual-hosted-style addressing. Every host name resolves to loopback."""
     resolve = socket.getaddrinfo
     monkeypatch.setattr(socket, "getaddrinfo", lambda _name, *rest: resolve("127.0.0.1", *rest))
     return boto3.client(
@@ -65,7 +65,9 @@ def ask(balancer: Server, method: str, host: str, path: str) -> urllib3.BaseHTTP
 
 @pytest.mark.parametrize("size", [10, 2 << 20], ids=["buffered", "streamed"])
 @pytest.mark.parametrize("key", ["a", "2026/a b+é", "health", ".minio_lb/hold", "minio/notes"])
-def test_both_styles_name_the_same_object(balancer: Server, s3: Any, key: str, size: int) -> None:
+def test_path_style_and_virtual_hosted_style_address_the_same_object(
+    balancer: Server, s3: Any, key: str, size: int
+) -> None:
     place, body = {"Bucket": "photos", "Key": key}, key.encode().ljust(size)
     s3.put_object(**place, Body=body)
     assert balancer.boto3().get_object(**place)["Body"].read() == body
@@ -75,12 +77,12 @@ def test_both_styles_name_the_same_object(balancer: Server, s3: Any, key: str, s
     assert balancer.boto3().list_objects_v2(Bucket="photos")["KeyCount"] == 0
 
 
-def test_the_domain_itself_lists_buckets_and_buckets_are_created_below_it(s3: Any) -> None:
+def test_buckets_are_listed_at_the_domain_and_created_at_a_subdomain(s3: Any) -> None:
     s3.create_bucket(Bucket="new")
     assert {"new", "photos"} <= {bucket["Name"] for bucket in s3.list_buckets()["Buckets"]}
 
 
-def test_a_multipart_upload_is_listed_and_completed(s3: Any) -> None:
+def test_virtual_hosted_multipart_upload_is_listed_and_completed(s3: Any) -> None:
     place = {"Bucket": "photos", "Key": "health"}
     place["UploadId"] = s3.create_multipart_upload(**place)["UploadId"]
     part = {"PartNumber": 1, "ETag": s3.upload_part(**place, PartNumber=1, Body=b"x")["ETag"]}
@@ -105,7 +107,7 @@ def test_a_multipart_upload_is_listed_and_completed(s3: Any) -> None:
         (f"not-{DOMAIN}", "/photos", False),
     ],
 )
-def test_the_rule_delete_tags_tells_objects_from_buckets(
+def test_blocking_rule_delete_tags_matches_objects_but_not_buckets(
     balancer: Server, host: str, path: str, is_object: bool
 ) -> None:
     answer = ask(balancer, "DELETE", host, f"{path}?tagging")
@@ -115,14 +117,16 @@ def test_the_rule_delete_tags_tells_objects_from_buckets(
 @pytest.mark.parametrize(
     "path", ["/minio/admin/v3/info", "/minio/v2/metrics/cluster", "/minio/grid/v1"]
 )
-def test_a_bucket_in_the_host_does_not_open_protected_paths(balancer: Server, path: str) -> None:
-    """The server serves them under every name."""
+def test_virtual_hosted_request_cannot_bypass_the_admin_network_restriction(
+    balancer: Server, path: str
+) -> None:
+    """MinIO serves these paths under every host name."""
     answer = ask(balancer, "GET", BUCKET, path)
     assert answer.status == 403 and b"from your network" in answer.data
 
 
 @pytest.mark.parametrize(("host", "path"), [("web." + DOMAIN, "/health"), (DOMAIN, "/web/key")])
-def test_cors_preflight_reaches_the_rules_of_the_bucket(
+def test_cors_preflight_uses_the_buckets_rules_in_both_addressing_styles(
     balancer: Server, host: str, path: str
 ) -> None:
     rule = {"allowed_origins": ["https://app.test"], "allowed_methods": ["PUT"]}
@@ -136,17 +140,19 @@ def test_cors_preflight_reaches_the_rules_of_the_bucket(
         assert (answer.status, answer.headers.get("Access-Control-Allow-Origin")) == expected
 
 
-def test_the_health_check_works_at_the_domain(balancer: Server) -> None:
+def test_health_endpoint_works_at_the_s3_domain(balancer: Server) -> None:
     assert ask(balancer, "GET", DOMAIN, "/health").json()["status"] == "serving"
 
 
-def test_the_key_health_is_held_and_stopped_like_any_other(balancer: Server, s3: Any) -> None:
+def test_object_named_health_is_held_and_blocked_for_maintenance_like_any_other(
+    balancer: Server, s3: Any
+) -> None:
     hold, stopped = balancer.directory / "hold", balancer.directory / "stopped"
     hold.touch()
     try:
         s3.put_object(Bucket="photos", Key="health", Body=b"held")
         assert s3.get_object(Bucket="photos", Key="health")["Body"].read() == b"held"
-        # No hold service listens, which nginx logs before it goes on.
+        # nginx asked the hold service. None is listening, so nginx logs an error and continues.
         assert "/hold" in (balancer.directory / "errors").read_text()
         stopped.touch()
         assert b"stopped for maintenance" in ask(balancer, "GET", BUCKET, "/health").data
