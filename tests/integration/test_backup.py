@@ -290,13 +290,13 @@ def test_old_backups_are_deleted_and_a_failure_keeps_the_last_success_metric(set
     for name, text in others.items():
         (Path(settings["directory"]) / name).write_text(text)
     for _number in range(3):
+        last_started = int(time.time())
         assert save(settings).returncode == 0
         time.sleep(1.1)
     assert len(list(Path(settings["directory"]).iterdir())) == 4 + len(others)
     written = metrics(settings)
-    assert (
-        written["failed"] == 0 and abs(written["last_success_timestamp_seconds"] - time.time()) < 30
-    )
+    assert written["failed"] == 0
+    assert last_started <= written["last_success_timestamp_seconds"] <= time.time()
     done = save({**settings, "endpoints": ["http://127.0.0.1:9"]})
     assert (
         done.returncode == 1

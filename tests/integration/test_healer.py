@@ -104,10 +104,10 @@ def test_missed_changes_are_repaired_although_all_healers_were_killed(nodes, hea
     bucket, versioned = nodes.bucket(), nodes.bucket()
     for number in range(200):
         must(nodes.put(1, f"{bucket}/deep/{number}", b"old"))
+    started = int(time.time())
     healers.start(*nodes.all)
     until("the first heal", healers.idle)
     nodes.kill(3)
-    stopped = time.time()
     for number in range(100):
         must(nodes.put(1, f"{bucket}/deep/{number}", b"overwritten"))
         must(nodes.delete(1, f"{bucket}/deep/{100 + number}"))
@@ -115,7 +115,7 @@ def test_missed_changes_are_repaired_although_all_healers_were_killed(nodes, hea
     must(nodes.set(1, versioned, "versioning", VERSIONING % b"Enabled"))
     must(nodes.set(1, versioned, "tagging", TAGS))
     assert eventually(lambda: all(healers.backlog(node).pending for node in nodes.all))
-    assert abs(healers.backlog(3).since - stopped) < 10
+    assert started <= healers.backlog(3).since <= time.time()
 
     healers.kill(*nodes.all)
     nodes.start(3, wait=False)

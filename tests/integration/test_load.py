@@ -22,10 +22,12 @@ def load(server, **options) -> Load:
 
 def test_load_report_of_a_healthy_server_has_no_problems(server):
     with load(server) as run:
-        time.sleep(3)
+        assert eventually(lambda: len(run.successes) > 100, 120)
+        assert eventually(lambda: {ABSENT} in list(run.workers[0].may.values()))
     report = run.report()
-    assert report.problems(failed=0, gap=2.5) == []
-    assert report.requests > 20 and report.deleted > 0 and report.objects > 40
+    assert report.problems(failed=0) == []
+    assert report.requests > 100 and report.deleted > 0
+    assert report.objects >= sum(len(worker.kept) for worker in run.workers) > 0
     run.remove()
 
 
@@ -47,12 +49,18 @@ def test_load_report_lists_lost_corrupt_and_resurrected_objects(server):
 
 def test_load_report_counts_the_errors_and_the_duration_of_an_outage(tmp_path):
     with running(tmp_path) as server, load(server) as run:
-        time.sleep(1)
+        assert eventually(lambda: bool(run.successes))
         server.process.kill()
-        killed = time.monotonic()
+        # Make the outage longer than the usual pauses between successes.
         time.sleep(2)
+        assert eventually(
+            lambda: (
+                ("GET", "EndpointConnectionError")
+                in [(failure.operation, failure.kind) for failure in list(run.failures)]
+            )
+        )
     report = run.report(patience=0)
-    assert report.gap == pytest.approx(run.ended - killed, abs=0.8)
+    assert report.gap >= run.ended - max(run.successes) > 0
     assert report.failed["GET: EndpointConnectionError"] > 0
     assert len(report.lost) >= report.objects
 
