@@ -1,12 +1,12 @@
 ---
-# Part of playbooks that work while a host is down: say what waits for that host.
-- name: Show what is pending
+# Imported by playbooks that tolerate an unreachable host: list the work that is still pending for that host.
+- name: Show pending work for unreachable hosts
   hosts: "{{ '!all' if __minio_is_part is defined else 'minio_server:minio_lb:minio_monitoring' }}"
   strategy: linear
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Show what is pending
+    - name: Show pending work for unreachable hosts
       ansible.builtin.debug:
         msg: "{{ __minio_pending }}"
       vars:

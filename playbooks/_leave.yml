@@ -1,12 +1,12 @@
 ---
-# Part of other playbooks: hosts give up the roles that the inventory no longer gives them. Before any firewall shuts them out.
-- name: Find roles that the inventory no longer has
+# Imported by other playbooks: uninstall services from hosts that left an inventory group, before a firewall change blocks these hosts.
+- name: Find hosts that were removed from an inventory group
   hosts: "{{ '!all' if groups['minio_leaving'] is defined else 'minio_server:minio_lb:minio_monitoring' }}"
   strategy: linear
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Note the hosts that give up a role
+    - name: Collect the hosts that left a group
       ansible.builtin.include_role:
         name: oracle1.minio.minio_preflight
         tasks_from: leavers
@@ -15,14 +15,14 @@
       when: __minio_run.leaving | default({}) | length > 0
       tags: [always]
 
-- name: Remove roles that the inventory no longer has
+- name: Uninstall services from hosts that left a group
   hosts: "{{ groups['minio_leaving'] | default('!all') }}"
   strategy: linear
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Remove the roles
+    - name: Uninstall the services of the host's former groups
       ansible.builtin.include_role:
         name: oracle1.minio.minio_host
         tasks_from: leave
@@ -30,6 +30,6 @@
           tags: [always]
       when:
         - __minio_leaver is not defined
-        # As in prepare.yml.
+        # The same tag condition as in prepare.yml, which explains it.
         - ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0
       tags: [always]

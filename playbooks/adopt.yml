@@ -1,15 +1,15 @@
 ---
-# Read a cluster that runs, however it was installed, and write an inventory for it. Changes nothing on its machines.
+# Inspect an existing MinIO cluster, however it was installed, and generate an inventory for it. Changes nothing on its hosts.
 #   ansible-playbook playbooks/adopt.yml -i old.example.com, -e minio_adopt_endpoint=http://old.example.com:9000
 #     -e minio_adopt_hosts=192.0.2.11,192.0.2.12,192.0.2.13 -e minio_adopt_into=inventories/adopted
-- name: Read the cluster that runs
+- name: Inspect the existing cluster
   hosts: all
   strategy: linear
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Write an inventory for it
+    - name: Generate an inventory for the existing cluster
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: adopt

@@ -1,7 +1,7 @@
 ---
-# Install the scheduled backups, and make one now.
+# Schedule backups of identities and settings, and run one backup now.
 #   ansible-playbook playbooks/backup.yml -i inventories/prod
-- name: Reach the hosts, and lock the cluster
+- name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:
     __minio_needs: all
@@ -19,7 +19,7 @@
         name: oracle1.minio.minio_backup
       tags: [backup]
 
-    - name: Make a backup now
+    - name: Run a backup now
       ansible.builtin.import_role:
         name: oracle1.minio.minio_backup
         tasks_from: run

@@ -1,6 +1,6 @@
 ---
-# Buckets, policies, users and service accounts, from the manifest in the inventory.
-- name: Reach the hosts, and lock the cluster
+# Apply the inventory's manifest: buckets, policies, users and service accounts.
+- name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:
     __minio_needs: api
@@ -15,5 +15,5 @@
     - role: oracle1.minio.minio_configure
       tags: [configure]
 
-- name: Show what is pending
+- name: Show pending work for unreachable hosts
   ansible.builtin.import_playbook: _end.yml

@@ -1,8 +1,8 @@
 ---
-# Show what a client needs: an account's secret key and the authorities to trust. They come from the master secret; the hosts are not asked.
+# Show an account's secret key and the CA certificate for clients. Both are derived from the master secret, so no host is contacted.
 #   ansible-playbook playbooks/credentials.yml -i inventories/prod -e minio_credentials=user:ocr
-#     -e minio_credentials_file=ocr.json    into a file that only you can read, instead of on the screen
-#     -e minio_credentials_dir=ocr          into a folder that S3 clients read as it is (docs/applications.md)
+#     -e minio_credentials_file=ocr.json    write them to a file that only you can read, instead of printing them
+#     -e minio_credentials_dir=ocr          write a folder of configuration files for S3 clients (docs/applications.md)
 - name: Show credentials
   hosts: minio_server
   strategy: linear

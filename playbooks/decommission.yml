@@ -1,23 +1,23 @@
 ---
-# Empty a pool, as the first of two steps to take it out; remove_pool.yml is the second. An interrupted run is watched on by the next.
-# Stop all clients that write first.
+# Decommission a pool: move its objects to the other pools. Then remove the pool with remove_pool.yml.
+# Stop all clients that write first. If the run is interrupted, run it again to resume waiting.
 #   ansible-playbook playbooks/decommission.yml -i inventories/prod -e minio_topology_pool=2 -e minio_topology_writes_stopped=true
 #     [-e minio_topology_set_aside=true] [-e minio_topology_stop=true]
-- name: Check the inventory and the hosts
+- name: Run preflight checks
   ansible.builtin.import_playbook: preflight.yml
   vars:
     __minio_needs: all
 
-- name: Empty a pool
+- name: Decommission a pool
   hosts: minio_server
   strategy: linear
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Move its objects to the other pools
+    - name: Move the pool's objects to the other pools
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: decommission
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

@@ -1,6 +1,6 @@
 ---
-# Check everything, then bring certificates, nodes and load balancers to the wanted state.
-- name: Check the inventory and the hosts
+# Run preflight checks, then deploy certificates, MinIO nodes and load balancers.
+- name: Validate the variables and the hosts
   ansible.builtin.import_playbook: preflight.yml
   vars:
     __minio_needs: quorum
@@ -8,7 +8,7 @@
 - name: Prepare the hosts
   ansible.builtin.import_playbook: prepare.yml
 
-# Ahead of a deployment, with --tags release. Otherwise the nodes get it when they lack it.
+# Runs only with --tags release, to download the binaries in advance. Otherwise they are downloaded when a node needs them.
 - name: Download the release
   hosts: minio_server
   strategy: linear
@@ -40,7 +40,7 @@
     - role: oracle1.minio.minio_lb
       tags: [lb]
 
-# When everything serves: a watchdog must not see the cluster's first start.
+# Last, because the watchdog must not run during the cluster's first start.
 - name: Deploy the watchdog
   hosts: minio_server:minio_lb
   strategy: linear
@@ -51,5 +51,5 @@
     - role: oracle1.minio.minio_watchdog
       tags: [watchdog]
 
-- name: Show what is pending
+- name: Show pending work for unreachable hosts
   ansible.builtin.import_playbook: _end.yml

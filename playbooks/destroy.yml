@@ -1,7 +1,7 @@
 ---
-# Remove the cluster from its hosts. The data stays on the drives unless minio_server_destroy_data is true.
+# Uninstall the cluster. The data stays on the drives unless minio_server_destroy_data is true.
 #   ansible-playbook playbooks/destroy.yml -i inventories/prod -e minio_destroy_confirm=<the cluster's name>
-- name: Ask for confirmation
+- name: Require confirmation
   hosts: minio_server:minio_lb
   strategy: linear
   gather_facts: false
@@ -12,23 +12,23 @@
         that: minio_destroy_confirm | default('') == __minio_destroy_cluster
         quiet: true
         success_msg: >-
-          {{ minio_destroy_confirm | default('') }} is removed; the data
+          Uninstalling {{ minio_destroy_confirm | default('') }}; the data
           {{ 'is DELETED' if minio_server_destroy_data | default(false) | bool else 'stays on the drives' }}.
         fail_msg: >-
-          Nothing was touched. This removes the cluster {{ __minio_destroy_cluster }}; confirm it with
-          -e minio_destroy_confirm={{ __minio_destroy_cluster }} (it is {{ minio_destroy_confirm | default('') | to_json }}).
+          Nothing was changed. This playbook uninstalls the cluster {{ __minio_destroy_cluster }}. Confirm with
+          -e minio_destroy_confirm={{ __minio_destroy_cluster }} (current value: {{ minio_destroy_confirm | default('') | to_json }}).
       run_once: true
       vars:
-        # As the roles have it.
+        # Repeats the role default, because this play loads no role.
         __minio_destroy_cluster: "{{ minio_cluster_name | default(minio_server_cluster_name) | default('oracle1') }}"
 
-- name: Reach the hosts, and lock the cluster
+- name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:
     __minio_needs: all
     __minio_destroys: true
 
-- name: Remove roles that the inventory no longer has
+- name: Uninstall services from hosts that left a group
   ansible.builtin.import_playbook: _leave.yml
 
 - name: Remove monitoring
@@ -82,7 +82,7 @@
         name: oracle1.minio.minio_backup
         tasks_from: remove
 
-    - name: Remove the server and the client
+    - name: Remove MinIO and mc
       ansible.builtin.include_role:
         name: oracle1.minio.minio_server
         tasks_from: remove
@@ -104,6 +104,6 @@
         name: oracle1.minio.minio_host
         tasks_from: remove
 
-    - name: Put back what was there before
+    - name: Restore the earlier configuration of nginx, Prometheus and other shared software
       oracle1.minio.host_programs:
         state: returned

@@ -1,6 +1,6 @@
 ---
-# What is wrong? Logs, failed and slow requests, drives, versions and configuration of all hosts in one archive on the controller, without
-# secrets, and a summary. Works while hosts or the cluster are down, and changes nothing. In AWX the archive is kept on the hosts.
+# Collect a support bundle on the controller: logs, failed and slow requests, drives, versions and configuration of all hosts, without
+# secrets. Prints a summary. Read-only, and works while hosts or the cluster are down. In AWX the archive is stored on the hosts.
 #   ansible-playbook playbooks/diagnose.yml -i inventories/prod
 - name: Diagnose the cluster
   hosts: minio_server:minio_lb
@@ -8,7 +8,7 @@
   gather_facts: false
   become: true
   tasks:
-    - name: Make one archive of what is wrong
+    - name: Collect the diagnostic archive
       ansible.builtin.import_role:
         name: oracle1.minio.minio_report
         tasks_from: diagnose

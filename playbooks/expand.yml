@@ -1,26 +1,26 @@
 ---
-# Add a pool: append it to minio_server_pools, its hosts to the group minio_server, and run this.
+# Expand the cluster with a new pool. First append the pool to minio_server_pools and add its hosts to the group minio_server.
 #   ansible-playbook playbooks/expand.yml -i inventories/prod
-- name: Check the inventory and the hosts
+- name: Validate the variables and the hosts
   ansible.builtin.import_playbook: preflight.yml
   vars:
     __minio_needs: all
     __minio_preflight_pools_change: append
 
-- name: Ask the cluster for its state
+- name: Read the cluster state
   hosts: minio_server
   strategy: linear
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Refuse hosts that cannot form a pool
+    - name: Validate the new pool
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: pools/compare
       vars:
         __minio_topology_kind: append
 
-# The others must know the new hosts, too.
+# Runs on all hosts, because the existing hosts must accept connections from the new ones.
 - name: Prepare the hosts
   ansible.builtin.import_playbook: prepare.yml
 
@@ -36,7 +36,7 @@
         name: oracle1.minio.minio_server
         tasks_from: prepare
 
-    - name: Install the client
+    - name: Install mc
       ansible.builtin.import_role:
         name: oracle1.minio.minio_server
         tasks_from: client
@@ -55,7 +55,7 @@
       vars:
         __minio_topology_kind: append
 
-    - name: Give the healers the new list of nodes
+    - name: Update the node list of minio-healer
       ansible.builtin.import_role:
         name: oracle1.minio.minio_server
         tasks_from: healer
@@ -71,5 +71,5 @@
 - name: Update monitoring
   ansible.builtin.import_playbook: monitoring.yml
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

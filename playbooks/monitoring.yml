@@ -1,11 +1,11 @@
 ---
-# Prometheus, Alertmanager, exporters and Grafana. Without a host in the group minio_monitoring nothing is installed anywhere.
-- name: Reach the hosts, and lock the cluster
+# Install Prometheus, Alertmanager, exporters and Grafana. Installs nothing if the group minio_monitoring is empty.
+- name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:
     __minio_needs: quorum
 
-- name: Remove roles that the inventory no longer has
+- name: Uninstall services from hosts that left a group
   ansible.builtin.import_playbook: _leave.yml
 
 - name: Prepare the hosts, unless deploy.yml has done so
@@ -16,19 +16,19 @@
   any_errors_fatal: true
   tasks:
     - name: Prepare the host
-      # As in prepare.yml.
+      # The same tag condition as in prepare.yml, which explains it.
       when: ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0
-      # Also with --skip-tags grafana.
+      # Must also run with --skip-tags grafana.
       tags: [always]
       block:
-        # A deploy.yml that was skipped has defined the variable, too. So rotate_ca.yml alone decides about certificates.
+        # A skipped import of deploy.yml also defines __minio_host_state, so this task never replaces certificates during rotate_ca.yml.
         - name: Open the ports, and install certificates
           ansible.builtin.include_role:
             name: oracle1.minio.minio_tls
           when: __minio_host_state is not defined
           tags: [tls]
 
-        - name: Read the host, and open the ports
+        - name: Gather host facts and open the ports
           ansible.builtin.include_role:
             name: oracle1.minio.minio_host
           when: __minio_host_state.facts is not defined
@@ -52,5 +52,5 @@
     - role: oracle1.minio.minio_grafana
       tags: [monitoring, grafana]
 
-- name: Show what is pending
+- name: Show pending work for unreachable hosts
   ansible.builtin.import_playbook: _end.yml

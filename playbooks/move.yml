@@ -1,8 +1,8 @@
 ---
-# Move a cluster to the hosts of an inventory that adopt.yml wrote. The old cluster serves meanwhile; run it as often as you like.
+# Migrate a cluster to the new hosts of an inventory from adopt.yml. The old cluster stays online during the copy. Safe to run repeatedly.
 #   ansible-playbook playbooks/move.yml -i inventories/adopted
 #     -e minio_move_switch=true [-e minio_move_tasks=balancer.yml]    stop the old cluster, copy the rest, start the new one
-- name: Check the inventory and the hosts
+- name: Validate the variables and the hosts
   ansible.builtin.import_playbook: preflight.yml
   vars:
     __minio_needs: all
@@ -10,7 +10,7 @@
 - name: Prepare the hosts
   ansible.builtin.import_playbook: prepare.yml
 
-# They are ready before the cluster is, so that applications wait for as little as possible.
+# Install the load balancers before the cutover, to keep the downtime short.
 - name: Install the load balancers
   hosts: minio_lb
   strategy: linear
@@ -47,14 +47,14 @@
   ansible.builtin.import_playbook: configure.yml
   when: minio_move_switch | default(false) | bool
 
-- name: Let applications continue
+- name: Resume client traffic
   hosts: minio_server
   strategy: linear
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Run the operator's own tasks
+    - name: Run the resume step of minio_move_tasks
       ansible.builtin.include_tasks: "{{ minio_move_tasks }}"
       run_once: true # noqa: run-once[task] one cluster for all hosts
       vars:
@@ -63,6 +63,6 @@
         - minio_move_switch | default(false) | bool
         - minio_move_tasks | default('') | length > 0
 
-- name: Install what is missing, and verify
+- name: Install the remaining components and verify the cluster
   ansible.builtin.import_playbook: site.yml
   when: minio_move_switch | default(false) | bool

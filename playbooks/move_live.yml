@@ -1,5 +1,5 @@
 ---
-# Move a cluster without an interruption: the new one gets everything by replication, and clients may use both. Run it as often as you like.
+# Migrate a cluster without downtime, by site replication. Clients can use both clusters meanwhile. Safe to run repeatedly.
 #   ansible-playbook playbooks/move_live.yml -i inventories/adopted -e minio_move_old_endpoint=http://old.example.com:9000
 #     -e minio_move_unlink=true    when no client uses the old cluster any more
 - name: Deploy the new cluster
@@ -7,31 +7,31 @@
   vars:
     __minio_needs: all
 
-- name: Replicate
+- name: Replicate the old cluster to the new one
   hosts: minio_server:minio_lb
   strategy: linear
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Link both clusters
+    - name: Set up or remove site replication
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: move_live
 
-# While the clusters are linked, the server disables a user who has the name of the other's root.
-- name: Configure all but the old root
+# During site replication, MinIO disables a user who has the same name as the other site's root user.
+- name: Apply the manifest without the old cluster's root user
   ansible.builtin.import_playbook: configure.yml
   vars:
     minio_configure_manifest_old_root: {}
   when: not minio_move_unlink | default(false) | bool
 
-- name: Configure
+- name: Apply the manifest
   ansible.builtin.import_playbook: configure.yml
   when: minio_move_unlink | default(false) | bool
 
 - name: Install monitoring
   ansible.builtin.import_playbook: monitoring.yml
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

@@ -1,6 +1,6 @@
 ---
-# What every host needs before anything of MinIO runs on it: open ports and certificates. Other playbooks begin with it.
-- name: Remove roles that the inventory no longer has
+# Open firewall ports and install certificates on every host. Other playbooks import this before they install services.
+- name: Uninstall services from hosts that left a group
   ansible.builtin.import_playbook: _leave.yml
 
 - name: Prepare the hosts
@@ -10,8 +10,8 @@
   become: true
   any_errors_fatal: true
   vars:
-    # A new port of any service must reach the firewall. The services' own tags here would let --skip-tags of one take certificates from all.
-    # An unknown tag counts, because a playbook that imports ours may have given it to all services.
+    # Run with any service's tag, so that a changed port reaches the firewall. If the roles carried the service tags instead, --skip-tags for one
+    # service would skip the certificates of all. Unknown tags also count, because an importing playbook may have added them to all services.
     __minio_prepares: "{{ ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0 }}"
   roles:
     - role: oracle1.minio.minio_host

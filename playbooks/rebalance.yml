@@ -1,14 +1,14 @@
 ---
-# Move objects from full pools to emptier ones, as after expand.yml. The servers continue when this run ends.
+# Rebalance objects from full pools to emptier ones, for example after expand.yml. MinIO continues if this run is interrupted.
 # Stop all clients that write first.
 #   ansible-playbook playbooks/rebalance.yml -i inventories/prod -e minio_topology_writes_stopped=true
 #     [-e minio_topology_set_aside=true] [-e minio_topology_stop=true]
-- name: Check the inventory and the hosts
+- name: Validate the variables and the hosts
   ansible.builtin.import_playbook: preflight.yml
   vars:
     __minio_needs: all
 
-- name: Spread objects over all pools
+- name: Rebalance the pools
   hosts: minio_server
   strategy: linear
   gather_facts: false
@@ -19,5 +19,5 @@
         name: oracle1.minio.minio_operations
         tasks_from: rebalance
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

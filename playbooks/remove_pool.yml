@@ -1,20 +1,20 @@
 ---
-# Take a pool out that decommission.yml has emptied: remove it from minio_server_pools, move its hosts from the group minio_server to
-# the group minio_decommissioned, and run this. Their servers are stopped; what is on their drives stays.
+# Remove a pool that decommission.yml has emptied. First delete it from minio_server_pools, and move its hosts from the group minio_server
+# to the group minio_decommissioned. MinIO is stopped on these hosts. Their drives are not wiped.
 #   ansible-playbook playbooks/remove_pool.yml -i inventories/prod
-- name: Check the inventory and the hosts
+- name: Validate the variables and the hosts
   ansible.builtin.import_playbook: preflight.yml
   vars:
     __minio_needs: all
     __minio_preflight_pools_change: remove
 
-- name: Ask the cluster for its state
+- name: Read the cluster state
   hosts: minio_server
   strategy: linear
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Refuse to remove a pool that contains objects
+    - name: Check that the pool is decommissioned
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: remove_pool
@@ -27,12 +27,12 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Refuse to remove what clients can still read
+    - name: Check that no readable object is left on the drives
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: pools/check_emptied
 
-- name: Remove roles that the inventory no longer has
+- name: Uninstall services from hosts that left a group
   ansible.builtin.import_playbook: _leave.yml
 
 - name: Remove the pool's nodes from the load balancers
@@ -41,7 +41,7 @@
   gather_facts: false
   become: true
   tasks:
-    - name: Write the new list of nodes, and leave drained ones drained
+    - name: Update the upstream list and keep drained nodes drained
       ansible.builtin.import_role:
         name: oracle1.minio.minio_lb
         tasks_from: configure
@@ -65,7 +65,7 @@
       vars:
         __minio_topology_kind: remove
 
-    - name: Give the healers the new list of nodes
+    - name: Update the node list of minio-healer
       ansible.builtin.import_role:
         name: oracle1.minio.minio_server
         tasks_from: healer
@@ -84,5 +84,5 @@
 - name: Update monitoring
   ansible.builtin.import_playbook: monitoring.yml
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

@@ -1,19 +1,19 @@
 ---
-# From a dead, wiped or missing drive to one that holds all its data again. Name the new drive in minio_server_drives of its node first.
+# Replace a failed, wiped or missing drive and wait until it is healed. First put the new device into the node's minio_server_drives.
 #   ansible-playbook playbooks/replace_drive.yml -i inventories/prod -e minio_topology_host=minio2 -e minio_topology_drive=/mnt/minio/drive1
-- name: Check what to replace
+- name: Validate the replacement target
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Refuse a drive that the inventory does not have
+    - name: Check that the drive is in the inventory
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: drives/check_names
       vars:
         __minio_topology_needs_drive: true
 
-- name: Check the inventory and the hosts
+- name: Validate the variables and the hosts
   ansible.builtin.import_playbook: preflight.yml
   vars:
     __minio_needs: all
@@ -31,5 +31,5 @@
         name: oracle1.minio.minio_operations
         tasks_from: replace_drive
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

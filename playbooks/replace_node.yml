@@ -1,30 +1,30 @@
 ---
-# From a host that was reinstalled, or replaced by another of the same name, to a node that holds all its data again.
+# Deploy a reinstalled host, or a new host with the same name, and wait until its drives are healed.
 #   ansible-playbook playbooks/replace_node.yml -i inventories/prod -e minio_topology_host=minio2
-- name: Check what to replace
+- name: Validate the replacement target
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Refuse a node that the inventory does not have
+    - name: Check that the node is in the inventory
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: drives/check_names
       vars:
         __minio_topology_needs_drive: false
 
-- name: Check the inventory and the hosts
+- name: Validate the variables and the hosts
   ansible.builtin.import_playbook: preflight.yml
   vars:
     __minio_needs: all
 
-- name: Ask the cluster for its state
+- name: Read the cluster state
   hosts: minio_server
   strategy: linear
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Refuse to replace a node whose data cannot be restored
+    - name: Check that the other nodes can rebuild the node's data
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: replace_node
@@ -42,7 +42,7 @@
       vars:
         __minio_server_new_drive_buckets: "{{ __minio_topology_cluster.info.buckets }}"
 
-- name: Deploy its load balancer
+- name: Deploy the node's load balancer
   hosts: "{{ minio_topology_host | default('minio_server') }}:&minio_lb"
   strategy: linear
   gather_facts: false
@@ -51,7 +51,7 @@
   roles:
     - role: oracle1.minio.minio_lb
 
-- name: Deploy its watchdog
+- name: Deploy the node's watchdog
   hosts: "{{ minio_topology_host | default('minio_server') }}"
   strategy: linear
   gather_facts: false
@@ -60,13 +60,13 @@
   roles:
     - role: oracle1.minio.minio_watchdog
 
-- name: Restore the node's data
+- name: Heal the node's drives
   hosts: minio_server
   strategy: linear
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Wait until all data is restored
+    - name: Wait until the drives are healed
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: drives/heal
@@ -76,5 +76,5 @@
 - name: Update monitoring
   ansible.builtin.import_playbook: monitoring.yml
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

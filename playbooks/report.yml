@@ -1,8 +1,8 @@
 ---
-# One page about the cluster for people: health, capacity, load, alerts, certificates, advisories, drift. Changes nothing. In AWX the page is
-# kept on the hosts.
+# Write an HTML report: health, capacity, load, alerts, certificates, security advisories and drift. Changes nothing in the cluster.
+# In AWX the report is stored on the hosts.
 #   ansible-playbook playbooks/report.yml -i inventories/prod
-- name: Report on the cluster
+- name: Write the cluster report
   hosts: minio_server:minio_lb
   strategy: linear
   gather_facts: false

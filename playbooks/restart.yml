@@ -1,9 +1,9 @@
 ---
-# Restart the nodes one after the other, without requests from the load balancers, each only when the others can do without it.
+# Rolling restart. Each node is drained from the load balancers first, and restarts only when the others keep quorum without it.
 #   ansible-playbook playbooks/restart.yml -i inventories/prod
 #     -e minio_server_reboot=true                              reboot the hosts instead
-#     -e minio_server_maintenance_tasks=/path/to/tasks.yml     do these on each node while nobody uses it, for example updates
-- name: Check the inventory and the hosts
+#     -e minio_server_maintenance_tasks=/path/to/tasks.yml     run these tasks on each drained node, for example OS updates
+- name: Validate the variables and the hosts
   ansible.builtin.import_playbook: preflight.yml
   vars:
     __minio_needs: all
@@ -15,11 +15,11 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Restart one node after the other
+    - name: Run a rolling restart
       ansible.builtin.import_role:
         name: oracle1.minio.minio_server
         tasks_from: restart
       tags: [restart]
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

@@ -1,9 +1,9 @@
 ---
-# Put a backup into an empty cluster: after deploy.yml, before configure.yml. Check mode opens the archive and says what it holds.
+# Restore a backup into an empty cluster, after deploy.yml and before configure.yml. Check mode decrypts the archive and lists its content.
 #   ansible-playbook playbooks/restore.yml -i inventories/prod -e minio_backup_restore_confirm=<the cluster's name>
 #     -e minio_backup_restore_archive=cluster-20261124T023000Z.tar.cms
-# With a key of your own: -e "minio_backup_restore_key={{ lookup('file', 'recipient.key') }}"
-- name: Reach the hosts, and lock the cluster
+# If the backup was encrypted with your own key: -e "minio_backup_restore_key={{ lookup('file', 'recipient.key') }}"
+- name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:
     __minio_needs: api
@@ -20,5 +20,5 @@
         name: oracle1.minio.minio_backup
         tasks_from: restore
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

@@ -1,22 +1,22 @@
 ---
-# Send the replication of buckets again, after the other site has lost data. What waited during an outage goes by itself.
+# Resync bucket replication after the remote site has lost data. Not needed after an outage: queued objects replicate automatically.
 #   ansible-playbook playbooks/resync.yml -i inventories/prod [-e '{"minio_resync_buckets": ["oracle1-backups"]}']
-- name: Reach the hosts, and lock the cluster
+- name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:
     __minio_needs: api
 
-- name: Replicate again
+- name: Resync replication
   hosts: minio_server
   strategy: linear
   gather_facts: false
   become: false
   any_errors_fatal: true
   tasks:
-    - name: Replicate everything again
+    - name: Replicate all objects again
       ansible.builtin.include_role:
         name: oracle1.minio.minio_operations
         tasks_from: resync
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

@@ -1,9 +1,9 @@
 ---
-# Replace the private CA by its next generation while clients keep working: raise minio_tls_ca_generation in the inventory, then
-#   ansible-playbook playbooks/rotate_ca.yml -i inventories/prod                                       every host trusts both
-#   ansible-playbook playbooks/rotate_ca.yml -i inventories/prod -e minio_tls_rotation_until=dropped   everything, or the rest of it
-# docs/tls.md says what clients outside must be given in between. An interrupted run is finished by the next one.
-- name: Reach the hosts, and lock the cluster
+# Rotate the private CA without downtime. Increase minio_tls_ca_generation in the inventory, then run:
+#   ansible-playbook playbooks/rotate_ca.yml -i inventories/prod                                       all hosts trust the old and the new CA
+#   ansible-playbook playbooks/rotate_ca.yml -i inventories/prod -e minio_tls_rotation_until=dropped   run all remaining steps
+# Distribute the new CA to clients between the two runs (docs/tls.md). If a run is interrupted, run it again to finish.
+- name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:
     __minio_needs: all
@@ -19,13 +19,13 @@
         name: oracle1.minio.minio_tls
         tasks_from: rotation
 
-- name: Let every host trust the new CA, too
+- name: Add the new CA to every host's CA bundle
   ansible.builtin.import_playbook: deploy.yml
   vars:
     __minio_tls_phase: trust
   when: hostvars[groups['minio_server'][0]].__minio_tls_due.trust
 
-- name: Let the new CA issue every certificate
+- name: Reissue every certificate with the new CA
   ansible.builtin.import_playbook: deploy.yml
   vars:
     __minio_tls_phase: issue
@@ -39,21 +39,21 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Wait until every service shows its new certificate
+    - name: Wait until every service presents its new certificate
       ansible.builtin.include_role:
         name: oracle1.minio.minio_tls
         tasks_from: served
       when: minio_tls_rotation_until | default('trusted') == 'dropped'
 
-# Always: after a killed run no host has the old CA's file, but servers may not have been restarted since.
+# Runs even if no host has the old CA file: an interrupted run may have removed the file without restarting MinIO.
 - name: Stop trusting the old CA
   ansible.builtin.import_playbook: deploy.yml
   vars:
     __minio_tls_phase: drop
   when: minio_tls_rotation_until | default('trusted') == 'dropped'
 
-- name: Load the new certificates in the monitoring
+- name: Load the new certificates into the monitoring services
   ansible.builtin.import_playbook: monitoring.yml
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

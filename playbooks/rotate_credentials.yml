@@ -1,7 +1,7 @@
 ---
-# Bring new credentials into force: raise their generation in minio_secret_generations, or set them, then run this (docs/credentials.md).
+# Rotate credentials. First increase their key version in minio_secret_generations, or set new values (docs/credentials.md).
 #   ansible-playbook playbooks/rotate_credentials.yml -i inventories/prod [-e '{"minio_accounts": [{"access_key": "a", "successor": "b"}]}']
-# An interrupted run is finished by the next one.
+# If a run is interrupted, run it again to finish.
 - name: Deploy the new credentials
   ansible.builtin.import_playbook: deploy.yml
   vars:
@@ -12,26 +12,26 @@
   vars:
     __minio_is_part: true
 
-- name: Use the new credentials in the monitoring
+- name: Update the credentials of the monitoring services
   ansible.builtin.import_playbook: monitoring.yml
   vars:
     __minio_is_part: true
 
-- name: Replace service accounts
+- name: Rotate service accounts
   hosts: minio_server
   strategy: linear
   gather_facts: false
   become: false
   any_errors_fatal: true
   tasks:
-    - name: Replace the service accounts that have a successor
+    - name: Rotate the service accounts in minio_accounts
       ansible.builtin.include_role:
         name: oracle1.minio.minio_operations
         tasks_from: accounts
       when: minio_accounts | default([]) | length > 0
 
-- name: Show what is pending
+- name: Show pending work for unreachable hosts
   ansible.builtin.import_playbook: _end.yml
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

@@ -1,11 +1,11 @@
 ---
-# From bare hosts to a verified cluster. deploy.yml begins with preflight.yml.
-- name: Deploy
+# Install, configure and verify the cluster, starting from bare hosts. deploy.yml runs preflight.yml first.
+- name: Deploy the cluster
   ansible.builtin.import_playbook: deploy.yml
   vars:
     __minio_is_part: true
 
-- name: Configure
+- name: Apply the manifest
   ansible.builtin.import_playbook: configure.yml
   vars:
     __minio_is_part: true
@@ -15,8 +15,8 @@
   vars:
     __minio_is_part: true
 
-- name: Show what is pending
+- name: Show pending work for unreachable hosts
   ansible.builtin.import_playbook: _end.yml
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

@@ -1,5 +1,5 @@
 ---
-# Start what stop.yml has stopped, and let clients in when every node serves and sees all drives.
+# Start the nodes that stop.yml stopped. Client traffic resumes when every node is healthy and sees all drives.
 #   ansible-playbook playbooks/start.yml -i inventories/prod
 #     --limit minio2                                           start only this node
 - name: Wait for the hosts
@@ -14,7 +14,7 @@
         tasks_from: power/boot
       tags: [start]
 
-- name: Reach the hosts, and lock the cluster
+- name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:
     __minio_needs: any
@@ -26,16 +26,16 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Start the servers, and send them requests when they serve
+    - name: Start MinIO and resume client traffic
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: start
       tags: [start]
 
-- name: Show what is pending
+- name: Show pending work for unreachable hosts
   ansible.builtin.import_playbook: _end.yml
 
-- name: Verify
+- name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml
-  # Others may still be stopped.
+  # With --limit, other nodes may still be stopped, so verification would fail.
   when: ansible_limit is not defined

@@ -1,5 +1,5 @@
 ---
-# Show what the cluster heals, how far replications are behind, and the remote tiers. Fails while objects lack redundancy.
+# Show healing progress, replication lag and remote tiers. Fails while objects have reduced redundancy.
 #   ansible-playbook playbooks/status.yml -i inventories/prod
 - name: Show healing and replication
   hosts: minio_server

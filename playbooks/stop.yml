@@ -1,8 +1,8 @@
 ---
-# Stop the cluster, or some of its nodes, for work on power or network. They stay stopped until start.yml, also when their hosts boot.
+# Stop the cluster or some nodes, for example for power or network maintenance. They stay stopped across reboots until start.yml runs.
 #   ansible-playbook playbooks/stop.yml -i inventories/prod
-#     --limit minio2                                           stop only this node, if the others can do without it
-- name: Reach the hosts, and lock the cluster
+#     --limit minio2                                           stop only this node, if the others keep quorum
+- name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:
     __minio_needs: any
@@ -14,11 +14,11 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Stop the servers when no client uses them
+    - name: Drain client traffic and stop MinIO
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: stop
       tags: [stop]
 
-- name: Show what is pending
+- name: Show pending work for unreachable hosts
   ansible.builtin.import_playbook: _end.yml

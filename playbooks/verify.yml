@@ -1,5 +1,5 @@
 ---
-# Prove that the cluster serves: every node, drive, quorum, version and certificate, and an S3 round trip through the load balancer.
+# Verify the cluster: nodes, drives, quorum, versions, certificates, and an S3 round trip through the load balancer.
 - name: Probe every node and load balancer
   hosts: minio_server:minio_lb
   strategy: linear
@@ -7,7 +7,7 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Write and read an object
+    - name: Run health checks and an S3 round trip
       ansible.builtin.import_role:
         name: oracle1.minio.minio_report
         tasks_from: verify

@@ -1,5 +1,5 @@
 ---
-# Three systemd hosts on this machine, made by `make demo` (lab/demo.json gives them these addresses).
+# Three systemd hosts that `make demo` creates on this machine. Their addresses come from lab/demo.json.
 minio_server:
   hosts:
     minio1: {ansible_host: 198.18.1.11}
@@ -14,7 +14,7 @@ minio_monitoring:
   hosts:
     minio3:
 
-# How the hosts are reached is in group_vars/lab.yml.
+# The SSH settings of this group are in group_vars/lab.yml.
 lab:
   children:
     minio_server:

@@ -1,26 +1,26 @@
 ---
-# Three hosts that carry everything. The addresses are from the range for documentation (RFC 5737): replace them, and preflight says what is
+# Three hosts that run all components. Replace the example addresses (RFC 5737), then run preflight to see which settings are
 # still missing:
 #   ansible-playbook playbooks/preflight.yml -i inventories/prod
 all:
   children:
-    # The nodes. Their order counts at the first installation only. Add new ones as a further pool.
-    # The names are those by which the nodes know each other (DNS, or minio_server_manage_hosts_file in group_vars).
-    # Names with consecutive numbers make short volume arguments; any other names work too.
+    # The MinIO nodes. Their order matters only at the first installation. Add new nodes as an additional pool.
+    # The nodes must resolve each other by these names (DNS, or minio_server_manage_hosts_file in group_vars).
+    # Consecutively numbered names give short volume arguments, but any names work.
     minio_server:
       hosts:
         minio1: {ansible_host: 192.0.2.11}
         minio2: {ansible_host: 192.0.2.12}
         minio3: {ansible_host: 192.0.2.13}
 
-    # The load balancers, where clients go: on every node, or on hosts of their own, for example lb1: {ansible_host: 192.0.2.21}
+    # The load balancers that clients connect to: on every node, or on dedicated hosts, for example lb1: {ansible_host: 192.0.2.21}
     minio_lb:
       hosts:
         minio1:
         minio2:
         minio3:
 
-    # Prometheus, Alertmanager and Grafana: on one of the nodes or on a host of their own. Leave the group empty to do without.
+    # Prometheus, Alertmanager and Grafana: on a node or on a dedicated host. Leave the group empty to install no monitoring.
     minio_monitoring:
       hosts:
         minio3:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ansible's default output without the tasks that did nothing, and with a summary."""
+"""Ansible's default output, with unchanged tasks hidden and a summary at the end."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ type: stdout
 short_description: Show changes, failures and messages, and end with a summary
 version_added: 1.2.0
 description:
-  - Leaves out tasks that were skipped or changed nothing, unless they run for more than two
+  - Hides tasks that were skipped or changed nothing, unless they run for more than two
     seconds. With C(-v), it shows every task as the default callback does.
-  - Ends with what changed on which host, what restarted, and what is pending.
+  - Ends with a summary of the changes per host, the restarted services and the pending work.
 extends_documentation_fragment:
   - ansible.builtin.default_callback
   - ansible.builtin.result_format_callback
@@ -83,7 +83,7 @@ class CallbackModule(Default):
         self._end_task()
         self._summary.check_mode |= bool(play.check_mode)
         if self._brief:
-            # A play without hosts or tasks gets no banner.
+            # Defer the banner to the first task, so that plays without hosts or tasks print none.
             self._play = self._waiting_play = play
         else:
             super().v2_playbook_on_play_start(play)

@@ -1,31 +1,31 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The report of playbooks/drift.yml: everything that its run in check mode would change."""
+"""Write the drift report of playbooks/drift.yml from the changes that check mode predicts."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: drift
 type: aggregate
-short_description: Report what a run of drift.yml would change
+short_description: Write the configuration drift report of drift.yml
 version_added: 1.0.0
 description:
-  - Works in the playbook C(drift.yml) only. Collects from its run in check mode which objects of
-    which hosts differ from the inventory, writes C(drift.json) and C(drift.md), shows the second,
-    and writes metrics for node_exporter.
-  - The two files are in O(directory), and until the next run of the same inventory also in
-    C(.reports) in its folder, where a run for another cluster does not replace them.
-  - The process ends with 0 when nothing differs, 2 when something does, and 1 when not everything
-    could be looked at.
-  - Differences of objects of the manifest are shown field by field, without credentials. Of files
-    the report has the first missing lines, and the number of other lines.
+  - Active only in the playbook C(drift.yml). Collects the objects that differ from the inventory
+    on each host, writes C(drift.json) and C(drift.md), prints C(drift.md), and writes metrics for
+    node_exporter.
+  - Both files are written to O(directory). A copy goes to C(.reports) in the inventory directory,
+    where a run for another cluster does not overwrite it.
+  - The exit code is 0 without drift, 2 with drift, and 1 if an error left the comparison
+    incomplete.
+  - Manifest objects are compared field by field, without credentials. For files, the report shows
+    the first missing lines and the number of unexpected lines.
 requirements:
   - Enabled in C(ansible.cfg) as C(callbacks_enabled = oracle1.minio.drift), or with
     C(ANSIBLE_CALLBACKS_ENABLED).
 options:
   directory:
-    description: Directory for the report. Made where it does not exist.
+    description: Directory for the report. It is created if it does not exist.
     type: path
     default: drift
     env:
@@ -34,7 +34,7 @@ options:
       - section: callback_oracle1_minio_drift
         key: directory
   metrics_dir:
-    description: Directory where node_exporter reads text files. Nothing is written where it does
+    description: Directory of node_exporter's textfile collector. No metrics are written if it does
       not exist.
     type: path
     default: /var/lib/prometheus/node-exporter
@@ -56,12 +56,12 @@ from ansible.plugins.callback import CallbackBase
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _drift as drift
 
-# What the module that manages the whole cluster is called, whose results belong to no host.
+# Names of the apply module. Its results belong to the cluster, not to a host.
 CLUSTER = ("oracle1.minio.apply", "apply")
 
 
 class CallbackModule(CallbackBase):
-    """Collects results, and reports at the end."""
+    """Collect task results and write the report at the end of the run."""
 
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "aggregate"
@@ -77,7 +77,7 @@ class CallbackModule(CallbackBase):
 
     def v2_playbook_on_start(self, playbook: Any) -> None:
         self._playbook = Path(playbook._file_name).name
-        # Every other playbook is none of its business.
+        # The callback stays enabled in ansible.cfg, so turn it off for all other playbooks.
         self.disabled = self._playbook != "drift.yml"
 
     def v2_runner_on_ok(self, result: Any) -> None:
@@ -119,15 +119,15 @@ class CallbackModule(CallbackBase):
         directory, text = Path(self.get_option("directory")), drift.markdown(report)
         _save(directory, report, text)
         if self._inventory:
-            # The inventory may belong to somebody else.
+            # The inventory directory may be read-only for this user.
             with contextlib.suppress(PermissionError):
                 _save(Path(self._inventory) / ".reports", report, text)
         metrics = Path(self.get_option("metrics_dir"))
         if metrics.is_dir():
             _write(metrics / "oracle1_minio_drift.prom", drift.metrics(report))
         self._display.display(f"\n{text}\n{directory / 'drift.json'}")
-        # ansible-playbook ends with 2 for a failed host, and with 0 for a change: neither says what
-        # is asked here.
+        # Override the exit code: ansible-playbook returns 2 for a failed host and 0 for changes,
+        # so its own code cannot signal drift.
         raise SystemExit(self._findings.status)
 
 

@@ -11,7 +11,7 @@ short_description: Let jobs in AWX read the inventory files of their project
 version_added: 1.2.0
 description:
   - AWX gives a job a copy of the inventory from its database. That copy keeps variables that were
-    deleted from C(group_vars/all), loses the order of hosts, and has another C(inventory_dir).
+    deleted from C(group_vars/all), loses the order of hosts, and has a different C(inventory_dir).
   - This plugin replaces the copy with the files of the project. C(awx.yml) stores their
     path in AWX, as the variable C(minio_awx_inventory) of the empty group C(awx_project).
   - It does nothing outside of AWX, or for an inventory without that group.
@@ -44,7 +44,7 @@ class InventoryModule(BaseInventoryPlugin):
     NAME = "oracle1.minio.awx_project"
 
     def verify_file(self, path: str) -> bool:
-        """Whether this is the script that AWX writes for a job."""
+        """Whether the path is the inventory script that AWX generates for a job."""
         return (
             {"JOB_ID", "INVENTORY_ID"} <= os.environ.keys()
             and Path(path).match("inventory/hosts")
@@ -84,7 +84,7 @@ class InventoryModule(BaseInventoryPlugin):
         for entity in (*files.groups.values(), *files.hosts.values()):
             for name, value in entity.vars.items():
                 self.inventory.set_variable(entity.name, name, value)
-        # Ansible looks for these folders beside the script. Links keep its own rules of precedence.
+        # Ansible looks for these folders next to the script. Symlinks preserve variable precedence.
         for name in ("group_vars", "host_vars"):
             folder = (source if source.is_dir() else source.parent) / name
             if folder.is_dir() and not (script_dir / name).is_symlink():

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What an inventory must say about a cluster that runs already. Pure functions, no I/O."""
+"""Derive an inventory from an existing MinIO cluster, for adopt.yml. Pure functions, no I/O."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.topology i
 
 Server = Mapping[str, Any]
 
-# Variables of the server that the role writes itself.
+# MinIO environment variables that the role sets itself.
 _WRITTEN = frozenset(
     "MINIO_" + name
     for name in (
@@ -30,15 +30,15 @@ _WRITTEN = frozenset(
         "UPDATE_MINISIGN_PUBKEY STORAGE_CLASS_STANDARD STORAGE_CLASS_INLINE_BLOCK"
     ).split()
 )
-# Those that would be wrong in the new place, with the reason.
+# Variables that would be wrong in the new deployment, each with the reason.
 _LEFT_OUT = {
-    "MINIO_SERVER_URL": "it names the old address",
-    "MINIO_BROWSER_REDIRECT_URL": "it names the old address",
-    "MINIO_PROMETHEUS_URL": "it names the old Prometheus",
+    "MINIO_SERVER_URL": "it points to the old address",
+    "MINIO_BROWSER_REDIRECT_URL": "it points to the old address",
+    "MINIO_PROMETHEUS_URL": "it points to the old Prometheus",
     "MINIO_PROMETHEUS_JOB_ID": "it belongs to the old Prometheus",
-    "MINIO_PROMETHEUS_AUTH_TYPE": "metrics are read with a token here",
+    "MINIO_PROMETHEUS_AUTH_TYPE": "this collection scrapes metrics with a token",
 }
-# Of images that wrap the server in a script of their own.
+# Prefixes of variables that only the entrypoint scripts of container images read.
 _SCRIPTS = (
     "MINIO_DISTRIBUTED_",
     "MINIO_DEFAULT_BUCKETS",
@@ -49,7 +49,7 @@ _SCRIPTS = (
     "MINIO_DATA_DIR",
     "MINIO_FORCE_NEW_KEYS",
 )
-# How Ansible reaches a machine, without passwords.
+# Ansible connection variables to copy into the inventory. Passwords are excluded.
 _REACH = (
     "ansible_host",
     "ansible_port",
@@ -65,18 +65,21 @@ def adoption(
     hosts: Sequence[str],
     hostvars: Mapping[str, Mapping[str, Any]] | None = None,
 ) -> dict[str, Any]:
-    """What an inventory says about a cluster that runs already.
+    """Build the inventory data for an existing cluster.
 
-    Returns only `problems` if it cannot be taken over. Otherwise `nodes` in the order of the
-    cluster's drives, each with `name`, `address` and `source` (minio_move_from); `drives`, their
-    paths on the new hosts; `machines` with the variables by which Ansible reaches each; `parity`,
-    null for the server's own rule; `settings` and `secret_settings` of the server that go on, and
-    `left_out`, those that do not, with the reason; `vault_names`, the variable for each secret
-    setting; `root_user`, `root_name` (the same in a manifest) and `root_password`.
-
-    found: what running_servers_info returned, by the name of the machine.
-    hosts: addresses of the new hosts, in the order of the nodes. Without any the cluster stays.
+    found: the results of running_servers_info, by machine name.
+    hosts: addresses of the new hosts, in node order. If empty, the cluster is adopted in place.
     hostvars: Ansible's variables of the machines.
+
+    Returns only `problems` if the cluster cannot be adopted. Otherwise also:
+    - `nodes` in the cluster's drive order, with `name`, `address` and `source` (minio_move_from)
+    - `drives`: the mount points on the new hosts
+    - `machines`: the Ansible connection variables of each machine
+    - `parity`: None for MinIO's default
+    - `settings` and `secret_settings`: the environment variables to carry over
+    - `left_out`: the dropped environment variables, each with the reason
+    - `vault_names`: the Ansible variable for each secret setting
+    - `root_user`, `root_name` (the same, escaped for a manifest) and `root_password`
     """
     servers = [
         {**server, "machine": machine, "drives": sorted(server["drives"], key=_place)}
@@ -175,7 +178,7 @@ def _vault_names(settings: Sequence[str]) -> dict[str, str]:
 
 
 def _source(server: Server, paths: Sequence[str]) -> dict[str, Any]:
-    """What a node gets from where: the variable minio_move_from."""
+    """The value of minio_move_from: the old host, service and directories to copy a node from."""
     return {
         "host": server["machine"],
         "deployment": server["drives"][0]["format_json"]["deployment_id"],
@@ -196,19 +199,19 @@ def _settings(environment: Mapping[str, str]) -> dict[str, str]:
 
 
 def _place(drive: Mapping[str, Any]) -> int:
-    """Where the drive stands among those of its pool."""
+    """The drive's position in its pool, according to format.json."""
     content = drive["format_json"] or {"sets": [], "this": ""}
     ids = [identifier for members in content["sets"] for identifier in members]
     return ids.index(content["this"]) if content["this"] in ids else len(ids)
 
 
 def _judge(found: Mapping[str, Sequence[Server]], servers: Sequence[Server]) -> list[str]:
-    """Why the cluster cannot be taken over, each with its remedy."""
+    """Reasons why the cluster cannot be adopted, each with its fix."""
     idle = [machine for machine, several in found.items() if not several]
     if idle:
         return [
-            f"no MinIO server runs on {join(idle)}; start the cluster that is to be taken over, or "
-            "leave the machine out"
+            f"no MinIO server runs on {join(idle)}; start the cluster that you want to adopt, or "
+            "remove the host from the inventory"
         ]
     problems = [
         f"{server['machine']}: {drive['format_error']}; repair the drive first"
@@ -218,13 +221,13 @@ def _judge(found: Mapping[str, Sequence[Server]], servers: Sequence[Server]) -> 
     ]
     problems += [
         f"{server['machine']}: the data of the server with process {server['pid']} was not found "
-        f"({' '.join(server['volumes']) or 'it has no volumes'}); describe its host by hand"
+        f"({' '.join(server['volumes']) or 'it has no volumes'}); write its inventory manually"
         for server in servers
         if not server["drives"]
     ]
     problems += [
-        f"{server['machine']}: {drive['path']} of {_name(server)} lies inside of the container and "
-        "would go with it; give the container a volume, or copy its objects with mc mirror"
+        f"{server['machine']}: {drive['path']} of {_name(server)} is inside the container and "
+        "would be deleted with it; give the container a volume, or copy its objects with mc mirror"
         for server in servers
         for drive in server["drives"]
         if not drive["directory"]
@@ -235,26 +238,26 @@ def _judge(found: Mapping[str, Sequence[Server]], servers: Sequence[Server]) -> 
     deployments = {content["deployment_id"] for content in formats}
     if len(deployments) > 1:
         return [
-            f"servers of {len(deployments)} clusters run on {join(found)}; stop those that are not "
-            "to be taken over"
+            f"servers of {len(deployments)} clusters run on {join(found)}; stop the clusters that "
+            "you do not want to adopt"
         ]
     if len({str(content["sets"]) for content in formats}) > 1:
         return [
-            "the cluster has several pools, and only clusters of one are taken over; move its "
+            "the cluster has several pools, but only single-pool clusters can be adopted; move its "
             "objects into one pool, or set up replication to a new cluster (docs/migrate.md)"
         ]
     known = {content["this"] for content in formats}
     missing = sum(drive not in known for members in formats[0]["sets"] for drive in members)
     if missing:
         return [
-            f"{missing} of the cluster's drives are on none of the machines that the inventory "
-            f"names ({join(found)}), or their servers are down; name all machines, and start all "
+            f"{missing} of the cluster's drives were not found on the inventory's hosts "
+            f"({join(found)}); add all hosts of the cluster to the inventory, and start all its "
             "servers"
         ]
     if len(servers) == 1:
         return [
-            "the cluster is a single server, and its drives do not fit several hosts; set up a new "
-            "cluster and replicate to it (docs/migrate.md)"
+            "the cluster is a single server, whose drives cannot be spread over several hosts; set "
+            "up a new cluster and replicate to it (docs/migrate.md)"
         ]
     if len({len(server["drives"]) for server in servers}) > 1:
         return ["the servers have different numbers of drives; replicate to a new cluster instead"]
@@ -262,35 +265,35 @@ def _judge(found: Mapping[str, Sequence[Server]], servers: Sequence[Server]) -> 
 
 
 def _judge_hosts(servers: Sequence[Server], hosts: Sequence[str]) -> list[str]:
-    """Why it cannot move to these hosts."""
+    """Check that there is exactly one new host for each old server."""
     if len(hosts) == len(servers):
         return []
     return [
-        f"the cluster has {len(servers)} servers, and minio_adopt_hosts names {len(hosts)} hosts; "
-        "name one new host for each server"
+        f"the cluster has {len(servers)} servers, but minio_adopt_hosts lists {len(hosts)} hosts; "
+        "list one new host for each server"
     ]
 
 
 def _judge_staying(servers: Sequence[Server]) -> list[str]:
-    """Why it cannot stay on its machines."""
-    move = "name new hosts in minio_adopt_hosts"
+    """Reasons why the cluster cannot be adopted on its current hosts."""
+    move = "list new hosts in minio_adopt_hosts"
     machines = [server["machine"] for server in servers]
     problems = [
-        f"{server['machine']}: the server is no unit minio.service but {_name(server)}; {move}"
+        f"{server['machine']}: MinIO runs as {_name(server)}, not as the unit minio.service; {move}"
         for server in servers
         if server["kept_by"] != {"kind": "systemd", "name": "minio.service"}
     ]
     problems += [
-        f"{server['machine']}: the server runs as root, and its files belong to root; give both to "
-        "an account of their own first (docs/migrate.md, 'Stay on the same hosts')"
+        f"{server['machine']}: the server runs as root, and its files belong to root; switch both "
+        "to a dedicated user first (docs/migrate.md, 'Stay on the same hosts')"
         for server in servers
         if server["user"] == "root"
     ]
     if len(set(machines)) < len(machines):
         problems = [f"several servers run on {join(dict.fromkeys(machines))}; {move}"]
     return problems or [
-        f"{server['machine']}:{drive['directory']} is a folder and no mount point; make it one, "
-        f"which changes nothing for the server: echo '{drive['directory']} {drive['directory']} "
+        f"{server['machine']}:{drive['directory']} is not a mount point; bind-mount it onto "
+        f"itself, which does not affect MinIO: echo '{drive['directory']} {drive['directory']} "
         f"none bind,nofail 0 0' >> /etc/fstab && mount {drive['directory']}"
         for server in servers
         for drive in server["drives"]

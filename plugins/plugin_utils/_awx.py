@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What AWX is told about questions and secrets, and why it cannot be."""
+"""Build AWX surveys and credentials, and validate the settings of awx.yml."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ import yaml
 
 from ._derive import MASTER
 
-# What AWX shows in place of a secret. Given back to it, the secret stays.
+# AWX returns this placeholder instead of a secret. Sending it back keeps the stored secret.
 ENCRYPTED = "$encrypted$"
 INVENTORY_PLUGIN = "oracle1.minio.awx_project"
 
 
 def survey(questions: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
-    """A question without a default must be answered."""
+    """Build an AWX survey specification. A question without a default is required."""
     return {
         "name": "",
         "description": "",
@@ -42,7 +42,7 @@ def survey(questions: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
 
 
 def credential_type(names: Iterable[str]) -> dict[str, Any]:
-    """Secrets that a job gets as variables of the same names."""
+    """Build an AWX credential type that injects each secret as an extra variable of its name."""
     names = list(names)
     return {
         "inputs": {
@@ -58,7 +58,7 @@ def credential_type(names: Iterable[str]) -> dict[str, Any]:
 def inputs(
     wanted: Mapping[str, Any], known: Mapping[str, Any], update_secrets: bool = False
 ) -> dict[str, Any]:
-    """What AWX knows with what is wanted over it. A secret that it has stays as it is."""
+    """Merge `wanted` over the inputs stored in AWX. Keep stored secrets unless `update_secrets`."""
     return {
         **known,
         **{
@@ -75,17 +75,17 @@ def problems(
     organization: str,
     found: Iterable[Mapping[str, Any]],
 ) -> list[str]:
-    """What would go wrong, each with its remedy. No message holds a secret."""
+    """Validate secrets, inventory path and organisation. Messages give the fix, never a secret."""
     said = [
-        f"{name} looks like a number, a date or a switch, and AWX hands it to jobs as one; they "
-        "would use another secret. Choose one with letters in it"
+        f"{name} looks like a number, date or boolean. AWX would convert it, and jobs would get a "
+        "different secret. Choose a value that YAML reads as a string"
         for name, value in secrets.items()
         if not _arrives(name, str(value))
     ]
     if inventory.startswith(("/", "..")):
         said.append(
-            f"the inventory {inventory} is not in this repository, where AWX looks for it. Give "
-            "one of this repository with -i, or name its path there in minio_awx_inventory"
+            f"the inventory {inventory} is not in this repository, so AWX cannot read it. Pass an "
+            "inventory from this repository with -i, or set minio_awx_inventory to its path there"
         )
     for item in found:
         home = item.get("summary_fields", {}).get("organization", {}).get("name")
@@ -94,24 +94,24 @@ def problems(
                 f"AWX has {item['name']!r} in the organisation {home!r}, not in {organization!r}. "
                 f"Set minio_awx_organization: {home}"
                 if home
-                else f"AWX has {item['name']!r} in no organisation. Give it {organization!r} there"
+                else f"AWX has {item['name']!r} in no organisation. Assign it to {organization!r}"
             )
     return list(dict.fromkeys(said))
 
 
 def job_problems(found: Mapping[str, Any], name: str, given: Mapping[str, Any]) -> list[str]:
-    """Why jobs would fail, or reach another cluster than this one.
+    """Find settings that would make AWX jobs fail or run against the wrong cluster.
 
-    `found`: the objects in AWX, by kind. `name`: what they are called there.
-    `given`: image, inventory, project_url, ssh_key_file and vault_credential as the variables
-    have them, the enabled inventory `plugins`, and `hosts`, each with its ansible_host.
+    `found`: the objects in AWX, by kind. `name`: the name of this cluster's objects in AWX.
+    `given`: image, inventory, project_url, ssh_key_file and vault_credential from the minio_awx_*
+    variables, the enabled inventory `plugins`, and `hosts` with the ansible_host of each node.
     """
     said = _takeover(found, name, given)
     credentials = {item["name"] for item in found["credentials"]}
     if not given["image"] and not _has_environment(found):
         said.append(
             "minio_awx_image is empty, and AWX's default execution environment cannot run these "
-            "playbooks. Build an image with `make execution-environment` and name it (docs/awx.md)"
+            "playbooks. Set it to an image built with `make execution-environment` (docs/awx.md)"
         )
     if not given["ssh_key_file"] and f"{name} SSH" not in credentials:
         said.append(
@@ -137,7 +137,7 @@ def job_problems(found: Mapping[str, Any], name: str, given: Mapping[str, Any]) 
 
 
 def _has_environment(found: Mapping[str, Any]) -> bool:
-    """Whether somebody has chosen an execution environment in AWX that applies to our jobs."""
+    """Whether an execution environment that applies to this cluster's jobs is set in AWX."""
     return bool(
         any(item.get("default_environment") for item in found["projects"] + found["organizations"])
         or found["settings"].get("DEFAULT_EXECUTION_ENVIRONMENT")
@@ -146,14 +146,14 @@ def _has_environment(found: Mapping[str, Any]) -> bool:
 
 
 def _takeover(found: Mapping[str, Any], name: str, given: Mapping[str, Any]) -> list[str]:
-    """Whether the objects of this name belong to another cluster."""
-    # Without hosts, no import has succeeded: a wrong path may be corrected.
+    """Report a problem if the AWX objects with this name belong to another cluster."""
+    # Without hosts, no inventory sync has succeeded yet, so a wrong path may still be corrected.
     if not (found["sources"] and found["projects"] and found["hosts"]):
         return []
     path, url = found["sources"][0]["source_path"], found["projects"][0]["scm_url"]
     old, new = PurePosixPath(path), PurePosixPath(given["inventory"])
     same_path = old in (new, new.parent) or old.parent == new
-    # A repository may move to another server. Its hosts keep their addresses then.
+    # A changed repository URL is still the same cluster if a host has kept its address.
     same_repository = url == given["project_url"] or any(
         (yaml.safe_load(str(host["variables"])) or {}).get("ansible_host", "")
         == given["hosts"][host["name"]]
@@ -171,7 +171,7 @@ def _takeover(found: Mapping[str, Any], name: str, given: Mapping[str, Any]) -> 
 
 
 def _arrives(name: str, secret: str) -> bool:
-    """Whether a job gets the same. Digits do; but preflight wants a text as the master secret."""
+    """Whether a secret survives AWX's YAML parsing. Digits do, except in the master secret."""
     tag = yaml.SafeLoader("").resolve(yaml.ScalarNode, secret, (True, False))
     digits = secret.isdecimal() and not secret.startswith("0")
     return tag == "tag:yaml.org,2002:str" or (digits and name != MASTER)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The folder that credentials.yml writes: one account, in the formats that S3 clients read."""
+"""Generate the folder of S3 client configuration files that credentials.yml writes."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ from typing import Any
 
 from ._manifest import merged, read
 
-# The alias of mc and the remote of rclone.
+# Name of the mc alias and of the rclone remote.
 ALIAS = "minio"
-# The first line of env, by which a later run recognizes the folder.
+# The first line of the file env. A later run recognizes the folder by this marker.
 MARK = "# Written by credentials.yml of oracle1.minio."
 _ENDPOINT = re.compile(r"https?://(?:[A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(?::\d{1,5})?/?")
-# INI files have no escapes. Their parsers strip or expand these, each in its own way.
+# INI files have no escaping, and their parsers strip or expand these sequences differently.
 _NOT_INI = re.compile(r"""[\x00-\x1f\x7f]|^[\s"'`#;]|\s$|\s[#;]|%\(""")
 _NOT_INI_WORDS = "a control character, a space at an end, a quote, # or ; before a word, or %("
-# Left over in a shell, these would override the account. Clients on the first AWS SDK for Go
+# Stale values of these would override the account. Clients that use the AWS SDK for Go v1
 # (rclone, the registry) also fail with any AWS_CA_BUNDLE, so the profile names the CA instead.
 _UNSET = "AWS_CA_BUNDLE AWS_ENDPOINT_URL_S3 AWS_PROFILE AWS_DEFAULT_PROFILE AWS_SESSION_TOKEN"
 _ABSENT = {"state": "absent"}
@@ -33,7 +33,7 @@ _CA_VARIABLES = ("SSL_CERT_FILE", "NODE_EXTRA_CA_CERTS", "RCLONE_CA_CERT", "REST
 
 @dataclass(frozen=True)
 class Connection:
-    """What a client needs. ca: PEM, empty for none; home: the folder's path on the client."""
+    """Connection settings. ca: PEM, empty for none; home: the folder's path on the client."""
 
     endpoint: str
     region: str
@@ -57,9 +57,11 @@ class Connection:
 def folder(
     credential: Any, name: str, path: Any, endpoint: Any, region: str, ca: str, install_dir: Any
 ) -> dict[str, Any]:
-    """problems, and without any the files for the module host. No problem repeats a secret.
+    """Return `problems`, and if there are none the `files` for the module host.
 
-    credential: what credentials.yml shows for name; path: the folder on the controller.
+    Messages never contain a secret.
+    credential: the credential that credentials.yml shows for `name`.
+    path: the folder on the controller.
     """
     if not isinstance(credential, Mapping) or "secret_key" not in credential:
         problem = (
@@ -86,7 +88,7 @@ def folder(
 
 
 def site_region(settings: Mapping[str, Any], parts: Mapping[str, Any]) -> str:
-    """The region that requests must be signed for: of the servers' environment, or the manifest."""
+    """The region to sign requests for, from MinIO's environment or else from the manifest."""
     site = [entry for entry in merged(read(parts)).get("config", []) if entry.get("name") == "site"]
     named = [
         *(settings.get(f"MINIO_{name}") for name in ("SITE_REGION", "REGION", "REGION_NAME")),
@@ -121,11 +123,11 @@ def _problems(connection: Connection, name: str) -> list[str]:
 
 
 def _occupied(place: Path) -> list[str]:
-    """A folder with other content must keep its files and its permissions."""
+    """Reject a folder with unrelated files, so that its content and permissions are not changed."""
     try:
         if not place.exists() or not any(place.iterdir()):
             return []
-        # A run that was interrupted has left these.
+        # An interrupted run can leave only the empty mc directories.
         if {found.name for found in place.iterdir()} == {"mc"} and not any(
             found.is_file() for found in place.rglob("*")
         ):
@@ -204,7 +206,7 @@ def _mc(connection: Connection) -> str:
 
 
 def _kubernetes(connection: Connection) -> str:
-    # A name is a DNS label.
+    # The name of the Secret must be a valid DNS label.
     name = re.sub("[^a-z0-9]+", "-", f"{ALIAS}-{connection.access_key}".lower())[:63].rstrip("-")
     secret = {
         "apiVersion": "v1",

@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a run in check mode would change, as a report: JSON, Markdown and numbers for Prometheus.
-
-Nothing is read or written here.
-"""
+"""Turn check mode results into a drift report: JSON, Markdown and Prometheus metrics. No I/O."""
 
 from __future__ import annotations
 
@@ -13,9 +10,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-# What a result calls the thing that it is about, the best name first.
+# Task arguments and result keys that identify the changed object, in order of preference.
 NAMES = ("path", "dest", "name", "unit")
-# Our modules that keep secrets out of their diffs, and what a diff without a header is about.
+# Modules whose diffs never contain secrets, each with the object name for a diff without header.
 OWN = {
     "oracle1.minio.host": "host",
     "oracle1.minio.lb_drain": "load balancer",
@@ -28,10 +25,10 @@ NONE, ERROR, DRIFT = 0, 1, 2
 
 @dataclass
 class Findings:
-    """What was seen so far.
+    """The drift and errors collected so far.
 
-    An entry of `drift` has host, object, task, and differences ({name: {before, after}} where they
-    may be shown).
+    An entry of `drift` has host, object, task and differences. The differences are
+    {name: {before, after}}, or empty if they could contain secrets.
     """
 
     drift: list[dict[str, Any]] = field(default_factory=list)
@@ -40,9 +37,9 @@ class Findings:
 
     @property
     def status(self) -> int:
-        """What the process ends with.
+        """The exit code.
 
-        An error is told before drift, because what was not looked at may have drifted, too.
+        An error takes precedence over drift, because objects that were not checked may differ too.
         """
         return ERROR if self.errors else DRIFT if self.drift else NONE
 
@@ -55,9 +52,9 @@ class Findings:
         cluster: str = "",
         module: str = "",
     ) -> None:
-        """Take in one result.
+        """Record one task result.
 
-        One that changes nothing is no drift; the result of a loop is that of its items.
+        Unchanged results are ignored. So is a loop's summary, because its items arrive separately.
         """
         if host != "localhost":
             self.hosts.add(cluster or host)
@@ -81,7 +78,7 @@ class Findings:
                     "differences": _differences(diff),
                 }
             )
-        # Diffs of other modules stay out: nobody has looked for secrets in them.
+        # Omit the diffs of other modules, because they could contain secrets.
         own = _own_differences(module, result) if module in OWN else {}
         for name in [] if manifest else own or _names(arguments, result) or [task]:
             self.drift.append(
@@ -94,7 +91,7 @@ class Findings:
 
 
 def _names(arguments: Mapping[str, Any], result: Mapping[str, Any]) -> list[str]:
-    """What a result is about: each file that `host` changed, and one thing otherwise."""
+    """The names of the changed objects: every path for the module host, otherwise at most one."""
     if result.get("paths"):
         return list(result["paths"])
     if "censored" in result:
@@ -107,7 +104,7 @@ def _names(arguments: Mapping[str, Any], result: Mapping[str, Any]) -> list[str]
 
 
 def _own_differences(module: str, result: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
-    """By object what differs: fields, or the first lines of a file."""
+    """The differences of each object: changed fields, or the first missing lines of a file."""
     diffs = result.get("diff") or []
     found: dict[str, dict[str, Any]] = {}
     for diff in [diffs] if isinstance(diffs, Mapping) else diffs:
@@ -122,7 +119,7 @@ def _own_differences(module: str, result: Mapping[str, Any]) -> dict[str, dict[s
 
 
 def _lines(before: str, after: str) -> dict[str, Any]:
-    """Lines that the inventory lacks are only counted: a person may have put a secret there."""
+    """Diff two texts. Unexpected lines are only counted, because they could contain a secret."""
     old, new = before.splitlines(), after.splitlines()
     missing = [line.strip() for line in new if line not in old]
     foreign = sum(line not in new for line in old)
@@ -137,10 +134,7 @@ def _lines(before: str, after: str) -> dict[str, Any]:
 
 
 def _differences(diff: Mapping[str, Any]) -> dict[str, Any]:
-    """The fields in which an object of the manifest differs.
-
-    The engine has left every secret out.
-    """
+    """The fields that differ between before and after. The module has already removed secrets."""
     before, after = diff.get("before") or {}, diff.get("after") or {}
     return {
         name: {"before": before.get(name), "after": after.get(name)}
@@ -150,7 +144,7 @@ def _differences(diff: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def document(findings: Findings, playbook: str, began: float, ended: float) -> dict[str, Any]:
-    """The report. Times in seconds since 1970."""
+    """Build the JSON report. Times are Unix timestamps."""
     return {
         "playbook": playbook,
         "began": int(began),
@@ -198,7 +192,7 @@ def markdown(report: Mapping[str, Any]) -> str:
 
 
 def metrics(report: Mapping[str, Any]) -> str:
-    """The text for node_exporter."""
+    """Render the report as metrics for node_exporter's textfile collector."""
     counts = {host: 0 for host in report["hosts"]}
     for entry in report["drift"]:
         counts[entry["host"]] = counts.get(entry["host"], 0) + 1
@@ -209,10 +203,10 @@ def metrics(report: Mapping[str, Any]) -> str:
             f'oracle1_minio_drift_objects{{host="{host}"}} {count}'
             for host, count in sorted(counts.items())
         ),
-        "# HELP oracle1_minio_drift_last_run_timestamp_seconds When drift was last looked for.",
+        "# HELP oracle1_minio_drift_last_run_timestamp_seconds Time of the last drift check.",
         "# TYPE oracle1_minio_drift_last_run_timestamp_seconds gauge",
         f"oracle1_minio_drift_last_run_timestamp_seconds {report['ended']}",
-        "# HELP oracle1_minio_drift_failed Whether the last run could not look at everything.",
+        "# HELP oracle1_minio_drift_failed Whether the last drift check ended with an error.",
         "# TYPE oracle1_minio_drift_failed gauge",
         f"oracle1_minio_drift_failed {int(bool(report['errors']))}",
     ]

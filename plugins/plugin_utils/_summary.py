@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The last lines of a run: what changed on which host, what restarted, and what is pending."""
+"""The summary at the end of a run: changes per host, restarted services and pending work."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from typing import Any
 
 from ._drift import Findings
 
-# A message of a role that begins with this is repeated at the end.
+# Role messages with this prefix are repeated in the summary.
 PENDING = "Pending: "
 MOST = 6
-# They change something only for the time of a restart.
+# Modules whose changes last only for the duration of a restart.
 PASSING = ("oracle1.minio.lb_drain",)
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The tables that come with the collection, such as the catalogue of releases."""
+"""Load the data files that ship with the collection, such as the release catalogue."""
 
 from __future__ import annotations
 
@@ -17,6 +17,6 @@ FOLDER = Path(__file__).parents[2] / "roles/minio_cluster/files"
 
 @functools.cache
 def table(name: str) -> Mapping[str, Any]:
-    """The content of a YAML file in FOLDER. All callers share it, so none may change it."""
+    """Parse a YAML file in FOLDER. The result is cached and shared, so do not modify it."""
     found: Mapping[str, Any] = yaml_load((FOLDER / name).read_text(encoding="utf-8"))
     return found

@@ -1,5 +1,5 @@
 ---
-# How Ansible reaches the demo's hosts: the key and the list of known hosts that lab/lab.py makes.
+# SSH settings for the demo hosts. lab/lab.py creates the key and the known_hosts file.
 ansible_user: root
 ansible_python_interpreter: /usr/bin/python3
 ansible_ssh_private_key_file: "{{ inventory_dir }}/../../build/lab/demo/id_ed25519"

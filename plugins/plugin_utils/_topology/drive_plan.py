@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is to be done with each drive, from what is mounted and what the devices hold. Pure."""
+"""Decide which drives to format and mount, from the host's facts. Pure functions, no I/O."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import Any
 from ansible.module_utils.parsing.convert_bool import boolean
 
 Facts = Mapping[str, Any]
-# Without nofail a dead drive keeps the whole host from booting.
+# Without nofail, a failed drive prevents the host from booting.
 OPTIONS = "defaults,noatime,nofail"
 
 
@@ -29,17 +29,19 @@ def mount_unit(path: str) -> str:
 
 
 def may_change(device: str) -> bool:
-    """Whether the kernel chooses this name of a device again at each boot."""
+    """Whether this is a kernel device name, such as /dev/sdb, that can change at each boot."""
     return bool(re.fullmatch(r"/dev/(sd|hd|vd|xvd|nvme|mmcblk|dm-|md|pmem)[^/]*", device))
 
 
 def judge(drives: Sequence[Facts], found: Sequence[Facts]) -> dict[str, Any]:
-    """Decide for each of `drives`, as in minio_server_drives, with what host_facts `found` of it.
+    """Plan each of `drives` (minio_server_drives) from the facts that host_facts `found`.
 
-    Returns `problems` with their remedies, and `drives` with their `path`, `device`, `src` and
-    `options` as fstab takes them (`src` is empty before the device is formatted), `mounted`,
-    `mount` (the role mounts it), `due` (it is to be mounted or its line written) and `make` (a file
-    system).
+    Returns `problems`, each with its fix, and `drives`, each with:
+    - `path`, `device`, `src` and `options` for fstab; `src` is empty until the device is formatted
+    - `mounted`: it is mounted now
+    - `mount`: the role manages the mount
+    - `due`: it must be mounted, or its fstab line must be written
+    - `make`: a file system must be created
     """
     result = []
     problems = []
@@ -67,11 +69,11 @@ def _judge(drive: Facts, found: Facts) -> tuple[dict[str, Any], str]:
         "make": False,
     }
     if len(named) > 1:
-        return entry, f"has {' and '.join(named)}; give one of them"
+        return entry, f"has {' and '.join(named)}; set only one of them"
     if drive["format"] and named != ["device"]:
-        return entry, "has format: true without a device; name the device to format"
+        return entry, "has format: true without a device; set the device to format"
     if not named:
-        missing = "is no mount point; mount a file system there, or give its device, uuid or label"
+        missing = "is not a mount point; mount a file system there, or set device, uuid or label"
         return entry, "" if found["mounted"] else missing
     if named != ["device"]:
         entry["src"] = f"{named[0].upper()}={drive[named[0]]}"
@@ -83,23 +85,21 @@ def _judge(drive: Facts, found: Facts) -> tuple[dict[str, Any], str]:
 
 
 def _judge_device(drive: Facts, found: Facts, entry: dict[str, Any]) -> str:
-    """Complete the entry of a drive that names its device; returns what is wrong with it."""
+    """Fill in the entry of a drive that is given by device. Returns the problem, or ''."""
     device, path = found["device"], drive["device"]
     signature = device["signature"]
     if signature is None:
-        return (
-            f"is to hold {path}, which {'cannot be read' if device['exists'] else 'does not exist'}"
-        )
+        return f"uses {path}, which {'cannot be read' if device['exists'] else 'does not exist'}"
     if signature and signature != "xfs":
         return (
-            f"is to hold {path}, which holds {signature}; nothing is overwritten. If it may go, "
-            f"clear it with wipefs --all {path}"
+            f"uses {path}, which holds {signature} and is never overwritten. If its data is not "
+            f"needed, clear it with wipefs --all {path}"
         )
     if not signature and not drive["format"]:
-        return f"is to hold {path}, which has no file system; make XFS on it, or set format: true"
+        return f"uses {path}, which has no file system; create XFS on it, or set format: true"
     elsewhere = [point for point in device["mounted_at"] if point != found["path"]]
     if elsewhere:
-        return f"is to hold {path}, which is mounted on {', '.join(elsewhere)}; unmount it there"
+        return f"uses {path}, which is mounted on {', '.join(elsewhere)}; unmount it there"
     entry["make"] = not signature
     entry["src"] = f"UUID={device['uuid']}" if signature else ""
     return ""
@@ -108,8 +108,8 @@ def _judge_device(drive: Facts, found: Facts, entry: dict[str, Any]) -> str:
 def new_drives(pools: Sequence[Facts], seen: Mapping[str, Sequence[Facts]], host: str) -> list[str]:
     """Paths of the host's drives that belong to pools which have never held data.
 
-    `seen`: what host_facts found of the drives of each host. A pool counts as new only when all its
-    drives have been seen, and all are empty.
+    `seen`: the drive facts of each host, from host_facts. A pool counts as new only if there are
+    facts for all its drives, and all are empty.
     """
     empty = {
         (name, drive["path"])

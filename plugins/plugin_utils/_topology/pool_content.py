@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether objects may be moved off pools, and whether a pool is empty. Pure functions, no I/O.
+"""Check whether objects can safely move off a pool, and whether a pool is empty.
 
-The drives of the pools' nodes tell it.
+The input is the content of the nodes' drives. Pure functions, no I/O.
 """
 
 from __future__ import annotations
@@ -13,9 +13,9 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 Facts = Mapping[str, Any]
-# How many names a message shows.
+# Maximum number of object names in a message.
 SHOWN = 5
-# With either of these faults, a server that moves the object a deletes a/b or leaves it behind.
+# With either of these bugs, moving the object a deletes the object a/b or leaves it behind.
 NESTED_FAULTS = frozenset({"DATA-7", "DATA-8"})
 
 
@@ -26,51 +26,52 @@ def moving(
     aside: bool = False,
     fixed: Collection[str] = (),
 ) -> dict[str, Any]:
-    """What moving objects off pools would damage.
+    """Find the objects that a decommission or rebalance would damage.
 
-    The server moves what a pool has without a look at what the other pools have. Returns `problems`
-    with their remedies, `note`, what becomes of uploads, `settings`, the superseded ones by their
-    path, and `due`, whether anything is to be set aside.
+    MinIO moves a pool's objects without checking for newer copies in the other pools.
 
-    `contents`: of oracle1.minio.pool_content_info by node, of all pools.
-    `nodes`: those of the pools that objects leave.
-    `kind`: decommission, or rebalance, which leaves settings where they are.
+    `contents`: the results of oracle1.minio.pool_content_info by node, for all pools.
+    `nodes`: the nodes of the source pools.
+    `kind`: decommission or rebalance. A rebalance does not move settings.
     `aside`: whether superseded copies may be set aside.
     `fixed`: the integrity faults that are fixed in every running server.
+
+    Returns `problems` with their fixes, a `note` about unfinished uploads, the paths of superseded
+    `settings`, and `due`, which says whether anything must be set aside.
     """
     here = {node: contents[node] for node in nodes}
     older = _older_settings(contents, nodes) if kind == "decommission" else []
     superseded, problems = _names(here, "superseded"), []
     if superseded and not aside:
         problems.append(
-            f"{_count(here, 'superseded')} objects would be served as they once were: another pool "
-            "has newer copies of them, and the server moves the older ones over those "
-            f"({_show(superseded)}); have the older ones set aside first, which deletes nothing, "
+            f"{_count(here, 'superseded')} objects would revert to an older version: another pool "
+            "has newer copies, and MinIO would overwrite them with the older ones "
+            f"({_show(superseded)}); set the older copies aside first, which deletes nothing, "
             "with -e minio_topology_set_aside=true"
         )
     if older and not aside:
         problems.append(
-            f"{len(older)} settings would become what they once were, accounts and policies among "
-            f"them ({_show(older)}); have the older copies set aside first with -e "
+            f"{len(older)} settings, such as accounts and policies, would revert to an older "
+            f"version ({_show(older)}); set the older copies aside first with -e "
             "minio_topology_set_aside=true"
         )
     for key, why in (
         (
             "stuck",
-            "would be served as they once were, and cannot be set aside because other versions or "
-            "objects lie in the same folder; copy each one to another key, delete it with all its "
+            "would revert to an older version, and cannot be set aside because other versions or "
+            "objects are in the same folder; copy each one to another key, delete it with all its "
             "versions, and copy it back",
         ),
         (
             "nested",
             "would be deleted, because their keys begin with the key of another object and a "
-            "slash; update to the default build, or copy them to other keys and delete them until "
-            "the objects have been moved",
+            "slash; update to the default build, or copy them to other keys and delete the "
+            "originals until the move has finished",
         ),
         (
             "markers",
-            "would come back, because a delete marker is not moved alone; remove the delete marker "
-            "by its version id, and delete the object again, or delete all its versions",
+            "would reappear, because MinIO does not move a lone delete marker; remove the marker "
+            "by its version id and delete the object again, or delete all its versions",
         ),
     ):
         names = _names(here, key)
@@ -78,8 +79,8 @@ def moving(
             problems.append(f"{_count(here, key)} objects {why} ({_show(names)})")
     uploads = max((content["uploads"] for content in here.values()), default=0)
     note = (
-        f"{uploads} multipart uploads have begun there; those that are not completed before end "
-        "with NoSuchUpload"
+        f"{uploads} multipart uploads are in progress; any that are not completed before the move "
+        "will fail with NoSuchUpload"
         if uploads
         else ""
     )
@@ -87,10 +88,11 @@ def moving(
 
 
 def left(contents: Mapping[str, Facts], nodes: Collection[str]) -> dict[str, Any]:
-    """What a decommission has left on the nodes of a pool.
+    """Find the objects and settings that a decommission has left on a pool's nodes.
 
-    Counts what lies on at least two drives, because what one drive has alone cannot be read.
-    Returns `left`, whether there is any, `text`, what it is, and `note`, what cannot be read.
+    Only objects on at least two drives count, because a single part cannot be read.
+    Returns `left` (whether any remain), `text` (their description), and a `note` about unreadable
+    leftovers.
     """
     contents = {node: contents[node] for node in nodes}
     drives = sum(content["drives"] for content in contents.values())
@@ -100,8 +102,8 @@ def left(contents: Mapping[str, Facts], nodes: Collection[str]) -> dict[str, Any
         objects.update(content["objects"]["names"])
         settings.update(content["settings"])
     copies = objects + settings
-    # What one drive of a set has alone was never acknowledged, or was deleted while the drive was
-    # away.
+    # An object on only one drive of a set was never acknowledged, or was deleted while that drive
+    # was offline.
     whole = sorted(
         [name for name, count in objects.items() if count >= min(2, drives)]
         + [name for name, count in settings.items() if count >= min(2, len(contents))]
@@ -112,7 +114,7 @@ def left(contents: Mapping[str, Facts], nodes: Collection[str]) -> dict[str, Any
     )
     pieces = len(copies) - len(whole)
     note = (
-        f"{pieces} objects lie on one drive only, which is too few to read them "
+        f"{pieces} objects exist on only one drive, which is not enough to read them "
         f"({_show(sorted(set(copies) - set(whole)))})"
         if pieces
         else ""
@@ -121,7 +123,7 @@ def left(contents: Mapping[str, Facts], nodes: Collection[str]) -> dict[str, Any
         "left": bool(whole or cut),
         "note": note,
         "text": (
-            f"{max([_count(contents, 'objects'), len(whole)])} objects or settings are left there "
+            f"{max([_count(contents, 'objects'), len(whole)])} objects or settings are left in it "
             f"({_show(whole or sorted(copies))})"
         ),
     }
@@ -142,7 +144,7 @@ def _names(contents: Mapping[str, Facts], key: str) -> list[str]:
 
 
 def _count(contents: Mapping[str, Facts], key: str) -> int:
-    """At least so many: nodes hold copies of the same objects."""
+    """A lower bound of the object count. Nodes hold parts of the same objects, so do not add up."""
     return max(
         [len(_names(contents, key)), *(content[key]["count"] for content in contents.values())]
     )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which pools are added or removed, and whether one may be emptied. Pure functions, no I/O."""
+"""Validate adding, removing and decommissioning pools. Pure functions, no I/O."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ Facts = Mapping[str, Any]
 
 
 def change(plan: Facts, info: Facts, kind: str) -> dict[str, Any]:
-    """What the inventory's pools add to the cluster's or remove from them.
+    """Compare the inventory's pools with the cluster's, and validate the difference.
 
-    Returns `problems` with their remedies, the hosts of pools that are `added` or `removed`, and
-    `note`, the same in words.
+    Returns `problems` with their fixes, the hosts of the `added` and `removed` pools, and a `note`
+    that describes the change.
 
-    `plan`: of oracle1.minio.topology.
-    `info`: of oracle1.minio.cluster_info with cluster and pools.
+    `plan`: the result of oracle1.minio.topology.
+    `info`: the result of oracle1.minio.cluster_info, with cluster and pools.
     `kind`: append or remove.
     """
     wanted = [
@@ -39,13 +39,13 @@ def change(plan: Facts, info: Facts, kind: str) -> dict[str, Any]:
         added and wanted[: len(live)] != live
     ):
         problems.append(
-            "minio_server_pools: a pool can only be appended, and the others keep their hosts, "
+            "minio_server_pools: a pool can only be appended, and existing pools keep their hosts, "
             f"drives and order; the cluster has {_show(live)}, the inventory {_show(wanted)}"
         )
     elif kind == "append" and removed:
         problems.append(
-            f"minio_server_pools lacks {_show([live[number] for number in removed])}; "
-            "take a pool out with playbooks/decommission.yml and remove_pool.yml"
+            f"minio_server_pools is missing {_show([live[number] for number in removed])}; "
+            "remove a pool with playbooks/decommission.yml and remove_pool.yml"
         )
     elif kind == "remove" and added:
         problems.append(
@@ -55,23 +55,23 @@ def change(plan: Facts, info: Facts, kind: str) -> dict[str, Any]:
     for pool in info.get("pools") or []:
         if kind == "append" and added and pool["state"] != "serving":
             problems.append(
-                f"pool {pool['index'] + 1} is being taken out of service ({pool['state']}); finish "
+                f"pool {pool['index'] + 1} is being decommissioned ({pool['state']}); finish "
                 "that first with decommission.yml"
             )
         if kind == "remove" and pool["index"] in removed and pool["state"] != "complete":
             problems.append(
                 f"pool {pool['index'] + 1} ({_show([live[pool['index']]])}) still holds objects "
-                f"({pool['state']}); put it back into minio_server_pools and move them away: "
+                f"({pool['state']}); put it back into minio_server_pools and empty it with "
                 f"decommission.yml -e minio_topology_pool={pool['index'] + 1}"
             )
     if (info.get("rebalance") or {}).get("state") == "active":
         problems.append(
-            "a rebalance is running; wait for its end or stop it: rebalance.yml -e "
+            "a rebalance is running; wait until it finishes, or stop it with rebalance.yml -e "
             "minio_topology_stop=true"
         )
     if added or removed:
         problems += [
-            f"{item['text']}; bring the drives back before the nodes restart"
+            f"{item['text']}; bring the drives back online before the nodes restart"
             for item in margins(plan, info)
             if item["online"] and item["spare"] < 1
         ]
@@ -83,24 +83,24 @@ def change(plan: Facts, info: Facts, kind: str) -> dict[str, Any]:
         "problems": problems,
         "added": come,
         "removed": go,
-        "note": "; ".join(notes) or "the cluster has the pools of the inventory",
+        "note": "; ".join(notes) or "the cluster's pools match the inventory",
     }
 
 
 def room(info: Facts, number: int, limit: float) -> dict[str, Any]:
-    """Whether the other pools have space for what a pool holds.
+    """Check whether the other pools have enough free space for a pool's data.
 
     Returns `problems` and `note`, and the `name` and `state` of the pool.
 
-    `number`: of the pool, from 1.
-    `limit`: in percent.
+    `number`: the pool's position, starting at 1.
+    `limit`: the maximum usage of the other pools, in percent.
     """
     pools = info.get("pools") or []
     found = next((pool for pool in pools if pool["index"] == number - 1), None)
     if found is None:
         names = (
             ", ".join(f"{pool['index'] + 1} ({pool['state']})" for pool in pools)
-            or "one that was never given a pattern"
+            or "(none listed: its volumes have no {a...b} pattern)"
         )
         return {
             "problems": [f"minio_topology_pool is {number}; the cluster has the pools {names}"],
@@ -114,7 +114,7 @@ def room(info: Facts, number: int, limit: float) -> dict[str, Any]:
     filled = 100 * (total - free + held) / total if total else 100.0
     problems = []
     if not others:
-        problems.append("no other pool takes objects; add one with expand.yml first")
+        problems.append("no other pool accepts objects; add one with expand.yml first")
     elif found["state"] not in ("complete", "active") and filled > limit:
         problems.append(
             f"pool {number} holds {size(held)} and the others have {size(free)} free: they would "

@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether and how a drive or a node is replaced. Pure functions, no I/O.
-
-Also what the cluster can spare meanwhile.
-"""
+"""Plan drive and node replacements, and compute the remaining fault tolerance. No I/O."""
 
 from __future__ import annotations
 
@@ -18,23 +15,26 @@ Facts = Mapping[str, Any]
 def judge_drive(
     drive: Facts, host: str, plan: Facts, info: Facts, healthy: bool = False
 ) -> dict[str, Any]:
-    """What is to be done about a drive.
+    """Plan the replacement of a drive.
 
-    Returns `problems` with their remedies, `note`, what is done, `margin`, a line for the erasure
-    set, `action` (watch when the drive is in place already, mount when nothing is mounted there,
-    swap when another one is), `unmount`, whether something is unmounted first, and `inspect`, the
-    device whose content must be looked at before it is used.
-
-    `drive`: of oracle1.minio.host_facts.
-    `plan`: of oracle1.minio.topology.
+    `drive`: a drive from oracle1.minio.host_facts.
+    `plan`: the result of oracle1.minio.topology.
     `info`: RV(cluster) of oracle1.minio.cluster_info.
+
+    Returns:
+    - `problems`, each with its fix, and a `note` that describes the plan
+    - `margin`: the fault tolerance of the erasure set, as lines of text
+    - `action`: watch if the new drive is mounted already, mount if nothing is mounted at the path,
+      swap if another drive is
+    - `unmount`: whether the old drive must be unmounted first
+    - `inspect`: the device whose content must be checked before it is used
     """
     name, path, device = f"{host}:{drive['path']}", drive["path"], drive["device"]
     state = states(info).get(name, "offline")
     problems: list[str] = []
     sets = margins(plan, info, [name])
     problems += [
-        f"{name}: {item['text']}; its data cannot be rebuilt before the others are back"
+        f"{name}: {item['text']}; its data cannot be rebuilt until the other drives are back online"
         for item in sets
         if item["online_without"] < item["read_quorum"]
     ]
@@ -50,11 +50,11 @@ def judge_drive(
         result["action"] = "watch"
         if drive["format_error"]:
             problems.append(
-                f"{name}: the drive fails ({drive['format_error']}), and minio_server_drives of "
-                f"{host} still names it; name the device, uuid or label of the new drive"
+                f"{name}: the drive has failed ({drive['format_error']}), but minio_server_drives "
+                f"of {host} still lists it; set the device, uuid or label of the new drive"
             )
         result["note"] = (
-            f"{path} is in use (the server says: {state})"
+            f"{path} is in use (MinIO reports: {state})"
             if drive["format_json"]
             else f"{path} is mounted and empty"
         )
@@ -63,13 +63,13 @@ def judge_drive(
         result.update(action="swap", unmount=True)
         if drive["format_json"] and not healthy:
             problems.append(
-                f"{name} holds this cluster's data on {drive['mount']['source']}, can be read, and "
-                f"the server says {state}; a drive that works is not replaced. Correct "
-                f"minio_server_drives of {host}, or, to replace it all the same, pass -e "
+                f"{name} on {drive['mount']['source']} is readable and holds this cluster's data "
+                f"(MinIO reports: {state}); a healthy drive is not replaced by default. Correct "
+                f"minio_server_drives of {host}, or, to replace it anyway, pass -e "
                 "minio_topology_healthy=true"
             )
         problems += [
-            f"{name}: {item['text']}; without this drive writes would be refused"
+            f"{name}: {item['text']}; removing this drive would lose write quorum"
             for item in sets
             if item["online_without"] < item["write_quorum"] and drive["format_json"]
         ]
@@ -78,19 +78,19 @@ def judge_drive(
     what = (
         f"keeps the file system of {device['path']}"
         if device["signature"]
-        else f"makes XFS on {device['path']}, which is blank"
+        else f"creates XFS on {device['path']}, which is blank"
     )
-    left = f"takes {path} from {drive['mount']['source']}, {state}; " if other else ""
+    left = f"unmounts {drive['mount']['source']} ({state}) from {path}; " if other else ""
     result["note"] = f"{left}{what}, and mounts it at {path}"
     return result
 
 
 def judge_content(drive: Facts, name: str, expected: Any, deployment: Any) -> list[str]:
-    """Why a file system that is already on the new device is not the drive of this place.
+    """Check that the file system on the new device is empty or belongs at this mount point.
 
-    `name`: of the place, as host:path.
-    `expected`, `deployment`: the ids of the drive and the deployment; or the plan and the facts of
-    oracle1.minio.host_facts by host, from which the ids are read.
+    `name`: the mount point, as host:path.
+    `expected`, `deployment`: the IDs of the drive and the deployment. Alternatively the plan and
+    the results of oracle1.minio.host_facts by host, from which the IDs are read.
     """
     if isinstance(expected, Mapping):
         deployment, expected = _identity(expected, deployment, name)
@@ -100,7 +100,7 @@ def judge_content(drive: Facts, name: str, expected: Any, deployment: Any) -> li
     if held and held["deployment_id"] != deployment:
         return [
             f"{name}: the new drive holds data of another deployment ({held['deployment_id']}); "
-            "clear it with wipefs -a if it may go"
+            "if that data is not needed, clear the drive with wipefs -a"
         ]
     if held and held["this"] != expected:
         return [
@@ -109,8 +109,8 @@ def judge_content(drive: Facts, name: str, expected: Any, deployment: Any) -> li
         ]
     if not held and drive["content"]:
         return [
-            f"{name}: the new drive holds files ({', '.join(drive['content'])}); clear it with "
-            "wipefs -a if they may go"
+            f"{name}: the new drive holds files ({', '.join(drive['content'])}); if they are not "
+            "needed, clear the drive with wipefs -a"
         ]
     return []
 
@@ -121,9 +121,9 @@ def drive_identity(plan: Facts, hosts: Mapping[str, Facts], name: str) -> dict[s
 
 
 def _identity(plan: Facts, hosts: Mapping[str, Facts], name: str) -> tuple[str, str]:
-    """The ids of the deployment and of the drive in this place, from what other drives hold.
+    """The deployment ID and the drive ID expected at `name`, from the other drives' format.json.
 
-    Empty where none is known.
+    Both are empty if no other drive of the pool has a format.json.
     """
     formats = {
         f"{host}:{drive['path']}": drive["format_json"]
@@ -150,12 +150,12 @@ def _identity(plan: Facts, hosts: Mapping[str, Facts], name: str) -> tuple[str, 
 
 
 def margins(plan: Facts, info: Facts, without: Sequence[str] = ()) -> list[dict[str, Any]]:
-    """What each set that holds one of some drives can still lose, with and without them.
+    """The fault tolerance of each erasure set, with and without the given drives.
 
-    `spare` is how many more may be lost for writes without these drives, and `text` says it all. A
-    drive counts when the cluster says that it is ok and does not heal.
+    `spare` is the number of further drive failures that keep write quorum, and `text` is a summary.
+    A drive counts as online if MinIO reports it as ok and it is not healing.
 
-    `without`: the drives as host:path; all sets are listed if it is empty.
+    `without`: drives as host:path. Only their sets are listed, or all sets if it is empty.
     """
     known = states(info)
     found = []
@@ -166,7 +166,7 @@ def margins(plan: Facts, info: Facts, without: Sequence[str] = ()) -> list[dict[
             if without and not gone:
                 continue
             if not any(name in known for name in names):
-                # The inventory is ahead of the cluster.
+                # The pool is in the inventory, but not in the cluster yet.
                 continue
             online = [name for name in names if known.get(name) == "ok"]
             left = [name for name in online if name not in gone]
@@ -176,8 +176,8 @@ def margins(plan: Facts, info: Facts, without: Sequence[str] = ()) -> list[dict[
                 else "set 1"
             )
             spare = len(left) - pool["write_quorum"]
-            said = f"{spare} may be lost" if spare >= 0 else "writes are refused"
-            beside = f" beside {', '.join(gone)}" if gone else ""
+            said = f"{spare} may be lost" if spare >= 0 else "writes fail"
+            beside = f" other than {', '.join(gone)}" if gone else ""
             found.append(
                 {
                     "pool": number,
@@ -189,8 +189,8 @@ def margins(plan: Facts, info: Facts, without: Sequence[str] = ()) -> list[dict[
                     "spare": spare,
                     "may_be_rebuilt": len(left) >= pool["read_quorum"],
                     "text": (
-                        f"{where}: {len(left)} of {len(names) - len(gone)} drives{beside} are in "
-                        f"use, write quorum {pool['write_quorum']}, {said}"
+                        f"{where}: {len(left)} of {len(names) - len(gone)} drives{beside} are "
+                        f"online, write quorum {pool['write_quorum']}, {said}"
                     ),
                 }
             )
@@ -198,7 +198,7 @@ def margins(plan: Facts, info: Facts, without: Sequence[str] = ()) -> list[dict[
 
 
 def states(info: Facts) -> dict[str, str]:
-    """State of each drive by host:path as the cluster sees it: ok, healing, or what is wrong."""
+    """The state of each drive as MinIO reports it, by host:path: ok, healing or an error state."""
     return {
         drive_name(drive["endpoint"]): "healing"
         if drive["healing"] and drive["state"] == "ok"

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a MinIO server makes of hosts and drives. Pure functions, no I/O.
+"""Compute the erasure coding layout that MinIO derives from hosts and drives. No I/O.
 
-That is volume arguments, erasure sets, quorums and the losses survived.
+The layout consists of volume arguments, erasure sets, quorums and fault tolerance.
 
-The rules are the server's (cmd/endpoint-ellipses.go, internal/config/storageclass/storage-class.go
-and cmd/erasure-server-pool.go of github.com/minio/minio at 7aac2a2c5b7c). A unit test compares them
-with the server's own answers.
+The rules are MinIO's (cmd/endpoint-ellipses.go, internal/config/storageclass/storage-class.go and
+cmd/erasure-server-pool.go of github.com/minio/minio at 7aac2a2c5b7c). A unit test compares the
+results with those of MinIO's own code.
 """
 
 from __future__ import annotations
@@ -34,10 +34,7 @@ _PATH = re.compile(r"^(/[A-Za-z0-9._+@=-]+)+\Z")
 
 @dataclass
 class Pool:
-    """One server pool: its input and what the server makes of it.
-
-    Endpoints are in the server's order.
-    """
+    """One server pool: its hosts and drives, and the resulting erasure sets in MinIO's order."""
 
     number: int
     hosts: list[str]
@@ -54,31 +51,31 @@ class Pool:
         return [self.endpoints[i * size : (i + 1) * size] for i in range(self.sets)]
 
     def losses(self, parity: int, quorum: int) -> int:
-        """How many nodes may be lost, whichever they are, while sets keep `quorum` drives."""
+        """How many node failures leave every set with `quorum` drives, in the worst case."""
         return min(_nodes_lost([host for host, _drive in drives], quorum) for drives in self.layout)
 
 
 def default_parity(set_size: int) -> int:
-    """The server's rule when no storage class is set (DefaultParityBlocks)."""
+    """MinIO's default parity when no storage class is set (DefaultParityBlocks)."""
     if set_size == 1:
         return 0
     return {2: 1, 3: 1, 4: 2, 5: 2, 6: 3, 7: 3}.get(set_size, 4)
 
 
 def write_quorum(set_size: int, parity: int) -> int:
-    """Drives of a set that must take a write.
+    """The number of drives of a set that must accept a write.
 
-    These are the data drives, and one more when data and parity are equal.
+    It equals the number of data drives, plus one if data and parity drives are equal in number.
     """
     data = set_size - parity
     return data + 1 if data == parity else data
 
 
 def set_size(total: int, symmetry: int, override: int = 0) -> tuple[int, str]:
-    """Drives per erasure set for a pool, or 0 and the reason why the server refuses it.
+    """Drives per erasure set for a pool, or 0 and the reason why MinIO rejects the pool.
 
-    `symmetry`: the length of the leftmost pattern of the volume argument, which alone decides in
-    the server.
+    `symmetry`: the length of the leftmost pattern in the volume argument. MinIO ignores the other
+    patterns when it chooses a symmetric set size.
     """
     if total == 1:
         return 1, ""
@@ -89,7 +86,7 @@ def set_size(total: int, symmetry: int, override: int = 0) -> tuple[int, str]:
         if override not in divisors:
             return (
                 0,
-                f"MINIO_ERASURE_SET_DRIVE_COUNT is {override}, {total} drives allow "
+                f"MINIO_ERASURE_SET_DRIVE_COUNT is {override}, but {total} drives allow only "
                 f"{join(divisors)}",
             )
         return override, ""
@@ -123,7 +120,7 @@ def ellipsis_pattern(names: Sequence[str]) -> str | None:
     if texts != plain:
         width = len(texts[-1])
         padded = [str(number).zfill(width) for number in numbers]
-        # The server pads to the width of the end, when either end begins with a zero.
+        # MinIO zero-pads to the width of the last number if either bound begins with a zero.
         if texts != padded or not texts[0].startswith("0"):
             return None
     return "".join([*first[:at], "{" + texts[0] + "..." + texts[-1] + "}", *first[at + 1 :]])
@@ -137,23 +134,23 @@ def plan(
     set_drive_count: int | None = None,
     allow_node_loss: bool = False,
 ) -> dict[str, Any]:
-    """What a server makes of hosts and drives, by its own rules.
+    """Compute the erasure coding layout of the pools by MinIO's rules.
 
-    Hosts with consecutive numbers become one `{a...b}` pattern. Other names need the server's
-    configuration file. Where the layout itself has a problem, numbers are 0 and lists empty.
+    Consecutively numbered hosts become one `{a...b}` pattern. Other names need MinIO's
+    configuration file. If the layout is invalid, all numbers are 0 and all lists are empty.
 
     `pools`: in order, with `hosts`, `drives` and `parity` as in minio_server_pools.
-    `parity`: by default the server's own for the sets of the first pool.
+    `parity`: defaults to MinIO's default for the set size of the first pool.
     `set_drive_count`: MINIO_ERASURE_SET_DRIVE_COUNT, when it is set.
 
     Returns:
-    - `volumes`, one argument a pool; `style`, `ellipsis` or `file`; `config_pools` for that file
+    - `volumes`, one argument per pool; `style`, `ellipsis` or `file`; `config_pools` for that file
     - `nodes`, `drives` and `sets`, their numbers; `usable`, the share of the raw capacity
     - `parity`, and of the first pool `set_size`, `data`, `read_quorum` and `write_quorum`
-    - `survives_nodes` and `survives_drives` (of one set): how many may be lost while reads and
-      writes go on; with `_read`, while reads go on
-    - `pools`, the same for each pool, with `layout`: host and drive of each place in each set
-    - `problems` with their remedies, `warnings`, and `table`, the plan as lines of text
+    - `survives_nodes` and `survives_drives` (per set): how many failures keep write quorum; with
+      the suffix `_read`, read quorum
+    - `pools`, the same for each pool, with `layout`: the hosts and drives of each set
+    - `problems` with their fixes, `warnings`, and `table`, the plan as lines of text
     """
     problems: list[str] = []
     warnings: list[str] = []
@@ -167,8 +164,8 @@ def plan(
             problems.append(f"pool {pool.number}: {pool.error}; {_count_fix(pool, bool(override))}")
         elif pool.set_size == 1 and len(parsed) > 1:
             problems.append(
-                f"pool {pool.number}: one drive cannot be a pool beside others; give every pool at "
-                "least two drives"
+                f"pool {pool.number}: a single-drive pool cannot be combined with other pools; "
+                "give every pool at least two drives"
             )
     result = _empty(problems, warnings, nodes, parsed)
     if not parsed or problems:
@@ -193,12 +190,12 @@ def _parse(pools: Any, parity: Any, problems: list[str]) -> tuple[list[Pool], in
         _add_parity(parity, "minio_server_parity", parities, problems)
     if not isinstance(pools, (list, tuple)) or not pools:
         problems.append(
-            "minio_server_pools is empty: name at least one pool with its hosts and drives"
+            "minio_server_pools is empty: list at least one pool with its hosts and drives"
         )
         return [], None
     for number, pool in enumerate(pools, 1):
         if not isinstance(pool, Mapping):
-            problems.append(f"pool {number}: is no dictionary; write hosts: and drives:")
+            problems.append(f"pool {number}: must be a dictionary with the keys hosts and drives")
             continue
         unknown = sorted(str(key) for key in set(pool) - POOL_KEYS)
         if unknown:
@@ -215,7 +212,7 @@ def _parse(pools: Any, parity: Any, problems: list[str]) -> tuple[list[Pool], in
     if len(parities) > 1:
         said = join(f"EC:{value} ({join(places)})" for value, places in sorted(parities.items()))
         problems.append(
-            f"the server has one parity for all pools, but there are {said}; give one "
+            f"MinIO uses one parity for all pools, but the inventory sets {said}; set only "
             "minio_server_parity"
         )
         return parsed, None
@@ -229,7 +226,7 @@ def _add_parity(
     text = text[3:] if text.upper().startswith("EC:") else text
     if isinstance(value, bool) or not text.isascii() or not text.isdigit():
         problems.append(
-            f"parity {value!r} of {place} is no number of drives; write for example "
+            f"parity {value!r} of {place} is not a number of drives; write for example "
             "minio_server_parity: 1"
         )
         return
@@ -244,7 +241,7 @@ def _names(value: Any, number: int, key: str, problems: list[str]) -> list[str]:
         or not value
     ):
         problems.append(
-            f"pool {number}: {key} is missing or no list; list the {key} in the order of the "
+            f"pool {number}: {key} is missing or not a list; list the {key} in the order of the "
             "volume list"
         )
         return []
@@ -263,29 +260,29 @@ def _judge_names(pools: list[Pool], problems: list[str]) -> None:
         for host in dict.fromkeys(pool.hosts):
             if not (_HOST.match(host) or _is_ipv6(host)):
                 fix = (
-                    f"the server takes no underscore, so call it {host.replace('_', '-')} in the "
-                    "inventory"
+                    f"MinIO does not accept underscores, so rename it to {host.replace('_', '-')} "
+                    "in the inventory"
                     if _HOST.match(host.replace("_", "-"))
                     else "use the name that the peers resolve, without scheme, port or path"
                 )
-                problems.append(f"pool {pool.number}: {host!r} is no host name or address; {fix}")
+                problems.append(f"pool {pool.number}: {host!r} is not a valid host name; {fix}")
             if host in seen:
                 problems.append(
                     f"host {host} is in pool {seen[host]} and in pool {pool.number}; a host "
-                    "belongs to one pool, add hosts for a new pool"
+                    "can belong to only one pool, so use new hosts for a new pool"
                 )
             seen.setdefault(host, pool.number)
         for drive in dict.fromkeys(pool.drives):
             if not _PATH.match(drive) or ".." in drive.split("/"):
                 problems.append(
-                    f"pool {pool.number}: drive {drive!r} is no absolute path below /; use "
+                    f"pool {pool.number}: drive {drive!r} is not an absolute path below /; use "
                     "letters, digits and ._+@=-, for example /mnt/minio/drive1"
                 )
             parents = [other for other in pool.drives if drive.startswith(other + "/")]
             if parents:
                 problems.append(
-                    f"pool {pool.number}: drive {drive} lies inside drive {parents[0]}; mount the "
-                    "drives side by side"
+                    f"pool {pool.number}: drive {drive} is inside drive {parents[0]}; use mount "
+                    "points that are not nested"
                 )
 
 
@@ -324,7 +321,7 @@ def _judge_parity(pools: list[Pool], parity: int, wanted: int | None, problems: 
         if wanted is None:
             problems.append(
                 f"pool {pool.number}: sets of {pool.set_size} drives allow at most EC:{most}, but "
-                f"pool 1 brings EC:{parity} for all pools; set minio_server_parity: "
+                f"the default EC:{parity} of pool 1 applies to all pools; set minio_server_parity: "
                 f"{min(p.set_size // 2 for p in pools)} or give the pool more drives"
             )
         else:
@@ -383,7 +380,7 @@ def _arguments(pools: list[Pool], scheme: str, port: int, override: int) -> dict
         args = [_url(pool, host, drive, scheme, port) for host, drive in pool.endpoints]
         entry: dict[str, Any] = {"args": [argument] if argument is not None else args}
         if pool.set_size > 1:
-            # Written down, because without a pattern the server ignores the symmetry of hosts.
+            # Set it explicitly, because without a pattern MinIO ignores the symmetry of hosts.
             entry["set-drive-count"] = override or pool.set_size
         config_pools.append(entry)
     return {
@@ -400,8 +397,8 @@ def _argument(pool: Pool, scheme: str, port: int) -> str | None:
     if pool.path_style:
         return drives
     hosts = ellipsis_pattern(pool.hosts)
-    # Ranges inside an IPv6 literal would read as hexadecimal; the configuration file takes them one
-    # by one.
+    # MinIO would read a range inside an IPv6 literal as hexadecimal, so list such hosts one by one
+    # in the configuration file.
     if hosts is None or (len(pool.hosts) > 1 and ":" in hosts):
         return None
     return _url(pool, hosts, drives, scheme, port)
@@ -424,11 +421,11 @@ def _judge_losses(
     if pools[0].path_style:
         if parity:
             warnings.append(
-                "one node: drives may fail, the node may not; a cluster that survives a node has "
-                "at least three"
+                "single node: the cluster tolerates drive failures, but not a node failure; high "
+                "availability needs at least three nodes"
             )
         else:
-            warnings.append("one node and no parity: what the drive loses is lost")
+            warnings.append("single node without parity: a drive failure loses data")
         return
     for pool in pools:
         if pool.losses(parity, write_quorum(pool.set_size, parity)) > 0:
@@ -462,7 +459,7 @@ def _parity_fix(pools: list[Pool], broken: Pool, override: bool) -> str:
 
 
 def _count_fix(pool: Pool, override: bool) -> str:
-    """What to change when no parity helps: the nearest number of hosts or drives that works."""
+    """Suggest the nearest number of hosts or drives that works, when no parity fixes the pool."""
     if override:
         return "remove MINIO_ERASURE_SET_DRIVE_COUNT or choose another value"
     hosts, drives = len(pool.hosts), len(pool.drives)
@@ -499,14 +496,14 @@ def _advise(pools: list[Pool], parity: int, warnings: list[str]) -> None:
             if less and less >= pool.losses(parity, write_quorum(pool.set_size, parity)):
                 warnings.append(
                     f"pool {pool.number}: EC:{parity} is half of an even set of {pool.set_size}, "
-                    f"so writes need one drive more; EC:{parity - 1} survives as many nodes for "
+                    f"so writes need one more drive; EC:{parity - 1} survives as many nodes for "
                     f"writes and gives {(pool.set_size - parity + 1) / pool.set_size:.1%} usable "
                     f"instead of {0.5:.1%}"
                 )
     if len(pools) > 1 and len({pool.set_size for pool in pools}) > 1:
         sizes = join(dict.fromkeys(pool.set_size for pool in pools))
         warnings.append(
-            f"the pools have sets of {sizes} drives; EC:{parity} protects them differently"
+            f"the pools have sets of {sizes} drives, so EC:{parity} gives them different redundancy"
         )
 
 

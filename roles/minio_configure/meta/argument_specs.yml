@@ -1,62 +1,62 @@
 ---
 argument_specs:
   main:
-    short_description: Bring buckets, policies, users and service accounts to what the manifest says
+    short_description: Apply the manifest of buckets, policies, users and service accounts
     description:
-      - Hands the manifest to the module oracle1.minio.apply in one task on the controller.
-      - What the manifest does not name is left alone; an option that an entry leaves out is not managed.
-      - The nodes are restarted one after the other for settings that they read only when they start, such as those of LDAP.
-      - In check mode against a cluster that does not exist yet, everything is predicted to be created, and a warning says so.
+      - Passes the manifest to the module oracle1.minio.apply, in one task on the controller.
+      - Objects that the manifest does not list and options that an entry omits are left unchanged.
+      - Settings that MinIO reads only at startup, such as LDAP, trigger a rolling restart.
+      - In check mode against a cluster that does not exist yet, all objects are reported as new, with a warning.
     options:
       minio_configure_manifest:
         description:
-          - What should exist; the option `manifest` of `oracle1.minio.apply`, which documents and types every entry.
-          - Every other variable whose name begins with `minio_configure_manifest` is a part of it too. Parts may name the same
-            object as long as they do not contradict each other.
+          - The desired state. It is passed as the option `manifest` to `oracle1.minio.apply`, which documents all entries.
+          - All other variables whose names begin with `minio_configure_manifest` are merged into it. Several variables may list the same
+            object if their values do not conflict.
         type: dict
         default: {}
       minio_configure_manifest_file:
         description:
-          - File on the controller with more of the manifest, also one that `ansible-vault` has encrypted; the option `manifest_file` of
-            `oracle1.minio.apply`. It is the fast way for thousands of objects.
-          - It holds the keys of a manifest, such as `buckets`, as plain data without templates. Keep it outside of the inventory's
-            directory, of which Ansible takes every file for a part of the inventory.
+          - An additional manifest file on the controller, passed as the option `manifest_file` to `oracle1.minio.apply`. It may be
+            encrypted with `ansible-vault`. For thousands of objects it is much faster than variables.
+          - It contains manifest keys such as `buckets`, as plain data without templates. Keep it outside the inventory directory,
+            because Ansible parses every file there as an inventory source.
         type: str
         default: ""
       minio_configure_prune:
         description:
-          - Kinds of objects that the manifest describes completely, so that all others of these kinds are removed; the option `prune` of
-            `oracle1.minio.apply`, which says what stays all the same.
-          - A kind of which the manifest holds nothing is refused, and a bucket that holds objects fails.
+          - Kinds of objects to prune. Objects of these kinds that are not in the manifest are deleted. See the option `prune` of
+            `oracle1.minio.apply` for the exceptions.
+          - A kind without any entry in the manifest is rejected. Pruning a bucket that is not empty fails.
         type: list
         elements: str
         choices: [tiers, policies, users, groups, policy_attachments, service_accounts, buckets]
         default: []
       minio_credentials:
-        description: Whose credential C(playbooks/credentials.yml) shows, such as V(user:ocr), V(service_account:device-1), V(root), V(prometheus)
-          or V(grafana); V(ca) for the authorities that clients must trust, and V(encryption) for the key that opens the drives.
+        description: The credential that C(playbooks/credentials.yml) shows, such as V(user:ocr), V(service_account:device-1), V(root), V(prometheus)
+          or V(grafana). V(ca) shows the CA bundle that clients must trust, and V(encryption) the key for encryption at rest.
         type: str
         default: root
       minio_credentials_file:
-        description: 'A file on the controller for the credential, which only its owner can read, and for V(ca) everybody. Empty: the playbook
-          shows the credential.'
+        description: A file on the controller to write the credential to. Only its owner can read it, except for V(ca), which is world-readable.
+          If empty, the playbook prints the credential.
         type: str
         default: ''
       minio_credentials_dir:
         description:
-          - A folder on the controller for the account in O(minio_credentials), with the files that S3 clients read. These are the CA, an C(env)
+          - A folder on the controller for S3 client configuration files for the account in O(minio_credentials). It gets the CA certificate, an C(env)
             file, an AWS profile, C(rclone.conf), an alias for C(mc) and a Kubernetes Secret.
-          - Only its owner can read it. It must be new, empty, or written by an earlier run.
+          - Only its owner can read the folder. It must be new, empty, or written by an earlier run.
         type: str
         default: ''
         version_added: 1.2.0
       minio_credentials_install_dir:
-        description: 'The absolute path at which clients will have that folder, if you copy it elsewhere. Empty: where it is written.'
+        description: The absolute path of the folder on the clients, if you copy it elsewhere. If empty, O(minio_credentials_dir) is used.
         type: str
         default: ''
         version_added: 1.2.0
       minio_credentials_endpoint:
-        description: 'The URL in that folder, such as V(https://s3.example.com:9000). Empty: the first of C(minio_api_endpoint).'
+        description: The endpoint URL in the client files, such as V(https://s3.example.com:9000). If empty, the first of C(minio_api_endpoint) is used.
         type: str
         default: ''
         version_added: 1.2.0

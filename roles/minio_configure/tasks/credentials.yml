@@ -1,11 +1,11 @@
 ---
-- name: credentials | Refuse what does not exist
+- name: credentials | Check that the requested credential exists
   ansible.builtin.assert:
     that: __minio_configure_logins[minio_credentials] | default('') | length > 0 or minio_credentials in __minio_configure_accounts
     quiet: true
     fail_msg: >-
-      {{ 'Clients need no authority: minio_tls_source is ' ~ minio_tls_source ~ ', and minio_tls_ca_file is empty.' if minio_credentials == 'ca'
-      else 'There is no account ' ~ minio_credentials ~ '. Name one with -e minio_credentials=...: '
+      {{ 'Clients need no CA certificate: minio_tls_source is ' ~ minio_tls_source ~ ', and minio_tls_ca_file is empty.' if minio_credentials == 'ca'
+      else 'There is no account ' ~ minio_credentials ~ '. Choose one of these with -e minio_credentials=...: '
       ~ (__minio_configure_logins | list + __minio_configure_accounts | list) | join(', ') }}
   run_once: true
 
@@ -32,7 +32,7 @@
   ansible.builtin.copy:
     content: "{{ __minio_configure_credential if __minio_configure_credential is string else __minio_configure_credential | to_nice_json ~ '\n' }}"
     dest: "{{ minio_credentials_file | expanduser | realpath }}"
-    # Applications of other accounts read the authority, too.
+    # The CA certificate is public, and applications that run as other users must read it.
     mode: "{{ '0644' if minio_credentials == 'ca' else '0600' }}"
   no_log: true
   diff: false
@@ -44,7 +44,7 @@
   when: minio_credentials_file | length > 0
 
 - name: credentials | Show the credentials
-  # Whoever runs this playbook asks for it.
+  # Printing the secret is the purpose of this playbook, so there is no no_log.
   ansible.builtin.debug:
     msg: "{{ __minio_configure_credential }}"
   run_once: true

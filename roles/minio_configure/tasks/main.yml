@@ -2,8 +2,8 @@
 - name: Reconcile the manifest
   ansible.builtin.import_tasks: reconcile.yml
 
-# Some settings are read only when a server starts, such as LDAP and notification targets. Objects that need them wait.
-- name: Restart the nodes for their new settings
+# MinIO reads some settings only at startup, such as LDAP and notification targets. Objects that depend on them are applied after the restart.
+- name: Restart the nodes to load the new settings
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
     tasks_from: restart
@@ -11,7 +11,7 @@
       become: true
   when: __minio_configure_waits
 
-- name: Reconcile what has waited for the restart
+- name: Apply the objects that needed the restart
   ansible.builtin.import_tasks: reconcile.yml
   when:
     - not ansible_check_mode

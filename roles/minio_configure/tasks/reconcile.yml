@@ -2,10 +2,10 @@
 - name: reconcile | Reconcile the manifest
   oracle1.minio.apply:
     derive_secrets: true
-    # Honoured in check mode only: on bare hosts there is no cluster yet, and everything would be created.
+    # Applies only in check mode: bare hosts have no cluster yet, so all objects are reported as new.
     assume_empty_if_unreachable: true
     prune: "{{ minio_configure_prune }}"
-    # The accounts of monitoring and backups, which their roles manage. Their policies stay with them.
+    # Never prune the monitoring and backup accounts or their policies. Other roles manage them.
     prune_keep: [prometheus, oracle1-backup]
     manifest: "{{ __minio_configure_parts | oracle1.minio.manifest }}"
     manifest_file: "{{ minio_configure_manifest_file or omit }}"

@@ -1,13 +1,13 @@
 ---
-# Variables by name that together are the manifest.
+# The variables that are merged into the manifest: their names, and their values by name.
 __minio_configure_names: "{{ query('ansible.builtin.varnames', '^minio_configure_manifest(?!_file$)') }}"
 __minio_configure_parts: "{{ dict(__minio_configure_names | zip(query('ansible.builtin.vars', *__minio_configure_names))) }}"
 
-# Whether something is stored that the nodes read only when they start.
+# Whether the run changed a setting that MinIO reads only at startup.
 __minio_configure_waits: "{{ __minio_configure_applied.results | selectattr('restart_needed', 'defined') | selectattr('restart_needed') | length > 0 }}"
 
-# What credentials.yml shows. What the inventory or the manifest sets itself is shown as it is, unless Ansible masks it:
-# from 2.22 on it prints $REDACTED$ for values of a vault.
+# The credentials that credentials.yml can show. Values set in the inventory or the manifest are shown unchanged,
+# except that ansible-core 2.22 and later prints $REDACTED$ for values from a vault.
 __minio_configure_accounts: "{{ __minio_configure_parts | combine(__minio_manifest_file) | oracle1.minio.manifest_accounts }}"
 __minio_configure_logins:
   ca: "{{ __minio_ca }}"

@@ -3,12 +3,12 @@ argument_specs:
   main:
     short_description: Healing, upgrades, new drives, nodes and pools of a running cluster
     description:
-      - Shows what the cluster heals and replicates. What changes something are the entry points (C(tasks_from)), which the playbooks of
-        the same names call, after preflight and before verify.
-      - Each says which node or pool it is about and what may be lost meanwhile, and shows in check mode what it would do.
+      - Shows the status of healing and replication. The other entry points (C(tasks_from)) perform the operations. The playbooks of the
+        same names call them after preflight and before verification.
+      - Each operation reports the affected node or pool and the remaining fault tolerance, and supports check mode.
     options:
       minio_heal_buckets:
-        description: Buckets to heal. All when empty.
+        description: Buckets to heal. If empty, all buckets are healed.
         type: list
         elements: str
         default: []
@@ -18,91 +18,91 @@ argument_specs:
         choices: [normal, deep]
         default: normal
       minio_heal_report:
-        description: File on the controller for the result as JSON. Empty for none.
+        description: A file on the controller for the heal result as JSON. If empty, no file is written.
         type: str
         default: ""
       minio_resync_buckets:
-        description: Buckets whose replication is sent again. All that have one when empty.
+        description: Buckets to resync. If empty, all buckets that have replication rules are resynced.
         type: list
         elements: str
         default: []
       minio_accounts:
-        description: Service accounts that get a successor.
+        description: Service accounts to rotate. Each gets a successor account with the same permissions.
         type: list
         elements: dict
         default: []
         options:
           access_key:
-            description: Access key of the account that there is.
+            description: Access key of the existing service account.
             type: str
             required: true
             no_log: false
           successor:
-            description: Access key of the one that takes its place.
+            description: Access key of the new service account that replaces it.
             type: str
             required: true
             no_log: false
       minio_accounts_retire:
-        description: Whether the old accounts are removed, which is the second step.
+        description: Whether to remove the old service accounts. This is the second step of the rotation.
         type: bool
         default: false
       minio_start_timeout:
-        description: Seconds that C(start.yml) waits for hosts that are still booting. Then it starts the others.
+        description: Seconds that C(start.yml) waits for hosts that are still booting. It then starts the reachable nodes.
         type: int
         default: 300
         version_added: 1.2.0
       minio_stop_hours:
-        description: Hours for which alerts about nodes that C(stop.yml) has stopped are silent, if C(start.yml) does not end that before.
+        description: Hours to silence alerts about nodes that C(stop.yml) has stopped. C(start.yml) ends the silence earlier.
         type: float
         default: 24
       minio_upgrade_allow_downgrade:
-        description: Whether to go to an older release.
+        description: Whether to allow a downgrade to an older release.
         type: bool
         default: false
       minio_upgrade_allow_unknown:
-        description: Whether to leave a release that the catalogue does not have.
+        description: Whether to allow upgrading from a release that is not in the catalogue.
         type: bool
         default: false
       minio_topology_host:
-        description: The node whose drive is replaced, or which is replaced, by its inventory name.
+        description: Inventory name of the node to replace, or of the node whose drive is replaced.
         type: str
         default: ""
       minio_topology_drive:
-        description: The drive that is replaced, by its mount point. The new device is the one that C(minio_server_drives) names.
+        description: Mount point of the drive to replace. The new device is taken from C(minio_server_drives).
         type: str
         default: ""
       minio_topology_healthy:
-        description: Whether a drive that works may be replaced. It is unmounted and otherwise left as it is.
+        description: Whether to allow replacing a healthy drive. The old drive is unmounted, but not wiped.
         type: bool
         default: false
       minio_topology_pool:
-        description: The pool to empty, by its place in C(minio_server_pools), from 1.
+        description: The pool to decommission, by its position in C(minio_server_pools), starting at 1.
         type: int
         default: 0
       minio_topology_fill_limit:
-        description: Percent to which the remaining pools may be filled.
+        description: Maximum usage of the remaining pools after a decommission, in percent.
         type: float
         default: 85
       minio_topology_stop:
-        description: End a decommission or rebalance that runs, instead of starting one.
+        description: Cancel a running decommission or rebalance instead of starting one.
         type: bool
         default: false
       minio_topology_writes_stopped:
-        description: Confirms that no client writes and that buckets and accounts do not change, which a decommission and a rebalance need. Clients may read.
+        description: Confirms that no client writes objects or changes buckets and accounts. Required for a decommission or rebalance. Reads can continue.
         type: bool
         default: false
       minio_topology_set_aside:
         description:
-          - Whether copies that another pool has superseded are set aside on their drives, below C(.minio.sys/superseded). The server would bring
-            them back.
+          - Whether to move outdated copies of objects that are newer in another pool to C(.minio.sys/superseded) on their drives.
+            Otherwise MinIO would restore the outdated copies when it moves objects.
         type: bool
         default: false
       minio_adopt_endpoint:
-        description: Where clients reach the cluster that C(adopt.yml) reads.
+        description: S3 endpoint of the existing cluster that C(adopt.yml) inspects.
         type: str
         default: ""
       minio_adopt_ca_file:
-        description: On the controller, the authority that signed the certificates of the old cluster. Empty for a public one.
+        description: File on the controller with the CA certificate of the old cluster. Leave it empty for a public CA.
         type: str
         default: ""
       minio_adopt_hosts:
@@ -111,14 +111,14 @@ argument_specs:
         elements: str
         default: []
       minio_adopt_into:
-        description: Folder for the inventory that C(adopt.yml) writes. Files that exist stay as they are.
+        description: Folder for the inventory that C(adopt.yml) writes. Existing files are not overwritten.
         type: str
         default: ""
       minio_move_from:
         description:
-          - What C(move.yml) copies to this node, as C(adopt.yml) writes it. C(host) is the inventory name of the old machine, C(deployment)
-            the id of the cluster, and C(kept_by) what keeps the old server running.
-          - C(drives) has the folders there by the path of the drive that gets their content.
+          - The source that C(move.yml) copies to this node. C(adopt.yml) writes it. C(host) is the inventory name of the old host, C(deployment)
+            the cluster's deployment ID, and C(kept_by) the systemd unit or container that runs the old server.
+          - C(drives) maps the mount point of each new drive to its source directory on the old host.
         type: dict
         default: {}
       minio_move_switch:
@@ -127,12 +127,12 @@ argument_specs:
         default: false
       minio_move_tasks:
         description:
-          - A file with the operator's own tasks. They run when clients are to wait (C(minio_move_step) is C(pause)), and again when the new
-            cluster serves (C(resume)).
+          - Your own task file for the cutover. It runs to pause client traffic (C(minio_move_step) is C(pause)), and again when the new
+            cluster is online (C(resume)).
         type: str
         default: ""
       minio_move_old_endpoint:
-        description: The address by which the new hosts reach the old cluster. It must remain the address of the old cluster when clients have moved.
+        description: URL of the old cluster as seen from the new hosts. It must still point to the old cluster after clients have moved.
         type: str
         default: ""
       minio_move_unlink:
@@ -140,7 +140,7 @@ argument_specs:
         type: bool
         default: false
       minio_awx_organization:
-        description: The organisation in AWX, which is made if there is none.
+        description: The AWX organisation. It is created if it does not exist.
         type: str
         default: Default
       minio_awx_project_url:
@@ -148,15 +148,15 @@ argument_specs:
         type: str
         default: ""
       minio_awx_project_branch:
-        description: Branch of the Git repository. Empty for the default one.
+        description: Branch of the Git repository. If empty, the default branch is used.
         type: str
         default: ""
       minio_awx_project_credential:
-        description: The credential in AWX that opens the repository, of the type Source Control. Empty for a public one.
+        description: Name of the AWX credential (type Source Control) for the repository. Leave it empty for a public repository.
         type: str
         default: ""
       minio_awx_inventory:
-        description: Path of the inventory in the Git repository, from its root. Empty for the one that you give with C(-i).
+        description: Path of the inventory, relative to the repository root. If empty, the inventory passed with C(-i) is used.
         type: str
         default: ""
       minio_awx_image:
@@ -164,15 +164,15 @@ argument_specs:
         type: str
         default: ""
       minio_awx_image_credential:
-        description: The credential in AWX that opens the image's registry, of the type Container Registry. Empty for a public one.
+        description: Name of the AWX credential (type Container Registry) for the image's registry. Leave it empty for a public registry.
         type: str
         default: ""
       minio_awx_secrets:
-        description: The secrets that jobs get as variables, by name. The master secret by default.
+        description: The secrets that jobs receive as extra variables, by name. Defaults to the master secret.
         type: dict
         no_log: true
       minio_awx_ssh_key_file:
-        description: On the controller, the private key with which AWX signs in to the hosts. Without it there must be a credential of that name.
+        description: Path of the hosts' SSH private key on the controller. If empty, the Machine credential C(CLUSTER MinIO SSH) must exist in AWX.
         type: str
         default: ""
       minio_awx_vault_credential:
@@ -181,12 +181,12 @@ argument_specs:
         default: ""
         version_added: 1.2.0
       minio_awx_update_secrets:
-        description: Whether C(awx.yml) stores all secrets in AWX again. AWX never shows them, so the playbook cannot see whether they differ.
+        description: Whether C(awx.yml) overwrites all secrets stored in AWX. AWX never returns secrets, so the playbook cannot detect changes.
         type: bool
         default: false
       minio_awx_notification:
         description: >-
-          Who is told of jobs that fail and of upgrades that wait for an approval, C(type) and C(configuration) as C(awx.awx.notification_template)
-          takes them. Nobody when empty.
+          Notification for failed jobs and for upgrades that await approval, with C(type) and C(configuration) as in C(awx.awx.notification_template).
+          If empty, no notifications are sent.
         type: dict
         default: {}

@@ -1,5 +1,5 @@
 ---
-- name: accounts | Replace service accounts from the controller
+- name: accounts | Rotate service accounts from the controller
   delegate_to: localhost
   run_once: true
   vars:
@@ -13,7 +13,7 @@
         kinds: [service_accounts]
       register: __minio_accounts_listed
 
-    - name: accounts | Refuse accounts that do not exist
+    - name: accounts | Validate minio_accounts
       ansible.builtin.assert:
         that: >-
           __minio_accounts_pair.access_key != __minio_accounts_pair.successor
@@ -21,7 +21,8 @@
           and (not minio_accounts_retire | bool or __minio_accounts_pair.successor in __minio_accounts_names)
         fail_msg: >-
           minio_accounts: {{ __minio_accounts_pair.access_key }} cannot {{ 'be removed' if minio_accounts_retire | bool
-          else 'get the successor ' ~ __minio_accounts_pair.successor }}: the cluster has neither of them, both are the same, or the successor was not made yet.
+          else 'be replaced by ' ~ __minio_accounts_pair.successor }}. access_key and successor must differ, and one of them must exist in the cluster.
+          Create the successor in a run without minio_accounts_retire before you remove the old account.
         quiet: true
       loop: "{{ minio_accounts }}"
       loop_control:
@@ -30,7 +31,7 @@
       vars:
         __minio_accounts_names: "{{ __minio_accounts_listed.manifest.service_accounts | map(attribute='access_key') }}"
 
-    - name: accounts | Create the successors with the same rights
+    - name: accounts | Create the successor accounts with the same permissions
       oracle1.minio.apply:
         manifest:
           service_accounts: "{{ [__minio_accounts_old | first | combine(__minio_accounts_new)] if __minio_accounts_old else [] }}"
@@ -44,7 +45,7 @@
           secret_key: "{{ lookup('oracle1.minio.secret', 'service_account:' ~ __minio_accounts_pair.successor) }}"
         __minio_accounts_old: "{{ __minio_accounts_listed.manifest.service_accounts | selectattr('access_key', 'eq', __minio_accounts_pair.access_key) }}"
 
-    - name: accounts | Remove the accounts that have a successor
+    - name: accounts | Remove the replaced accounts
       oracle1.minio.service_account:
         account_access_key: "{{ __minio_accounts_pair.access_key }}"
         state: absent

@@ -1,26 +1,26 @@
 ---
-- name: adopt | Require the address of the cluster and a folder
+- name: adopt | Require minio_adopt_endpoint and minio_adopt_into
   ansible.builtin.assert:
     that:
       - minio_adopt_endpoint | length > 0
       - minio_adopt_into | length > 0
     quiet: true
     fail_msg: >-
-      Nothing was read. Give the address at which clients reach the cluster (-e minio_adopt_endpoint=http://old.example.com:9000)
+      Nothing was read. Set the S3 endpoint of the existing cluster (-e minio_adopt_endpoint=http://old.example.com:9000)
       and a new folder for its inventory (-e minio_adopt_into=inventories/adopted).
   run_once: true # noqa: run-once[task] one cluster for all machines
 
-- name: adopt | Find running servers
+- name: adopt | Find running MinIO servers
   oracle1.minio.running_servers_info:
   register: __minio_adopt_found
-  # Root's credentials are among it.
+  # The result contains the root credentials.
   no_log: true
 
-- name: adopt | Refuse a cluster that cannot be taken over
+- name: adopt | Check that the cluster can be adopted
   ansible.builtin.assert:
     that: __minio_adopted.problems | length == 0
     quiet: true
-    success_msg: The cluster can be taken over
+    success_msg: The cluster can be adopted
     fail_msg: "{{ (['Nothing was written.'] + __minio_adopted.problems) | join('\n- ') }}"
   run_once: true # noqa: run-once[task] one cluster for all machines
 
@@ -39,22 +39,22 @@
       ca_path: "{{ minio_adopt_ca_file or omit }}"
       proxy_command: "{{ minio_api_proxy_command }}"
   block:
-    - name: adopt | Read its release
+    - name: adopt | Read the cluster's release
       oracle1.minio.cluster_info:
       register: __minio_adopt_state
 
-    - name: adopt | Refuse a release that is newer than the one to install
+    - name: adopt | Reject a cluster that is newer than minio_release
       ansible.builtin.assert:
         that: __minio_adopt_version <= __minio_adopt_release.version
         quiet: true
         fail_msg: >-
           Nothing was written. The cluster runs {{ __minio_adopt_version }}, which is newer than {{ minio_release }}, and an older server may not
-          read its data. Add its release to the catalogue (docs/releases.md), and give it with -e minio_release=...
+          read its data. Add the cluster's release to the catalogue (docs/releases.md), and select it with -e minio_release=...
       vars:
         __minio_adopt_release: >-
           {{ __minio_release_entries | selectattr('component', 'eq', 'server') | selectattr('release', 'eq', minio_release) | last }}
 
-    - name: adopt | Read its buckets, policies and accounts
+    - name: adopt | Read the cluster's buckets, policies and accounts
       oracle1.minio.manifest_info:
       register: __minio_adopt_cluster
 
@@ -65,7 +65,7 @@
         mode: "0755"
 
     - name: adopt | Write the inventory's files
-      # The second run finds files that people have changed since.
+      # force: false, so that a second run does not overwrite the user's edits.
       ansible.builtin.template:
         src: adopt/{{ __minio_adopt_file | basename }}.j2
         dest: "{{ minio_adopt_into | expanduser | realpath }}/{{ __minio_adopt_file }}"
@@ -83,6 +83,6 @@
         msg:
           - "{{ minio_adopt_into }} describes {{ __minio_adopted.nodes | length }} nodes and {{ __minio_adopt_cluster.manifest.buckets | length }} buckets."
           - "The servers run {{ __minio_adopt_version }}. The playbooks install {{ minio_release }}."
-          - "1. Look at main.yml{{ ': how are the drives of the new hosts named?' if __minio_adopt_hosts else '' }}"
+          - "1. Review main.yml{{ ', especially the drive labels of the new hosts' if __minio_adopt_hosts else '' }}"
           - "2. ansible-vault encrypt {{ minio_adopt_into }}/group_vars/all/vault.yml"
           - "3. ansible-playbook playbooks/{{ 'move.yml' if __minio_adopt_hosts else 'site.yml --check --diff' }} -i {{ minio_adopt_into }}"

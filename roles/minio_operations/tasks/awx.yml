@@ -1,17 +1,17 @@
 ---
-- name: awx | Require the address of the project
+- name: awx | Require minio_awx_project_url
   ansible.builtin.assert:
     that: minio_awx_project_url | length > 0
     quiet: true
     fail_msg: >-
-      Nothing was made. Give the Git repository that holds this collection's playbooks and your inventory:
+      Nothing was created. Set the URL of the Git repository that contains this collection's playbooks and your inventory:
       -e minio_awx_project_url=https://git.example.com/minio.git
 
-- name: awx | Reach the API
+- name: awx | Query the AWX API
   block:
-    - name: awx | Look up what AWX has of this cluster
+    - name: awx | Look up this cluster's existing AWX objects
       ansible.builtin.set_fact:
-        # In whatever organisation.
+        # Search all organisations, to detect objects of the same name in another one.
         __minio_awx_found:
           organizations: "{{ query('awx.awx.controller_api', 'organizations', query_params={'name': minio_awx_organization}) }}"
           projects: "{{ query('awx.awx.controller_api', 'projects', query_params={'name': __minio_awx_name}) }}"
@@ -29,18 +29,18 @@
           settings: "{{ {} if minio_awx_image else query('awx.awx.controller_api', 'settings/system') | first }}"
           jobs: "{{ query('awx.awx.controller_api', 'unified_jobs', query_params={'order_by': '-id', 'page_size': 1}, return_ids=true) }}"
   rescue:
-    - name: awx | Explain why the API does not respond
+    - name: awx | Report the API error
       ansible.builtin.fail:
         msg: >-
           {{ ansible_failed_result.msg }}
           Check CONTROLLER_HOST and CONTROLLER_OAUTH_TOKEN. For Ansible Automation Platform 2.5 or later, also
           export CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX=/api/controller/
 
-- name: awx | Refuse what cannot work
+- name: awx | Validate the AWX settings
   ansible.builtin.assert:
     that: __minio_awx_problems | length == 0
     quiet: true
-    fail_msg: "{{ (['Nothing was made. Correct this first:'] + __minio_awx_problems) | join('\n- ') }}"
+    fail_msg: "{{ (['Nothing was created. Fix these problems first:'] + __minio_awx_problems) | join('\n- ') }}"
   vars:
     __minio_awx_problems: >-
       {{ minio_awx_secrets | oracle1.minio.awx_problems(__minio_awx_inventory, minio_awx_organization,
@@ -50,7 +50,7 @@
 - name: awx | Report missing objects in check mode
   # The modules fail on a reference to an object that does not exist yet.
   ansible.builtin.debug:
-    msg: AWX lacks {{ __minio_awx_missing | join(', ') }}. A run creates them, and all that refers to them.
+    msg: "Missing in AWX: {{ __minio_awx_missing | join(', ') }}. A run without --check creates them and the objects that depend on them."
   changed_when: true
   when: __minio_awx_first_check
 

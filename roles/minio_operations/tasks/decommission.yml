@@ -1,38 +1,38 @@
 ---
-- name: decommission | Ask the cluster for its state
+- name: decommission | Read the cluster state
   ansible.builtin.import_tasks: pools/state.yml
 
-- name: decommission | Refuse a pool that cannot be emptied
+- name: decommission | Check that the other pools have enough free space
   ansible.builtin.assert:
     that: minio_topology_stop | bool or __minio_topology_room.problems | length == 0
     quiet: true
     success_msg: "{{ __minio_topology_room.note }}"
-    fail_msg: "{{ (['Nothing was touched.'] + __minio_topology_room.problems) | join('\n- ') }}"
+    fail_msg: "{{ (['Nothing was changed.'] + __minio_topology_room.problems) | join('\n- ') }}"
   run_once: true # noqa: run-once[task] one cluster for all hosts
 
-- name: decommission | Show what is going to move
+- name: decommission | Show how much data will move
   ansible.builtin.debug:
     msg: "{{ __minio_topology_room.note }}"
   run_once: true # noqa: run-once[task] one cluster for all hosts
 
-- name: decommission | Refuse while clients may write
+- name: decommission | Require that clients have stopped writing
   ansible.builtin.include_tasks: pools/refuse_writes.yml
   when: not minio_topology_stop | bool
 
 - name: decommission | Find objects that MinIO would damage
   ansible.builtin.include_tasks: pools/refuse_damage.yml
-  # What has begun is not looked at: half of it has been moved. Only check mode gets here before clients have stopped writing.
+  # Skip a decommission in progress: some objects have moved already. Only check mode gets here without minio_topology_writes_stopped.
   when:
     - minio_topology_writes_stopped | bool
     - not minio_topology_stop | bool
     - __minio_topology_room.state != 'active'
 
-- name: decommission | Move its objects, or stop moving them
+- name: decommission | Start or cancel the decommission
   ansible.builtin.include_tasks: pools/move_objects.yml
   vars:
     __minio_topology_again: false
 
-- name: decommission | Move objects that were written meanwhile
+- name: decommission | Move objects that were written during the decommission
   ansible.builtin.include_tasks: pools/move_rest.yml
   when:
     - not minio_topology_stop | bool
@@ -42,8 +42,8 @@
 - name: decommission | Show the next steps
   ansible.builtin.debug:
     msg: >-
-      {{ 'Pool ' ~ minio_topology_pool ~ ' takes no new objects before decommission.yml has run to its end.' if minio_topology_stop | bool
-      else 'Pool ' ~ minio_topology_pool ~ ' is empty, and clients may write again. Take it out of the list of pools in the inventory, move its hosts
-      from the group minio_server to the group minio_decommissioned, and run remove_pool.yml soon: its nodes must still be there until then.' }}
+      {{ 'Pool ' ~ minio_topology_pool ~ ' accepts no new objects. Run decommission.yml again to finish emptying it.' if minio_topology_stop | bool
+      else 'Pool ' ~ minio_topology_pool ~ ' is empty, and clients may write again. Remove it from minio_server_pools, move its hosts
+      from the group minio_server to the group minio_decommissioned, and run remove_pool.yml soon. Its nodes must stay online until then.' }}
   run_once: true # noqa: run-once[task] one cluster for all hosts
   when: not ansible_check_mode

@@ -1,5 +1,5 @@
 ---
-- name: heal | Compare the copies of every object
+- name: heal | Check and repair every object
   oracle1.minio.heal:
     bucket: "{{ __minio_heal_bucket or omit }}"
     scan_mode: "{{ minio_heal_scan }}"
@@ -18,16 +18,16 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: heal | Ask the nodes whether they have the integrity patches
+- name: heal | Check whether the nodes have the integrity patches
   ansible.builtin.import_role:
     name: oracle1.minio.minio_report
     tasks_from: redundancy
 
-- name: heal | Make up for the heal of a release without them
+- name: heal | Run the extra checks for an unpatched release
   ansible.builtin.include_tasks: heal_unpatched.yml
   when: inventory_hostname in __minio_heal_unpatched
 
-- name: heal | Report on the controller
+- name: heal | Report the results on the controller
   delegate_to: localhost
   run_once: true
   vars:
@@ -36,11 +36,11 @@
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   block:
-    - name: heal | Show what was found
+    - name: heal | Show the heal result
       ansible.builtin.debug:
         msg: "{{ __minio_heal_found }}"
 
-    - name: heal | Ask the servers what they repair by themselves
+    - name: heal | Read the status of background healing
       oracle1.minio.heal:
         action: status
       register: __minio_heal_background

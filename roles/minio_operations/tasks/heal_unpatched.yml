@@ -9,14 +9,14 @@
   become: true
   when: inventory_hostname == __minio_heal_unpatched[0]
 
-- name: heal_unpatched | Find the objects that the heal does not see
+- name: heal_unpatched | Find objects that an unpatched heal skips
   oracle1.minio.pool_content_info:
     drives: "{{ minio_server_drives | map(attribute='path') | list }}"
     access_key: "{{ __minio_administrator.access_key | default(omit) }}"
     secret_key: "{{ __minio_administrator.secret_key | default(omit) }}"
   register: __minio_heal_content
   become: true
-  # verify.yml names a drive that is missing.
+  # Ignore a missing drive here: verify.yml reports it.
   failed_when:
     - __minio_heal_content is failed
     - "'format.json' not in __minio_heal_content.msg"

@@ -1,29 +1,29 @@
 ---
-# A node waits for data from the first copy until the last one; the file says so, and its unit starts no server meanwhile.
-- name: move | Refuse a node that has nothing to copy
+# A marker file exists on each node from the first copy until the cutover. While it exists, the systemd unit does not start MinIO.
+- name: move | Require a copy source for every drive
   ansible.builtin.assert:
     that: (minio_move_from.drives | default({})).keys() | sort == __minio_move_drives | sort
     quiet: true
     fail_msg: >-
-      {{ inventory_hostname }} lacks the variable minio_move_from, or it names other drives than minio_server_drives
+      minio_move_from is not set for {{ inventory_hostname }}, or its drives differ from minio_server_drives
       ({{ __minio_move_drives | join(', ') }}). playbooks/adopt.yml writes it.
   vars:
     __minio_move_drives: "{{ minio_server_drives | map(attribute='path') | map('regex_replace', '/$', '') | list }}"
 
-- name: move | Refuse drives of another cluster
-  # After a run of site.yml there is a new and empty one, and the switch would send clients to it.
+- name: move | Reject drives of another cluster
+  # If site.yml ran first, the drives belong to a new, empty cluster, and the cutover would send clients to that cluster.
   ansible.builtin.assert:
     that: __minio_move_strange | length == 0
     quiet: true
     fail_msg: >-
-      {{ inventory_hostname }}:{{ __minio_move_strange | join(', ') }} already belongs to another cluster than the one that moves here, as after a run of
-      site.yml. Stop its server and empty the drive, if nothing on it is wanted. Then run this again.
+      {{ inventory_hostname }}:{{ __minio_move_strange | join(', ') }} already belongs to another cluster, for example because site.yml ran before
+      the migration. If its data is not needed, stop MinIO on this node and empty the drive. Then run move.yml again.
   vars:
     __minio_move_strange: >-
       {{ __minio_server_seen.facts.drives | selectattr('format_json')
       | rejectattr('format_json.deployment_id', 'eq', minio_move_from.deployment) | map(attribute='path') | list }}
 
-- name: move | Check which nodes wait for data
+- name: move | Check whether a copy is in progress
   ansible.builtin.stat:
     path: "{{ __minio_move_waiting }}"
   register: __minio_move_begun
@@ -33,37 +33,37 @@
     - __minio_move_begun.stat.exists or __minio_server_seen.facts.drives | selectattr('format_json') | length == 0
     - not ansible_check_mode
   block:
-    - name: move | Prevent servers from starting with a part of the data
+    - name: move | Prevent MinIO from starting with incomplete data
       ansible.builtin.copy:
         content: "playbooks/move.yml fills the drives of this node\n"
         dest: "{{ __minio_move_waiting }}"
         mode: "0644"
 
-    - name: move | Stop a server that still uses the drives
+    - name: move | Stop MinIO if it still uses the drives
       ansible.builtin.include_role:
         name: oracle1.minio.minio_server
         tasks_from: stop
 
-    - name: move | Connect to the old machines
+    - name: move | Set up SSH access to the old hosts
       ansible.builtin.include_tasks: takeover/connect.yml
 
-    - name: move | Copy while the old cluster serves
+    - name: move | Copy the data while the old cluster is online
       ansible.builtin.include_tasks: takeover/copy.yml
 
-    - name: move | Copy what clients wrote meanwhile
+    - name: move | Copy the objects that were written during the first pass
       ansible.builtin.include_tasks: takeover/copy.yml
 
-    - name: move | Switch over
+    - name: move | Cut over to the new cluster
       ansible.builtin.include_tasks: takeover/switch.yml
       when: minio_move_switch | bool
   always:
-    - name: move | Disconnect from the old machines
+    - name: move | Remove SSH access to the old hosts
       ansible.builtin.include_tasks: takeover/disconnect.yml
 
 - name: move | Show the next steps
   ansible.builtin.debug:
     msg: >-
-      The new nodes have what the old cluster had a moment ago, and it still serves. Run this again whenever you like: it copies what is new. To
-      switch over, add -e minio_move_switch=true; clients then wait as long as the last copy took, and about a minute.
+      The data is copied to the new nodes, and the old cluster is still online. Run move.yml again at any time to copy new data. To cut over,
+      add -e minio_move_switch=true. The downtime is the duration of the last copy plus about a minute.
   run_once: true # noqa: run-once[task] one cluster for all hosts
   when: not minio_move_switch | bool

@@ -1,6 +1,6 @@
 ---
-# Site replication fills the new cluster, and then keeps both equal until nobody uses the old one.
-- name: move_live | Require a way to the old cluster
+# Site replication copies the data to the new cluster and keeps both clusters in sync until no client uses the old one.
+- name: move_live | Require the connection settings of the old cluster
   ansible.builtin.assert:
     that:
       - minio_move_old_endpoint is match('https?://')
@@ -10,9 +10,9 @@
       - __minio_balancers | length > 0
     quiet: true
     fail_msg: >-
-      Nothing was linked. Needed are minio_move_old_endpoint (the address by which the new hosts reach the old cluster, http://...; now
-      {{ minio_move_old_endpoint or 'empty' }}), its machines in the group minio_old, its root as the first user in
-      minio_configure_manifest_old_root, and a host in minio_lb. playbooks/adopt.yml writes all but the address.
+      Replication was not set up. It requires minio_move_old_endpoint (the old cluster's URL as seen from the new hosts; current value:
+      {{ minio_move_old_endpoint or 'empty' }}), the old hosts in the group minio_old, the old root user as the first user in
+      minio_configure_manifest_old_root, and a host in minio_lb. playbooks/adopt.yml writes all of these except the URL.
   run_once: true # noqa: run-once[task] one cluster for all hosts
 
 - name: move_live | Open a port for the old cluster
@@ -21,7 +21,7 @@
     - inventory_hostname == __minio_balancers[0]
     - not minio_move_unlink | bool
 
-- name: move_live | Link the clusters from the controller
+- name: move_live | Set up site replication from the controller
   delegate_to: localhost
   run_once: true # noqa: run-once[task] one cluster for all hosts
   vars:
@@ -31,7 +31,7 @@
     group/oracle1.minio.minio: "{{ __minio_move_old_api }}"
   when: not minio_move_unlink | bool
   block:
-    - name: move_live | Link the clusters
+    - name: move_live | Add both clusters as replication sites
       oracle1.minio.site_replication:
         name: old
         sites:
@@ -43,13 +43,13 @@
             secret_key: "{{ minio_api_secret_key }}"
         replicate_ilm_expiry: true
 
-    - name: move_live | Replicate what was there before
+    - name: move_live | Replicate the existing objects
       oracle1.minio.replication_resync:
         action: complete
         wait_timeout: "{{ __minio_operations_timeout }}"
 
-- name: move_live | End the link on both clusters
-  # A site whose link is being healed does not end it at once.
+- name: move_live | Remove site replication on both clusters
+  # Retried, because MinIO does not remove site replication while it is healing the replication state.
   oracle1.minio.site_replication:
     name: "{{ __minio_move_site }}"
     state: absent
@@ -60,7 +60,7 @@
     loop_var: __minio_move_site
     label: "{{ __minio_move_site }}"
   register: __minio_move_ended
-  # The old cluster may be gone. If it is not, it loses its way in below.
+  # Tolerate an unreachable old cluster: it may be shut down already. If not, the next task closes its replication port.
   failed_when:
     - __minio_move_ended is failed
     - __minio_move_site == 'new' or 'no answer from' not in __minio_move_ended.msg
@@ -74,7 +74,7 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   when: minio_move_unlink | bool
 
-- name: move_live | Close the port again
+- name: move_live | Close the replication port
   ansible.builtin.include_tasks: takeover/close_port.yml
   when:
     - inventory_hostname == __minio_balancers[0]

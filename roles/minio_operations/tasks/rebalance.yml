@@ -1,5 +1,5 @@
 ---
-- name: rebalance | Ask the cluster for its state
+- name: rebalance | Read the cluster state
   ansible.builtin.import_tasks: pools/state.yml
 
 - name: rebalance | Check whether anything needs to move
@@ -18,7 +18,7 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: rebalance | Refuse while clients may write
+- name: rebalance | Require that clients have stopped writing
   ansible.builtin.include_tasks: pools/refuse_writes.yml
   when: __minio_topology_uneven.pool.uneven | default(false)
 
@@ -27,12 +27,12 @@
   vars:
     __minio_topology_motion: rebalance
     __minio_topology_leaving: "{{ __minio_nodes }}"
-  # Clients that write make the comparison wrong. Only check mode gets here before they have stopped.
+  # Concurrent writes would invalidate the comparison. Only check mode gets here without minio_topology_writes_stopped.
   when:
     - minio_topology_writes_stopped | bool
     - __minio_topology_uneven.pool.uneven | default(false)
 
-- name: rebalance | Move objects between the pools, or stop moving them
+- name: rebalance | Start or stop the rebalance
   oracle1.minio.pool: *rebalance
   register: __minio_topology_rebalance
   module_defaults:
@@ -43,10 +43,10 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: rebalance | Show what was moved
+- name: rebalance | Show the rebalance result
   ansible.builtin.debug:
     msg: >-
-      {{ 'The pools are uneven, and objects would move.' if ansible_check_mode and __minio_topology_uneven.pool.uneven | default(false)
+      {{ 'The pools are unevenly filled, so objects would move.' if ansible_check_mode and __minio_topology_uneven.pool.uneven | default(false)
       else __minio_topology_rebalance.pool.rebalance.state ~ ': ' ~ __minio_topology_rebalance.pool.rebalance.versions ~ ' versions moved ('
       ~ (__minio_topology_rebalance.pool.rebalance.bytes | human_readable) ~ ')' }}
   run_once: true # noqa: run-once[task] one cluster for all hosts

@@ -6,10 +6,10 @@
   ansible.builtin.assert:
     that: __minio_topology_left | length == 0
     quiet: true
-    success_msg: The hosts of the pool are known
+    success_msg: The pool's hosts are in the group minio_decommissioned
     fail_msg: >-
-      Nothing was touched. {{ __minio_topology_left | join(', ') }} would run on with the old list of pools, and take requests. Name them
-      in the group minio_decommissioned of the inventory.
+      Nothing was changed. {{ __minio_topology_left | join(', ') }} would keep running with the old list of pools and accept requests. Add
+      these hosts to the inventory group minio_decommissioned.
   run_once: true # noqa: run-once[task] one cluster for all hosts
   vars:
     __minio_topology_left: "{{ __minio_topology_change.removed | difference(groups['minio_decommissioned'] | default([])) }}"

@@ -1,5 +1,5 @@
 ---
-- name: replace_drive | Ask the cluster for its state
+- name: replace_drive | Read the cluster state
   ansible.builtin.import_tasks: pools/state.yml
 
 - name: replace_drive | Check the drives of all nodes
@@ -7,15 +7,15 @@
     drives: "{{ minio_server_drives }}"
   register: __minio_topology_seen
 
-- name: replace_drive | Refuse to remove a drive that is needed
+- name: replace_drive | Check that the drive is safe to replace
   ansible.builtin.assert:
     that: __minio_topology_judged.problems | length == 0
     quiet: true
     success_msg: "{{ __minio_topology_judged.note }}"
-    fail_msg: "{{ (['Nothing was touched.'] + __minio_topology_judged.problems) | join('\n- ') }}"
+    fail_msg: "{{ (['Nothing was changed.'] + __minio_topology_judged.problems) | join('\n- ') }}"
   run_once: true # noqa: run-once[task] one drive for all hosts
 
-- name: replace_drive | Show the plan, and how many drives may fail meanwhile
+- name: replace_drive | Show the plan and the remaining fault tolerance
   ansible.builtin.debug:
     msg: "{{ [minio_topology_host ~ ': ' ~ __minio_topology_judged.note] + __minio_topology_judged.margin }}"
   run_once: true # noqa: run-once[task] one drive for all hosts
@@ -39,16 +39,16 @@
     - minio_topology_healthy | bool
     - __minio_topology_judged.unmount
 
-# The repair above may have taken hours.
-- name: replace_drive | Check again that the drive is not needed
+# The previous heal may have taken hours, and other drives may have failed since.
+- name: replace_drive | Check again that the drive is safe to remove
   when: __minio_topology_judged.unmount
   block:
-    - name: replace_drive | Ask the cluster for its state again
+    - name: replace_drive | Read the cluster state again
       ansible.builtin.import_tasks: pools/state.yml
 
-    - name: replace_drive | Refuse to remove a drive that is needed by now
+    - name: replace_drive | Fail if the drive is no longer safe to remove
       ansible.builtin.fail:
-        msg: "{{ (['The old drive is still in use.'] + __minio_topology_judged.problems) | join('\n- ') }}"
+        msg: "{{ (['The old drive was not unmounted.'] + __minio_topology_judged.problems) | join('\n- ') }}"
       run_once: true # noqa: run-once[task] one drive for all hosts
       when: __minio_topology_judged.problems | length > 0
 
@@ -66,13 +66,13 @@
     __minio_server_new_drive_buckets: "{{ __minio_topology_cluster.info.buckets }}"
   when: inventory_hostname == minio_topology_host
 
-- name: replace_drive | Give the drive to the server
+- name: replace_drive | Make the new drive visible to MinIO
   ansible.builtin.include_tasks: drives/use.yml
   when:
     - inventory_hostname == minio_topology_host
     - not ansible_check_mode
 
-- name: replace_drive | Wait until all data is restored
+- name: replace_drive | Wait until the drive is healed
   ansible.builtin.import_tasks: drives/heal.yml
   vars:
     __minio_topology_healed: ["{{ __minio_topology_name }}"]

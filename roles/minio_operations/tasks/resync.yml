@@ -1,5 +1,5 @@
 ---
-- name: resync | Replicate everything again
+- name: resync | Replicate all objects again
   oracle1.minio.replication_resync:
     buckets: "{{ [minio_resync_buckets] | flatten | join(' ') | regex_findall('[^\\s,]+') }}"
     wait_timeout: "{{ __minio_operations_timeout }}"
@@ -12,7 +12,7 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   register: __minio_resync
 
-- name: resync | Show what was sent
+- name: resync | Show the result for each replication target
   ansible.builtin.debug:
     msg: "{{ __minio_resync.replication_resync.targets }}"
   run_once: true

@@ -2,12 +2,12 @@
 - name: start | Wait until the hosts have booted
   ansible.builtin.import_tasks: power/boot.yml
 
-- name: start | Let preflight know
+- name: start | Remove the marker that keeps MinIO stopped
   oracle1.minio.host:
     files:
       - {path: "{{ __minio_power_mark }}", state: absent}
 
-- name: start | Start the servers
+- name: start | Start MinIO
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
     tasks_from: node
@@ -15,32 +15,32 @@
     __minio_server_action: started
     __minio_server_round: {kind: start}
 
-- name: start | Bring them what was written and deleted without them
+- name: start | Heal the writes and deletes that the stopped nodes missed
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
     tasks_from: node
   vars:
     __minio_server_action: started
-    # It heals the whole cluster. Where all were stopped, nothing was written.
+    # One node heals the whole cluster. If all nodes were stopped, nothing was written and no heal is needed.
     __minio_server_round: {nodes: "{{ [] if __minio_power_whole else ansible_play_hosts[:1] }}"}
 
-- name: start | Wait until every node serves and sees all drives
+- name: start | Wait until every node is healthy and sees all drives
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
     tasks_from: node
   vars:
     __minio_server_action: serving
-    # Others may still be stopped.
+    # With --limit, other nodes may still be stopped.
     minio_server_allow_down: "{{ __minio_nodes | difference(ansible_play_hosts) | length > 0 }}"
 
-- name: start | Let clients in
+- name: start | Resume client traffic
   ansible.builtin.include_role:
     name: oracle1.minio.minio_lb
     tasks_from: drain
   vars:
     minio_lb_drained: "{{ __minio_power_drained }}"
 
-- name: start | Let alerts speak again
+- name: start | Expire the alert silences
   ansible.builtin.include_tasks: power/silences.yml
   vars:
     __minio_power_round: "{{ ansible_play_hosts_all }}"

@@ -1,9 +1,9 @@
 ---
-- name: upgrade | Check which releases run
+- name: upgrade | Read the running release of each node
   oracle1.minio.server_info:
   register: __minio_upgrade_state
 
-- name: upgrade | Read the policies, which another release may read more strictly
+- name: upgrade | Read the policies, which the new release may validate more strictly
   oracle1.minio.manifest_info:
     kinds: [policies]
   module_defaults:
@@ -15,7 +15,7 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: upgrade | Compare them with the new release
+- name: upgrade | Plan the upgrade
   ansible.builtin.set_fact:
     __minio_upgrade_judged: >-
       {{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['__minio_upgrade_state', 'running_release'])))
@@ -29,45 +29,45 @@
     msg: "{{ __minio_upgrade_judged.lines }}"
   run_once: true
 
-- name: upgrade | Refuse an unsafe change
+- name: upgrade | Reject an unsafe upgrade
   ansible.builtin.assert:
     that: __minio_upgrade_judged.problems | length == 0
-    fail_msg: "{{ (['Nothing was touched.'] + __minio_upgrade_judged.problems) | join('\n- ') }}"
+    fail_msg: "{{ (['Nothing was changed.'] + __minio_upgrade_judged.problems) | join('\n- ') }}"
     quiet: true
 
-- name: upgrade | Copy the release to every node and test it there
+- name: upgrade | Copy the release to every node and smoke-test it
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
     tasks_from: prove
 
-- name: upgrade | Make a backup first if backups are scheduled
+- name: upgrade | Run a backup first if backups are scheduled
   ansible.builtin.include_role:
     name: oracle1.minio.minio_backup
     tasks_from: run
   when: not ansible_check_mode
 
-- name: upgrade | Install the release, and go back if it fails
+- name: upgrade | Install the release, with rollback on failure
   vars:
-    # minio_server restarts all nodes at once for this reason.
-    __minio_server_together: "{{ 'nodes of two distributions form no cluster' if __minio_upgrade_migrate | default(false) else '' }}"
+    # A non-empty reason makes minio_server restart all nodes at once.
+    __minio_server_together: "{{ 'nodes of different distributions cannot form a cluster' if __minio_upgrade_migrate | default(false) else '' }}"
   block:
-    - name: upgrade | Upgrade one node after the other
+    - name: upgrade | Run a rolling upgrade
       ansible.builtin.include_role:
         name: oracle1.minio.minio_server
         tasks_from: switch
   rescue:
-    - name: upgrade | Announce the return to the former release
+    - name: upgrade | Announce the rollback
       ansible.builtin.debug:
-        msg: "{{ __minio_release }} failed; going back to {{ __minio_upgrade_judged.previous | default('nothing', true) }}"
+        msg: "{{ __minio_release }} failed; rolling back to {{ __minio_upgrade_judged.previous | default('nothing', true) }}"
       run_once: true
 
-    - name: upgrade | Restore the former release
+    - name: upgrade | Roll back to the previous release
       ansible.builtin.include_role:
         name: oracle1.minio.minio_server
         tasks_from: switch
       vars:
         __minio_server_release_dir: "{{ __minio_server_install_dir }}/{{ __minio_upgrade_judged.previous }}"
-        # What failed on one node has failed on all, and Ansible names in ansible_play_hosts only the first of them.
+        # A failure on one node fails all hosts, and ansible_play_hosts then lists only the first. Roll back all of them.
         __minio_server_present: "{{ ansible_play_hosts_all }}"
       when: __minio_upgrade_judged.previous | length > 0
 
@@ -75,6 +75,6 @@
       ansible.builtin.fail:
         msg: >-
           {{ __minio_release }} failed{{ ', and every node runs ' ~ __minio_upgrade_judged.previous ~ ' again'
-          if __minio_upgrade_judged.previous else '' }}. What happened:
+          if __minio_upgrade_judged.previous else '' }}. Cause:
           {{ ansible_play_hosts_all | map('extract', hostvars, ['ansible_failed_result', 'msg']) | select('defined') | first
           | default('see above') }}

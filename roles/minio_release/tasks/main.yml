@@ -1,5 +1,5 @@
 ---
-# This role has become a part of minio_server.
+# Alias for backward compatibility: these tasks have moved to the role minio_server.
 - name: Download or build the releases
   ansible.builtin.import_role:
     name: oracle1.minio.minio_server

@@ -1,12 +1,12 @@
 ---
 argument_specs:
   main:
-    short_description: One page about the cluster, with charts
+    short_description: Write an HTML report about the cluster, with charts
     description:
-      - Gathers what the cluster, its hosts and its Prometheus say, compares the cluster with its manifest, and writes one page of HTML on
-        the controller that needs nothing else. A host that is away is shown, not fatal.
-      - 'C(tasks_from=verify) proves that the cluster serves: health and certificate of every node and load balancer, nodes, drives, quorum and
-        releases, and an object that is written, read back and deleted. It fails with the reason and the last log lines of the unit.'
+      - Collects data from the cluster, its hosts and Prometheus, compares the cluster with the manifest, and writes a self-contained HTML
+        page on the controller. An unreachable host is listed in the report and does not fail the run.
+      - C(tasks_from=verify) checks the health and certificate of every node and load balancer, as well as drives, quorum and releases.
+        It also writes, reads and deletes a test object. A failure shows the reason and the last log lines of the systemd unit.
       - C(tasks_from=diagnose) collects logs, drives, versions and configurations of every host in one archive, without secrets.
     options:
       minio_verify_certificate_days:
@@ -14,38 +14,38 @@ argument_specs:
         type: int
         default: 14
       minio_verify_repair_timeout:
-        description: Seconds that C(verify.yml) waits for pending repairs. It fails if objects still lack redundancy then.
+        description: Seconds that C(verify.yml) waits for pending repairs. It fails if objects still have reduced redundancy afterwards.
         type: int
         default: 120
       minio_verify_report:
-        description: A JSON file on the controller for the list of checks. Empty for none.
+        description: A JSON file on the controller for the results of all checks. If empty, no file is written.
         type: str
         default: ""
       minio_report_path:
-        description: The page, a file on the controller. Its directory is made.
+        description: Path of the HTML report on the controller. Its directory is created if needed.
         type: path
         default: "{{ inventory_dir }}/.reports/{{ minio_cluster_name }}.html"
       minio_report_hours:
-        description: How many hours the charts go back.
+        description: Time range of the report's charts, in hours.
         type: float
         default: 24
       minio_report_drift:
-        description: Whether the cluster is compared with the manifest.
+        description: Whether the report includes configuration drift, that is, differences between the cluster and the manifest.
         type: bool
         default: true
       minio_diagnose_path:
-        description: The archive, a file on the controller that every run replaces. Its directory is made.
+        description: Path of the diagnostic archive on the controller. Every run overwrites it. Its directory is created if needed.
         type: path
         default: "{{ inventory_dir }}/.reports/{{ minio_cluster_name }}-diagnosis.tar.gz"
       minio_diagnose_hours:
-        description: How many hours of the journals are read.
+        description: Hours of systemd journal to include in the diagnostic archive.
         type: int
         default: 24
       minio_diagnose_fail:
-        description: Whether the playbook fails when the archive is made. In a workflow of AWX, where it follows a step that failed, it always does.
+        description: Whether C(diagnose.yml) fails after it has written the archive. In an AWX workflow it always fails, because it follows a failed step.
         type: bool
         default: false
       minio_report_keep_dir:
-        description: A directory on the hosts to which page and archive are copied, as in AWX, which deletes the files of a job. Empty for none.
+        description: A directory on the hosts for a copy of the report and the archive, because AWX deletes a job's files. If empty, no copy is made.
         type: str
         default: "{{ '/var/lib/oracle1-minio/reports' if awx_job_id is defined else '' }}"

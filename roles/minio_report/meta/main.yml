@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The oracle1.minio maintainers
-  description: Proves that a MinIO cluster serves, reports on it and collects what is wrong
+  description: Verifies a MinIO cluster, writes an HTML report and collects diagnostics
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

@@ -5,14 +5,14 @@
     slow_seconds: 5
     access_log: "{{ minio_lb_access_log | default('/var/log/nginx/minio_access.log') }}"
   register: __minio_diagnose_seen
-  # A host that is away is part of the diagnosis.
+  # An unreachable host is recorded in the archive and must not stop the run.
   ignore_unreachable: true
 
-- name: diagnose | Ask the cluster about itself
+- name: diagnose | Read the cluster information
   oracle1.minio.cluster_info:
     retries: 1
   register: __minio_diagnose_info
-  # So is a cluster that does not answer; the module says what it tried.
+  # If the cluster does not respond, the module returns only msg. Continue without the cluster information.
   failed_when:
     - __minio_diagnose_info.info is not defined
     - __minio_diagnose_info.msg is not defined
@@ -47,7 +47,7 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: diagnose | Keep it on the hosts
+- name: diagnose | Store the archive on the hosts
   ansible.builtin.include_tasks: keep.yml
   vars:
     __minio_report_made: "{{ minio_diagnose_path | expanduser | realpath }}"
@@ -58,11 +58,11 @@
   ansible.builtin.debug:
     msg: >-
       {{ __minio_diagnose_result.summary
-      + ['everything is in ' ~ (minio_report_keep_dir ~ ' on each host that answers' if __minio_report_kept else minio_diagnose_path)] }}
+      + ['the archive is in ' ~ (minio_report_keep_dir ~ ' on each reachable host' if __minio_report_kept else minio_diagnose_path)] }}
   run_once: true
 
-- name: diagnose | Fail as the step before it
+- name: diagnose | Fail to pass on the failure of the previous step
   ansible.builtin.fail:
-    msg: Something failed, and this is its diagnosis. See the steps before, and the summary above.
+    msg: This diagnosis ran because an earlier step failed. See the output of that step and the summary above.
   run_once: true
   when: minio_diagnose_fail | bool or awx_workflow_job_id is defined

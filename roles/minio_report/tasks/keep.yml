@@ -8,13 +8,13 @@
     mode: "0750"
   when: not __minio_report_seen.unreachable | default(false)
 
-- name: keep | Copy it to each host that answers
+- name: keep | Copy the file to each reachable host
   ansible.builtin.copy:
     src: "{{ __minio_report_made }}"
     dest: "{{ minio_report_keep_dir }}/{{ __minio_report_made | basename }}"
     owner: root
     group: root
     mode: "0600"
-  # A diagnosis is as large as its logs, and differs every time.
+  # The diagnostic archive is large and differs on every run.
   diff: false
   when: not __minio_report_seen.unreachable | default(false)

@@ -4,10 +4,10 @@
     url: "{{ __minio_report_probe_url }}"
     ca_path: "{{ __minio_ca_file if __minio_report_probe_url is match('https') else omit }}"
   register: __minio_report_probe
-  # A host that is away is what the page is about.
+  # An unreachable host is listed in the report and must not stop the run.
   ignore_unreachable: true
 
-- name: Ask the cluster about itself
+- name: Read the cluster information
   oracle1.minio.cluster_info:
   register: __minio_report_info
   module_defaults:

@@ -1,12 +1,12 @@
 ---
-- name: redundancy | Ask this node whether objects lack redundancy
+- name: redundancy | Check this node for objects with reduced redundancy
   oracle1.minio.redundancy_info:
     endpoint: "{{ inventory_hostname | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}"
     ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
     wait_timeout: "{{ __minio_report_repair_timeout | default(0) }}"
   register: __minio_report_redundancy
   become: true
-  # The other nodes know what a host that is away has missed.
+  # The other nodes track the writes that an unreachable node has missed.
   ignore_unreachable: true
   any_errors_fatal: false
   when: __minio_is_server

@@ -7,7 +7,7 @@
     peers: "{{ __minio_nodes if __minio_is_server and __minio_nodes | length > 1 else [] }}"
     vip: "{{ minio_lb_address if __minio_is_balancer else '' }}"
   register: __minio_verify_probe
-  # The table names a host that is away, and says whether the others serve.
+  # The result table lists unreachable hosts next to the health of the others.
   ignore_unreachable: true
   any_errors_fatal: false
   when: not ansible_check_mode
@@ -35,7 +35,7 @@
       | map(attribute='__minio_report_redundancy', default={}))) }}"
     report: "{{ minio_verify_report | expanduser | realpath if minio_verify_report else omit }}"
   register: __minio_verify_result
-  # The table comes first; the last task fails.
+  # Do not fail on a failed check yet: the result table is printed first, and the last task fails.
   failed_when: __minio_verify_result.table is not defined
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
@@ -52,9 +52,9 @@
   run_once: true
   vars:
     __minio_verify_lines: >-
-      {{ __minio_verify_result.table | default(['Nothing was verified: check mode changes nothing, so there may be no cluster yet.']) }}
+      {{ __minio_verify_result.table | default(['Verification is skipped in check mode, because the cluster may not exist yet.']) }}
 
-- name: verify | Fail unless every check is ok
+- name: verify | Fail if any check failed
   ansible.builtin.fail:
     msg: "{{ __minio_verify_result.msg }}"
   run_once: true

@@ -32,14 +32,14 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: write | Keep it on the hosts
+- name: write | Store the report on the hosts
   ansible.builtin.include_tasks: keep.yml
   vars:
     __minio_report_made: "{{ minio_report_path | expanduser | realpath }}"
     __minio_report_seen: "{{ __minio_report_probe }}"
   when: __minio_report_kept
 
-- name: write | Show where the report is
+- name: write | Show the report's path
   ansible.builtin.debug:
-    msg: "The report is in {{ minio_report_keep_dir ~ ' on each host that answers' if __minio_report_kept else minio_report_path }}"
+    msg: "The report is in {{ minio_report_keep_dir ~ ' on each reachable host' if __minio_report_kept else minio_report_path }}"
   run_once: true

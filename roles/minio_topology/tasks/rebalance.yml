@@ -1,6 +1,6 @@
 ---
-# This role has become a part of minio_operations.
-- name: rebalance | Even out the use of the pools
+# Alias for backward compatibility: these tasks have moved to the role minio_operations.
+- name: rebalance | Rebalance the pools
   ansible.builtin.import_role:
     name: oracle1.minio.minio_operations
     tasks_from: rebalance

@@ -1,6 +1,6 @@
 ---
-# This role has become a part of minio_operations.
-- name: Upgrade one node after the other
+# Alias for backward compatibility: these tasks have moved to the role minio_operations.
+- name: Run a rolling upgrade
   ansible.builtin.import_role:
     name: oracle1.minio.minio_operations
     tasks_from: upgrade

@@ -1,6 +1,6 @@
 ---
-# This role has become a part of minio_operations.
-- name: migrate | Change all nodes together
+# Alias for backward compatibility: these tasks have moved to the role minio_operations.
+- name: migrate | Migrate all nodes at once
   ansible.builtin.import_role:
     name: oracle1.minio.minio_operations
     tasks_from: migrate

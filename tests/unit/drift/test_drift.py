@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is drift, what is told of it, and what the process ends with."""
+"""The drift report: which results count as drift, how they are shown, and the exit code."""
 
 from __future__ import annotations
 
@@ -37,13 +37,13 @@ def found(*results, **more):
     return findings
 
 
-def test_an_object_of_the_manifest_is_told_with_the_fields_that_differ():
+def test_manifest_object_is_reported_with_its_differing_fields():
     (entry,) = found(({}, APPLIED), cluster="cluster").drift
     assert (entry["host"], entry["object"]) == ("cluster", "bucket a")
     assert entry["differences"] == {"versioning": {"before": "suspended", "after": "enabled"}}
 
 
-def test_a_file_is_told_by_its_path_and_never_by_its_content():
+def test_file_is_reported_by_path_and_never_with_its_content():
     findings = found(
         (
             {"dest": "/etc/x", "content": "secret"},
@@ -62,7 +62,7 @@ def test_a_file_is_told_by_its_path_and_never_by_its_content():
     assert "secret" not in drift.markdown(drift.document(findings, "drift.yml", 0, 1))
 
 
-def test_each_file_of_one_task_is_told():
+def test_every_file_changed_by_one_task_is_reported():
     findings = found(
         (
             {"files": "{{ all_of_them }}"},
@@ -76,7 +76,7 @@ def test_each_file_of_one_task_is_told():
     assert [entry["object"] for entry in findings.drift] == ["/etc/x", "/etc/y"]
 
 
-def test_what_changes_nothing_and_the_sum_of_a_loop_are_no_drift():
+def test_unchanged_results_and_loop_summaries_are_not_drift():
     assert (
         found(
             ({}, {"changed": False}), ({}, {"changed": True, "results": [{"changed": True}]})
@@ -85,7 +85,7 @@ def test_what_changes_nothing_and_the_sum_of_a_loop_are_no_drift():
     )
 
 
-def test_the_process_ends_with_what_was_found():
+def test_exit_code_is_0_without_drift_2_with_drift_and_1_on_error():
     assert found().status == 0
     drifted = found(({}, {"changed": True}))
     assert drifted.status == 2
@@ -93,7 +93,7 @@ def test_the_process_ends_with_what_was_found():
     assert drifted.status == 1 and drift.document(drifted, "drift.yml", 0, 1)["status"] == "error"
 
 
-def test_every_host_has_a_number_and_a_bar_in_a_text_breaks_no_table():
+def test_metrics_cover_every_host_and_markdown_escapes_pipes():
     findings = found(({"path": "/a|b"}, {"changed": True}))
     findings.hosts.add("minio2")
     report = drift.document(findings, "drift.yml", 0, 7)
@@ -105,7 +105,7 @@ def test_every_host_has_a_number_and_a_bar_in_a_text_breaks_no_table():
     assert "/a\\|b" in drift.markdown(report)
 
 
-def test_the_report_of_one_cluster_outlives_the_run_for_another(tmp_path):
+def test_drift_run_for_another_cluster_does_not_overwrite_the_report(tmp_path):
     (tmp_path / "drift.yml").write_text(
         "- hosts: all\n  gather_facts: false\n  tasks:\n"
         "    - ansible.builtin.debug: {msg: x}\n      changed_when: true\n"
@@ -140,7 +140,7 @@ def test_the_report_of_one_cluster_outlives_the_run_for_another(tmp_path):
     ]
 
 
-def test_own_module_names_the_missing_lines_and_only_counts_the_others():
+def test_host_module_diff_lists_missing_lines_and_only_counts_unexpected_ones():
     diff = {"before_header": "/etc/x", "before": "a\npassword=1\n", "after": "a\nb\n"}
     findings = found(({}, {"changed": True, "diff": [diff]}), module="oracle1.minio.host")
     (entry,) = findings.drift

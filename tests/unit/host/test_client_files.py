@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The folder that credentials.yml writes. tests/clients gives it to real clients."""
+"""The client configuration folder of credentials.yml. tests/clients tests it with real clients."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ ARGUMENTS = {
 }
 
 
-def test_playbook_writes_a_private_folder_once_and_shows_no_secret(tmp_path):
+def test_playbook_writes_a_private_folder_idempotently_and_prints_no_secret(tmp_path):
     secret = "a-secret-nobody-may-see"
     variables = {
         "minio_configure_manifest": {"users": [{"name": "app", "secret_key": secret}]},
@@ -49,14 +49,14 @@ def written(tmp_path, **arguments):
     return {file["path"].removeprefix(f"{tmp_path}/"): file for file in found["files"]}
 
 
-def test_env_keeps_text_as_text_and_replaces_another_account(tmp_path):
+def test_env_file_quotes_special_characters_and_unsets_a_stale_session_token(tmp_path):
     env = written(tmp_path, install_dir="/etc/it's $HOME/")["env"]["secret"]
     shown = 'printf "%s|" "$AWS_SECRET_ACCESS_KEY" "$SSL_CERT_FILE" "$AWS_SESSION_TOKEN"'
     said = subprocess.check_output(["sh", "-c", f"AWS_SESSION_TOKEN=old\n{env}{shown}"], text=True)
     assert said == f"{SECRET}|/etc/it's $HOME/ca.crt||"
 
 
-def test_without_tls_no_file_names_a_ca(tmp_path):
+def test_no_file_refers_to_a_ca_without_tls(tmp_path):
     files = written(tmp_path, ca="", endpoint="http://192.0.2.10:9000/")
     assert files["ca.crt"]["state"] == files["mc/certs/CAs/ca.crt"]["state"] == "absent"
     assert not any("ca.crt" in file.get("secret", "") for file in files.values())
@@ -87,7 +87,7 @@ def test_invalid_setting_is_rejected_with_its_fix(tmp_path, arguments, words):
 
 
 @pytest.mark.parametrize(("path", "words"), [(".", "did not write"), ("env", "not a directory")])
-def test_other_files_are_never_overwritten(tmp_path, path, words):
+def test_folder_with_unrelated_files_is_never_overwritten(tmp_path, path, words):
     (tmp_path / "env").write_text("MINE=1\n")
     (problem,) = _client_files.folder(**ARGUMENTS, path=str(tmp_path / path))["problems"]
     assert words in problem and "Name a new or empty folder" in problem
@@ -97,6 +97,8 @@ def test_other_files_are_never_overwritten(tmp_path, path, words):
     ("settings", "configured", "region"),
     [({}, None, "us-east-1"), ({}, "b", "b"), ({"MINIO_SITE_REGION": "a"}, "b", "a")],
 )
-def test_region_is_that_of_the_servers(settings, configured, region):
+def test_region_comes_from_server_environment_then_manifest_then_default(
+    settings, configured, region
+):
     parts = {"part": {"config": [{"name": "site", "settings": {"region": configured}}]}}
     assert _client_files.site_region(settings, parts) == region

@@ -1,4 +1,4 @@
-"""An inventory for a cluster that runs."""
+"""Deriving an inventory from an existing cluster (adopt.yml)."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ VARS = defaultdict(dict, old={"ansible_host": "192.0.2.1", "ansible_password": "
 
 
 def server(number: int, drives: int = 1, **more):
-    """Server 1, 2 or 3 of a cluster whose drives are named by server and drive: sets are filled host by host."""
+    """Server 1, 2 or 3 of a cluster. Drive IDs are server and drive number; sets are filled host by host."""
     members = [f"{host}{drive}" for drive in range(1, drives + 1) for host in (1, 2, 3)]
     return {
         "pid": number,
@@ -46,7 +46,7 @@ def server(number: int, drives: int = 1, **more):
     }
 
 
-def test_nodes_come_in_the_order_of_the_drives():
+def test_nodes_are_ordered_by_their_drives_position_in_the_erasure_set():
     found = adoption({"old": [server(2), server(3), server(1)]}, HOSTS, VARS)
     assert found["problems"] == []
     assert found["machines"] == {"old": {"ansible_host": "192.0.2.1"}}
@@ -60,7 +60,7 @@ def test_nodes_come_in_the_order_of_the_drives():
     ]
 
 
-def test_several_drives_keep_their_order():
+def test_drives_of_a_multi_drive_node_keep_their_order():
     found = adoption(
         {f"old{number}": [server(number, drives=2)] for number in (1, 2, 3)}, HOSTS, VARS
     )
@@ -71,7 +71,7 @@ def test_several_drives_keep_their_order():
     }
 
 
-def test_variables_of_the_server_go_on_unless_they_belong_to_the_old_place():
+def test_environment_is_carried_over_except_variables_tied_to_the_old_deployment():
     settings = {
         "MINIO_SITE_REGION": "eu",
         "MINIO_IDENTITY_LDAP_LOOKUP_BIND_PASSWORD": "hidden",
@@ -100,7 +100,7 @@ def cluster(change):
         (
             cluster(lambda servers: servers[0]["drives"][0].update(directory="")),
             HOSTS,
-            "lies inside of the container",
+            "is inside the container",
         ),
         (cluster(lambda servers: servers[0].update(drives=[])), HOSTS, "was not found"),
         (
@@ -124,22 +124,22 @@ def cluster(change):
             HOSTS,
             "several pools",
         ),
-        (cluster(lambda servers: None), HOSTS[:2], "minio_adopt_hosts names 2 hosts"),
+        (cluster(lambda servers: None), HOSTS[:2], "minio_adopt_hosts lists 2 hosts"),
     ],
 )
-def test_what_cannot_be_taken_over_is_refused_with_a_remedy(found, hosts, problem):
+def test_cluster_that_cannot_be_adopted_is_rejected_with_a_fix(found, hosts, problem):
     [said] = adoption({"old": found}, hosts, VARS)["problems"]
     assert problem in said and ";" in said
 
 
-def test_a_single_server_is_refused():
+def test_single_server_cluster_cannot_be_adopted():
     alone = server(1)
     alone["drives"][0]["format_json"]["sets"] = [["11"]]
     assert "a single server" in adoption({"old": [alone]}, HOSTS, VARS)["problems"][0]
 
 
 def staying(**more):
-    """Three servers as somebody installs them by hand."""
+    """Three manually installed servers that run as minio.service."""
     found = {}
     for number in (1, 2, 3):
         [drive] = server(number)["drives"]
@@ -154,7 +154,7 @@ def staying(**more):
     return found
 
 
-def test_a_cluster_that_stays_keeps_its_names_and_paths():
+def test_cluster_adopted_in_place_keeps_its_host_names_and_drive_paths():
     found = adoption(staying(), [], VARS)
     assert found["problems"] == [] and found["drives"] == ["/mnt/data"]
     assert found["nodes"] == [
@@ -165,8 +165,8 @@ def test_a_cluster_that_stays_keeps_its_names_and_paths():
 @pytest.mark.parametrize(
     "found, problem",
     [
-        (staying(mounted=False), "/mnt/data is a folder and no mount point; make it one"),
-        ({"old": [server(1), server(2), server(3)]}, "several servers run on old; name new hosts"),
+        (staying(mounted=False), "/mnt/data is not a mount point; bind-mount"),
+        ({"old": [server(1), server(2), server(3)]}, "several servers run on old; list new hosts"),
         (
             {
                 name: [{**one, "user": "root"} for one in several]
@@ -176,9 +176,9 @@ def test_a_cluster_that_stays_keeps_its_names_and_paths():
         ),
         (
             {f"host{number}": [server(number)] for number in (1, 2, 3)},
-            "the server is no unit minio.service but seed-1; name new hosts",
+            "seed-1, not as the unit minio.service; list new hosts",
         ),
     ],
 )
-def test_what_cannot_stay_is_refused_with_a_remedy(found, problem):
+def test_cluster_that_cannot_be_adopted_in_place_is_rejected_with_a_fix(found, problem):
     assert problem in adoption(found, [], VARS)["problems"][0]

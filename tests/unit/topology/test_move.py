@@ -1,4 +1,4 @@
-"""What playbooks/move.yml refuses before it copies anything."""
+"""The checks that playbooks/move.yml runs before it copies data."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ PLAY = """
     [(None, True), ({"deployment_id": "old"}, True), ({"deployment_id": "another"}, False)],
     ids=["empty", "copied before", "after site.yml"],
 )
-def test_drives_of_another_cluster_are_refused(tmp_path, held, accepted):
+def test_move_rejects_drives_of_another_cluster(tmp_path, held, accepted):
     (tmp_path / "play.yml").write_text(PLAY)
     given = {
         "ansible_python_interpreter": sys.executable,

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which change of the pools is taken, and whether one may be emptied."""
+"""Validation of pool changes, and of the free space for a decommission."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def cluster(
     broken: tuple[str, ...] = (),
     rebalance: str = "none",
 ) -> dict[str, Any]:
-    """What the cluster says of itself; states: of pools, by index."""
+    """A result of cluster_info. `states` overrides pool states by index."""
     return {
         "drives": [
             {
@@ -57,9 +57,9 @@ def cluster(
 
 CHANGES = [
     ("a pool is appended", planned(FIRST, SECOND), cluster(FIRST), "append", SECOND, [], ""),
-    ("it is part already", planned(FIRST, SECOND), cluster(FIRST, SECOND), "append", [], [], ""),
+    ("pool is already added", planned(FIRST, SECOND), cluster(FIRST, SECOND), "append", [], [], ""),
     (
-        "a pool is put before",
+        "a pool is prepended",
         planned(SECOND, FIRST),
         cluster(FIRST),
         "append",
@@ -68,7 +68,7 @@ CHANGES = [
         "can only be appended",
     ),
     (
-        "pools change places",
+        "pools are reordered",
         planned(SECOND, FIRST),
         cluster(FIRST, SECOND),
         "append",
@@ -86,16 +86,16 @@ CHANGES = [
         "can only be appended",
     ),
     (
-        "one comes while one goes",
+        "append during a decommission",
         planned(FIRST, SECOND),
         cluster(FIRST, states={0: "active"}),
         "append",
         SECOND,
         [],
-        "being taken out of service (active)",
+        "being decommissioned (active)",
     ),
     (
-        "objects are moved",
+        "append during a rebalance",
         planned(FIRST, SECOND),
         cluster(FIRST, rebalance="active"),
         "append",
@@ -104,7 +104,7 @@ CHANGES = [
         "a rebalance is running",
     ),
     (
-        "a drive is away",
+        "append while a drive is offline",
         planned(FIRST, SECOND),
         cluster(FIRST, broken=("minio2",)),
         "append",
@@ -122,7 +122,7 @@ CHANGES = [
         "decommission.yml",
     ),
     (
-        "an empty pool goes",
+        "remove a decommissioned pool",
         planned(FIRST),
         cluster(FIRST, SECOND, states={1: "complete"}),
         "remove",
@@ -131,7 +131,7 @@ CHANGES = [
         "",
     ),
     (
-        "the first one goes",
+        "remove the first pool",
         planned(SECOND),
         cluster(FIRST, SECOND, states={0: "complete"}),
         "remove",
@@ -140,7 +140,7 @@ CHANGES = [
         "",
     ),
     (
-        "a pool that serves goes",
+        "remove a pool that is in use",
         planned(FIRST),
         cluster(FIRST, SECOND),
         "remove",
@@ -149,7 +149,7 @@ CHANGES = [
         "still holds objects (serving)",
     ),
     (
-        "a pool that is half empty goes",
+        "remove a partly decommissioned pool",
         planned(FIRST),
         cluster(FIRST, SECOND, states={1: "active"}),
         "remove",
@@ -157,9 +157,9 @@ CHANGES = [
         SECOND,
         "still holds objects (active)",
     ),
-    ("it has gone already", planned(FIRST), cluster(FIRST), "remove", [], [], ""),
+    ("pool is already removed", planned(FIRST), cluster(FIRST), "remove", [], [], ""),
     (
-        "one goes and another comes",
+        "remove one pool and add another",
         planned(FIRST, THIRD),
         cluster(FIRST, SECOND),
         "remove",
@@ -175,7 +175,9 @@ CHANGES = [
     CHANGES,
     ids=[row[0] for row in CHANGES],
 )
-def test_a_change(_what, wanted, info, kind, added, removed, problem):
+def test_pool_change_lists_added_and_removed_hosts_and_rejects_unsafe_changes(
+    _what, wanted, info, kind, added, removed, problem
+):
     found = pools.change(wanted, info, kind)
     assert (found["added"], found["removed"]) == (added, removed)
     assert all(host in found["note"] for host in added + removed)
@@ -192,15 +194,15 @@ def test_a_change(_what, wanted, info, kind, added, removed, problem):
         (3, 85, "minio_topology_pool is 3; the cluster has the pools 1 (serving), 2 (serving)"),
     ],
 )
-def test_room_for_what_a_pool_holds(number, limit, problem):
+def test_decommission_needs_an_existing_pool_and_free_space_in_the_others(number, limit, problem):
     found = pools.room(cluster(FIRST, SECOND), number, limit)
     assert (
         any(problem in text for text in found["problems"]) if problem else found["problems"] == []
     )
 
 
-def test_the_last_pool_has_nowhere_to_go():
+def test_last_active_pool_cannot_be_decommissioned():
     assert (
-        "no other pool takes objects"
+        "no other pool accepts objects"
         in pools.room(cluster(FIRST, SECOND, states={0: "complete"}), 2, 85)["problems"][0]
     )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which drive is replaced, which never, and what the erasure sets can lose meanwhile."""
+"""Drive replacement plans, and the fault tolerance of erasure sets during a replacement."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def held(this: str = "two", deployment: str = DEPLOYMENT) -> dict[str, Any]:
 def drive(
     mounted: str | None = OLD, device: str = NEW, signature: str = "", **values: Any
 ) -> dict[str, Any]:
-    """minio2's drive; mounted and device are numbers of devices."""
+    """Facts of minio2's drive. `mounted` and `device` are major:minor device numbers."""
     return {
         "path": PATH,
         "mounted": mounted is not None,
@@ -40,7 +40,7 @@ def drive(
 
 
 def info(**states: str) -> dict[str, Any]:
-    """States of the nodes' drives; ok if not named."""
+    """A result of cluster_info with the given drive state per node. The default is ok."""
     return {
         "drives": [
             {
@@ -55,52 +55,52 @@ def info(**states: str) -> dict[str, Any]:
 
 DEAD = {"format_json": None, "format_error": "Input/output error"}
 CASES = [
-    ("dead, the new one is named", drive(**DEAD), info(minio2="faulty"), False, "swap", ""),
+    ("failed drive, new device listed", drive(**DEAD), info(minio2="faulty"), False, "swap", ""),
     (
-        "gone, the new one is blank",
+        "missing drive, new device is blank",
         drive(None, format_json=None),
         info(minio2="offline"),
         False,
         "mount",
         "",
     ),
-    ("in place already", drive(OLD, OLD), info(), False, "watch", ""),
+    ("new drive already mounted", drive(OLD, OLD), info(), False, "watch", ""),
     (
-        "in place and empty",
+        "new drive mounted and empty",
         drive(OLD, OLD, format_json=None),
         info(minio2="unformatted"),
         False,
         "watch",
         "",
     ),
-    ("it works", drive(), info(), False, "swap", "a drive that works is not replaced"),
+    ("healthy drive", drive(), info(), False, "swap", "minio_topology_healthy=true"),
     (
-        "it works and its server is down",
+        "healthy drive on a stopped server",
         drive(),
         info(minio2="offline"),
         False,
         "swap",
-        "a drive that works is not replaced",
+        "minio_topology_healthy=true",
     ),
-    ("it works and should go", drive(), info(), True, "swap", ""),
+    ("healthy drive, replacement allowed", drive(), info(), True, "swap", ""),
     (
-        "it should go while another is away",
+        "healthy drive while another is offline",
         drive(),
         info(minio1="offline"),
         True,
         "swap",
-        "writes would be refused",
+        "would lose write quorum",
     ),
     (
-        "dead, and still named",
+        "failed drive still in the inventory",
         drive(OLD, OLD, **DEAD),
         info(minio2="faulty"),
         False,
         "watch",
-        "still names it",
+        "still lists it",
     ),
     (
-        "dead while another is away",
+        "failed drive while another is offline",
         drive(**DEAD),
         info(minio1="offline", minio2="faulty"),
         False,
@@ -108,7 +108,7 @@ CASES = [
         "cannot be rebuilt",
     ),
     (
-        "dead while another heals",
+        "failed drive while another is healing",
         drive(**DEAD),
         info(minio1="healing", minio2="faulty"),
         False,
@@ -121,7 +121,9 @@ CASES = [
 @pytest.mark.parametrize(
     ("_what", "facts", "seen", "healthy", "action", "problem"), CASES, ids=[row[0] for row in CASES]
 )
-def test_a_replacement(_what, facts, seen, healthy, action, problem):
+def test_replacement_plan_chooses_the_action_and_rejects_unsafe_cases(
+    _what, facts, seen, healthy, action, problem
+):
     found = replacement.judge_drive(facts, "minio2", PLAN, seen, healthy)
     assert found["action"] == action and found["unmount"] == (action == "swap")
     assert (
@@ -130,7 +132,7 @@ def test_a_replacement(_what, facts, seen, healthy, action, problem):
 
 
 @pytest.mark.parametrize(("signature", "inspected"), [("", ""), ("xfs", "/dev/sdc")])
-def test_what_is_not_blank_is_looked_into(signature, inspected):
+def test_new_device_is_inspected_only_if_it_has_a_file_system(signature, inspected):
     assert (
         replacement.judge_drive(
             drive(None, signature=signature), "minio2", PLAN, info(minio2="offline")
@@ -139,7 +141,7 @@ def test_what_is_not_blank_is_looked_into(signature, inspected):
     )
 
 
-# minio2's drive is away, and the others know its id.
+# minio2's drive has failed. The format.json of the other drives still lists its ID.
 HOSTS = {
     "minio1": {"drives": [drive(format_json=held("one"))]},
     "minio2": {"drives": [drive(**DEAD)]},
@@ -157,22 +159,22 @@ HOSTS = {
         ({"format_json": None, "format_error": "broken"}, "cannot be read"),
     ],
 )
-def test_the_content_of_a_new_drive(found, problem):
+def test_new_drive_must_be_empty_or_belong_at_this_mount_point(found, problem):
     problems = replacement.judge_content(drive(**found), f"minio2:{PATH}", PLAN, HOSTS)
     assert any(problem in text for text in problems) if problem else problems == []
 
 
-def test_a_drive_with_data_is_refused_where_nobody_knows_whose_it_is():
+def test_drive_with_data_is_rejected_if_the_expected_drive_id_is_unknown():
     assert replacement.judge_content(drive(), f"minio2:{PATH}", PLAN, {})
 
 
-def test_the_margin_is_told_for_every_set():
+def test_fault_tolerance_is_reported_per_erasure_set():
     assert [item["text"] for item in replacement.margins(PLAN, info(minio3="offline"))] == [
-        "set 1: 2 of 3 drives are in use, write quorum 2, 0 may be lost"
+        "set 1: 2 of 3 drives are online, write quorum 2, 0 may be lost"
     ]
     (beside,) = replacement.margins(PLAN, info(minio3="offline"), [f"minio2:{PATH}"])
     assert (
         beside["text"]
-        == f"set 1: 1 of 2 drives beside minio2:{PATH} are in use, write quorum 2, writes are refused"
+        == f"set 1: 1 of 2 drives other than minio2:{PATH} are online, write quorum 2, writes fail"
     )
     assert not beside["may_be_rebuilt"]

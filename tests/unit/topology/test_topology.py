@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Layouts and what the server makes of them."""
+"""Erasure set layouts, quorums and volume arguments computed from hosts and drives."""
 
 from __future__ import annotations
 
@@ -24,10 +24,10 @@ def pool(hosts: int, drives: int, host: str = "minio%d", drive: str = "/mnt/mini
     return {"hosts": names(host, hosts), "drives": names(drive, drives)}
 
 
-# hosts, drives per host, parity asked for -> set size, sets, parity, read quorum, write quorum, usable %, nodes that may
-# be lost for writes, drives per set that may be lost for writes
+# hosts, drives per host, requested parity -> set size, sets, parity, read quorum, write quorum, usable %,
+# node failures that keep write quorum, drive failures per set that keep write quorum
 LAYOUTS = [
-    # three nodes, the server's default parity
+    # three nodes, MinIO's default parity
     (3, 1, None, 3, 1, 1, 2, 2, 66.7, 1, 1),
     (3, 2, None, 6, 1, 3, 3, 4, 50.0, 1, 2),
     (3, 3, None, 9, 1, 4, 5, 5, 55.6, 1, 4),
@@ -44,7 +44,7 @@ LAYOUTS = [
     (3, 14, None, 6, 7, 3, 3, 4, 50.0, 1, 2),
     (3, 15, None, 15, 3, 4, 11, 11, 73.3, 0, 4),
     (3, 16, None, 12, 4, 4, 8, 8, 66.7, 1, 4),
-    # three nodes, parity asked for
+    # three nodes, explicit parity
     (3, 1, 1, 3, 1, 1, 2, 2, 66.7, 1, 1),
     (3, 1, 0, 3, 1, 0, 3, 3, 100.0, 0, 0),
     (3, 2, 2, 6, 1, 2, 4, 4, 66.7, 1, 2),
@@ -55,7 +55,7 @@ LAYOUTS = [
     (3, 5, 7, 15, 1, 7, 8, 8, 53.3, 1, 7),
     (3, 10, 5, 15, 2, 5, 10, 10, 66.7, 1, 5),
     (3, 15, 5, 15, 3, 5, 10, 10, 66.7, 1, 5),
-    # two nodes never survive one: writes need more than half of a set
+    # two nodes never tolerate a node failure: writes need more than half of a set
     (2, 1, None, 2, 1, 1, 1, 2, 50.0, 0, 0),
     (2, 2, None, 4, 1, 2, 2, 3, 50.0, 0, 1),
     (2, 4, None, 8, 1, 4, 4, 5, 50.0, 0, 3),
@@ -112,14 +112,14 @@ LAYOUTS = [
 ]
 
 
-def test_the_table_is_long_enough_and_has_no_duplicates():
+def test_layout_table_has_at_least_60_distinct_cases():
     keys = [row[:3] for row in LAYOUTS]
     assert len(keys) >= 60
     assert len(keys) == len(set(keys))
 
 
 @pytest.mark.parametrize("row", LAYOUTS, ids=lambda row: f"{row[0]}x{row[1]}-EC{row[2]}")
-def test_layout(row):
+def test_layout_has_the_expected_sets_quorums_and_fault_tolerance(row):
     hosts, drives, parity, *expected = row
     got = plan([pool(hosts, drives)], parity=parity)
     keys = ("set_size", "sets", "parity", "read_quorum", "write_quorum")
@@ -130,7 +130,7 @@ def test_layout(row):
     assert (got["nodes"], got["drives"]) == (hosts, hosts * drives)
 
 
-def test_thirty_two_nodes_with_sixteen_drives_each_in_four_pools():
+def test_layout_of_32_nodes_with_16_drives_each_in_four_pools():
     got = plan([pool(8, 16, host=f"pool{number}-minio%d") for number in range(1, 5)])
     assert got["problems"] == []
     assert (got["nodes"], got["drives"], got["sets"], got["set_size"]) == (32, 512, 32, 16)
@@ -138,7 +138,7 @@ def test_thirty_two_nodes_with_sixteen_drives_each_in_four_pools():
 
 
 @pytest.mark.parametrize("row", LAYOUTS, ids=lambda row: f"{row[0]}x{row[1]}-EC{row[2]}")
-def test_a_cluster_that_does_not_survive_a_node_is_a_problem_until_accepted(row):
+def test_layout_that_cannot_survive_a_node_failure_is_rejected_unless_allowed(row):
     hosts, drives, parity, *expected = row
     got = plan([pool(hosts, drives)], parity=parity)
     unsafe = hosts > 1 and expected[6] == 0
@@ -151,7 +151,7 @@ def test_a_cluster_that_does_not_survive_a_node_is_a_problem_until_accepted(row)
 
 
 @pytest.mark.parametrize("drives", [5, 10, 15])
-def test_three_nodes_with_sets_of_fifteen_are_fixed_by_parity_five(drives):
+def test_three_nodes_with_sets_of_15_drives_are_told_to_use_parity_5(drives):
     (problem,) = plan([pool(3, drives)])["problems"]
     assert "a node holds 5 drives of a set, 4 may be lost" in problem
     assert "set minio_server_parity: 5 (66.7% usable)" in problem
@@ -169,7 +169,7 @@ def test_three_nodes_with_sets_of_fifteen_are_fixed_by_parity_five(drives):
         (1, 17, "use 16 drives per host"),
     ],
 )
-def test_a_count_that_cannot_work_names_one_that_works(hosts, drives, fix):
+def test_invalid_host_or_drive_count_suggests_a_valid_one(hosts, drives, fix):
     (problem,) = plan([pool(hosts, drives)])["problems"]
     assert fix in problem
     number, what = fix.split()[1:3]
@@ -184,14 +184,14 @@ def test_a_count_that_cannot_work_names_one_that_works(hosts, drives, fix):
         (3, 8, 3, 3, ""),
         (4, 4, 4, 4, ""),
         (3, 1, 3, 3, ""),
-        (3, 4, 5, 0, "MINIO_ERASURE_SET_DRIVE_COUNT is 5, 12 drives allow 2, 3, 4, 6, 12"),
+        (3, 4, 5, 0, "MINIO_ERASURE_SET_DRIVE_COUNT is 5, but 12 drives allow only 2, 3, 4, 6, 12"),
         (3, 4, 17, 0, "use a number from 2 to 16"),
         (3, 4, "many", 0, "use a number from 2 to 16"),
         # Four drives per set on three nodes: one node holds two of them.
         (3, 4, 4, 4, "remove MINIO_ERASURE_SET_DRIVE_COUNT or choose another value"),
     ],
 )
-def test_set_drive_count(hosts, drives, count, size, problem):
+def test_erasure_set_drive_count_is_applied_or_rejected(hosts, drives, count, size, problem):
     got = plan([pool(hosts, drives)], set_drive_count=count)
     assert got["set_size"] == size
     assert (problem in "".join(got["problems"])) if problem else got["problems"] == []
@@ -246,7 +246,7 @@ def test_consecutive_names_become_one_pattern(host_names, drive_names, volumes):
         ["2001:db8::1", "2001:db8::2", "2001:db8::3"],
     ],
 )
-def test_other_names_use_the_configuration_file(host_names):
+def test_non_consecutive_host_names_use_the_configuration_file(host_names):
     got = plan([{"hosts": host_names, "drives": ["/data"]}])
     urls = [f"https://{f'[{name}]' if ':' in name else name}:9000/data" for name in host_names]
     assert (got["style"], got["volumes"], got["problems"]) == ("file", [], [])
@@ -259,14 +259,14 @@ def test_irregular_drive_paths_use_the_configuration_file_on_one_host_too():
     assert got["config_pools"] == [{"args": ["/mnt/red", "/mnt/blue"], "set-drive-count": 2}]
 
 
-def test_the_configuration_file_keeps_the_symmetry_of_hosts():
-    # Left alone, the server would cut 3 x 7 drives of a file into sets of seven.
+def test_configuration_file_pins_a_set_size_that_is_symmetric_across_hosts():
+    # Without set-drive-count, MinIO would split the 3 x 7 drives of a configuration file into sets of seven.
     got = plan([{"hosts": ["a", "b", "c"], "drives": names("/d%d", 7)}])
     assert (got["style"], got["set_size"]) == ("file", 3)
     assert got["config_pools"][0]["set-drive-count"] == 3
 
 
-def test_endpoints_count_hosts_fastest():
+def test_endpoints_iterate_over_hosts_before_drives():
     got = plan([pool(3, 2)])
     first = [(place["host"], place["drive"]) for place in got["pools"][0]["layout"][0]]
     assert first == [
@@ -283,12 +283,12 @@ def test_endpoints_count_hosts_fastest():
     "scheme, port, start",
     [("http", 9000, "http://minio{1...3}:9000/"), ("https", 9443, "https://minio{1...3}:9443/")],
 )
-def test_scheme_and_port(scheme, port, start):
+def test_volume_argument_uses_the_given_scheme_and_port(scheme, port, start):
     assert plan([pool(3, 1)], scheme=scheme, port=port)["volumes"][0].startswith(start)
 
 
 class TestPools:
-    def test_two_pools_are_two_arguments(self):
+    def test_each_pool_gets_its_own_volume_argument(self):
         got = plan(
             [
                 pool(3, 4),
@@ -302,23 +302,23 @@ class TestPools:
         assert (got["sets"], got["nodes"], got["drives"], got["survives_nodes"]) == (2, 6, 24, 1)
         assert got["problems"] == []
 
-    def test_one_irregular_pool_takes_both_into_the_file(self):
+    def test_one_irregular_pool_moves_all_pools_into_the_configuration_file(self):
         got = plan([pool(3, 1), {"hosts": ["x", "y", "z"], "drives": ["/data"]}])
         assert got["style"] == "file"
         assert got["config_pools"][0]["args"] == ["https://minio{1...3}:9000/mnt/minio/drive1"]
         assert got["config_pools"][1]["args"] == [f"https://{host}:9000/data" for host in "xyz"]
 
-    def test_the_first_pool_gives_the_parity_of_all(self):
+    def test_default_parity_of_the_first_pool_applies_to_all_pools(self):
         got = plan([pool(3, 4), {"hosts": names("big%d", 3), "drives": names("/d%d", 5)}])
         assert got["parity"] == 4
         assert "pool 2: EC:4 on sets of 15" in got["problems"][0]
         assert "set minio_server_parity: 5" in got["problems"][0]
 
-    def test_a_small_later_pool_cannot_take_the_parity_of_the_first(self):
+    def test_pool_too_small_for_the_first_pools_parity_is_rejected(self):
         (problem,) = plan([pool(3, 4), {"hosts": names("new%d", 3), "drives": ["/d"]}])["problems"]
         assert "pool 2: sets of 3 drives allow at most EC:1" in problem
 
-    def test_one_host_with_several_drives_can_be_a_pool_with_a_url(self):
+    def test_single_host_pools_use_urls_in_a_multi_pool_cluster(self):
         got = plan(
             [
                 {"hosts": ["a"], "drives": names("/d%d", 4)},
@@ -329,11 +329,11 @@ class TestPools:
         assert got["volumes"] == ["https://a:9000/d{1...4}", "https://b:9000/d{1...4}"]
         assert (got["survives_nodes"], got["problems"]) == (0, [])
 
-    def test_a_pool_of_one_drive_cannot_stand_beside_another(self):
+    def test_single_drive_pool_cannot_be_combined_with_other_pools(self):
         got = plan([pool(3, 1), {"hosts": ["a"], "drives": ["/d"]}])
-        assert "pool 2: one drive cannot be a pool beside others" in got["problems"][0]
+        assert "pool 2: a single-drive pool" in got["problems"][0]
 
-    def test_the_usable_share_counts_the_drives_of_each_pool(self):
+    def test_usable_capacity_is_weighted_by_the_drives_of_each_pool(self):
         got = plan([pool(3, 1), {"hosts": names("new%d", 6), "drives": ["/d"]}], parity=1)
         assert got["usable"] == pytest.approx((2 + 5) / 9, abs=1e-4)
 
@@ -343,10 +343,10 @@ class TestPools:
     [
         ([], None, "minio_server_pools is empty"),
         (None, None, "minio_server_pools is empty"),
-        (["minio1"], None, "pool 1: is no dictionary"),
-        ([{"hosts": ["a"]}], None, "pool 1: drives is missing or no list"),
-        ([{"drives": ["/d"]}], None, "pool 1: hosts is missing or no list"),
-        ([{"hosts": "minio1", "drives": ["/d"]}], None, "pool 1: hosts is missing or no list"),
+        (["minio1"], None, "pool 1: must be a dictionary"),
+        ([{"hosts": ["a"]}], None, "pool 1: drives is missing or not a list"),
+        ([{"drives": ["/d"]}], None, "pool 1: hosts is missing or not a list"),
+        ([{"hosts": "minio1", "drives": ["/d"]}], None, "pool 1: hosts is missing or not a list"),
         ([{"hosts": ["a"], "drives": ["/d"], "drive": 1}], None, "pool 1: unknown key drive"),
         ([{"hosts": ["a", "a", "b"], "drives": ["/d"]}], None, "host a is listed 2 times"),
         ([{"hosts": ["a", "b", "c"], "drives": ["/d", "/d"]}], None, "drive /d is listed 2 times"),
@@ -354,18 +354,22 @@ class TestPools:
         (
             [{"hosts": ["a", "b", "c"], "drives": ["/d", "/d/e"]}],
             None,
-            "drive /d/e lies inside drive /d",
+            "drive /d/e is inside drive /d",
         ),
-        ([{"hosts": ["a", "b", "c"], "drives": ["d"]}], None, "drive 'd' is no absolute path"),
-        ([{"hosts": ["a", "b", "c"], "drives": ["/"]}], None, "drive '/' is no absolute path"),
-        ([{"hosts": ["a", "b", "c"], "drives": ["/mnt/{1...4}"]}], None, "is no absolute path"),
-        ([{"hosts": ["a", "b", "c"], "drives": ["/mnt/../d"]}], None, "is no absolute path"),
+        ([{"hosts": ["a", "b", "c"], "drives": ["d"]}], None, "drive 'd' is not an absolute path"),
+        ([{"hosts": ["a", "b", "c"], "drives": ["/"]}], None, "drive '/' is not an absolute path"),
+        ([{"hosts": ["a", "b", "c"], "drives": ["/mnt/{1...4}"]}], None, "is not an absolute path"),
+        ([{"hosts": ["a", "b", "c"], "drives": ["/mnt/../d"]}], None, "is not an absolute path"),
         (
             [{"hosts": ["https://a", "b", "c"], "drives": ["/d"]}],
             None,
-            "'https://a' is no host name or address",
+            "'https://a' is not a valid host name",
         ),
-        ([{"hosts": ["a:9000", "b", "c"], "drives": ["/d"]}], None, "'a:9000' is no host name"),
+        (
+            [{"hosts": ["a:9000", "b", "c"], "drives": ["/d"]}],
+            None,
+            "'a:9000' is not a valid host name",
+        ),
         (
             [
                 {"hosts": ["a", "b", "c"], "drives": ["/d"]},
@@ -382,17 +386,17 @@ class TestPools:
         (
             [{"hosts": ["a", "b", "c"], "drives": ["/d"]}],
             -1,
-            "parity -1 of minio_server_parity is no number of drives",
+            "parity -1 of minio_server_parity is not a number of drives",
         ),
-        ([{"hosts": ["a", "b", "c"], "drives": ["/d"]}], True, "is no number of drives"),
+        ([{"hosts": ["a", "b", "c"], "drives": ["/d"]}], True, "is not a number of drives"),
         (
             [{"hosts": ["a", "b", "c"], "drives": ["/d"], "parity": 1}],
             0,
-            "the server has one parity for all pools",
+            "one parity for all pools",
         ),
     ],
 )
-def test_a_wrong_description_is_named(pools, parity, message):
+def test_invalid_pool_definition_is_reported(pools, parity, message):
     problems = plan(pools, parity=parity)["problems"]
     assert any(message in problem for problem in problems), problems
 
@@ -401,14 +405,14 @@ def test_parity_may_be_written_as_a_storage_class():
     assert plan([pool(3, 5)], parity="EC:5")["parity"] == 5
 
 
-def test_an_even_set_with_half_parity_says_what_it_costs():
+def test_half_parity_on_an_even_set_warns_about_the_lost_capacity():
     (warning,) = plan([pool(4, 1)])["warnings"]
     assert (
         "EC:1 survives as many nodes for writes and gives 75.0% usable instead of 50.0%" in warning
     )
 
 
-def test_the_table_says_what_the_cluster_is():
+def test_summary_table_shows_layout_capacity_and_fault_tolerance():
     assert plan([pool(3, 1)])["table"] == [
         "nodes                            3",
         "drives                           3",
@@ -434,7 +438,7 @@ def test_the_table_says_what_the_cluster_is():
         (["a1", "a1"], None),
     ],
 )
-def test_ellipsis_pattern(items, pattern):
+def test_ellipsis_pattern_exists_only_for_consecutive_names(items, pattern):
     assert ellipsis_pattern(items) == pattern
 
 
@@ -448,7 +452,9 @@ SIZING = re.findall(
 @pytest.mark.parametrize(
     "hosts, drives, usable, spare", [tuple(map(int, row)) for row in SIZING], ids=str
 )
-def test_the_guide_says_what_a_size_gives(hosts, drives, usable, spare):
+def test_sizing_guide_matches_the_computed_capacity_and_fault_tolerance(
+    hosts, drives, usable, spare
+):
     found = plan(
         [
             {

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The plan against the server's own functions: server_layouts/main.go asked them, its answers are the fixture."""
+"""Compare the layout plan with the results of MinIO's own code, recorded by server_layouts/main.go."""
 
 from __future__ import annotations
 
@@ -23,9 +23,9 @@ def mismatches(rows, compute):
     return [(row, got) for row in rows if (got := compute(row)) != (row["set_size"], row["parity"])]
 
 
-def test_set_size_and_default_parity_are_the_servers():
+def test_set_size_and_default_parity_match_minio():
     def compute(row):
-        # Endpoints out of a file carry no pattern, so nothing is asked to be symmetric.
+        # Endpoints from a configuration file have no pattern, so MinIO requires no symmetry.
         symmetry = {"file": 1, "ellipsis": row["hosts"] if row["hosts"] > 1 else row["drives"]}[
             row["style"]
         ]
@@ -36,7 +36,7 @@ def test_set_size_and_default_parity_are_the_servers():
     assert mismatches(ROWS, compute) == []
 
 
-def test_the_plan_of_a_command_line_is_the_servers():
+def test_layout_of_ellipsis_arguments_matches_minio():
     def compute(row):
         got = plan(
             [
@@ -52,7 +52,7 @@ def test_the_plan_of_a_command_line_is_the_servers():
     assert mismatches([row for row in ROWS if row["style"] == "ellipsis"], compute) == []
 
 
-def test_the_pinned_set_size_of_a_file_is_one_that_the_server_accepts():
+def test_minio_accepts_the_set_size_pinned_in_the_configuration_file():
     accepted = {
         (row["hosts"], row["drives"], row["override"]): row["set_size"]
         for row in ROWS
@@ -75,7 +75,7 @@ def test_the_pinned_set_size_of_a_file_is_one_that_the_server_accepts():
     [row for row in ROWS if row.get("first_set")],
     ids=lambda row: f"{row['style']}-{row['hosts']}x{row['drives']}-{row['override']}",
 )
-def test_the_order_of_endpoints_is_the_servers(row):
+def test_endpoint_order_matches_minio(row):
     got = plan(
         [
             {

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What AWX is given, and what is said before it would stumble."""
+"""The inputs that awx.yml sends to AWX, and the validation of its settings."""
 
 from __future__ import annotations
 
@@ -28,20 +28,20 @@ LONG = "12345678901234567890123456789012"
         ("vault_pin", "yes", False),
     ],
 )
-def test_a_secret_that_jobs_would_read_otherwise_is_refused(
+def test_secret_that_awx_would_convert_to_another_type_is_rejected(
     name: str, secret: Any, arrives: bool
 ) -> None:
     said = awx.problems({name: secret}, "inventories/prod/hosts.yml", "Default", [])
     assert bool(said) is not arrives
     assert all(name in line and str(secret) not in line for line in said)
-    # A job reads it without its quotes.
+    # AWX passes the value to a job as unquoted YAML.
     read = yaml.safe_load(f"secret: {secret}")["secret"]
     assert (
         read == secret if name == "minio_master_secret" else str(read) == str(secret)
     ) is arrives
 
 
-def test_what_people_entered_in_awx_stays() -> None:
+def test_credential_inputs_entered_in_awx_are_kept() -> None:
     known = {"username": "root", "key": awx.ENCRYPTED, "become_password": awx.ENCRYPTED}
     wanted = {"username": "admin", "key": "new"}
     assert awx.inputs(wanted, known) == {**known, "username": "admin"}
@@ -49,7 +49,7 @@ def test_what_people_entered_in_awx_stays() -> None:
     assert awx.inputs(wanted, {}) == wanted
 
 
-def test_objects_of_another_organisation_are_not_made_again() -> None:
+def test_object_in_another_organisation_is_reported_instead_of_duplicated() -> None:
     def found(**summary: Any) -> dict[str, Any]:
         return {"name": "oracle1 MinIO", "summary_fields": summary}
 
@@ -111,7 +111,7 @@ GIVEN = {
         ({}, {"plugins": ["ansible.builtin.script", awx.INVENTORY_PLUGIN]}, "enable_plugins"),
     ],
 )
-def test_setups_whose_jobs_would_fail_or_reach_another_cluster_are_refused(
+def test_settings_that_would_break_jobs_or_target_another_cluster_are_rejected(
     found: dict[str, Any], given: dict[str, Any], said: str
 ) -> None:
     lines = awx.job_problems({**FOUND, **found}, "prod MinIO", {**GIVEN, **given})

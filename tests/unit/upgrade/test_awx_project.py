@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""With the inventory plugin awx_project, a job in AWX has the inventory that a laptop has."""
+"""With the inventory plugin awx_project, an AWX job sees the same inventory as a command-line run."""
 
 from __future__ import annotations
 
@@ -78,22 +78,20 @@ def script(project: Path, source: str) -> Path:
 
 
 @pytest.mark.parametrize("source", ["prod", "prod/hosts.yml"])
-def test_a_job_has_the_hosts_order_variables_and_files_of_a_laptop(
-    project: Path, source: str
-) -> None:
+def test_awx_job_sees_the_same_inventory_as_a_command_line_run(project: Path, source: str) -> None:
     laptop = run(project, "ansible-playbook", "probe.yml", "-i", source)
     job = run(project, "ansible-playbook", "probe.yml", "-i", script(project, source))
     assert laptop.returncode == 0 and laptop.stdout.count("ok=1") == 5, laptop
     assert (job.stdout, job.stderr) == (laptop.stdout, laptop.stderr)
 
 
-def test_a_job_without_the_files_fails_instead_of_using_the_copy(project: Path) -> None:
+def test_awx_job_fails_if_the_inventory_files_are_missing(project: Path) -> None:
     job = run(project, "ansible-playbook", "probe.yml", "-i", script(project, "moved"))
     assert job.returncode != 0 and "PLAY" not in job.stdout
     assert "Cannot read the inventory moved (minio_awx_inventory)" in job.stderr
 
 
-def test_other_inventories_of_awx_are_left_alone(project: Path) -> None:
+def test_awx_inventory_without_the_awx_project_group_is_used_unchanged(project: Path) -> None:
     copy = write_script(project.parent, {**COPY, "_meta": {"hostvars": {}}})
     job = run(project, "ansible-inventory", "--list", "-i", copy)
     assert json.loads(job.stdout)["minio_server"] == COPY["minio_server"] and not job.stderr

@@ -1,87 +1,87 @@
 ---
-# The cluster's choices. Everything that is not here is a role's default (roles/*/defaults/main.yml, each commented).
-# The one secret is in vault.yml, buckets and accounts are in manifest.yml.
+# Cluster settings. All other variables keep their role defaults, which are documented in roles/*/defaults/.
+# The master secret is in vault.yml. Buckets and accounts are in manifest.yml.
 
 # --- Before the first run --------------------------------------------------------------------------------------------
-# Name of the cluster. Its credentials and certificates are made from it, so it stays as it is from the first run on.
+# Name of the cluster. Credentials and certificates are derived from it, so do not change it after the first run.
 minio_cluster_name: oracle1
 
-# An account that may become root by sudo, without a password or with the one that you give with -K.
+# SSH user with sudo permission. If sudo needs a password, pass -K.
 ansible_user: ansible
-# Seconds for sudo on a busy host, also where the ansible.cfg of the checkout is not read.
+# Seconds to wait for SSH and sudo on a busy host. Set here so that it also applies without the repository's ansible.cfg.
 ansible_ssh_timeout: 60
-# Open connections are kept apart from those to other clusters, whose hosts may have the same addresses.
+# Keep SSH control sockets separate per cluster, because hosts of different clusters may have the same addresses.
 ansible_control_path_dir: ~/.ansible/cp/{{ minio_cluster_name }}
 
-# The drives: the same paths on every node, one file system per drive, never the system's own drive.
-# `format: true` makes an XFS file system, only if the device carries no signature whatsoever; anything found on it is
-# kept, and the run stops.
+# The data drives (disks): the same mount points on every node, one file system per drive, never the OS drive.
+# `format: true` creates an XFS file system only on a blank device. If the device has any other signature, it is left
+# untouched and the run fails.
 minio_server_drives:
   - path: /mnt/minio/drive1
     device: /dev/sdb
     format: true
 
-# A free address of the servers' network that one of the load balancers always holds, so that clients need a single one.
-# Clouds that do not let an address move: leave it out, and clients may use any server.
+# The virtual IP (VIP): an unused address on the nodes' network. One load balancer holds it at a time, so clients need only this address.
+# Omit it in clouds that do not support moving an address between hosts. Clients can then connect to any load balancer.
 minio_lb_address: 192.0.2.10
 
 # --- Names -----------------------------------------------------------------------------------------------------------
 
-# Write the nodes' names into /etc/hosts on all of them. Set it to false where DNS has them.
+# Add the node names to /etc/hosts on every node. Set it to false if DNS resolves them.
 minio_server_manage_hosts_file: true
 
-# Further names by which clients reach the cluster, for the certificates.
+# Additional DNS names that clients use for the cluster. They are added to the certificates.
 # minio_tls_extra_names: [storage.example.com]
 
 # Virtual-host style: BUCKET.s3.example.com (docs/tls.md).
 # minio_domain: s3.example.com
 
 # --- Drives ----------------------------------------------------------------------------------------------------------
-# Machines with several drives may find them in another order when they boot. Name them by what stays the same:
-#   device: the device by /dev/disk/by-id/... It differs per node, so put the list into host_vars/minio1.yml:
+# Device names such as /dev/sdb can change at boot on hosts with several drives. Use a stable identifier:
+#   device: a path in /dev/disk/by-id/. It differs per node, so put the list into host_vars/minio1.yml:
 #             minio_server_drives:
 #               - {path: /mnt/minio/drive1, device: /dev/disk/by-id/nvme-SERIAL1, format: true}
 #               - {path: /mnt/minio/drive2, device: /dev/disk/by-id/nvme-SERIAL2, format: true}
 #   label:  the label of a file system that you made, for example with `mkfs.xfs -L MINIO1 /dev/...`
 #   uuid:   the UUID of a file system, as `blkid` prints it (also per node)
 
-# Parity drives per erasure set. Unset is the server's rule: EC:1 for three nodes with one drive each (two thirds usable,
-# one node may be lost). Preflight prints what a choice means and refuses one that does not survive a node: three nodes
-# with 5, 10 or 15 drives each need 5.
+# Parity drives per erasure set. If unset, MinIO's default applies: EC:1 for three nodes with one drive each (two thirds usable,
+# tolerates one node failure). Preflight prints the resulting capacity and rejects a parity that does not tolerate a node failure.
+# For example, three nodes with 5, 10 or 15 drives each need parity 5.
 # minio_server_parity: 1
 
-# Encrypt all new objects on the drives. Once on, it stays on: read docs/encryption.md first.
+# Encryption at rest for all new objects. It cannot be turned off again: read docs/encryption.md first.
 # minio_server_encryption: all
 
-# Further pools, when the cluster grows. Append, never reorder or remove; a pool keeps its hosts and drives.
+# Additional pools, to expand the cluster. Only append: never reorder or remove pools, or change their hosts and drives.
 # minio_server_pools:
 #   - hosts: [minio1, minio2, minio3]
 #     drives: [/mnt/minio/drive1]
 #   - hosts: [minio4, minio5, minio6]
 #     drives: [/mnt/minio/drive1]
 
-# Nodes with less than 2 cores, 4 GiB of memory or 100 GB of drives: fail, warn or ignore.
+# What preflight does if a node has less than 2 cores, 4 GiB of memory or 100 GB of drives: fail, warn or ignore.
 minio_preflight_resources: fail
 
 # --- Server ----------------------------------------------------------------------------------------------------------
-# Names from the catalogue (docs/releases.md); preflight prints the advisories that are open for the server.
+# A release from the catalogue (docs/releases.md). Preflight lists its unpatched security advisories.
 minio_release: RELEASE.2026-02-12T20-18-48Z
 
-# Further MINIO_* variables, the same on all nodes. What has a variable of its own does not belong here.
+# Additional MINIO_* environment variables for all nodes. If a setting has its own role variable, use that variable instead.
 minio_server_settings: {}
 #   MINIO_SITE_REGION: eu-central-1
 
 # --- Monitoring (docs/monitoring.md) ---------------------------------------------------------------------------------
-# Where alerts go.
+# Alertmanager receivers.
 # minio_prometheus_receivers:
 #   - name: operators
 #     email: {to: ops@example.com, from: minio@example.com, smarthost: "mail.example.com:587", username: minio, password: "{{ vault_smtp_password }}"}
 
-# Grafana comes from its makers' packages; false skips it if they cannot be reached.
+# Grafana is installed from its upstream package repository. Set this to false to skip Grafana if that repository is unreachable.
 # minio_grafana_required: true
 
 # --- Backups of identities and settings (docs/backup.md) -------------------------------------------------------------
-# playbooks/backup.yml installs them. A copy of each goes here:
+# playbooks/backup.yml schedules the backups. Each backup is also copied to this off-site bucket:
 # minio_backup_offsite:
 #   endpoint: https://minio.offsite.example.com:9000
 #   bucket: minio-backups

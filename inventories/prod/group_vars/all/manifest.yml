@@ -1,19 +1,19 @@
 ---
-# Buckets, policies, users and service accounts of the cluster, brought about by playbooks/configure.yml in one call.
-# The keys of an entry are the options of oracle1.minio.apply for its kind. What is not named here is
-# left alone, and so is what an entry does not mention. `ansible-playbook playbooks/configure.yml --check --diff` shows what
-# differs. Where *_authoritative is true, the entry is the whole truth: what others added is shown and removed.
-# It may be split: every variable whose name begins with minio_configure_manifest is a part of it, for example
-# minio_configure_manifest_ocr in a file of the OCR team. Parts that contradict each other are refused.
+# Buckets, policies, users and service accounts of the cluster. playbooks/configure.yml applies them in one module call.
+# The keys of an entry are the options of oracle1.minio.apply for that kind of object. Unlisted objects and omitted options
+# are left unchanged. `ansible-playbook playbooks/configure.yml --check --diff` shows the differences.
+# With *_authoritative: true, the listed values are complete: values added outside the manifest are shown and removed.
+# You can split the manifest: all variables whose names begin with minio_configure_manifest are merged, for example
+# minio_configure_manifest_ocr in the OCR team's own file. Conflicting definitions are rejected.
 
 minio_configure_manifest:
   buckets:
-    # Documents and the results of their processing: everyone may read one whose name they know; nobody may list them, or write.
+    # Documents and their processing results. PUBLIC: anyone who knows an object's key can read it. Anonymous listing and writing are denied.
     - name: oracle1-documents
       access: public-objects
       tags: {service: documents, visibility: public}
-      # Let documents expire after a year, and move them to a remote tier after 30 days. The tier must exist; expiry deletes
-      # for good, so both are off until you decide.
+      # Move documents to a remote tier after 30 days and expire them after a year. Disabled by default, because the tier
+      # must exist and expiry deletes objects permanently.
       # lifecycle_authoritative: true
       # lifecycle:
       #   - id: expire-after-a-year
@@ -35,7 +35,7 @@ minio_configure_manifest:
         - id: expire-logs
           expire_days: 90
 
-    # Cached results live for 7 days.
+    # Cached results expire after 7 days.
     - name: oracle1-cache
       access: private
       tags: {service: cache, visibility: private}
@@ -44,7 +44,7 @@ minio_configure_manifest:
         - id: time-to-live
           expire_days: 7
 
-    # Nothing is lost by an overwrite or a delete for 90 days, and the 3 newest old versions stay for longer than that.
+    # Overwritten and deleted versions are kept for 90 days. The 3 newest noncurrent versions are kept beyond that.
     - name: oracle1-backups
       access: private
       versioning: enabled
@@ -57,20 +57,20 @@ minio_configure_manifest:
         - id: remove-orphaned-delete-markers
           expire_delete_marker: true
 
-  # The services sign in with their user's name as access key. A secret key that is not given here comes from the master secret, and
+  # Each service uses its user name as access key. Secret keys are derived from the master secret unless they are set here.
   #   ansible-playbook playbooks/credentials.yml -i inventories/prod -e minio_credentials=user:ocr -e minio_credentials_dir=ocr-s3
-  # writes it into a folder for S3 clients. To choose it yourself, point secret_key at a variable in the vault.
-  # `buckets` grants a bucket or a prefix: read-only, write-only, read-write or append-only (docs/applications.md).
+  # writes the credentials into a folder for S3 clients. To choose a secret key yourself, set secret_key to a variable from the vault.
+  # `buckets` grants access to a bucket or prefix: read-only, write-only, read-write or append-only (docs/applications.md).
   users:
-    # Reads documents, writes what it made of them under ocr-results/.
+    # Reads documents and writes its results under ocr-results/.
     - name: ocr
       buckets: {oracle1-documents: read-only, oracle1-documents/ocr-results: read-write}
       policies_authoritative: true
-    # Reads documents, keeps its results in the cache.
+    # Reads documents and stores its results in the cache bucket.
     - name: document-analyzer
       buckets: {oracle1-documents: read-only, oracle1-cache: read-write}
       policies_authoritative: true
-    # Keeps knowledge graphs beside the models.
+    # Stores knowledge graphs in the models bucket.
     - name: knowledge
       buckets: {oracle1-models/knowledge: read-write}
       policies_authoritative: true
@@ -78,12 +78,12 @@ minio_configure_manifest:
     - name: genetic
       buckets: {oracle1-models/models: read-write}
       policies_authoritative: true
-    # Reads models, writes nothing.
+    # Has read-only access to the models.
     - name: edge
       buckets: {oracle1-models/models: read-only}
       policies_authoritative: true
 
-  # Further credentials that act for a user, with an end date or narrower rights, for example for one device:
+  # Service accounts are additional keys of a user, with an expiry date or fewer permissions, for example for one device:
   # service_accounts:
   #   - access_key: edge-north-gate
   #     user: edge

@@ -1,6 +1,6 @@
 ---
-# Service accounts that rotate_credentials.yml replaces.
+# Service account rotation by rotate_credentials.yml.
 
-# Service accounts that get a successor, [{access_key: the old one, successor: the new one}]; and whether the old ones go now.
+# Service accounts to rotate, as [{access_key: OLD, successor: NEW}], and whether to remove the old accounts now (the second step).
 minio_accounts: "{{ minio_care_accounts | default([]) }}"
 minio_accounts_retire: "{{ minio_care_accounts_retire | default(false) }}"

@@ -1,34 +1,34 @@
 ---
-# What awx.yml sets up (docs/awx.md).
+# Settings of awx.yml (docs/awx.md).
 
 minio_awx_organization: Default
 
-# Required: the Git repository with these playbooks and your inventory, and its branch. Empty for the default one.
+# Required: the Git repository with these playbooks and your inventory. An empty branch selects the default branch.
 minio_awx_project_url: ""
 minio_awx_project_branch: ""
 
-# The credential in AWX (of the type Source Control) that opens the repository. Empty for a public one.
+# Name of the AWX credential (type Source Control) for the repository. Empty for a public repository.
 minio_awx_project_credential: ""
 
-# The inventory in that repository, from its root. Empty for the one that you give with -i.
+# Path of the inventory, relative to the repository root. Empty: the inventory passed with -i.
 minio_awx_inventory: ""
 
 # The image from `make execution-environment`. Required, unless you have chosen an execution environment in AWX.
 minio_awx_image: ""
 
-# The credential in AWX (of the type Container Registry) that opens its registry. Empty for a public one.
+# Name of the AWX credential (type Container Registry) for the image's registry. Empty for a public registry.
 minio_awx_image_credential: ""
 
-# The secrets that jobs get as variables, and the private key for SSH to the hosts: a file on this controller.
+# The secrets that jobs receive as extra variables, and the path of the hosts' SSH private key on this controller.
 minio_awx_secrets: {minio_master_secret: "{{ minio_master_secret }}"}
 minio_awx_ssh_key_file: ""
 
 # The credential in AWX (of the type Vault) with which jobs decrypt files, such as TLS keys. Empty for none.
 minio_awx_vault_credential: ""
 
-# Whether to store the secrets again, those of the notification, too. AWX never shows them, so nobody can see whether they differ.
+# Whether to overwrite the secrets stored in AWX, including those of the notification. AWX never returns secrets, so changes cannot be detected.
 minio_awx_update_secrets: false
 
-# Who is told of jobs that fail and upgrades that wait for an approval, as awx.awx.notification_template takes it:
+# Notification for failed jobs and for upgrades that await approval, in the format of awx.awx.notification_template:
 # {type: slack, configuration: {channels: ["#storage"], token: "{{ vault_slack_token }}"}}
 minio_awx_notification: {}

@@ -1,9 +1,9 @@
 ---
-# What replace_drive.yml and replace_node.yml replace.
+# Settings of replace_drive.yml and replace_node.yml.
 
-# What is replaced: the node by its inventory name, the drive by its mount point.
+# The node (inventory name) and the drive (mount point) to replace.
 minio_topology_host: ""
 minio_topology_drive: ""
 
-# Whether a drive that works may be replaced. It is unmounted and otherwise left as it is.
+# Allow replacing a healthy drive. The old drive is unmounted, but not wiped.
 minio_topology_healthy: false

@@ -1,17 +1,17 @@
 ---
-# How decommission.yml and rebalance.yml move objects.
+# Settings of decommission.yml and rebalance.yml.
 
-# The pool to take out of service: its place in minio_server_pools, from 1.
+# The pool to decommission: its position in minio_server_pools, starting at 1.
 minio_topology_pool: 0
 
-# Percent to which the remaining pools may be filled by a decommission.
+# Maximum usage of the remaining pools after a decommission, in percent.
 minio_topology_fill_limit: 85
 
-# End a decommission or rebalance that runs, instead of starting one.
+# Cancel a running decommission or rebalance instead of starting one.
 minio_topology_stop: false
 
-# What the server moves while clients write may be lost (docs/topology.md). Say here that none does; those that read may continue.
+# Confirm that no client writes. Writes can be lost while MinIO moves objects (docs/topology.md). Reads can continue.
 minio_topology_writes_stopped: false
 
-# Whether copies that another pool has superseded are set aside on their drives, below .minio.sys/superseded. The server would bring them back.
+# Move outdated copies of objects that are newer in another pool to .minio.sys/superseded on their drives. Otherwise MinIO would restore them.
 minio_topology_set_aside: false

@@ -1,8 +1,8 @@
 ---
-# What stop.yml and start.yml are told (docs/shut_down.md).
+# Settings of stop.yml and start.yml (docs/shut_down.md).
 
-# Hours for which alerts about stopped nodes are silent, if nobody starts these before.
+# Hours to silence alerts about stopped nodes. start.yml ends the silence earlier.
 minio_stop_hours: 24
 
-# Seconds that start.yml waits for hosts that are still booting. Then it starts the others.
+# Seconds that start.yml waits for hosts that are still booting. It then starts the reachable nodes.
 minio_start_timeout: 300

@@ -1,25 +1,25 @@
 ---
-# How adopt.yml, move.yml and move_live.yml take over a cluster that runs (docs/migrate.md).
+# Settings of adopt.yml, move.yml and move_live.yml, which adopt or migrate an existing cluster (docs/migrate.md).
 
-# Where clients reach the cluster that runs, and the file of the authority that signed its certificates, if it is a private one.
+# The S3 endpoint of the existing cluster, and its CA certificate file if it uses a private CA.
 minio_adopt_endpoint: ""
 minio_adopt_ca_file: ""
 
-# Addresses of the new hosts, one for each server of the cluster, and the new folder for its inventory.
+# Addresses of the new hosts, one for each old server, and the folder for the generated inventory.
 minio_adopt_hosts: []
 minio_adopt_into: ""
 
-# Of each node: what it gets from where, as adopt.yml writes it.
+# Per node: the old host and the directories to copy from. adopt.yml writes this variable.
 minio_move_from: {}
 
-# Whether to stop the old cluster and start the new one. Without it move.yml only copies.
+# Whether to cut over: stop the old cluster and start the new one. If false, move.yml only copies data.
 minio_move_switch: false
 
-# A file with the operator's own tasks. They run twice: when clients are to wait (minio_move_step is `pause`) and when the new cluster
-# serves (`resume`).
+# Your own task file for the cutover. It runs twice: to pause client traffic (minio_move_step is `pause`), and again when the new cluster
+# is online (`resume`).
 minio_move_tasks: ""
 
-# For move_live.yml: the address by which the new hosts reach the old cluster, also when clients have moved; and whether to end the
-# replication between both.
+# For move_live.yml: the old cluster's URL as seen from the new hosts, which must stay valid after clients have moved; and whether to
+# remove the site replication.
 minio_move_old_endpoint: ""
 minio_move_unlink: false

@@ -1,6 +1,6 @@
 ---
-# What upgrade.yml may do.
+# Settings of upgrade.yml.
 
-# Whether to go to an older release, and to leave one that the catalogue does not have.
+# Allow a downgrade, and allow upgrading from a release that is not in the catalogue.
 minio_upgrade_allow_downgrade: false
 minio_upgrade_allow_unknown: false

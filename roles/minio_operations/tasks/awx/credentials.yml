@@ -1,6 +1,6 @@
 ---
 - name: awx | credentials | Create a credential type for each secret
-  # AWX does not let a type that is in use have other fields.
+  # One type per secret, because AWX does not allow changing the fields of a credential type that is in use.
   awx.awx.credential_type:
     name: MinIO variable {{ __minio_awx_secret }}
     kind: cloud
@@ -12,7 +12,7 @@
     label: "{{ __minio_awx_secret }}"
 
 - name: awx | credentials | Store the secrets
-  # AWX never shows them, so that every run would store them again.
+  # AWX never returns stored secrets, so update_secrets: true reports a change on every run.
   awx.awx.credential:
     name: "{{ __minio_awx_name }} {{ __minio_awx_secret }}"
     organization: "{{ minio_awx_organization }}"
@@ -33,22 +33,22 @@
     update_secrets: "{{ minio_awx_update_secrets | bool }}"
   when: minio_awx_ssh_key_file | length > 0
   vars:
-    # What people have entered in AWX stays.
+    # Keep inputs that users entered in AWX, such as a become password.
     __minio_awx_ssh_known: >-
       {{ __minio_awx_found.credentials | selectattr('name', 'eq', __minio_awx_name ~ ' SSH') | map(attribute='inputs') | first | default({}) }}
     __minio_awx_ssh:
       username: "{{ hostvars[groups['minio_server'][0]].ansible_user | default('root') }}"
       ssh_key_data: "{{ lookup('ansible.builtin.file', minio_awx_ssh_key_file, rstrip=false) }}"
 
-- name: awx | credentials | Tell people
+- name: awx | credentials | Configure notifications
   when: minio_awx_notification | length > 0
   block:
-    - name: awx | credentials | Set up notifications
+    - name: awx | credentials | Create the notification template
       awx.awx.notification_template:
         name: "{{ __minio_awx_name }}"
         organization: "{{ minio_awx_organization }}"
         notification_type: "{{ minio_awx_notification.type }}"
-        # The module takes every configuration with a secret for a change.
+        # Omit an unchanged configuration: the module always reports a change if the configuration contains a secret.
         notification_configuration: "{{ omit if __minio_awx_notice == __minio_awx_notice_known else __minio_awx_notice }}"
       no_log: true
       vars:
@@ -58,6 +58,6 @@
         __minio_awx_notice: >-
           {{ minio_awx_notification.configuration | oracle1.minio.awx_inputs(__minio_awx_notice_known, minio_awx_update_secrets | bool) }}
   rescue:
-    - name: awx | credentials | Say what AWX does not accept
+    - name: awx | credentials | Report the rejected notification settings
       ansible.builtin.fail:
         msg: "minio_awx_notification: {{ ansible_failed_result.msg }}"

@@ -11,7 +11,7 @@
     credential: "{{ minio_awx_image_credential or omit }}"
   when: minio_awx_image | length > 0
 
-- name: awx | project | Let AWX read the repository
+- name: awx | project | Import the repository into AWX
   block:
     - name: awx | project | Create and fetch the project
       awx.awx.project:
@@ -22,7 +22,7 @@
         scm_branch: "{{ minio_awx_project_branch }}"
         credential: "{{ minio_awx_project_credential or omit }}"
         scm_update_on_launch: true
-        # AWX knows the playbooks of the last time only.
+        # Sync now: AWX accepts only playbooks that it found in the last project sync.
         update_project: "{{ not ansible_check_mode }}"
         default_environment: "{{ __minio_awx_name if minio_awx_image else omit }}"
 
@@ -33,7 +33,7 @@
         kind: ""
 
     - name: awx | project | Point jobs at the inventory's files
-      # The inventory plugin awx_project reads this group. An import leaves it alone.
+      # The inventory plugin awx_project reads this group. Inventory syncs do not delete it.
       awx.awx.group:
         name: awx_project
         description: Jobs read hosts and variables from this path in the project, not from this inventory.
@@ -52,8 +52,8 @@
         overwrite_vars: true
         update_on_launch: true
 
-    - name: awx | project | Read the inventory
-      # Else an inventory that AWX cannot read stops every job later.
+    - name: awx | project | Sync the inventory
+      # Fail now if AWX cannot read the inventory. Otherwise every job would fail later.
       awx.awx.inventory_source_update:
         name: "{{ __minio_awx_name }}"
         inventory: "{{ __minio_awx_name }}"
@@ -62,11 +62,11 @@
       changed_when: false
       when: not ansible_check_mode
   rescue:
-    - name: awx | project | Say what AWX has said
+    - name: awx | project | Report the error from the AWX job log
       ansible.builtin.fail:
         msg: "{{ [ansible_failed_result.msg] + __minio_awx_said + __minio_awx_remedy }}"
       vars:
-        # The newest update that failed in this run. AWX follows an inventory update with a project update, which succeeds.
+        # The latest failed sync of this run. Filter by status, because AWX follows an inventory sync with a project sync that succeeds.
         __minio_awx_last: >-
           {{ query('awx.awx.controller_api', 'unified_jobs', query_params={'unified_job_template__name': __minio_awx_name, 'status': 'failed',
           'id__gt': __minio_awx_found.jobs | first | default(0), 'order_by': '-id', 'page_size': 1}) | first | default({}) }}
@@ -76,7 +76,7 @@
           | regex_replace('\x1b\[[0-9;]*m', '')).splitlines() | select('search', '(?i)error|fatal|fail|decrypt') }}
         __minio_awx_remedy: >-
           {{ ['AWX installs requirements.yml from Ansible Galaxy whenever it fetches the project. If it cannot reach Galaxy, remove the credential
-          Ansible Galaxy from the organisation in AWX. An execution environment of yours has these collections.']
+          Ansible Galaxy from the organisation in AWX. Your execution environment already contains these collections.']
           if __minio_awx_said | select('search', '(?i)galaxy')
           else ['AWX imports the inventory without a vault password. Move encrypted files out of group_vars and host_vars (docs/awx.md).']
           if __minio_awx_said | select('search', '(?i)vault secret') else [] }}

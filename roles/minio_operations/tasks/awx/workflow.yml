@@ -10,7 +10,7 @@
     notification_templates_error: "{{ __minio_awx_told }}"
     notification_templates_approvals: "{{ __minio_awx_told }}"
 
-- name: awx | workflow | Create its steps
+- name: awx | workflow | Create the workflow nodes
   awx.awx.workflow_job_template_node:
     identifier: "{{ __minio_awx_step.name }}"
     workflow_job_template: "{{ __minio_awx_name }} - Upgrade with approval"
@@ -24,8 +24,8 @@
     loop_var: __minio_awx_step
     label: "{{ __minio_awx_step.name }}"
 
-- name: awx | workflow | Say what follows each
-  # Apart from the above, because the module looks for what follows an approval in the wrong place.
+- name: awx | workflow | Link the workflow nodes
+  # A separate task, because the module looks up the successors of an approval node in the wrong place.
   awx.awx.workflow_job_template_node:
     identifier: "{{ __minio_awx_step.name }}"
     workflow_job_template: "{{ __minio_awx_name }} - Upgrade with approval"

@@ -1,5 +1,5 @@
 ---
-- name: drives | heal | Wait until the drives have all their data
+- name: drives | heal | Wait until the drives are healed
   oracle1.minio.heal:
     action: drives
     drives: "{{ __minio_topology_healed }}"
@@ -13,10 +13,10 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: drives | heal | Show what was restored
+- name: drives | heal | Show the heal result
   ansible.builtin.debug:
     msg: >-
       {{ __minio_topology_heal.heal.healed }} objects ({{ __minio_topology_heal.heal.bytes_healed | human_readable }}) were rebuilt,
-      {{ __minio_topology_heal.heal.failed }} could not be
+      {{ __minio_topology_heal.heal.failed }} failed
   run_once: true # noqa: run-once[task] one cluster for all hosts
   when: not ansible_check_mode

@@ -1,10 +1,10 @@
 ---
-- name: drives | inspect | Mount the drive elsewhere, read-only
+- name: drives | inspect | Mount the drive read-only at a temporary path
   ansible.posix.mount:
     path: "{{ __minio_topology_look }}"
     src: "{{ __minio_topology_judged.inspect }}"
     fstype: xfs
-    # Two drives may be copies of each other, and a log is not to be replayed by looking.
+    # nouuid: the drive may be a clone of a mounted one. norecovery: replaying the XFS log would write to the drive.
     opts: ro,norecovery,nouuid
     state: ephemeral
   changed_when: false
@@ -20,11 +20,11 @@
     state: absent
   changed_when: false
 
-- name: drives | inspect | Refuse a drive of another cluster or node
+- name: drives | inspect | Reject a drive of another cluster or node
   ansible.builtin.assert:
     that: __minio_topology_foreign | length == 0
     quiet: true
-    fail_msg: "{{ (['Nothing was touched.'] + __minio_topology_foreign) | join('\n- ') }}"
+    fail_msg: "{{ (['Nothing was changed.'] + __minio_topology_foreign) | join('\n- ') }}"
   vars:
     __minio_topology_foreign: >-
       {{ __minio_topology_inspected.facts.drives | first | oracle1.minio.drive_content(__minio_topology_name,

@@ -10,7 +10,7 @@
     - __minio_topology_unmounted is failed
     - __minio_topology_unmounted.msg is not search('busy')
 
-- name: drives | unmount | Detach it from the server that still has files open there
+- name: drives | unmount | Unmount lazily if MinIO still has open files on the drive
   # The module cannot unmount lazily.
   ansible.builtin.command:
     argv: [umount, --lazy, "{{ minio_topology_drive }}"]

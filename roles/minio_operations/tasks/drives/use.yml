@@ -1,10 +1,10 @@
 ---
-- name: drives | use | Find the server's process
+- name: drives | use | Find the MinIO process
   oracle1.minio.server_info:
   register: __minio_topology_process
 
-- name: drives | use | Read what is mounted for the server, and for the host
-  # The server has a mount table of its own; what is mounted later appears in it only where mounts are shared.
+- name: drives | use | Read the mount tables of MinIO and the host
+  # MinIO runs in its own mount namespace. A later mount appears there only with shared mount propagation.
   ansible.builtin.slurp:
     src: /proc/{{ __minio_topology_pid }}/mountinfo
   loop: ["{{ __minio_topology_process.main_pid }}", self]
@@ -14,7 +14,7 @@
   register: __minio_topology_mounts
   when: __minio_topology_process.running
 
-- name: drives | use | Restart the server when it cannot see the drive
+- name: drives | use | Restart MinIO if it cannot see the new drive
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
     tasks_from: restart_node

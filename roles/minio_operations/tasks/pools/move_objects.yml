@@ -1,5 +1,5 @@
 ---
-- name: pools | move_objects | Move its objects, or stop moving them
+- name: pools | move_objects | Start or cancel the decommission
   oracle1.minio.pool:
     action: "{{ 'cancel_decommission' if minio_topology_stop | bool else 'decommission' }}"
     pool: "{{ minio_topology_pool | int - 1 }}"
@@ -23,7 +23,7 @@
     - not minio_topology_stop | bool
     - not ansible_check_mode
 
-- name: pools | move_objects | Report objects that cannot be read any more
+- name: pools | move_objects | Report unreadable leftover objects
   ansible.builtin.debug:
     msg: "{{ __minio_topology_remains.note }}"
   run_once: true # noqa: run-once[task] one cluster for all hosts

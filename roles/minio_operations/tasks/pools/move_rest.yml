@@ -1,5 +1,5 @@
 ---
-# A request that chose the pool before the decommission began ends there, however late that is.
+# A write that selected this pool before the decommission began still lands in it, however long the request takes.
 - name: pools | move_rest | Find objects that MinIO would damage
   ansible.builtin.include_tasks: pools/refuse_damage.yml
 
@@ -13,6 +13,6 @@
     that: not __minio_topology_remains.left
     quiet: true
     fail_msg: >-
-      Pool {{ minio_topology_pool }} is decommissioned twice, and {{ __minio_topology_remains.text }}. Do not remove it. See who still writes, and run this
-      again.
+      Pool {{ minio_topology_pool }} was decommissioned twice, but {{ __minio_topology_remains.text }}. Do not remove the pool. Stop the clients
+      that still write, and run decommission.yml again.
   run_once: true # noqa: run-once[task] one cluster for all hosts

@@ -1,20 +1,20 @@
 ---
-- name: pools | refuse_damage | Check which releases run
+- name: pools | refuse_damage | Read the running release of each node
   oracle1.minio.server_info:
   register: __minio_topology_server
   become: true
 
-- name: pools | refuse_damage | Compare the objects on the drives with those that clients see
+- name: pools | refuse_damage | Compare the objects on the drives with the S3 listing
   ansible.builtin.include_tasks: pools/list_objects.yml
   vars:
     __minio_topology_aside: false
     __minio_topology_only_drives: false
 
-- name: pools | refuse_damage | Refuse to move objects that MinIO would damage
+- name: pools | refuse_damage | Fail if moving would damage objects
   ansible.builtin.assert:
     that: __minio_topology_moving.problems | length == 0
     quiet: true
-    fail_msg: "{{ (['Nothing was touched.'] + __minio_topology_moving.problems) | join('\n- ') }}"
+    fail_msg: "{{ (['Nothing was changed.'] + __minio_topology_moving.problems) | join('\n- ') }}"
   run_once: true # noqa: run-once[task] one cluster for all hosts
 
 - name: pools | refuse_damage | Report unfinished uploads
@@ -30,7 +30,7 @@
     __minio_topology_only_drives: false
   when: __minio_topology_moving.due
 
-- name: pools | refuse_damage | Compare again
+- name: pools | refuse_damage | Repeat the comparison
   ansible.builtin.include_tasks: pools/list_objects.yml
   vars:
     __minio_topology_aside: false
@@ -39,9 +39,11 @@
     - minio_topology_set_aside | bool
     - not ansible_check_mode
 
-- name: pools | refuse_damage | Refuse to continue if superseded copies remain
+- name: pools | refuse_damage | Fail if superseded copies remain
   ansible.builtin.assert:
     that: not __minio_topology_moving.due or ansible_check_mode
     quiet: true
-    fail_msg: Nothing was moved. Superseded copies have come since they were set aside, so an application still writes. Stop it, and run this again.
+    fail_msg: >-
+      Nothing was moved. New superseded copies appeared after the old ones were set aside, so a client is still writing. Stop that client,
+      and run the playbook again.
   run_once: true # noqa: run-once[task] one cluster for all hosts

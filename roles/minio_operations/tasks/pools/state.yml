@@ -1,5 +1,5 @@
 ---
-- name: pools | state | Ask the cluster for its drives and pools
+- name: pools | state | Read the cluster's drives and pools
   oracle1.minio.cluster_info:
     gather: [cluster, pools, buckets]
   register: __minio_topology_cluster
@@ -11,7 +11,7 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: pools | state | Show how many drives may fail
+- name: pools | state | Show how many drive failures each erasure set tolerates
   ansible.builtin.debug:
     msg: "{{ __minio_topology | oracle1.minio.set_margins(__minio_topology_cluster.info) | map(attribute='text') | list }}"
   run_once: true # noqa: run-once[task] one cluster for all hosts

@@ -1,5 +1,5 @@
 ---
-- name: power | silences | Let alerts about stopped nodes be silent, or speak again
+- name: power | silences | Update the Alertmanager silences for stopped nodes
   no_log: true
   run_once: true # noqa: run-once[task] one cluster for all hosts
   ignore_unreachable: true
@@ -12,7 +12,7 @@
       force_basic_auth: true
       ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
   block:
-    - name: power | silences | Ask Alertmanager for its silences
+    - name: power | silences | List the existing silences
       ansible.builtin.uri:
         use_proxy: false
       delegate_to: "{{ __minio_power_monitor }}"
@@ -21,11 +21,11 @@
         loop_var: __minio_power_monitor
         label: "{{ __minio_power_monitor }}"
       register: __minio_power_silences
-      # One that does not run sends no alerts.
+      # Ignore an Alertmanager that is down (status -1): it sends no alerts.
       failed_when: __minio_power_silences.status | default(-1) not in [200, -1]
       check_mode: false
 
-    - name: power | silences | Add or end silences
+    - name: power | silences | Create or expire silences
       ansible.builtin.uri:
         method: POST
         body_format: json

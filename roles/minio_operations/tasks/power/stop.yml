@@ -1,5 +1,5 @@
 ---
-- name: power | stop | Check that the cluster can do without this node
+- name: power | stop | Check that the node is safe to stop
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
     tasks_from: node
@@ -12,8 +12,8 @@
   vars:
     __minio_power_silent_hours: "{{ minio_stop_hours }}"
 
-# What is being written when all nodes stop may be lost, also what was there before.
-- name: power | stop | Turn clients away, or send them to the other nodes
+# Stopping all nodes during a write can lose both the new object and the one that it overwrites.
+- name: power | stop | Drain client traffic from the nodes
   ansible.builtin.include_role:
     name: oracle1.minio.minio_lb
     tasks_from: drain
@@ -22,7 +22,7 @@
     __minio_lb_stopped: "{{ __minio_power_whole }}"
 
 # Draining may have taken a minute.
-- name: power | stop | Check again that the cluster can do without this node
+- name: power | stop | Check again that the node is safe to stop
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
     tasks_from: node
@@ -31,7 +31,7 @@
     __minio_server_again: true
     __minio_server_round: {nodes: "{{ __minio_power_guarded }}"}
 
-- name: power | stop | Stop the servers, also at a boot, and let preflight know
+- name: power | stop | Stop MinIO and write the marker that keeps it stopped after a reboot
   oracle1.minio.host:
     files:
       - path: "{{ __minio_power_mark }}"

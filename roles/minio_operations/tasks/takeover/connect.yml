@@ -1,14 +1,14 @@
 ---
-# Each node gets a key of its own, which may do nothing on the old machine but read files, and only during this run.
+# Each node gets its own SSH key. The key can only read files on the old host, and is removed at the end of the run.
 - name: takeover | connect | Install rsync
   oracle1.minio.host:
     packages: [rsync]
 
-- name: takeover | connect | Install rsync on the old machine
+- name: takeover | connect | Install rsync on the old host
   oracle1.minio.host:
     packages: [rsync]
   delegate_to: "{{ minio_move_from.host }}"
-  # Several nodes may come from one machine.
+  # Several nodes may share one old host, so install one at a time.
   throttle: 1
 
 - name: takeover | connect | Create a folder for the SSH key
@@ -22,12 +22,12 @@
     argv: [ssh-keygen, -q, -t, ed25519, -N, "", -C, "{{ __minio_move_comment }}", -f, "{{ __minio_move_folder }}/key"]
     creates: "{{ __minio_move_folder }}/key"
 
-- name: takeover | connect | Read the key
+- name: takeover | connect | Read the public key
   ansible.builtin.slurp:
     src: "{{ __minio_move_folder }}/key.pub"
   register: __minio_move_key
 
-- name: takeover | connect | Read the old machine's host key and user
+- name: takeover | connect | Read the old host's SSH host keys and login user
   ansible.builtin.command:
     argv: [sh, -c, "id -un; cat /etc/ssh/ssh_host_*_key.pub"]
   delegate_to: "{{ minio_move_from.host }}"
@@ -36,7 +36,7 @@
   changed_when: false
   register: __minio_move_machine
 
-- name: takeover | connect | Allow the key to read files there
+- name: takeover | connect | Authorize the key for read-only rsync on the old host
   ansible.builtin.lineinfile:
     path: "~/.ssh/authorized_keys"
     regexp: " {{ __minio_move_comment }}$"
@@ -46,14 +46,14 @@
   delegate_to: "{{ minio_move_from.host }}"
   vars:
     ansible_become: false
-    # What rsync asks for when it reads, and nothing else.
+    # Allow only the command that rsync runs to send files.
     __minio_move_permission: >-
       restrict,command="case \"$SSH_ORIGINAL_COMMAND\" in 'rsync --server --sender '*) exec
       {{ '' if __minio_move_machine.stdout_lines[0] == 'root' else 'sudo -n ' }}$SSH_ORIGINAL_COMMAND;; esac"
-  # They all write to one file.
+  # Several nodes may edit the same authorized_keys file.
   throttle: 1
 
-- name: takeover | connect | Trust the old machine's host key
+- name: takeover | connect | Trust the old host's SSH host keys
   ansible.builtin.copy:
     content: "{{ __minio_move_machine.stdout_lines[1:] | map('regex_replace', '^', 'old ') | join('\n') }}\n"
     dest: "{{ __minio_move_folder }}/known_hosts"

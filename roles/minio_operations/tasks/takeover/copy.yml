@@ -1,6 +1,6 @@
 ---
-# Ten minutes at most, so that a long copy shows how far it is.
-- name: takeover | copy | Copy what is new
+# rsync stops after ten minutes and this file includes itself again, so that a long copy reports its progress.
+- name: takeover | copy | Copy new and changed files
   ansible.builtin.command:
     argv: "{{ __minio_move_rsync[:-2] + ['--stop-after=10'] + __minio_move_rsync[-2:] }}"
   loop: "{{ minio_move_from.drives | dict2items }}"
@@ -9,7 +9,7 @@
     label: "{{ __minio_move_drive.key }}"
   register: __minio_move_copied
   changed_when: true
-  # 24: a file was deleted meanwhile. 30: the time is up.
+  # rsync exit codes: 24 means that a source file vanished, 30 that the time limit was reached.
   failed_when: __minio_move_copied.rc not in [0, 24, 30]
 
 - name: takeover | copy | Check how much was copied
@@ -20,8 +20,8 @@
 
 - name: takeover | copy | Show the progress
   ansible.builtin.debug:
-    msg: "{{ __minio_move_used.stdout_lines[1:] | map('trim') | join('; ') }}{{ '; goes on' if __minio_move_again else '; up to date' }}"
+    msg: "{{ __minio_move_used.stdout_lines[1:] | map('trim') | join('; ') }}{{ '; still copying' if __minio_move_again else '; up to date' }}"
 
-- name: takeover | copy | Continue
+- name: takeover | copy | Continue an unfinished copy
   ansible.builtin.include_tasks: takeover/copy.yml
   when: __minio_move_again

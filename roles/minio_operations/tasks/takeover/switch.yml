@@ -1,5 +1,5 @@
 ---
-- name: takeover | switch | Pause requests
+- name: takeover | switch | Run the pause step of minio_move_tasks
   ansible.builtin.include_tasks: "{{ minio_move_tasks }}"
   vars:
     minio_move_step: pause
@@ -7,8 +7,8 @@
     - minio_move_tasks | length > 0
     - inventory_hostname == ansible_play_hosts[0]
 
-- name: takeover | switch | Wait until open requests have ended
-  # A server whose peers are gone says of objects that exist that they do not.
+- name: takeover | switch | Wait for in-flight requests to finish
+  # A MinIO server whose peers have stopped reports existing objects as missing.
   ansible.builtin.pause:
     seconds: 10
 
@@ -19,31 +19,31 @@
   changed_when: true
   when: minio_move_from.kept_by.kind in __minio_move_stop
   vars:
-    # What keeps it down, by what has kept it running.
+    # The command that stops the server permanently, for each service manager.
     __minio_move_stop:
       docker: [sh, -c, 'docker update --restart=no "$0" && docker stop "$0"']
       podman: [podman, stop]
       systemd: [systemctl, disable, --now]
 
-- name: takeover | switch | Check that no old server runs
+- name: takeover | switch | Look for old servers that are still running
   oracle1.minio.running_servers_info:
   delegate_to: "{{ minio_move_from.host }}"
   register: __minio_move_old
   no_log: true
 
-- name: takeover | switch | Refuse to switch while an old server runs
+- name: takeover | switch | Fail if an old server still uses the drives
   ansible.builtin.assert:
     that: __minio_move_written | length == 0
     quiet: true
     fail_msg: >-
-      A server on {{ minio_move_from.host }} still writes to {{ __minio_move_written | join(', ') }}. Stop it so that it stays down, then run
-      this again.
+      A MinIO server on {{ minio_move_from.host }} still writes to {{ __minio_move_written | join(', ') }}. Stop and disable it, then run
+      move.yml again.
   vars:
     __minio_move_written: >-
       {{ __minio_move_old.servers | map(attribute='drives') | flatten | map(attribute='directory')
       | select('in', minio_move_from.drives.values() | list) | list }}
 
-- name: takeover | switch | Copy the rest
+- name: takeover | switch | Copy the remaining changes
   ansible.builtin.command:
     argv: "{{ __minio_move_rsync }}"
   loop: "{{ minio_move_from.drives | dict2items }}"

@@ -1,48 +1,48 @@
 ---
-# What playbooks/awx.yml makes in AWX. A template is a playbook that people start, with its questions; one without a default must be answered.
+# The job templates that playbooks/awx.yml creates, with their surveys. A survey question without a default is required.
 __minio_awx_templates:
-  - {name: Site, playbook: site, about: Bring everything to what the inventory says. Changes only what differs.}
-  - {name: Preflight, playbook: preflight, about: Judge variables and hosts. Changes nothing.}
+  - {name: Site, playbook: site, about: Apply the whole inventory. Changes only what differs.}
+  - {name: Preflight, playbook: preflight, about: Validate variables and hosts. Changes nothing.}
   - {name: Configure, playbook: configure, about: "Buckets, policies and accounts from the manifest."}
-  - {name: Verify, playbook: verify, about: "Look at every node, then write an object and read it back."}
-  - {name: Status, playbook: status, about: What the cluster heals and replicates.}
-  - {name: Report, playbook: report, about: One page about the cluster.}
-  - {name: Drift, playbook: drift, about: What differs from the inventory. Changes nothing., type: check}
+  - {name: Verify, playbook: verify, about: "Check every node, then write an object and read it back."}
+  - {name: Status, playbook: status, about: Show the status of healing and replication.}
+  - {name: Report, playbook: report, about: Write an HTML report about the cluster.}
+  - {name: Drift, playbook: drift, about: Report configuration drift. Changes nothing., type: check}
   - {name: Backup, playbook: backup, about: "Back up identities and settings, encrypted."}
-  - {name: Diagnose, playbook: diagnose, about: One archive of logs and state without secrets.}
+  - {name: Diagnose, playbook: diagnose, about: Collect logs and state in an archive without secrets.}
   - name: Restart
     playbook: restart
-    about: Restart one node after the other while clients keep working.
+    about: Rolling restart without downtime.
     survey:
       - {variable: minio_server_reboot, question: "Reboot the hosts?", choices: &switch ["false", "true"], default: "false"}
-  - {name: Stop, playbook: stop, about: "Stop the cluster or, by a limit, some nodes. They stay stopped until Start.", limit: true, dry_run: true}
-  - {name: Start, playbook: start, about: "Start what Stop has stopped.", limit: true}
+  - {name: Stop, playbook: stop, about: "Stop the cluster, or the nodes in the limit. They stay stopped until Start runs.", limit: true, dry_run: true}
+  - {name: Start, playbook: start, about: "Start the nodes that the Stop job stopped.", limit: true}
   - name: Upgrade
     playbook: upgrade
     dry_run: true
-    about: "Change the release, one node after the other, and go back when one fails."
+    about: Rolling upgrade with automatic rollback on failure.
     survey:
       - variable: minio_release
         question: Which release?
         choices: "{{ __minio_release_entries | oracle1.minio.upgrades(minio_release) }}"
         default: "{{ minio_release }}"
-      - {variable: minio_upgrade_allow_downgrade, question: "May it be an older one?", choices: *switch, default: "false"}
+      - {variable: minio_upgrade_allow_downgrade, question: "Allow a downgrade?", choices: *switch, default: "false"}
   - name: Heal
     playbook: heal
-    about: Compare the copies of every object and repair them.
+    about: Check every object and repair missing or damaged parts.
     survey:
       - {variable: minio_heal_scan, question: "Read all data and verify every checksum (deep)?", choices: [normal, deep], default: normal}
       - {variable: minio_heal_buckets, question: "Which buckets? Empty for all.", default: ""}
   - name: Rotate the CA
     playbook: rotate_ca
-    about: A new certificate authority while clients keep working.
+    about: Rotate the private CA without downtime.
     survey:
-      - {variable: minio_tls_rotation_until, question: "Drop the old one? All clients must trust the new one.", choices: [trusted, dropped],
+      - {variable: minio_tls_rotation_until, question: "Drop the old CA? All clients must trust the new CA first.", choices: [trusted, dropped],
          default: trusted}
-  - {name: Rotate credentials, playbook: rotate_credentials, about: New credentials while clients keep working.}
+  - {name: Rotate credentials, playbook: rotate_credentials, about: Rotate credentials while the cluster stays online.}
   - name: Replace a drive
     playbook: replace_drive
-    about: From a dead drive to a healed one.
+    about: Replace a failed drive and wait until it is healed.
     survey:
       - {variable: minio_topology_host, question: "Which node?", choices: "{{ groups['minio_server'] }}"}
       - {variable: minio_topology_drive, question: "Which drive, by its mount point?"}
@@ -59,21 +59,21 @@ __minio_awx_templates:
       - {variable: minio_topology_writes_stopped, question: "Have all clients stopped writing?", choices: *switch}
   - name: Rebalance
     playbook: rebalance
-    about: Even out the use of the pools.
+    about: Rebalance objects across the pools.
     survey:
       - {variable: minio_topology_writes_stopped, question: "Have all clients stopped writing?", choices: *switch}
 
-# Those that change servers wait for each other.
+# Job templates that change the cluster. They share an instance group that runs one job at a time.
 __minio_awx_alone:
   [Site, Configure, Restart, Stop, Start, Upgrade, Rotate the CA, Rotate credentials, Replace a drive, Replace a node, Decommission a pool, Rebalance]
 
-# What runs by itself, by the clock of UTC.
+# Scheduled jobs. Times are in UTC.
 __minio_awx_schedules:
   - {name: Drift every night, template: Drift, rrule: "DTSTART:20260101T030000Z RRULE:FREQ=DAILY;INTERVAL=1"}
   - {name: Verify every morning, template: Verify, rrule: "DTSTART:20260101T050000Z RRULE:FREQ=DAILY;INTERVAL=1"}
 
-# The workflow "Upgrade with approval". Its first step is a dry run: it refuses a release before anybody is asked. Diagnose fails in a workflow,
-# so that the workflow does, too.
+# The workflow "Upgrade with approval". Its first step is a dry run, which rejects an unsafe release before approval is requested.
+# Diagnose always fails in a workflow, so that the workflow is marked as failed.
 __minio_awx_steps:
   - {name: preflight, template: Upgrade, type: check, success: [backup], failure: [diagnose]}
   - {name: backup, template: Backup, success: [approve], failure: [diagnose]}
@@ -82,12 +82,12 @@ __minio_awx_steps:
   - {name: verify, template: Verify, failure: [diagnose]}
   - {name: diagnose, template: Diagnose}
 
-# What everything is called in AWX.
+# Names of this cluster's objects in AWX.
 __minio_awx_name: "{{ minio_cluster_name }} MinIO"
 __minio_awx_credentials: "{{ minio_awx_secrets | map('regex_replace', '^', __minio_awx_name ~ ' ') + [__minio_awx_name ~ ' SSH'] }}"
 __minio_awx_told: "{{ [__minio_awx_name] if minio_awx_notification else [] }}"
 
-# The inventory of this run, as AWX finds it from the repository's root. Of several -i, the nodes' file or their files' folder.
+# This run's inventory, relative to the repository root. With several -i options: the file that lists the nodes, or the folder of those files.
 __minio_awx_files: "{{ groups['minio_server'] | map('extract', hostvars, 'inventory_file') | unique }}"
 __minio_awx_source: >-
   {{ ansible_inventory_sources[0] if ansible_inventory_sources | length == 1
@@ -103,7 +103,7 @@ __minio_awx_given:
   plugins: "{{ lookup('ansible.builtin.config', 'INVENTORY_ENABLED') }}"
   hosts: "{{ dict(groups['minio_server'] | zip(groups['minio_server'] | map('extract', hostvars) | map(attribute='ansible_host', default=''))) }}"
 
-# Objects that others refer to, and that AWX does not have yet.
+# Objects that other objects refer to and that do not exist in AWX yet.
 __minio_awx_missing: >-
   {{ ([] if __minio_awx_found.projects else ['the project'])
   + ([] if __minio_awx_found.inventories else ['the inventory'])

@@ -3,15 +3,15 @@ __minio_topology_name: "{{ minio_topology_host }}:{{ minio_topology_drive }}"
 # The mount points of the node.
 __minio_topology_paths: >-
   {{ (hostvars[minio_topology_host] | default({})).minio_server_drives | default([]) | map(attribute='path') | map('regex_replace', '/$', '') | list }}
-# Its drives by host:path, and what their sets can lose without them.
+# The node's drives as host:path, and the fault tolerance of their erasure sets without them.
 __minio_topology_node_drives: "{{ __minio_topology_paths | map('regex_replace', '^', minio_topology_host ~ ':') | list }}"
 __minio_topology_margins: "{{ __minio_topology | oracle1.minio.set_margins(__minio_topology_cluster.info, __minio_topology_node_drives) }}"
 
-# What every node of the play has seen of its drives, and what follows for the one to replace.
+# The drive facts of every node in the play, and the resulting plan for the drive to replace.
 __minio_topology_facts: >-
   {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__minio_topology_seen', 'facts']))) }}
 __minio_topology_judged: >-
   {{ __minio_topology_facts[minio_topology_host].drives | selectattr('path', 'equalto', minio_topology_drive) | first
   | oracle1.minio.drive_replacement(minio_topology_host, __minio_topology, __minio_topology_cluster.info, minio_topology_healthy | bool) }}
-# A file system is looked at here, read-only, before it may become a drive.
+# Temporary mount point, where an existing file system is inspected read-only before it is used as a drive.
 __minio_topology_look: /run/oracle1-minio-look

@@ -1,11 +1,11 @@
 ---
-# Most seconds to watch a heal, a resync, a decommission or a rebalance. They go on in the servers; run the playbook again to watch on.
+# Maximum seconds to wait for a heal, resync, decommission or rebalance. MinIO continues after a timeout; run the playbook again to keep waiting.
 __minio_operations_timeout: 604800
 
-# A survey gives a list as one text, with commas, blanks or line breaks between the names.
+# An AWX survey passes a list as one string, with commas, spaces or line breaks between the names.
 __minio_heal_buckets: "{{ [minio_heal_buckets] | flatten | join(' ') | regex_findall('[^\\s,]+') }}"
 
-# The nodes that were reached, unless they run the patched server.
+# The reachable nodes. They count as unpatched unless one of them runs the patched build.
 __minio_heal_reached: >-
   {{ ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, '__minio_report_redundancy'))
   | selectattr('1.redundancy', 'defined') | list }}

@@ -1,16 +1,16 @@
 ---
-# How the list of pools changes, and whether one can be emptied.
+# The difference between the inventory's pools and the cluster's, and whether the other pools have space for a decommission.
 __minio_topology_change: "{{ __minio_topology | oracle1.minio.pool_change(__minio_topology_cluster.info, __minio_topology_kind) }}"
 __minio_topology_room: >-
   {{ __minio_topology_cluster.info | oracle1.minio.pool_room(minio_topology_pool | int, minio_topology_fill_limit | float) }}
 
-# The nodes of the pools that objects leave, and what lies on their drives. All pools are asked, because settings are compared between them.
+# The nodes of the source pools, and the content of the drives. All pools are listed, because their copies of the settings are compared.
 __minio_topology_motion: decommission
 __minio_topology_leaving: "{{ minio_server_pools[minio_topology_pool | int - 1].hosts }}"
 __minio_topology_pool_drives: "{{ (minio_server_pools | selectattr('hosts', 'contains', inventory_hostname) | first).drives }}"
 __minio_topology_contents: >-
   {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__minio_topology_content', 'content']))) }}
-# A fix counts only if every node runs the inventory's release.
+# Integrity faults that are fixed in the inventory's release. They count only if every node runs that release.
 __minio_topology_fixed: >-
   {{ __minio_release_builds.entries | selectattr('component', 'eq', 'server') | selectattr('release', 'eq', __minio_release)
   | map(attribute='fixed_faults', default=[]) | flatten

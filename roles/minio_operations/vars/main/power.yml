@@ -1,7 +1,7 @@
 ---
-# Preflight refuses to work on a node where this file is and no server runs.
+# Marks a node that stop.yml stopped. Preflight rejects a node that has this file and no running server.
 __minio_power_mark: "{{ __minio_server_install_dir }}/stopped"
-# All nodes, or all that are left.
+# Whether the whole cluster stops: all nodes are selected, or minio_server_allow_outage is set.
 __minio_power_whole: >-
   {{ __minio_nodes | difference(ansible_play_hosts_all) | length == 0 or minio_server_allow_outage | default(false) | bool }}
 __minio_power_drained: "{{ hostvars[inventory_hostname].minio_lb_drained | default([]) }}"

@@ -1,13 +1,13 @@
-// Layouts as the server itself computes them: the fixture of test_topology_server.py.
+// Prints the erasure set layouts that MinIO's own code computes: the fixture of test_topology_server.py.
 //
-// Run inside a copy of the server's source, because it uses the server's own packages:
+// Run it inside a copy of MinIO's source, because it imports MinIO's internal packages:
 //
 //	go mod download -json github.com/minio/minio@v0.0.0-20260212201848-7aac2a2c5b7c   # shows "Dir"
 //	cp -r "$Dir" src && chmod -R u+w src && mkdir src/layouts && cp main.go src/layouts/
 //	cd src && CGO_ENABLED=0 go run -trimpath ./layouts > server_layouts.json
 //
 // One row per layout: style, hosts, drives per host, MINIO_ERASURE_SET_DRIVE_COUNT (0 = unset), sets, set size,
-// default parity (sets = 0: the server refuses the layout), and the endpoints of the first set for small layouts.
+// default parity (sets = 0: MinIO rejects the layout), and the endpoints of the first set for small layouts.
 //
 // Copyright: (c) 2026, the oracle1.minio maintainers
 // GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
@@ -34,7 +34,7 @@ type row struct {
 	FirstSet []string `json:"first_set,omitempty"`
 }
 
-// ellipsisArg is the argument of the command line: hosts and drives numbered from 1.
+// ellipsisArg returns the volume argument for the command line, with hosts and drives numbered from 1.
 func ellipsisArg(hosts, drives int) string {
 	host, drive := "minio1", "drive1"
 	if hosts > 1 {
@@ -49,7 +49,7 @@ func ellipsisArg(hosts, drives int) string {
 	return fmt.Sprintf("https://%s:9000/mnt/%s", host, drive)
 }
 
-// fileArgs are the endpoints in the order in which the server reads them out of its configuration file.
+// fileArgs returns the endpoints in the order in which MinIO reads them from its configuration file.
 func fileArgs(hosts, drives int) (eps []string) {
 	for d := 1; d <= drives; d++ {
 		for h := 1; h <= hosts; h++ {
