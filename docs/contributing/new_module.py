@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Write the files of a module for another kind of object in MinIO: `make module NAME=quota`."""
+"""Generate the skeleton of a module for a new kind of MinIO object: `make module NAME=quota`."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 HEADER = "".join(Path(__file__).read_text().splitlines(keepends=True)[:3])
 
-RESOURCE = '''"""{kind}: say here what it is in MinIO."""
+RESOURCE = '''"""{kind}: describe this kind of MinIO object here."""
 
 from __future__ import annotations
 
@@ -24,19 +24,19 @@ from .._engine.source import Source
 
 
 class {name}(Resource):
-    """policy.py has an example of each method. The base class explains them."""
+    """See the base class for the methods, and policy.py for an example."""
 
     kind = "{kind}"
-    # The options of the module, beside the name and the state.
+    # The module options other than name and state.
     fields = (Field("comment", {{"type": "str"}}),)
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
-        raise NotImplementedError("ask the server for the object; None if it does not exist")
+        raise NotImplementedError("read the object; return None if it does not exist")
 
     def write(
         self, client: Client, wanted: Wanted, observed: Observed | None, plan: Plan, secret: object
     ) -> None:
-        raise NotImplementedError("create or change the object as plan.after says")
+        raise NotImplementedError("create or update the object to match plan.after")
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
         raise NotImplementedError("remove the object")
@@ -56,7 +56,7 @@ module: {kind}
 short_description: Manage a {kind}
 version_added: {version}
 description:
-  - Creates, changes and removes one {kind}.
+  - Creates, updates and removes one {kind}.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
@@ -65,12 +65,12 @@ options:
     type: str
     required: true
   state:
-    description: Whether the {kind} exists.
+    description: Whether the {kind} should exist.
     type: str
     choices: [present, absent]
     default: present
   comment:
-    description: Say what this option does.
+    description: Describe this option here.
     type: str
 extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resource]
 """
@@ -84,20 +84,20 @@ EXAMPLES = r"""
 
 RETURN = r"""
 {kind}:
-  description: The {kind} as it is after the run. Empty when it does not exist.
+  description: The state of the {kind} after the run. Empty if it does not exist.
   returned: success
   type: dict
   sample: {{name: example, comment: The first one}}
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 
@@ -116,12 +116,12 @@ if __name__ == "__main__":
 NEXT = """
 1. Fill in the options and the methods in plugins/module_utils/_resources/{kind}.py.
 2. Describe the options in plugins/modules/{kind}.py.
-3. Add a test to tests/integration/test_others.py. It creates a {kind} on a real server.
+3. Add a test to tests/integration/test_others.py. It should create a {kind} on a real server.
 4. Add a line to docs/coverage.yml, then run: make reference test-fast"""
 
 
 def insert(path: Path, line: str, pattern: str) -> None:
-    """Put the line among those that match, before the first that comes after it in the alphabet."""
+    """Insert the line in alphabetical order among the lines that match the pattern."""
     lines = path.read_text().splitlines()
     places = [number for number, text in enumerate(lines) if re.match(pattern, text)]
     place = next((number for number in places if lines[number] > line), places[-1] + 1)
@@ -133,8 +133,10 @@ def main() -> None:
     resource = ROOT / f"plugins/module_utils/_resources/{kind}.py"
     module = ROOT / f"plugins/modules/{kind}.py"
     if not re.fullmatch(r"[a-z]+(_[a-z]+)*", kind) or resource.exists() or module.exists():
-        sys.exit(f"NAME is {kind!r}. Use a new name of small letters: make module NAME=quota")
-    # galaxy.yml has the last release, and a new module comes with the next.
+        sys.exit(
+            f"NAME is {kind!r}. Use a lowercase name that is not taken yet: make module NAME=quota"
+        )
+    # galaxy.yml has the last released version. A new module ships in the next minor version.
     ((major, minor),) = re.findall(r"(?m)^version: (\d+)\.(\d+)", (ROOT / "galaxy.yml").read_text())
     names = {
         "kind": kind,

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A manifest that is split into parts: merged, and judged before anything is touched."""
+"""Filters that merge and validate the parts of a manifest on the controller."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ merged = manifest.merge
 
 
 def plain(value: Any) -> Any:
-    """The same mappings and lists without Ansible's lazy ones.
+    """Convert Ansible's lazy containers to plain dictionaries and lists.
 
-    Whoever copies a lazy one copies everything that it could refer to.
+    Copying a lazy container would also copy every variable that it could refer to.
     """
     if isinstance(value, Mapping):
         return {text(key): plain(item) for key, item in value.items()}
@@ -31,7 +31,7 @@ def plain(value: Any) -> Any:
 
 
 def read(parts: Mapping[str, Any]) -> dict[str, Any]:
-    """The parts as data. One that is a text is the content of a file, by its path."""
+    """Parse the manifest parts. A string part is file content, and its key is the file's path."""
     return {
         name: parse(part, name) if isinstance(part, str) else part
         for name, part in plain(parts).items()
@@ -39,10 +39,7 @@ def read(parts: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def problems(parts: Mapping[str, Any]) -> list[str]:
-    """Everything that is wrong with a manifest of these parts.
-
-    A part that is a text is the content of a file, by its path.
-    """
+    """Return all validation errors of these manifest parts. See read() for the input format."""
     try:
         return manifest.problems_of(read(parts))
     except AnsibleError as error:
@@ -50,10 +47,9 @@ def problems(parts: Mapping[str, Any]) -> list[str]:
 
 
 def accounts(parts: Mapping[str, Any]) -> dict[str, str]:
-    """Accounts of the manifest, with the secret key that the manifest itself gives.
+    """Map each account in the manifest to its explicit secret key, or to "" if it has none.
 
-    They are named as the lookup oracle1.minio.secret names them. A part that is a text is the
-    content of a file, by its path.
+    Accounts are named as in the lookup oracle1.minio.secret. See read() for the input format.
     """
     whole = merged(read(parts))
     found = {f"user:{entry.get('name')}": entry for entry in whole.get("users") or []}

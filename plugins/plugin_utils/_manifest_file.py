@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A manifest from a file: plain data.
+"""Load a manifest file as plain YAML data, without templating.
 
-It is read five times as fast as Ansible reads a file of variables.
+This is five times as fast as loading it as an Ansible variables file.
 """
 
 from __future__ import annotations
@@ -23,39 +23,41 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest i
     TOO_MANY,
 )
 
-# Limits of a file. Size and values count with its aliases expanded; a key is a value, too.
+# Limits for one file. Size and values are counted with aliases expanded, and keys count as values.
 MAX_BYTES = 20 * 2**20
 MAX_VALUES = 2_000_000
 MAX_ALIASED = 1_000_000
 MAX_DEPTH = 100
-TOO_LARGE = f"a manifest file has at most {MAX_BYTES // 2**20} MiB: split it, and apply each part"
+TOO_LARGE = (
+    f"a manifest file may have at most {MAX_BYTES // 2**20} MiB: split it, and apply each part"
+)
 
 
 class Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[misc]
-    """Refuses a key that stands twice in one place, and takes every key for text.
+    """YAML loader that rejects duplicate keys and reads all keys as strings.
 
-    Of two lists of buckets the first would be lost.
+    With two `buckets` keys, the default loader would silently drop the first list.
     """
 
     def __init__(self, stream: str) -> None:
         super().__init__(stream)
-        self._judged: set[int] = set()
+        self._checked: set[int] = set()
 
     def flatten_mapping(self, node: yaml.MappingNode) -> None:
-        """Bring in what merge keys name. A node comes here several times, and is then longer."""
-        if id(node) not in self._judged:
-            self._judged.add(id(node))
+        """Resolve merge keys. Check for duplicates only on the first visit, before the merge."""
+        if id(node) not in self._checked:
+            self._checked.add(id(node))
             keys = [key for key, _value in node.value if isinstance(key, yaml.ScalarNode)]
             written = [key.value for key in keys if key.tag != _MERGE]
             if len(set(written)) < len(written):
                 twice = Counter(written).most_common(1)[0][0]
-                raise _error(f"the key {twice} stands here twice", node)
+                raise _error(f"duplicate key {twice}", node)
         super().flatten_mapping(node)
 
     def construct_mapping(self, node: yaml.MappingNode, deep: bool = False) -> dict[str, Any]:
         self.flatten_mapping(node)
         if not all(isinstance(key, yaml.ScalarNode) for key, _value in node.value):
-            raise _error("a key is text, and no list or dictionary", node)
+            raise _error("a key must be a string, not a list or dictionary", node)
         return {key.value: self.construct_object(value, deep=deep) for key, value in node.value}
 
 
@@ -66,9 +68,9 @@ def _error(problem: str, node: yaml.Node) -> yaml.MarkedYAMLError:
     return yaml.constructor.ConstructorError(None, None, problem, node.start_mark)
 
 
-# A time stays as it is written: what it is for decides what is read from it.
+# Keep timestamps as strings, so that each option can parse them itself.
 Loader.add_constructor("tag:yaml.org,2002:timestamp", Loader.construct_yaml_str)
-# Nobody needs these in a manifest, and JSON has none of them.
+# Reject YAML types that have no JSON equivalent. No manifest needs them.
 for _tag in ("binary", "omap", "pairs", "set"):
     Loader.add_constructor(f"tag:yaml.org,2002:{_tag}", Loader.construct_undefined)
 
@@ -81,9 +83,10 @@ def _line(text: str, position: int) -> int:
 
 
 def _excess(text: str) -> str | None:
-    """The first limit that the YAML exceeds. It is streamed: no alias is expanded, nothing kept."""
+    """Return an error for the first limit that the YAML exceeds, without expanding aliases."""
     values = size = aliased = objects = 0
-    # The values and size that each anchor stands for; for each open collection, those before it.
+    # anchors: the value count and size of each anchor.
+    # opened: the anchor of each open collection, and the totals at its start.
     anchors: dict[str, tuple[int, int]] = {}
     opened: list[tuple[str | None, int, int]] = []
     scalar = yaml.ScalarEvent
@@ -94,38 +97,39 @@ def _excess(text: str) -> str | None:
             if event.anchor:
                 anchors[event.anchor] = 1, len(event.value)
         elif isinstance(event, yaml.CollectionStartEvent):
-            # An object is an entry of a list in the top dictionary.
+            # Manifest objects are the entries of the top-level lists.
             objects += len(opened) == 2
             opened.append((event.anchor, values, size))
             values += 1
             if objects > MAX_OBJECTS:
                 return TOO_MANY
             if len(opened) > MAX_DEPTH:
-                return f"it is nested more than {MAX_DEPTH} levels deep: check its brackets"
+                return f"the file is nested more than {MAX_DEPTH} levels deep: check its brackets"
         elif isinstance(event, yaml.CollectionEndEvent):
             anchor, values_before, size_before = opened.pop()
             if anchor:
                 anchors[anchor] = values - values_before, size - size_before
         elif isinstance(event, yaml.AliasEvent):
-            # Loading reports an alias that is undefined or inside of its own anchor.
+            # Undefined and recursive aliases are reported later, when the file is loaded.
             count, length = anchors.get(event.anchor or "", (1, 0))
             values, aliased, size = values + count, aliased + count, size + length
             if aliased > MAX_ALIASED or size > MAX_BYTES:
                 return (
-                    f"its aliases stand for more than {MAX_ALIASED:,} values or "
-                    f"{MAX_BYTES // 2**20} MiB: use fewer aliases inside of anchors"
+                    f"YAML aliases expand to more than {MAX_ALIASED:,} values or "
+                    f"{MAX_BYTES // 2**20} MiB: use fewer aliases inside anchors"
                 )
         if values > MAX_VALUES:
             return (
-                f"a manifest file has at most {MAX_VALUES:,} values: split it, and apply each part"
+                f"a manifest file may have at most {MAX_VALUES:,} values: split it, and apply "
+                "each part"
             )
     return None
 
 
 def parse(text: str, path: str) -> Any:
-    """What the text of this file holds.
+    """Parse the content of a manifest file.
 
-    Raises AnsibleError, which repeats no value: it may be a secret.
+    Raises AnsibleError. Parse errors do not quote values, because they may be secrets.
     """
     if len(text) > MAX_BYTES:
         raise AnsibleError(f"{path}: {TOO_LARGE}")
@@ -136,32 +140,37 @@ def parse(text: str, path: str) -> Any:
     strange = _INDENTED.search(text)
     if strange:
         raise AnsibleError(
-            f"{path}, line {_line(text, strange.start())}: it is indented with no-break spaces, as "
-            "web pages and word processors have them: replace them by spaces"
+            f"{path}, line {_line(text, strange.start())}: the line is indented with no-break "
+            "spaces, perhaps copied from a web page or word processor: replace them with normal "
+            "spaces"
         )
     try:
         excess = _excess(text)
         if excess:
             raise AnsibleError(f"{path}: {excess}")
         found = yaml.load(text, Loader=Loader) or {}
-        # What refers to itself cannot be written as JSON.
+        # json.dumps also detects recursive aliases.
         written = json.dumps(found, default=str) if "{{" in text or "&" in text else ""
     except yaml.MarkedYAMLError as error:
         number = error.problem_mark.line + 1 if error.problem_mark else 1
         what = error.problem.removeprefix("but ")
         there = "".join(text.splitlines()[number - 2 : number])
         if re.search("\t|\u00a0", there):
-            what += " (there is a tab or a no-break space: YAML wants ordinary spaces)"
+            what += " (found a tab or a no-break space: YAML requires normal spaces)"
         raise AnsibleError(f"{path}, line {number}: {what}") from None
     except yaml.reader.ReaderError as error:
         place = f"{path}, line {_line(text, error.position)}"
-        raise AnsibleError(f"{place}: a control character, which YAML does not allow") from None
+        raise AnsibleError(
+            f"{place}: found a control character, which YAML does not allow"
+        ) from None
     except (RecursionError, ValueError):
-        raise AnsibleError(f"{path}: it refers to itself, or has a number without an end") from None
+        raise AnsibleError(
+            f"{path}: the file has a recursive alias, or a number that cannot be parsed"
+        ) from None
     template = re.search(r"\{\{.{0,60}", written)
     if template:
         raise AnsibleError(
-            f"{path} is plain data, and this would not be replaced: {template[0]}. Write the "
-            "object in a variable, or {\\{ for the literal text {{"
+            f"{path} is not templated, but contains {template[0]}. Define the object in a "
+            f"variable instead, or write {{\\{{ for a literal {{{{"
         )
     return found

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Transport for the S3 API, the admin API, version 3, and the KMS API of a MinIO server.
+"""Client for MinIO's S3 API, admin API (version 3) and KMS API.
 
-Pooling and TLS come from urllib3. Thread-safe.
+urllib3 provides connection pooling and TLS. Thread-safe.
 """
 
 from __future__ import annotations
@@ -46,20 +46,20 @@ else:
 ADMIN = "/minio/admin/v3/"
 KMS = "/minio/kms/v1/"
 READING = ("GET", "HEAD")
-# How a web page begins.
+# Prefixes that identify an HTML response body.
 PAGES = (b"<!doctype html", b"<html")
-# Go's zero time: not set.
+# Go's zero time, which means "not set".
 NEVER = "0001-01-01T00:00:00Z"
 
 
 def as_json(value: Any) -> bytes:
-    """The value as it is sent: the server's limits on sizes count these bytes."""
+    """Serialize a value as compact JSON. The server's size limits apply to these bytes."""
     return json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode()
 
 
 @dataclass(frozen=True)
 class Connection:
-    """Where the server is and who speaks to it; the option names of the connection fragment."""
+    """Endpoints, credentials and TLS settings, named as in the connection doc fragment."""
 
     endpoint: Sequence[str]
     access_key: str
@@ -74,7 +74,7 @@ class Connection:
 
 @dataclass(frozen=True)
 class Endpoint:
-    """One address of the server: as written, its connections, and the Host that is signed."""
+    """One server URL as configured, with its connection pool and the Host header to sign."""
 
     written: str
     pool: Any = field(repr=False)
@@ -83,7 +83,7 @@ class Endpoint:
 
 @dataclass(frozen=True)
 class Answer:
-    """A successful answer, with the whole body; who gave it, and what was attempted."""
+    """A successful HTTP response, with the endpoint and operation for use in error messages."""
 
     status: int
     headers: Mapping[str, str]
@@ -92,7 +92,7 @@ class Answer:
     attempt: str = ""
 
     def json(self) -> Any:
-        """The body's content. Raises NotMinIO."""
+        """Parse the body as JSON. Raises NotMinIO if it is not valid JSON."""
         try:
             return json.loads(self.body or b"null")
         except ValueError:
@@ -100,49 +100,49 @@ class Answer:
 
     @property
     def is_page(self) -> bool:
-        """Whether this is a web page, which no API of MinIO answers with."""
+        """Whether the response is an HTML page. MinIO's APIs never return HTML."""
         begins = self.body[:100].lstrip().lower()
         return "html" in self.headers.get("Content-Type", "") or begins.startswith(PAGES)
 
     def foreign(self) -> NotMinIO:
-        """The error for an answer that is none of MinIO's."""
+        """Build the error for a response that did not come from a MinIO API."""
         leads = self.headers.get("Location", "").partition("?")[0]
         came = f"a redirect to {leads}" if leads else f"{beginning(self.body)!r}"
         return NotMinIO(
-            f"{self.endpoint} answered with status {self.status}, but not as MinIO does; this "
-            f"came instead: {came}. Check that the endpoint is the S3 API of MinIO (port 9000 by "
-            "default) and not its console, and that no proxy wants a sign-in first",
+            f"{self.endpoint} returned HTTP {self.status}, but not a MinIO API response: got "
+            f"{came}. Check that the endpoint is MinIO's S3 API (port 9000 by default), not its "
+            "console, and that no proxy requires a login",
             attempt=self.attempt,
         )
 
 
 class Client:
-    """Speaks to one endpoint, and to the next one when it does not answer.
+    """Sends requests to one endpoint and fails over to the next if it does not respond.
 
-    Raises NotPossible for options that cannot serve.
+    Raises NotPossible for invalid connection options.
     """
 
     def __init__(
         self, connection: Connection, check_mode: bool = False, connections: int = 8
     ) -> None:
         if not connection.endpoint:
-            raise NotPossible("name at least one", subject="endpoint")
+            raise NotPossible("the list is empty: set at least one URL", subject="endpoint")
         if connection.timeout <= 0:
-            raise NotPossible("it must be more than 0 seconds", subject="timeout")
+            raise NotPossible("must be greater than 0 seconds", subject="timeout")
         self.connection = connection
         self._check_mode = check_mode
         self._endpoints = [
             _endpoint(written, connection, connections) for written in connection.endpoint
         ]
         self._at = 0
-        # Part of every signature. A server of another region says which.
+        # Signing region. If the server uses another region, its error response names it.
         self.region = "us-east-1"
         self._lock = threading.Lock()
         self._sent = {"reads": 0, "writes": 0}
 
     @property
     def requests(self) -> dict[str, int]:
-        """How many reading and writing requests were really sent, repetitions included."""
+        """Number of read and write requests sent so far, including retries."""
         return dict(self._sent)
 
     @property
@@ -162,7 +162,7 @@ class Client:
         headers: Mapping[str, str] | None = None,
         attempt: str = "",
     ) -> Answer:
-        """Send an S3 request. attempt follows "cannot" in an error.
+        """Send an S3 request. On failure the error message reads "cannot <attempt>".
 
         Raises Rejected, Unreachable, NotMinIO, WriteInCheckMode.
         """
@@ -188,12 +188,12 @@ class Client:
         looks: bool = False,
         attempt: str = "",
     ) -> Answer:
-        """Send an admin request whose body is sent as JSON, or as it is when it is bytes.
+        """Send an admin API request. A bytes body is sent unchanged, any other body as JSON.
 
-        encrypted: the server wants the body under the caller's secret key; decrypted: it answers
-        so;
-        repeatable: false when a second arrival of the same request would be an error;
-        looks: true for a POST that changes nothing, such as the question for a status.
+        encrypted: encrypt the request body with the caller's secret key.
+        decrypted: decrypt the response body with the caller's secret key.
+        repeatable: false if the request is not idempotent, so a retry could fail.
+        looks: true for a read-only POST, such as a status query.
         """
         data = body if isinstance(body, bytes) else b"" if body is None else as_json(body)
         reading = looks or method in READING
@@ -214,13 +214,13 @@ class Client:
     def kms(
         self, command: str, query: Mapping[str, str] | None = None, attempt: str = ""
     ) -> Answer:
-        """Ask the API of the key management service."""
+        """Send a GET request to the KMS API."""
         return self._send("GET", KMS + command, query, b"", {}, attempt, reading=True)
 
     def like(self, **changes: Any) -> Client:
-        """A client that differs in these options of the connection.
+        """Return a copy of this client with some connection options changed.
 
-        What it sends is counted here, unless the endpoint is another.
+        The copy shares this client's request counters, unless the endpoint is changed.
         """
         other = Client(replace(self.connection, **changes), self._check_mode)
         other.region = self.region
@@ -229,7 +229,7 @@ class Client:
         return other
 
     def probe(self) -> None:
-        """Ask every endpoint once, anonymously, whether it answers, until one does.
+        """Send an anonymous health check to each endpoint in turn until one responds.
 
         Raises Unreachable or Untrusted.
         """
@@ -281,7 +281,8 @@ class Client:
                 answer = Answer(
                     response.status, response.headers, response.data, endpoint.written, attempt
                 )
-                # A page that comes with an error is quoted in it: so a proxy says what is wrong.
+                # An HTML error page is quoted in the error below, because it may show a proxy's
+                # reason.
                 if answer.status < 400 and answer.is_page:
                     raise answer.foreign()
                 if answer.status < 300:
@@ -289,12 +290,13 @@ class Client:
                 problem = rejected(response.status, response.data, attempt)
                 wanted = expected_region(response.status, response.headers, response.data)
                 if wanted not in ("", region):
-                    # Another thread may have learned it meanwhile.
+                    # Retry with the server's region. Another thread may already have set it.
                     self.region = wanted
                     return self._send(
                         method, path, query, body, headers, attempt, repeatable, reading
                     )
-                # 429: as many requests as the node takes at once. Neither has it begun anything.
+                # 429 means that the node is at its request limit. After 429 or 503 the request was
+                # not processed, so a retry is always safe.
                 again = response.status in (429, 503) or (
                     repeatable and response.status in (502, 504)
                 )
@@ -308,7 +310,7 @@ class Client:
         raise problem
 
     def _leave(self, endpoint: Endpoint) -> None:
-        """Let the next request go to the next endpoint, unless another thread has seen to it."""
+        """Fail over to the next endpoint, unless another thread has already done so."""
         with self._lock:
             if self._endpoints[self._at] is endpoint:
                 self._at = (self._at + 1) % len(self._endpoints)
@@ -350,7 +352,7 @@ def _open(
 
 
 def _check_document(answer: Answer) -> None:
-    """Raise NotMinIO for an answer of S3 that is neither XML nor JSON."""
+    """Raise NotMinIO if an S3 response is neither XML nor JSON."""
     if answer.body.startswith((b"{", b"[")):
         answer.json()
     elif answer.body:
@@ -361,7 +363,7 @@ def _check_document(answer: Answer) -> None:
 
 
 def beginning(body: bytes) -> str:
-    """The first words of a body: the title of a page, or else its text."""
+    """Return a short excerpt of a response body: the HTML title, or else the first words."""
     title = re.search(rb"<title[^>]*>(.*?)</title>", body, re.DOTALL | re.IGNORECASE)
     words = " ".join((title[1] if title else body[:200]).decode("utf-8", "replace").split())
     return "".join(character for character in words if character.isprintable())[:100]
@@ -371,35 +373,36 @@ def _no_answer(endpoint: Endpoint, error: Exception, attempt: str) -> Unreachabl
     where = f"{endpoint.written}: {type(error).__name__}: {error}"
     if isinstance(error, urllib3.exceptions.SSLError):
         return Untrusted(
-            "the certificate was not accepted (set ca_path to the authority that signed it): "
-            f"{where}",
+            "TLS certificate verification failed (set ca_path to the CA that signed the "
+            f"certificate): {where}",
             attempt=attempt,
         )
     return Unreachable(f"no answer from {where}", attempt=attempt)
 
 
 def _parts(written: str) -> SplitResult | None:
-    """The parts of an endpoint's address; None when it cannot be one."""
+    """Split an endpoint URL. Return None if it is not a valid endpoint."""
     try:
         parts = urlsplit(written)
         leads_to_server = parts.scheme in ("http", "https") and parts.hostname and parts.port != 0
-    except ValueError:  # a port that is no number, or a bracket that stays open
+    except ValueError:  # non-numeric port, or unclosed IPv6 bracket
         return None
     return parts if leads_to_server and not parts.path.strip("/") and not parts.query else None
 
 
 def _endpoint(written: str, connection: Connection, connections: int) -> Endpoint:
     if "@" in written:
-        # It is not repeated: what stands before the sign is a secret.
+        # Do not quote the URL in the error: the part before the @ is a secret.
         raise NotPossible(
-            "it has a user or a password before an @: write them as access_key and secret_key",
+            "the URL must not contain a user or password before an @: use access_key and "
+            "secret_key instead",
             subject="endpoint",
         )
     parts = _parts(written)
     if parts is None:
         raise NotPossible(
-            "endpoint must be http://host:port or https://host:port without a path: the "
-            "signature covers the path",
+            "endpoint must be http://host:port or https://host:port without a path, because the "
+            "path is part of the request signature",
             subject=f"endpoint {written}",
         )
     name, default_port = parts.hostname or "", {"http": 80, "https": 443}[parts.scheme]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Options that every module has. Documented in the fragment oracle1.minio.connection."""
+"""Connection options shared by all modules. See the doc fragment oracle1.minio.connection."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ CONNECTION: dict[str, dict[str, Any]] = {
 
 
 def arguments(module: AnsibleModule) -> dict[str, Any]:
-    """Arguments of client.Connection. Certificates that came as a text are in a file."""
+    """Build the arguments for client.Connection. ca_content is written to a temporary file."""
     found = {
         name: module.params[name] for name in CONNECTION if name not in ("ca_content", "region")
     }
@@ -56,7 +56,7 @@ def arguments(module: AnsibleModule) -> dict[str, Any]:
 
 
 def in_file(module: AnsibleModule, certificates: str) -> str:
-    """Path of a file with the certificates, which the module removes when it ends."""
+    """Write the certificates to a file that is deleted when the module exits. Return its path."""
     path = os.path.join(module.tmpdir, "ca.crt")
     with open(path, "w", encoding="utf-8") as file:
         file.write(certificates)

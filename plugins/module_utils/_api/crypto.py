@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bodies of the admin API that are encrypted under the caller's secret key.
+"""Encrypt and decrypt admin API bodies with the caller's secret key.
 
-This is madmin's EncryptData and DecryptData.
+Compatible with madmin's EncryptData and DecryptData. Format: salt (32 bytes), algorithm ID (1
+byte), nonce (8 bytes), then 16 KiB chunks, each with a 16-byte authentication tag.
 
-Salt (32 bytes), the way (1 byte), nonce (8 bytes), then pieces of 16 KiB, each with a tag of 16
-bytes. What we send uses PBKDF2 and AES-256-GCM; docs/contributing/decisions.md says why. What the
-server sends uses Argon2id and is decrypted by the library minio.
+Requests use PBKDF2 and AES-256-GCM (see docs/contributing/decisions.md). Responses use Argon2id and
+are decrypted by the minio library.
 """
 
 from __future__ import annotations
@@ -22,14 +22,14 @@ from .errors import NotPossible
 PBKDF2_AES_GCM = b"\x02"
 ITERATIONS = 8192
 PIECE = 16 * 1024
-# One decryption takes 64 MB for its key (Argon2id), whatever the size: one at a time bounds the
-# memory.
+# Argon2id needs 64 MB per decryption, whatever the body size. The lock limits memory use by
+# allowing one decryption at a time.
 _ONE = threading.Lock()
-_LIBRARY = "the Python library minio>=7.2.20,<8 is needed for it, where the module runs"
+_LIBRARY = "install the Python library minio>=7.2.20,<8 on the host that runs the module"
 
 
 class _Readable:
-    """The bytes of an answer in the shape that minio.crypto.decrypt reads from."""
+    """Wraps bytes in the response interface that minio.crypto.decrypt expects."""
 
     def __init__(self, data: bytes) -> None:
         self._data = data
@@ -44,11 +44,11 @@ class _Readable:
         self._data = b""
 
     def release_conn(self) -> None:
-        """Nothing is held."""
+        """Do nothing: there is no connection to release."""
 
 
 def encrypt(data: bytes, secret_key: str) -> bytes:
-    """data, at least one byte, under secret_key. Raises NotPossible without the library."""
+    """Encrypt non-empty data with secret_key. Raises NotPossible if the library is missing."""
     try:
         from Crypto.Cipher import AES
     except ImportError:
@@ -70,10 +70,10 @@ def encrypt(data: bytes, secret_key: str) -> bytes:
 
 
 def decrypt(data: bytes, secret_key: str) -> bytes:
-    """What the server encrypted under secret_key. Raises NotPossible without the library."""
+    """Decrypt a response body with secret_key. Raises NotPossible if the library is missing."""
     try:
         from minio import crypto
     except ImportError:
-        raise NotPossible(_LIBRARY, attempt="decrypt the answer") from None
+        raise NotPossible(_LIBRARY, attempt="decrypt the response") from None
     with _ONE:
         return crypto.decrypt(cast(Any, _Readable(data)), secret_key)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What can go wrong: each problem names the object, what was attempted, and the reason."""
+"""Error types. Each message names the object, the attempted operation and the reason."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from xml.etree import ElementTree
 
 
 class Problem(Exception):
-    """Something an operator can act on. Its text is shown to the user: no secret ever goes into it.
+    """Base class for errors shown to the user. The message must never contain a secret.
 
-    subject: the object, for example "bucket logs"; attempt: a phrase that follows "cannot", for
-    example "set the lifecycle".
+    subject: the object, for example "bucket logs".
+    attempt: a phrase that follows "cannot", for example "set the lifecycle".
     """
 
     def __init__(self, reason: str, subject: str = "", attempt: str = "") -> None:
@@ -30,35 +30,35 @@ class Problem(Exception):
 
 
 class NotPossible(Problem):
-    """It cannot be done as it is asked for; nothing was written."""
+    """The request is invalid or unsupported. Nothing was written."""
 
 
 class Unreachable(Problem):
-    """No answer came from the endpoint."""
+    """The endpoint did not respond."""
 
 
 class Untrusted(Problem):
-    """The endpoint answered, but its certificate could not be verified."""
+    """The endpoint's TLS certificate could not be verified."""
 
 
 class NotMinIO(Problem):
-    """The endpoint answered, but not as MinIO does: a page to sign in, for example."""
+    """The response did not come from a MinIO API: a proxy's login page, for example."""
 
 
 class NotKept(Problem):
-    """The server accepted a write and still shows something else."""
+    """The server accepted a write, but reading the object back shows a different state."""
 
 
 class Unfinished(Problem):
-    """What was started goes on in the server; only the waiting has ended."""
+    """Waiting for an operation timed out. The operation continues on the server."""
 
 
 class WriteInCheckMode(Problem):
-    """A writing request was about to be sent in check mode: a defect of the caller."""
+    """A write request was attempted in check mode. This is a bug in the caller."""
 
 
 class Rejected(Problem):
-    """The server answered with an error. code is its own, for example NoSuchBucket."""
+    """The server returned an error. code is the server's error code, such as NoSuchBucket."""
 
     def __init__(self, reason: str, code: str, status: int, attempt: str = "") -> None:
         super().__init__(reason, attempt=attempt)
@@ -70,7 +70,7 @@ class Rejected(Problem):
 
 
 def rejected(status: int, body: bytes, attempt: str = "") -> Rejected:
-    """The server's error: XML from S3, JSON from the admin API, nothing after HEAD."""
+    """Parse an error response: XML from S3, JSON from the admin API, or empty after HEAD."""
     code, message = f"HTTP{status}", "the server gave no reason"
     try:
         if body.lstrip()[:1] == b"{":
@@ -86,7 +86,7 @@ def rejected(status: int, body: bytes, attempt: str = "") -> Rejected:
 
 @contextlib.contextmanager
 def about(subject: str) -> Iterator[None]:
-    """Name the object in a problem that passes and does not name one yet."""
+    """Set the subject of any Problem raised in this block that does not have one yet."""
     try:
         yield
     except Problem as problem:

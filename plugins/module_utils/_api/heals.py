@@ -1,13 +1,15 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A heal, from its start to its last result. Standard library only: it runs on nodes too.
+"""Start a heal and read its results. Standard library only, because it also runs on nodes.
 
-A server keeps a thousand results of a heal, and stands still until somebody reads them, for a day
-at most. Whoever starts a heal of the same path in that time gets the old one with its old options,
-and one of another part of the bucket is refused (cmd/admin-heal-ops.go). So each heal ends those
-that are in its way. What this does to others they can do to us: a heal that is ended says
-"finished" for a second, and so does every server that does not know it.
+The server buffers 1000 results and then pauses the heal until they are read, for up to a day.
+During that time, starting a heal on the same path returns the old heal with its old options, and a
+heal on another part of the bucket is rejected (cmd/admin-heal-ops.go). So a new heal first stops
+all conflicting heals.
+
+Other clients can stop our heal in the same way. A stopped heal reports "finished" for one second,
+and a server that does not know the heal also reports "finished".
 """
 
 from __future__ import annotations
@@ -20,31 +22,31 @@ from typing import Any, Callable
 
 from .errors import Problem, Rejected
 
-# How many heals that are in the way are ended before that is given up.
+# Maximum number of conflicting heals to stop before giving up.
 MOST_ENDED = 10
-# Seconds after which a server has forgotten a heal that somebody has ended, and those in which
-# nobody can have ended it.
+# FORGOTTEN: seconds until the server discards a stopped heal.
+# UNDISTURBED: a heal that finishes within this many seconds cannot have been stopped by others.
 FORGOTTEN, UNDISTURBED = 1.5, 0.2
 NEVER = "0001-01-01T00:00:00Z"
 IN_THE_WAY = re.compile(r"overlaps with an existing heal path: (.*)")
-# The server does not unescape the prefix in the address.
+# Characters not allowed in a heal prefix, because the server does not URL-decode it.
 NOT_IN_PREFIX = re.compile(r"[^A-Za-z0-9/_.~-]")
 REPAIRABLE = ("missing", "corrupt")
 GONE = ("Object not found", "Version not found")
 
-# Sends a POST below heal/ with a query and a body, and returns the content of the answer.
+# Callback that POSTs to heal/<path> with a query and a body, and returns the parsed response.
 Ask = Callable[[str, Mapping[str, str], Any], Any]
 
 
 class Interrupted(Problem):
-    """The heal has ended without having looked at everything, or somebody else has its results."""
+    """The heal stopped before it scanned everything, or another client read its results."""
 
 
 class Heal:
-    """A heal that has just been started. path: empty, a bucket, or a bucket and a prefix.
+    """Starts a heal. path is empty (whole cluster), a bucket, or a bucket and a prefix.
 
-    Without `force` it raises Problem instead of ending a heal that is in its way. The server must
-    then run on this host, because their clocks are compared.
+    With force=False, a conflicting heal raises Problem instead of being stopped. The server must
+    then run on this host, because its start time is compared with the local clock.
     """
 
     def __init__(self, ask: Ask, path: str, options: Mapping[str, Any], force: bool = True) -> None:
@@ -68,12 +70,12 @@ class Heal:
                 ask(other[1], {"forceStop": ""}, {})
 
     def read(self) -> tuple[Sequence[Mapping[str, Any]], Mapping[str, Any]]:
-        """The results since the last call, and the server's summary. Raises Interrupted."""
+        """Return the new results and the server's status summary. Raises Interrupted."""
         status = self._status()
         items = status.get("Items") or []
         if items:
             if items[0]["resultId"] != self._last + 1:
-                raise Interrupted("another process has read a part of its results")
+                raise Interrupted("another process has read some of the heal's results")
             self._last = items[-1]["resultId"]
         if status["Summary"] == "finished" and time.monotonic() - self._began > UNDISTURBED:
             time.sleep(FORGOTTEN)
@@ -89,14 +91,14 @@ class Heal:
             status = {"Summary": "finished"}
         if status["Summary"] == "finished" and status.get("StartTime", NEVER) == NEVER:
             raise Interrupted(
-                "it was ended before it had looked at everything: the server that ran it has "
-                "stopped, or another heal was started there"
+                "the heal stopped before it scanned all objects: its server stopped, or another "
+                "heal was started on that server"
             )
         return status
 
 
 def end(ask: Ask, path: str, token: str) -> None:
-    """End the heal with this token if it still runs, and no other one."""
+    """Stop the heal with this token if it is still running. Other heals are not affected."""
     try:
         if ask(path, {"clientToken": token}, None)["Summary"] == "running":
             ask(path, {"forceStop": ""}, {})
@@ -106,7 +108,7 @@ def end(ask: Ask, path: str, token: str) -> None:
 
 
 def _unix(stamp: str) -> float:
-    """Of a time in UTC as Go writes it, such as 2026-02-12T20:18:48.123456789Z."""
+    """Convert a Go UTC timestamp, such as 2026-02-12T20:18:48.123456789Z, to Unix time."""
     whole, _dot, fraction = stamp.rstrip("Z").partition(".")
     return calendar.timegm(time.strptime(whole, "%Y-%m-%dT%H:%M:%S")) + float(f"0.{fraction}0")
 
@@ -116,18 +118,20 @@ def _states(item: Mapping[str, Any], when: str) -> set[str]:
 
 
 def is_broken(item: Mapping[str, Any], when: str) -> bool:
-    """Whether a drive lacked a good copy `before` or `after` the heal of this result."""
+    """Whether any drive had a missing or corrupt copy. when is "before" or "after" the heal."""
     return not _states(item, when).isdisjoint(REPAIRABLE)
 
 
 def skips_a_drive(item: Mapping[str, Any]) -> bool:
-    """Whether an object counts as healed although a drive was offline."""
+    """Whether the object is reported as healed although a drive was offline."""
     return not item.get("detail") and "offline" in _states(item, "after")
 
 
 def failure(item: Mapping[str, Any], dry: bool = False) -> str:
-    """Why the object of this result is not healed; empty if it is, or if it is deleted."""
+    """Return why the object was not healed, or "" if it was healed or has been deleted."""
     detail = item.get("detail") or ""
     if detail.startswith(GONE):
         return ""
-    return detail or ("a drive still lacks it" if not dry and is_broken(item, "after") else "")
+    return detail or (
+        "still missing or corrupt on a drive" if not dry and is_broken(item, "after") else ""
+    )

@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""AWS signature version 4 of a request whose body is known.
+"""AWS Signature Version 4 for requests whose body is known in advance.
 
-Standard library only: it runs on nodes too.
+Standard library only, because it also runs on nodes. A signing library would take longer to import
+than the rest of a module run.
 
-Source: the page "Create a signed AWS API request" of the AWS IAM user guide. A library would do it
-as well, but importing one costs more than everything else that a module does.
+Source: "Create a signed AWS API request" in the AWS IAM user guide.
 """
 
 from __future__ import annotations
@@ -20,15 +20,15 @@ from typing import Any
 from urllib.parse import quote
 
 NOTHING = hashlib.sha256(b"").hexdigest()
-# A server with MINIO_SITE_REGION, or AWS, of a request that was signed for another region. The
-# quotation marks are escaped in XML.
+# Matches the error that AWS, or MinIO with MINIO_SITE_REGION, returns when a request is signed for
+# the wrong region. The quotes may be XML-escaped.
 ELSEWHERE = re.compile(
     rb"AuthorizationHeaderMalformed.*?expecting (?:'|&#39;|&apos;)([^'&]+)", re.DOTALL
 )
 
 
 def target(path: str, query: Mapping[str, str] | None = None) -> str:
-    """Path and query as they are sent and signed: encoded as AWS wants it, the query sorted."""
+    """Return the path and sorted query string, URL-encoded as Signature Version 4 requires."""
     pairs = sorted(
         (quote(name, safe="-_.~"), quote(value, safe="-_.~"))
         for name, value in (query or {}).items()
@@ -39,9 +39,9 @@ def target(path: str, query: Mapping[str, str] | None = None) -> str:
 
 
 def expected_region(status: int, headers: Any, body: bytes) -> str:
-    """The region that a refused request should have been signed for; empty for other reasons.
+    """Return the server's region from a wrong-region error, or "" for any other response.
 
-    Only the header tells it where an answer has no body.
+    If the response has no body, the region is only in the x-amz-bucket-region header.
     """
     if status != 400:
         return ""
@@ -61,9 +61,11 @@ def sign(
     region: str = "us-east-1",
     token: str | None = None,
 ) -> dict[str, str]:
-    """All headers of the request, with the signature.
+    """Return all request headers, including the Authorization header.
 
-    sent: a target(); now: in UTC; token: the session token of a temporary credential.
+    sent: the result of target().
+    now: the current time in UTC.
+    token: the session token of temporary credentials.
     """
     digest = hashlib.sha256(body).hexdigest() if body else NOTHING
     stamp = time.strftime("%Y%m%dT%H%M%SZ", now)
@@ -96,6 +98,6 @@ def sign(
         f"AWS4-HMAC-SHA256 Credential={access_key}/{scope}, SignedHeaders={names}, "
         f"Signature={signature}"
     )
-    # Python sends headers in Latin-1, and the server reads names in UTF-8.
+    # Python encodes headers as Latin-1, but the server reads the access key as UTF-8.
     signed["authorization"] = credential.encode().decode("latin-1")
     return signed

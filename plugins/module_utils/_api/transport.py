@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pools of connections that are direct, or made by a command such as `ssh -W %h:%p host`."""
+"""Connection pools, either direct or tunnelled through a command such as `ssh -W %h:%p host`."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ import socket
 import subprocess
 from typing import Any
 
-# The modules say what is missing (_engine/run.py).
+# _engine/run.py reports a missing urllib3 to the user.
 with contextlib.suppress(ImportError):
     import urllib3
 
 
 def pools(command: str | None) -> dict[str, Any]:
-    """urllib3's pools by scheme.
+    """Return the urllib3 connection pool class for each URL scheme.
 
-    command: its standard input and output are the connection to %h and %p, as with OpenSSH's
-    ProxyCommand.
+    command: works like OpenSSH's ProxyCommand. Its stdin and stdout carry the connection to host %h
+    and port %p.
     """
     direct: dict[str, Any] = {
         "http": urllib3.HTTPConnectionPool,
@@ -37,7 +37,7 @@ def pools(command: str | None) -> dict[str, Any]:
 
 
 def _through(direct: Any, command: str) -> Any:
-    """The class of connections that the command makes."""
+    """Return a subclass of the connection class that connects through the proxy command."""
 
     class Through(direct):
         def connect(self) -> None:
@@ -65,13 +65,13 @@ def _through(direct: Any, command: str) -> Any:
             return ours
 
         def _reason(self) -> Exception | None:
-            """Why the command has ended; None while it runs."""
+            """Return an error with the proxy command's stderr, or None if it is still running."""
             try:
                 _output, said = self._process.communicate(timeout=1)
             except (AttributeError, subprocess.TimeoutExpired):
                 return None
             text = said.decode("utf-8", "replace").strip()
-            return self._failure(f"it ended with {self._process.returncode}: {text[-500:]}")
+            return self._failure(f"exited with status {self._process.returncode}: {text[-500:]}")
 
         def _failure(self, reason: str) -> Exception:
             return urllib3.exceptions.NewConnectionError(self, f"proxy_command: {reason}")

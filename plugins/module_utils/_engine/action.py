@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What modules share that do something instead of managing an object."""
+"""Shared code for modules that run an operation, such as a heal, instead of managing an object."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from .run import connect, start
 
 @dataclass(frozen=True)
 class Step:
-    """What an action would do, found by looking.
+    """A planned operation, prepared with read-only requests.
 
-    changed and value are reported in check mode, and when there is nothing to do (no act). act does
-    it, and returns changed and value as they came to be.
+    changed and value are the module's result in check mode, or if there is nothing to do (act is
+    None). Otherwise act() runs the operation and returns the actual changed and value.
     """
 
     changed: bool
@@ -36,9 +36,10 @@ def until(
     show: Callable[[Any], str],
     tell: Callable[[str], None] | None = None,
 ) -> Any:
-    """Look until done(what was seen), and return it. Raises Unfinished after these seconds.
+    """Poll look() until done(result) is true, and return the result.
 
-    show puts what was seen into words: for Unfinished, and for tell after every look but the last.
+    Raises Unfinished on timeout. show() formats a result for that error, and for tell(), which is
+    called after each poll that is not done.
     """
     deadline, pause = time.monotonic() + seconds, 0.1
     while True:
@@ -49,7 +50,8 @@ def until(
             tell(show(seen))
         if time.monotonic() >= deadline:
             raise Unfinished(
-                f"it goes on, and did not end within {seconds:g} seconds: {show(seen)}",
+                f"timed out after {seconds:g} seconds, and the operation is still running: "
+                f"{show(seen)}",
                 attempt=attempt,
             )
         time.sleep(min(pause, max(deadline - time.monotonic(), 0)))
@@ -62,7 +64,7 @@ def perform(
     prepare: Callable[[Client, Mapping[str, Any]], Step],
     **rules: Any,
 ) -> None:
-    """The whole of a module that does something. rules are passed on to AnsibleModule."""
+    """Run a module that performs an operation. rules are keyword arguments for AnsibleModule."""
     module = start(spec, **rules)
     try:
         client = connect(module)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare forms: two values that mean the same have the same canonical form, whoever wrote them."""
+"""Normalize values to a canonical form, so that equivalent values compare as equal."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ from .._api.errors import NotPossible
 VERSION = "2012-10-17"
 _UNITS = {"": 1, "b": 1}
 for _power, _letter in enumerate("kmgtp", start=1):
-    # 10G means 10GB to mc.
+    # As in mc, 10G means 10GB.
     _UNITS[_letter] = _UNITS[f"{_letter}b"] = 1000**_power
     _UNITS[f"{_letter}ib"] = _UNITS[f"{_letter}i"] = 1024**_power
-# Where texts that say how to connect have a password: an address, PostgreSQL's list of settings or
-# an address with them, and MySQL's user:password@tcp(host:3306)/database.
+# Patterns for passwords in connection strings: URLs, PostgreSQL's password= parameter (in a
+# key/value string or a URL), and MySQL's user:password@tcp(host:3306)/database.
 _PASSWORDS = (
     re.compile(r"//[^/\s@]*:([^/\s@]+)@"),
     re.compile(r"(?:^|[\s?&;])(?:ssl)?password\s*=\s*('(?:[^'\\]|\\.)+'|[^\s&;']+)", re.IGNORECASE),
@@ -34,34 +34,32 @@ _STATEMENT = ("Sid", "Effect", "Principal", "Action", "Resource", "NotResource",
 
 
 def size(value: Any) -> int:
-    """Bytes from a number or from text such as 10GiB (1024) and 10GB (1000)."""
+    """Convert a number or a size such as 10GiB (base 1024) or 10GB (base 1000) to bytes."""
     match = re.fullmatch(r"\s*(\d+(?:\.\d+)?)\s*([a-zA-Z]*)\s*", str(value))
     unit = _UNITS.get(match[2].lower()) if match else None
     if match is None or unit is None:
         raise NotPossible(
-            f"{value!r} is not a size: write bytes, or a number with KiB, MiB, GiB, TiB, KB, MB, "
-            "GB or TB"
+            f"{value!r} is not a size: use bytes, or a number with KiB, MiB, GiB, TiB, KB, MB, GB "
+            "or TB"
         )
     count = Decimal(match[1]) * unit
     if unit == 1 and count != int(count):
-        raise NotPossible(
-            f"{value} is a fraction of a byte: write the unit behind it, such as {value}GiB"
-        )
+        raise NotPossible(f"{value} is not a whole number of bytes: add a unit, such as {value}GiB")
     return int(count)
 
 
 def has_password(written: str) -> bool:
-    """Whether a text that says how to connect has a password in it."""
+    """Whether a URL or connection string contains a password."""
     return any(form.search(written) for form in _PASSWORDS)
 
 
 def passwords(value: Any) -> list[str]:
-    """The passwords in all texts of a value that say how to connect, at any depth."""
+    """Return the passwords of all URLs and connection strings in a nested value."""
     if isinstance(value, str):
         if "@" not in value and "assword" not in value:
             return []
         return [found.strip("'") for form in _PASSWORDS for found in form.findall(value)]
-    # Plain types: to ask tens of thousands of values for a Mapping costs more than all the rest.
+    # Test for dict, not Mapping: that check would dominate the run time on large manifests.
     if isinstance(value, dict):
         value = value.values()
     elif not isinstance(value, (list, tuple)):
@@ -70,45 +68,45 @@ def passwords(value: Any) -> list[str]:
 
 
 def text(value: Any) -> str:
-    """Text of a scalar from YAML where a number, a date or a truth value makes sense, too."""
+    """Convert a YAML scalar to a string, for options that accept numbers, dates or booleans."""
     if isinstance(value, bool):
         return "true" if value else "false"
     return str(value)
 
 
 class Digits(str):
-    """The text of a whole number that stands where only text makes sense.
+    """A string converted from an integer that was given for a string-only option.
 
-    Nobody can see any more whether 83 was written as 00123, so the user is told: see digits().
+    YAML reads 00123 as 83, so the original text is lost. digits() finds these values for a warning.
     """
 
 
 def words(value: Any) -> str:
-    """The text where only text makes sense. Refuses what YAML may have made another text of."""
+    """Return the value as a string. Reject unquoted values that YAML parsing may have altered."""
     if isinstance(value, str):
         if not value.isascii() and re.search("[\ud800-\udfff]", value):
-            raise NotPossible("it has letters that are not in UTF-8")
+            raise NotPossible("the value contains characters that are not valid UTF-8")
         return value
     if isinstance(value, bool):
-        what = "an unquoted yes, no, on, off, true or false is a truth value"
+        what = "YAML reads an unquoted yes, no, on, off, true or false as a boolean"
     elif isinstance(value, int):
         return Digits(value)
     elif isinstance(value, float):
-        what = "an unquoted number with a point loses its last zeros"
+        what = "YAML drops trailing zeros from an unquoted decimal number"
     elif isinstance(value, date) and not isinstance(value, datetime):
         return value.isoformat()
     elif isinstance(value, date):
-        what = "an unquoted time is written in another way"
+        what = "YAML reformats an unquoted timestamp"
     elif value is None:
-        raise NotPossible('it is empty: write the text, or "" for an empty one')
+        raise NotPossible('the value is null: give a string, or "" for an empty string')
     else:
-        raise NotPossible("it is a list or a dictionary, and should be text")
-    raise NotPossible(f"{what}, and this should be text: write it in quotes")
+        raise NotPossible("expected a string, got a list or a dictionary")
+    raise NotPossible(f"expected a string, but {what}: put the value in quotes")
 
 
 def digits(value: Any, place: str = "") -> Iterator[str]:
-    """Each whole number that was taken for text in a canonical value, with its place."""
-    # A wish for rules also has those that should go.
+    """Yield the key path and value of each integer that was converted to a string."""
+    # A rules.Wish also lists the rules to remove. Only its desired rules are searched.
     value = getattr(value, "rules", value)
     if isinstance(value, Digits):
         yield f"{place} {value}"
@@ -121,7 +119,7 @@ def digits(value: Any, place: str = "") -> Iterator[str]:
 
 
 def located(place: object, function: Callable[..., Any], *arguments: Any) -> Any:
-    """What the function returns. A problem begins with the place that it is about."""
+    """Call the function. If it raises NotPossible, prefix the message with `place`."""
     try:
         return function(*arguments)
     except NotPossible as problem:
@@ -129,43 +127,40 @@ def located(place: object, function: Callable[..., Any], *arguments: Any) -> Any
 
 
 def only_keys(value: Mapping[Any, Any], known: Collection[str]) -> None:
-    """Raise NotPossible if a dictionary has other keys than these."""
+    """Raise NotPossible if the dictionary has a key that is not in `known`."""
     unknown = sorted(text(key) for key in value if key not in known)
     if unknown:
         raise NotPossible(f"unknown key {', '.join(unknown)}: use {', '.join(known)}")
 
 
 def tags(value: Mapping[str, Any] | None) -> dict[str, str | None]:
-    """Tags of a bucket; a null value asks for the tag's removal.
-
-    The server's own rules for what a tag may hold.
-    """
+    """Validate bucket tags with the server's rules. A null value means: remove the tag."""
     given = value or {}
     filled = tag_texts({name: item for name, item in given.items() if item is not None})
     result = {**{text(name): None for name, item in given.items() if item is None}, **filled}
     for name, content in result.items():
         problem = limits.TAG_KEY.problem(name) or limits.TAG_VALUE.problem(content or "")
         if not _TAG.fullmatch(f"{name}{content or ''}"):
-            problem = "keys and values have letters, digits, spaces and + - . _ : / @ ="
+            problem = "keys and values may only contain letters, digits, spaces and + - . _ : / @ ="
         if problem:
             raise NotPossible(f"tag {name!r}: {problem}")
     return dict(sorted(result.items()))
 
 
 def tag_texts(value: Mapping[str, Any]) -> dict[str, str]:
-    """Tags that all have a value."""
+    """Convert tag keys and values to strings. Null values are rejected."""
     return {text(name): located(f"tag {name}", words, item) for name, item in value.items()}
 
 
 def names(value: Any) -> list[str]:
-    """A set of names as a sorted list."""
+    """Return the names sorted and without duplicates."""
     return sorted({words(item) for item in value or []})
 
 
 def stored_name(name: str) -> str:
-    """The name of a policy, user, group or access key as the server stores it: as a clean path.
+    """Normalize a policy, user, group or access key name as the server does, like a file path.
 
-    So /team and team are one policy. The server itself rejects a name with "..".
+    For example, /team and team are the same policy. The server rejects names that contain "..".
     """
     if "/" not in name:
         return name
@@ -173,27 +168,29 @@ def stored_name(name: str) -> str:
 
 
 def moment(value: Any) -> str:
-    """An instant as 2030-01-31T12:00:00Z; empty for none. A time without a zone is UTC."""
+    """Format a timestamp as 2030-01-31T12:00:00Z, or "" if empty. The default time zone is UTC."""
     written = text(value).strip()
     if not written:
         return ""
     try:
         parsed = datetime.fromisoformat(re.sub(r"[zZ]$", "+00:00", re.sub(r"\.\d+", "", written)))
     except ValueError:
-        raise NotPossible(f"{value!r} is not a time: write it as 2030-01-31T12:00:00Z") from None
+        raise NotPossible(
+            f"{value!r} is not a timestamp: use the format 2030-01-31T12:00:00Z"
+        ) from None
     if parsed.tzinfo is None:
         parsed = parsed.replace(tzinfo=timezone.utc)
     return parsed.astimezone(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
 def policy(document: Mapping[str, Any] | None, principals: bool) -> dict[str, Any]:
-    """A policy document in canonical form; empty when there is none.
+    """Return a policy document in canonical form, or {} if there is none.
 
-    Order of statements, of list members and of keys means nothing; one string and a list of it are
-    the same; a missing Version is the only one there is; values of conditions are text, in the form
-    in which the server answers them. Of statements that differ in their Sid only, the server keeps
-    the first.
-    principals: true for the policy of a bucket, false for one of IAM, which has none.
+    Statements, lists and keys are sorted. A single string becomes a list. Version gets its only
+    valid value by default. Condition values become strings in the server's format. If statements
+    differ only in their Sid, the first is kept, as on the server.
+
+    principals: true for a bucket policy, false for an IAM policy, which has no Principal.
     """
     if not document:
         return {}
@@ -215,9 +212,9 @@ def _sorted_json(value: Any) -> str:
 
 
 def wanted_policy(document: Mapping[str, Any] | None, principals: bool) -> dict[str, Any]:
-    """The canonical form of a document that someone wishes for.
+    """Validate a user-supplied policy document and return its canonical form.
 
-    Refuses what the server rejects or would drop silently.
+    Rejects anything that the server would reject or silently drop.
     """
     fields = {text(name): content for name, content in (document or {}).items()}
     unknown = sorted(
@@ -227,7 +224,7 @@ def wanted_policy(document: Mapping[str, Any] | None, principals: bool) -> dict[
         raise NotPossible(f"the policy has unknown keys: {', '.join(unknown)}")
     version = fields.get("Version")
     if version and str(version) != VERSION:
-        raise NotPossible(f"the policy's Version is {VERSION}, the only one there is: {version}")
+        raise NotPossible(f"the policy's Version must be {VERSION}, not {version}")
     statements = _statements(fields)
     if fields and not statements:
         raise NotPossible("the policy has no Statement")
@@ -238,28 +235,30 @@ def wanted_policy(document: Mapping[str, Any] | None, principals: bool) -> dict[
 
 def _check(statement: Any, principals: bool) -> None:
     if not isinstance(statement, Mapping):
-        raise NotPossible("every Statement of a policy is a dictionary")
+        raise NotPossible("each Statement of a policy must be a dictionary")
     if "NotAction" in statement:
         raise NotPossible(
-            "NotAction is not usable: this server stores it and can then no longer read the policy"
+            "NotAction is not supported: the server would store the policy and then fail to read it"
         )
     if "Principal" in statement and not principals:
-        raise NotPossible("a policy of IAM has no Principal: this server would drop it silently")
+        raise NotPossible(
+            "an IAM policy must not have a Principal: the server would silently drop it"
+        )
     unknown = sorted({text(name) for name in statement} - set(_STATEMENT))
     if unknown:
         raise NotPossible(
-            "a statement of the policy has unknown keys, which this server drops silently: "
+            "the statement has unknown keys, which the server would silently drop: "
             f"{', '.join(unknown)}"
         )
     if statement.get("Effect") not in ("Allow", "Deny"):
-        raise NotPossible(f"Effect is Allow or Deny, not {statement.get('Effect')!r}")
+        raise NotPossible(f"Effect must be Allow or Deny, not {statement.get('Effect')!r}")
     if not _texts(statement, "Action"):
         raise NotPossible("every Statement of a policy needs an Action")
     if principals and not _principal(statement)["AWS"]:
-        raise NotPossible("every Statement of a bucket's policy needs a Principal, * for everyone")
+        raise NotPossible("every Statement of a bucket policy needs a Principal (* for everyone)")
     if isinstance(statement.get("Principal"), Mapping):
         located("Principal", only_keys, statement["Principal"], ["AWS"])
-    # What is wrong inside of its keys.
+    # Normalizing the statement also validates its values.
     _statement(statement, principals)
 
 
@@ -285,7 +284,7 @@ def _statement(statement: Mapping[str, Any], principals: bool) -> dict[str, Any]
 
 
 def _texts(statement: Mapping[str, Any], name: Any, convert: Callable[[Any], str] = words) -> Any:
-    """The texts of a list, or of one value, or of none. A problem names their key."""
+    """Return statement[name] as a sorted list of strings. Errors are prefixed with the key."""
     value = statement.get(name)
     if value is None:
         return []
@@ -304,7 +303,7 @@ def _principal(statement: Mapping[str, Any]) -> dict[str, list[str]]:
 
 
 def _resource(value: str) -> str:
-    # The server answers "**" to "*".
+    # The server returns "*" as "**".
     return "*" if value == "**" else value
 
 
@@ -312,7 +311,7 @@ def _condition(value: Any) -> dict[str, dict[str, list[str]]]:
     if not value:
         return {}
     if not isinstance(value, Mapping):
-        raise NotPossible(f"Condition: it is a dictionary of operators, not {value!r}")
+        raise NotPossible(f"Condition: expected a dictionary of operators, got {value!r}")
     return {
         text(operator): located(
             f"Condition: {operator}", _compared, text(operator), value[operator]
@@ -322,21 +321,21 @@ def _condition(value: Any) -> dict[str, dict[str, list[str]]]:
 
 
 def _compared(operator: str, keys: Any) -> dict[str, list[str]]:
-    """What one operator of a condition compares."""
+    """Normalize the keys and values under one condition operator."""
     if not isinstance(keys, Mapping) or not keys:
         raise NotPossible(
-            "an operator has its keys indented under it, such as {StringEquals: {s3:prefix: home/}}"
+            "indent the condition keys under the operator, as in {StringEquals: {s3:prefix: home/}}"
         )
     convert, single = _converter(operator)
     result = {text(key): _texts(keys, key, convert) for key in sorted(keys, key=text)}
     for key, values in result.items():
         if not values or (single and len(values) > 1):
-            raise NotPossible(f"{key}: it needs {'one value only' if values else 'a value'}")
+            raise NotPossible(f"{key}: expected {'only one value' if values else 'a value'}")
     return result
 
 
 def _converter(operator: str) -> tuple[Callable[[Any], str], bool]:
-    """What brings a value of this operator into the server's form, and whether it has only one."""
+    """Return the normalizer for an operator's values, and whether it takes only one value."""
     plain = operator.rpartition(":")[2]
     if plain.startswith("Date"):
         return _instant, True
@@ -349,13 +348,13 @@ def _converter(operator: str) -> tuple[Callable[[Any], str], bool]:
 
 def _instant(value: Any) -> str:
     if value in (None, ""):
-        raise NotPossible("it is empty, and should be a time such as 2030-01-31T12:00:00Z")
+        raise NotPossible("the value is empty: expected a timestamp such as 2030-01-31T12:00:00Z")
     return moment(value)
 
 
 def _number(value: Any) -> str:
     if not re.fullmatch(r"\s*[-+]?\d+\s*", text(value)):
-        raise NotPossible(f"{value!r} is no whole number")
+        raise NotPossible(f"{value!r} is not an integer")
     return str(int(value))
 
 

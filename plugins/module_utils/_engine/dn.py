@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Distinguished names of LDAP (RFC 4514): as people write them, and as the server has them."""
+"""Parse, normalize and compare LDAP distinguished names (DNs, RFC 4514)."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ from .._api.errors import NotPossible
 
 _TYPE = r"[A-Za-z][A-Za-z0-9-]*|\d+(?:\.\d+)+"
 _ESCAPED = r'\\[0-9A-Fa-f]{2}|\\[ "#+,;<=>\\]'
-# A type, its value without the spaces around it, and what follows: + within one RDN, or a comma.
+# Matches an attribute type, its trimmed value and the next separator (+ within an RDN, or a comma).
 _PAIR = re.compile(rf" *({_TYPE}) *= *((?:{_ESCAPED}|[^\\,;+])*?) *([,;+]|\Z)")
-# In the server's listings types are in lower case, and no space follows a separator.
+# The server lists DNs with lowercase attribute types and no space after separators.
 _LISTED = re.compile(rf"([,+])({_TYPE.replace('A-Z', '')})=")
 _USUAL = frozenset(("cn", "uid", "ou", "dc", "o", "c", "l", "st"))
 
@@ -41,8 +41,9 @@ def _rdns(name: str) -> list[str]:
         found = _PAIR.match(name, position)
         if not found:
             raise NotPossible(
-                "LDAP knows users and groups by a distinguished name, such as uid=edge,ou=people,"
-                "dc=example,dc=com. In a value, write a backslash before , + ; and \\"
+                "LDAP users and groups need a distinguished name, such as "
+                "uid=edge,ou=people,dc=example,dc=com. Inside a value, escape , + ; and \\ with "
+                "a backslash"
             )
         rdns[-1].append(f"{found[1].lower()}={_escape(_unescape(found[2]))}")
         position, separator = found.end(), found[3]
@@ -51,12 +52,15 @@ def _rdns(name: str) -> list[str]:
 
 
 def normal(name: str) -> str:
-    """Types in lower case, no spaces between parts, one way to escape. Raises NotPossible."""
+    """Normalize a DN's attribute type case, spacing and escaping. Raises NotPossible."""
     return ",".join(_rdns(name))
 
 
 def stored(name: str) -> str:
-    """A normal name as the server stores it. Only this form finds what has left the directory."""
+    """Hex-escape a normalized DN as the server stores it.
+
+    Only this form finds entries that have been deleted from the LDAP directory.
+    """
     return "".join(chr(byte) if 32 <= byte < 127 else f"\\{byte:02x}" for byte in name.encode())
 
 
@@ -65,9 +69,9 @@ def _folded(text: str) -> str:
 
 
 def comparable(entity: str) -> str:
-    """Equal for all spellings of ldap_user:DN or ldap_group:DN that a directory takes for one.
+    """Return a comparison key that is equal for equivalent ldap_user:DN or ldap_group:DN names.
 
-    Other names stay as they are.
+    Other names are returned unchanged.
     """
     kind, _colon, name = entity.partition(":")
     if kind in ("ldap_user", "ldap_group"):
@@ -77,15 +81,15 @@ def comparable(entity: str) -> str:
 
 
 def is_below(name: str, bases: Iterable[str]) -> bool:
-    """Whether the name is in the subtree of one of these. Raises NotPossible."""
+    """Whether the DN is in the subtree of one of the base DNs. Raises NotPossible."""
     rdns, *above = ([_folded(rdn) for rdn in _rdns(item)] for item in (name, *bases))
     return any(rdns[-len(base) :] == base for base in above)
 
 
 def readings(listed: str) -> list[str]:
-    """The normal names that a name in the server's listings may stand for, the likeliest first.
+    """Return the normalized DNs that a name listed by the server may mean, most likely first.
 
-    The server lists names without their backslashes, so cn=a,b=c may have one value or two.
+    The server lists DNs without backslashes, so cn=a,b=c could be one RDN or two.
     """
     first, *rest = _LISTED.split(listed)
     splits = list(zip(rest[::3], rest[1::3], rest[2::3]))

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs of one machine write to the same record one after the other.
+"""File lock that serializes writes to the same server record from one machine.
 
-The server has no condition for a write such as "if it is still what I have read". Ansible starts a
-module once for each host, most often on the controller, and there a lock on a file does it.
+The server has no conditional writes (compare-and-swap) for its configuration. Ansible starts one
+module process per host, usually all on the controller, so a local lock prevents lost updates.
 """
 
 from __future__ import annotations
@@ -18,20 +18,20 @@ import tempfile
 import time
 from collections.abc import Iterator
 
-# Seconds to wait for the others, who may wait for a server that hangs.
+# Lock timeout in seconds. The lock holder may be waiting for a server that hangs.
 PATIENCE = 30.0
 
 
 @contextlib.contextmanager
 def turn(record: str) -> Iterator[None]:
-    """Hold the record, whichever cluster it is in, or go on without it when nobody gives it back.
+    """Lock the record for all clusters. On timeout, continue without the lock.
 
-    A lock ends with its process. Its file is removed by whoever held it.
+    The lock is released if its process dies. The holder deletes the lock file.
     """
     digest = hashlib.sha256(record.encode("utf-8", "replace")).hexdigest()[:16]
     path = os.path.join(tempfile.gettempdir(), f"oracle1.minio-{digest}.lock")
     deadline, held = time.monotonic() + PATIENCE, None
-    with contextlib.suppress(OSError):  # Another user's lock, or no place for files.
+    with contextlib.suppress(OSError):  # Another user's lock file, or no writable temp directory.
         while (held := _take(path)) is None and time.monotonic() < deadline:
             time.sleep(random.uniform(0.005, 0.02))
     try:
@@ -44,11 +44,11 @@ def turn(record: str) -> Iterator[None]:
 
 
 def _take(path: str) -> int | None:
-    """The descriptor of the locked file, None while somebody else has it."""
+    """Try to lock the file. Return its descriptor, or None if another process holds the lock."""
     file = os.open(path, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)
     with contextlib.suppress(BlockingIOError, FileNotFoundError):
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        # Whoever had it may have removed the file meanwhile.
+        # The previous holder may have deleted the file since we opened it.
         if os.path.samestat(os.fstat(file), os.stat(path)):
             return file
     os.close(file)

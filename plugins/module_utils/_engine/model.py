@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the engine works with: fields, wishes, objects as they are, plans and outcomes."""
+"""The engine's data types: fields, desired state, current state, plans and outcomes."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ from .._api.errors import Problem
 if TYPE_CHECKING:
     from .resource import Resource
 
-# What a diff shows instead of a credential that is there, and of one that is sent.
+# Placeholders in diffs for an existing secret and for a secret that this run sets.
 UNSEEN = "(not shown)"
 SENT = "(not shown, newly set)"
 
 
 def unmarked(value: Any) -> Any:
-    """A value without UNSEEN and SENT, at any depth: what can be compared with the server."""
+    """Remove the UNSEEN and SENT placeholders recursively, for comparison with the server."""
     if isinstance(value, Mapping):
         return {
             name: unmarked(content)
@@ -31,7 +31,7 @@ def unmarked(value: Any) -> Any:
 
 
 def filled(values: Mapping[str, Any]) -> dict[str, Any]:
-    """The values without those that are empty by default."""
+    """Drop the entries whose value is None, zero, false or empty."""
     return {name: value for name, value in values.items() if value not in (None, "", 0, [], {})}
 
 
@@ -45,12 +45,13 @@ def _wanted(observed: Any, wanted: Any, options: Mapping[str, Any]) -> Any:
 
 @dataclass(frozen=True)
 class Field:
-    """A managed property: an option, a key of the diff, of the result and of the manifest.
+    """A managed property. Its name is the module option and the key in diff, result and manifest.
 
-    translate turns what people write for other tools into the option, before its spec judges it;
-    canonical turns the option into the form in which values are compared; merge(observed, wanted,
-    options) says what should exist, for fields that a wish may add to; fixed: can only be chosen
-    at creation; needed: must be given at creation.
+    translate: converts other tools' formats, before argument spec validation.
+    canonical: normalizes the value for comparison.
+    merge(observed, wanted, options): returns the target value, for additive fields.
+    fixed: the field can only be set at creation.
+    needed: the field is required at creation.
     """
 
     name: str
@@ -64,9 +65,9 @@ class Field:
 
 @dataclass(frozen=True)
 class Wanted:
-    """A wish for one object. values: the canonical values of the fields that it names.
+    """The desired state of one object. values holds the canonical values of the given fields.
 
-    all_fields: it wishes for nothing and asks what is there, with every field.
+    all_fields: no change is requested, and every field should be read from the server.
     """
 
     resource: Resource
@@ -79,7 +80,7 @@ class Wanted:
 
     @property
     def subject(self) -> str:
-        """How messages call the object, for example "bucket logs"."""
+        """The object's name in messages, for example "bucket logs"."""
         return f"{self.resource.kind} {self.name}"
 
     def reads(self, name: str) -> bool:
@@ -88,15 +89,15 @@ class Wanted:
 
 
 def everything_of(resource: Resource, name: str) -> Wanted:
-    """The question what an object is like, with all of its fields."""
+    """Build a Wanted that reads all fields of an object and requests no change."""
     return Wanted(resource, name, present=True, values={}, options={}, all_fields=True)
 
 
 @dataclass(frozen=True)
 class Observed:
-    """An object as it is: canonical values of its fields, and facts that a write or refusal needs.
+    """The current state of an object: canonical field values, plus facts to validate or write it.
 
-    gone: it does not exist, and is observed only for its facts.
+    gone: the object does not exist, and only the facts are meaningful.
     """
 
     values: Mapping[str, Any]
@@ -105,13 +106,13 @@ class Observed:
 
 
 def existing(observed: Observed | None) -> Observed | None:
-    """The object if it exists."""
+    """Return the current state, or None if the object does not exist."""
     return None if observed is None or observed.gone else observed
 
 
 @dataclass(frozen=True)
 class Plan:
-    """What an object is before and after a run, as it is reported. {} stands for no object."""
+    """An object's state before and after the run, as shown in the diff. {} means absent."""
 
     before: Mapping[str, Any]
     after: Mapping[str, Any]
@@ -127,7 +128,7 @@ class Plan:
 
     @property
     def action(self) -> str:
-        """created, updated, removed or unchanged."""
+        """The reported action: created, updated, removed or unchanged."""
         if not self.changed:
             return "unchanged"
         if not self.after:
@@ -137,7 +138,7 @@ class Plan:
 
 @dataclass
 class Outcome:
-    """What became of one wish. notes are reported beside the object."""
+    """The result for one object. notes are extra result keys, such as restart_needed."""
 
     wanted: Wanted
     plan: Plan
@@ -156,6 +157,6 @@ class Outcome:
 
     @property
     def value(self) -> dict[str, Any]:
-        """The managed fields of the object as they are now, without its credential."""
+        """The object's managed fields after the run, without its secret."""
         secret = self.wanted.resource.secret
         return {name: content for name, content in self.plan.after.items() if name != secret}

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From options to a wish, and from a wish and what is there to a plan.
+"""Build the desired state from the options, and diff it against the current state.
 
-Nothing is sent from here.
+This module sends no requests.
 """
 
 from __future__ import annotations
@@ -17,9 +17,9 @@ from .resource import Resource
 
 
 def want(resource: Resource, params: Mapping[str, Any]) -> Wanted:
-    """The wish that a module's options or an entry of a manifest express.
+    """Build the desired state from module options or a manifest entry.
 
-    Raises NotPossible, which names the object and the option.
+    Raises NotPossible with the names of the object and the invalid option.
     """
     written = params[resource.key]
     subject = f"{resource.kind} {written}"
@@ -28,7 +28,7 @@ def want(resource: Resource, params: Mapping[str, Any]) -> Wanted:
         try:
             return canonical(value)
         except Problem as problem:
-            attempt = f"understand {option}"
+            attempt = f"parse {option}"
             raise NotPossible(problem.reason, subject=subject, attempt=attempt) from None
 
     name = understood(resource.key, resource.canonical_name, written)
@@ -52,7 +52,7 @@ def want(resource: Resource, params: Mapping[str, Any]) -> Wanted:
 
 
 def plan(wanted: Wanted, observed: Observed | None) -> Plan:
-    """What should happen to the object. Raises NotPossible."""
+    """Plan the change from the current to the desired state. Raises NotPossible."""
     observed = existing(observed)
     if not wanted.present:
         return _removal(wanted, observed)
@@ -65,7 +65,7 @@ def plan(wanted: Wanted, observed: Observed | None) -> Plan:
             before[item.name] = observed.values.get(item.name) if observed else None
             after[item.name] = item.merge(before[item.name], values[item.name], wanted.options)
         elif observed is None and item.needed:
-            raise _refusal(wanted, "create it", f"{item.name} is needed")
+            raise _refusal(wanted, "create it", f"{item.name} is required")
     if observed is None:
         _check(wanted, observed, after, "create it")
         return _with_secret(wanted, observed, {}, after)
@@ -74,7 +74,8 @@ def plan(wanted: Wanted, observed: Observed | None) -> Plan:
             raise _refusal(
                 wanted,
                 f"change {item.name} to {after[item.name]!r}",
-                f"it is {before[item.name]!r}, and {item.name} can only be chosen at creation",
+                f"the current value is {before[item.name]!r}, and {item.name} can only be set at "
+                "creation",
             )
     _check(wanted, observed, after, "change it")
     return _with_secret(wanted, observed, {resource.key: wanted.name, **before}, after)
@@ -102,7 +103,7 @@ def _refusal(wanted: Wanted, attempt: str, reason: str) -> NotPossible:
 def _with_secret(
     wanted: Wanted, observed: Observed | None, before: dict[str, Any], after: dict[str, Any]
 ) -> Plan:
-    """The plan, with marks where a credential is sent."""
+    """Build the plan, with placeholders in the diff if the secret must be sent."""
     resource, name = wanted.resource, wanted.resource.secret
     if name is None:
         return Plan(before, after)
@@ -112,7 +113,7 @@ def _with_secret(
             return Plan(before, {**after, name: SENT}, send_secret=True)
         if resource.secret_needed:
             option = resource.renamed.get(name, name)
-            raise _refusal(wanted, "create it", f"{option} is needed")
+            raise _refusal(wanted, "create it", f"{option} is required")
         return Plan(before, after)
     always = wanted.options.get("update_secret") == "always"
     if given and (always or resource.secret_due(wanted, observed)):

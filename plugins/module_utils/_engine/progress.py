@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How far long work is: a line in a file at its start, and every few seconds."""
+"""Write progress lines for long operations to a file: one at the start, then every few seconds."""
 
 from __future__ import annotations
 
@@ -14,18 +14,17 @@ from typing import Any, Callable
 from .._api.errors import NotPossible
 from .._common.basics import size
 
-# Seconds between two lines.
+# Seconds between progress lines.
 INTERVAL = 3.0
-# What takes hours needs no line every few seconds: the pause grows with the time that has passed,
-# up to this many seconds.
+# For long operations the interval grows with the elapsed time, up to this many seconds.
 LONGEST_INTERVAL = 60.0
 INTERVAL_SHARE = 0.05
-# The rate is that of the last so many seconds.
+# Seconds over which the transfer rate is averaged.
 WINDOW = 60.0
 
 
 class Progress:
-    """Counts what is done and writes `300 of 1000 objects written` to the file, if there is one.
+    """Counts objects and writes lines like `300 of 1000 objects written` to an optional file.
 
     Thread-safe.
     """
@@ -36,9 +35,9 @@ class Progress:
         self._what, self._total, self._done, self._told = "", 0, 0, time.monotonic()
 
     def begin(self, what: str, total: int) -> None:
-        """Start to count objects that are what (a participle).
+        """Start a new count. `what` is the last word of each line, such as "read" or "written".
 
-        Raises NotPossible when the file cannot be written.
+        Raises NotPossible if the file cannot be written.
         """
         self._what, self._total, self._done = what, total, 0
         try:
@@ -49,7 +48,7 @@ class Progress:
             ) from None
 
     def counted(self, function: Callable[[Any], None]) -> Callable[[Any], None]:
-        """The function, counted each time that it ends."""
+        """Wrap the function so that each completed call is counted."""
 
         def call(item: Any) -> None:
             function(item)
@@ -61,7 +60,7 @@ class Progress:
         with self._lock:
             self._done += 1
             if time.monotonic() - self._told >= INTERVAL:
-                # What has begun is not stopped because nobody can watch it any more.
+                # A failure to write the progress file must not abort work that has already started.
                 with contextlib.suppress(OSError):
                     self._tell()
 
@@ -73,7 +72,7 @@ class Progress:
 
 
 class Lines:
-    """Writes a line at once, and then one every few seconds, to the file, if there is one."""
+    """Rate-limited writer of progress lines to an optional file. The first line is not delayed."""
 
     def __init__(self, path: str | None, clock: Callable[[], float] = time.monotonic) -> None:
         self._path, self._clock = path, clock
@@ -81,9 +80,9 @@ class Lines:
         self._next = self._began
 
     def tell(self, text: str) -> None:
-        """Write the text when it is time for a line.
+        """Write the line if the interval has passed.
 
-        Raises NotPossible when not even the first can be written.
+        Raises NotPossible if the first line cannot be written. Later write errors are ignored.
         """
         now = self._clock()
         if self._path is None or now < self._next:
@@ -102,23 +101,22 @@ class Lines:
 
 
 class Pace:
-    """How far something is, how fast it goes, and how long it still takes."""
+    """Estimates the percentage, rate and remaining time of a transfer."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
         self._seen: deque[tuple[float, int]] = deque()
 
     def text(self, done: int, total: int) -> str:
-        """`43 %, 1.2 GiB of 2.8 GiB, 23.1 MiB/s, 1 min 10 s left`, as far as it is known.
+        """Format progress as `43 %, 1.2 GiB of 2.8 GiB, 23.1 MiB/s, 1 min 10 s left`.
 
-        done and total are in bytes.
+        Unknown parts are omitted. done and total are in bytes.
         """
         now = self._clock()
         while len(self._seen) > 1 and now - self._seen[0][0] > WINDOW:
             self._seen.popleft()
         self._seen.append((now, done))
-        # What was counted before may be older than what is there now, so it is not over before the
-        # server says so.
+        # The total may be out of date, so show at most 99 % until the server reports completion.
         total = max(total, done) if total else 0
         parts = (
             [f"{min(done * 100 // total, 99)} %", f"{size(done)} of {size(total)}"]
@@ -135,7 +133,7 @@ class Pace:
 
 
 def duration(seconds: float) -> str:
-    """Seconds for people: the two largest units."""
+    """Format seconds with the two largest units, such as "1 min 10 s"."""
     whole = int(seconds + 0.5)
     units = ((86400, "d"), (3600, "h"), (60, "min"), (1, "s"))
     first = next((place for place, (worth, _name) in enumerate(units) if whole >= worth), 3)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether something exists that an object refers to, or that an action needs."""
+"""Check that referenced objects, such as policies, users and tiers, exist on the server."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from .source import Source
 def _answered(
     command: str, option: str, absent: str, **query: str
 ) -> Callable[[Source, str], bool]:
-    """A question that the server rejects with this code when there is nothing of that name."""
+    """Build an existence check from an admin command and its "not found" error code."""
 
     def exists(source: Source, name: str) -> bool:
         try:
-            source.admin("GET", command, {option: name, **query}, attempt=f"look for {name}")
+            source.admin("GET", command, {option: name, **query}, attempt=f"look up {name}")
         except Rejected as error:
             if error.code == absent:
                 return False
@@ -39,7 +39,7 @@ def _tier_exists(source: Source, name: str) -> bool:
 
 def _bucket_exists(source: Source, name: str) -> bool:
     try:
-        source.s3("HEAD", name, attempt=f"look for bucket {name}")
+        source.s3("HEAD", name, attempt=f"look up bucket {name}")
     except Rejected as error:
         if error.status == 404:
             return False
@@ -48,10 +48,10 @@ def _bucket_exists(source: Source, name: str) -> bool:
 
 
 def _notification_target_exists(source: Source, name: str) -> bool:
-    info = source.admin("GET", "info", attempt="list the targets of notifications").json()
+    info = source.admin("GET", "info", attempt="list the notification targets").json()
     for arn in info.get("sqsARN") or []:
         parts = arn.split(":")
-        # The names of targets are written without the server's region.
+        # Target ARNs are compared without the server's region.
         parts[3] = ""
         if ":".join(parts) == name:
             return True
@@ -59,23 +59,23 @@ def _notification_target_exists(source: Source, name: str) -> bool:
 
 
 def _kms_key_exists(source: Source, name: str) -> bool:
-    """Whether the KMS has this key; the empty name stands for its default key."""
+    """Whether the KMS has this key. An empty name means the default key."""
     query = {"key-id": name} if name else {}
     try:
-        answer = source.admin("GET", "kms/key/status", query, attempt=f"try the KMS key {name}")
+        answer = source.admin("GET", "kms/key/status", query, attempt=f"test the KMS key {name}")
     except Rejected as error:
         if error.code == "NotImplemented":
             raise NotPossible(
                 "this server has no KMS: deploy it with minio_server_encryption: buckets, or set "
                 "MINIO_KMS_SECRET_KEY, MINIO_KMS_KES_ENDPOINT or MINIO_KMS_SERVER",
-                attempt="encrypt it",
+                attempt="enable encryption",
             ) from None
         raise
     status = answer.json()
     return not status.get("encryption-error") and not status.get("decryption-error")
 
 
-# For each kind that can be referred to, how the server is asked for one of that name.
+# The existence check for each kind of object that can be referenced.
 EXISTS: dict[str, Callable[[Source, str], bool]] = {
     "policy": _answered("info-canned-policy", "name", "XMinioAdminNoSuchPolicy", v="2"),
     "user": _answered("user-info", "accessKey", "XMinioAdminNoSuchUser"),
@@ -91,7 +91,7 @@ EXISTS: dict[str, Callable[[Source, str], bool]] = {
 
 
 def demand(source: Source, kind: str, name: str, attempt: str) -> None:
-    """Raise NotPossible when the server lacks an object that an action needs."""
+    """Raise NotPossible if an object that an operation requires does not exist."""
     if not EXISTS[kind](source, name):
         raise NotPossible(f"{kind} {name} does not exist", attempt=attempt)
 
@@ -99,9 +99,9 @@ def demand(source: Source, kind: str, name: str, attempt: str) -> None:
 def missing_reference(
     source: Source, wanted: Wanted, planned: Plan, promised: Collection[tuple[str, str]]
 ) -> NotPossible | None:
-    """What the object refers to and does not exist, if the object is to be written.
+    """Return an error if a planned write references an object that does not exist.
 
-    promised: kinds and names of what the same manifest makes.
+    promised: (kind, name) of the objects that the same manifest creates.
     """
     if not planned.changed or not planned.after:
         return None
@@ -110,16 +110,17 @@ def missing_reference(
             made = (kind, stored_name(name)) in promised
             if not made and not wanted.resource.finds(source, kind, name):
                 reason = f"{kind.replace('_', ' ')} {name} does not exist"
-                return NotPossible(reason, subject=wanted.subject, attempt="refer to it")
+                return NotPossible(reason, subject=wanted.subject, attempt="resolve a reference")
     return None
 
 
 def blocked_removal(
     source: Source, wanted: Wanted, planned: Plan, released: Collection[str] = ()
 ) -> NotPossible | None:
-    """What still uses an object that is to be removed, if anything does.
+    """Return an error if an object that is planned for removal is still in use.
 
-    released: what will no longer use it by then, as kind:name, and comparable.
+    released: users of the object that the same run detaches first, as kind:name in the form of
+    dn.comparable().
     """
     if not planned.changed or planned.after:
         return None

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The base class of every kind of object.
+"""Base class for all kinds of objects (bucket, user, policy, ...).
 
-_resources/policy.py is a good example. `make module NAME=...` writes the files of a new kind.
+See _resources/policy.py for an example. `make module NAME=...` generates a new kind.
 """
 
 from __future__ import annotations
@@ -18,57 +18,57 @@ from .source import Source
 
 
 class Resource:
-    """A kind of object: what is managed of it, and how the server is asked and told.
+    """Defines one kind of object: its managed fields, and the API calls that read and write it.
 
-    A subclass says its kind and its fields, and has the methods read, write, remove and names. All
-    else has a default. The engine compares, plans, reports, and keeps check mode from writing.
+    A subclass sets kind and fields, and implements read, write, remove and names. Everything else
+    has a default. The engine handles comparison, planning, results and check mode.
     """
 
-    # -- what it is --------------------------------------------------------------------------------
+    # -- declaration -------------------------------------------------------------------------------
 
-    # How results and messages call it, for example "policy".
+    # Name of the kind in results and messages, for example "policy".
     kind: str
-    # What is managed of an object.
+    # The managed properties of an object.
     fields: Sequence[Field] = ()
-    # The option with an object's name, and what its argument spec has beside the type.
+    # The option that holds the object's name, and extra argument spec settings for that option.
     key: str = "name"
     key_spec: Mapping[str, Any] = {}
-    # Argument specs of further options, which steer a run and are no part of the object.
+    # Argument specs of options that control the run and are not stored on the object.
     options: Mapping[str, dict[str, Any]] = {}
-    # Options that have another name in the module, because the connection has one of their name.
+    # Options that the module renames because they clash with a connection option.
     renamed: Mapping[str, str] = {}
-    # Kinds that a manifest writes before this one.
+    # Kinds that must be written before this kind when a manifest is applied.
     after: Sequence[str] = ()
-    # The server reads, changes and stores such an object without a lock, so of two writes at the
-    # same time one may be lost. It is looked at a moment later, and written again if need be.
+    # True if the server updates this kind without a lock, so concurrent writes can be lost. The
+    # engine then reads the object again after a short delay, and rewrites it if necessary.
     unlocked: bool = False
 
-    # -- its credential, if it has one -------------------------------------------------------------
+    # -- secret (optional) -------------------------------------------------------------------------
 
-    # The option with the credential, and its argument spec.
+    # The option that holds the secret, and its argument spec.
     secret: str | None = None
     secret_spec: Mapping[str, Any] = {"type": "str"}
-    # Whether nothing can be created without it.
+    # Whether the secret is required to create the object.
     secret_needed: bool = True
-    # When it is sent; "when_different" is for kinds whose read tells whether the server accepts it.
+    # Choices for update_secret. Add "when_different" only if read() can test the secret.
     secret_sent: Sequence[str] = ("on_create", "always")
 
-    # -- what every kind must do -------------------------------------------------------------------
+    # -- required methods --------------------------------------------------------------------------
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
-        """The object as it is, None when it does not exist.
+        """Return the object's current state, or None if it does not exist.
 
-        Fields for which wanted.reads(name) is false may be left out.
+        Fields for which wanted.reads(name) is false may be omitted.
         """
         raise NotImplementedError
 
     def write(
         self, client: Client, wanted: Wanted, observed: Observed | None, plan: Plan, secret: Any
     ) -> None:
-        """Create the object, or change it where observed is not None.
+        """Create the object if observed is None, otherwise update it.
 
-        plan.after is what should exist, plan.changes(name) tells what differs. secret is the
-        credential when it must be sent, else None.
+        plan.after is the target state, and plan.changes(name) tells whether a field differs. secret
+        is None unless it must be sent.
         """
         raise NotImplementedError
 
@@ -77,69 +77,72 @@ class Resource:
         raise NotImplementedError
 
     def names(self, source: Source) -> list[str]:
-        """The names of all objects of this kind, for exports and for pruning."""
+        """List the names of all objects of this kind, for export and pruning."""
         raise NotImplementedError
 
-    # -- what a kind may do ------------------------------------------------------------------------
+    # -- optional methods --------------------------------------------------------------------------
 
     def canonical_name(self, name: str) -> str:
-        """The one form of a name that can be written in several ways."""
+        """Normalize an object name that has several equivalent spellings."""
         return name
 
     def record(self, name: str) -> str:
-        """What the server stores together with this object. Writes to it wait for each other."""
+        """Name the server record that stores this object. Writes to one record are serialized."""
         return f"{self.kind} {name}"
 
     def complete(self, wanted: Wanted, observed: Observed | None) -> Mapping[str, Any]:
-        """The values of the wish, together with those that they imply."""
+        """Return the desired field values, plus any values that they imply."""
         return wanted.values
 
     def problem(self, values: Mapping[str, Any]) -> str | None:
-        """What is wrong with the fields of a wish, whatever is there; some may be missing."""
+        """Validate the desired fields without the current state. Return an error or None.
+
+        Fields that the user did not set are missing from values.
+        """
         return None
 
     def refuse(
         self, wanted: Wanted, observed: Observed | None, after: Mapping[str, Any]
     ) -> str | None:
-        """Why the object cannot become like this, if it cannot. after is {} for a removal."""
+        """Return why the planned change is not possible, or None. after is {} for a removal."""
         return None
 
     def references(
         self, before: Mapping[str, Any], after: Mapping[str, Any]
     ) -> Sequence[tuple[str, str]]:
-        """What must exist for this change, as kind and name. The kinds are those of EXISTS."""
+        """Return (kind, name) of each object that this change requires. Kinds: see EXISTS."""
         return ()
 
     def finds(self, source: Source, kind: str, name: str) -> bool:
-        """Whether the server has what such an object refers to."""
+        """Whether a referenced object exists on the server."""
         return EXISTS[kind](source, name)
 
     def holders(self, source: Source, wanted: Wanted) -> Sequence[str]:
-        """What keeps an object from being removed because it uses it, as kind:name."""
+        """List the objects that use this object and so block its removal, as kind:name."""
         return ()
 
     def secret_due(self, wanted: Wanted, observed: Observed) -> bool:
-        """Whether the server lacks the credential that is wished for, as far as it shows that."""
+        """Whether the server's secret is known to differ from the desired secret."""
         return False
 
     def notes(
         self, source: Source, wanted: Wanted, observed: Observed | None, plan: Plan
     ) -> Mapping[str, Any]:
-        """What is reported beside the object; the same in check mode and in a real run."""
+        """Return extra result keys. They must be the same in check mode and in a real run."""
         return {}
 
     def describe(self, name: str, observed: Observed) -> Mapping[str, Any] | None:
-        """The object as options of a manifest; None when it needs no entry there."""
+        """Return the object as a manifest entry for export, or None to omit it."""
         return filled(observed.values)
 
     def withheld(self, observed: Observed) -> Sequence[str]:
-        """Options that an export leaves out, because they are credentials."""
+        """List the options that an export omits because they hold secrets."""
         return ()
 
-    # -- what follows from all this ----------------------------------------------------------------
+    # -- derived from the declaration --------------------------------------------------------------
 
     def spec(self, renamed: bool = False) -> dict[str, dict[str, Any]]:
-        """The argument spec of one object. renamed: with the names that the module has."""
+        """Return the argument spec for one object. renamed: use the module's option names."""
         result: dict[str, dict[str, Any]] = {
             self.key: {"type": "str", "required": True, "no_log": False, **self.key_spec},
             "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A whole module that manages one object, and what all modules of the cluster begin with."""
+"""Entry point for modules that manage one object, and setup shared by all cluster modules."""
 
 from __future__ import annotations
 
@@ -27,9 +27,9 @@ Read = Callable[[Mapping[str, Any]], "tuple[dict[str, Any], list[str]]"]
 
 
 class Module(AnsibleModule):
-    """A module that looks at its options before Ansible makes text of them.
+    """An AnsibleModule that validates its raw options before Ansible converts them to strings.
 
-    read returns the options as Ansible should get them, and what is wrong with them.
+    read returns the cleaned options and a list of errors.
     """
 
     params: dict[str, Any]
@@ -42,49 +42,49 @@ class Module(AnsibleModule):
         super()._load_params()
         self.params, problems = self._read(self.params)
         if problems:
-            # Which options are secrets is not known yet, so none is shown.
+            # no_log has not been processed yet, so hide all options.
             self.fail_json(msg="; ".join(problems), invocation={"module_args": {}})
 
 
 def start(
     spec: Mapping[str, Any], kind: type[AnsibleModule] = AnsibleModule, **rules: Any
 ) -> AnsibleModule:
-    """The module, with the options of the connection. rules are passed on to AnsibleModule.
+    """Create the module with the connection options. rules are passed on to AnsibleModule.
 
-    Ends the module when the library for HTTP is missing.
+    Fails the module if urllib3 is missing.
     """
     module = kind(argument_spec={**CONNECTION, **spec}, supports_check_mode=True, **rules)
-    # An address with a password is refused. Ansible must not show it with the options either.
+    # An endpoint with a password is rejected later. Also mask it in the logged module arguments.
     in_endpoints = [
         written.rpartition("@")[0] for written in module.params["endpoint"] if "@" in written
     ]
     module.no_log_values.update(passwords(module.params), in_endpoints)
     if client_module.LIBRARY_ERROR:
         module.fail_json(
-            msg=missing_required_lib("urllib3", reason="The library minio brings it."),
+            msg=missing_required_lib("urllib3", reason="It is installed with the minio library."),
             exception=client_module.LIBRARY_ERROR,
         )
     return module
 
 
 def connect(module: AnsibleModule, connections: int = 8) -> Client:
-    """The client of a module, which writes nothing in check mode. Raises Problem."""
+    """Create the module's client, which rejects writes in check mode. Raises Problem."""
     return Client(Connection(**arguments(module)), module.check_mode, connections)
 
 
 def warn_of_numbers(module: AnsibleModule, wishes: Iterable[Wanted]) -> None:
-    """Tell which numbers were taken for text: they may have been written in another way."""
+    """Warn about unquoted numbers in string options, because YAML may have changed their digits."""
     found = [f"{wanted.subject}: {place}" for wanted in wishes for place in digits(wanted.values)]
     if found:
         more = f" and {len(found) - 5} more" if len(found) > 5 else ""
         module.warn(
-            f"These are numbers, and count as text with just these digits: {'; '.join(found[:5])}"
-            f"{more}. Write them in quotes, because YAML reads 0042 as 34."
+            "These unquoted numbers were converted to strings as shown: "
+            f"{'; '.join(found[:5])}{more}. Put them in quotes, because YAML reads 0042 as 34."
         )
 
 
 def run(resource: Resource) -> None:
-    """The whole of a module that manages one object."""
+    """Run a module that manages one object of this kind."""
     read = partial(understood, resource, renamed=True)
     module = start(resource.spec(renamed=True), kind=Module, read=read)
     names = {new: old for old, new in resource.renamed.items()}
@@ -104,8 +104,8 @@ def run(resource: Resource) -> None:
             obstacle = obstacle or blocked_removal(client, wanted, planned)
             if obstacle:
                 module.warn(
-                    f"{obstacle}. A real run fails here, unless an earlier task sees to it, which "
-                    "check mode only foretold."
+                    f"{obstacle}. A real run fails here, unless an earlier task resolves this "
+                    "with a change that check mode did not apply."
                 )
         elif obstacle:
             raise obstacle

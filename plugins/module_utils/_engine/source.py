@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a resource reads from."""
+"""The read-only interface through which resources query the server."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from .._api.client import Answer, Client
 
 
 class Source(Protocol):
-    """The server, or a snapshot of it that answers the same questions."""
+    """A Client, or a Snapshot that serves the same queries from a bulk export."""
 
     def s3(
         self,
@@ -22,7 +22,7 @@ class Source(Protocol):
         *,
         attempt: str = "",
     ) -> Answer:
-        """As Client.s3."""
+        """See Client.s3."""
 
     def admin(
         self,
@@ -33,12 +33,12 @@ class Source(Protocol):
         decrypted: bool = False,
         attempt: str = "",
     ) -> Answer:
-        """As Client.admin."""
+        """See Client.admin."""
 
     def kms(
         self, command: str, query: Mapping[str, str] | None = None, *, attempt: str = ""
     ) -> Answer:
-        """As Client.kms."""
+        """See Client.kms."""
 
     def like(self, **changes: Any) -> Client:
-        """As Client.like."""
+        """See Client.like."""

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Options as people write them, before Ansible makes text of whatever it finds.
+"""Validate raw options before Ansible's type coercion hides mistakes.
 
-It would turn an unquoted no into "False", and an empty item of a list into "None".
+Ansible would turn an unquoted no into "False", and an empty list item into "None".
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from .resource import Resource
 
 
 class Loose(str):
-    """Ansible's type str, for an option that also takes a number or a date."""
+    """Marks an argument spec type "str" whose option also accepts a number or a date."""
 
 
 VALUE = Loose("str")
@@ -33,9 +33,9 @@ VALUE = Loose("str")
 def understood(
     resource: Resource, written: Mapping[str, Any], renamed: bool = False
 ) -> tuple[dict[str, Any], list[str]]:
-    """The options of one object as Ansible should get them, and what is wrong with them.
+    """Validate one object's raw options. Return the cleaned options and a list of errors.
 
-    A problem names the object. renamed: the options have the names that they have in the module.
+    Each error names the object. renamed: the options use the module's names, not the manifest's.
     """
     names = resource.renamed if renamed else {}
     key = names.get(resource.key, resource.key)
@@ -53,7 +53,7 @@ def understood(
 
 
 def _given(spec: Mapping[str, Any], found: dict[str, Any]) -> list[tuple[str, Any]]:
-    """The options of a spec that are there, without those that are empty and not needed."""
+    """Return (name, spec) of each given option. Optional null options are deleted from `found`."""
     others = {name: option for option in spec.values() for name in option.get("aliases", ())}
     options = [(name, option) for name, option in {**spec, **others}.items() if name in found]
     for name, option in options:
@@ -63,7 +63,7 @@ def _given(spec: Mapping[str, Any], found: dict[str, Any]) -> list[tuple[str, An
 
 
 def _option(value: Any, option: Mapping[str, Any], exact: bool = False) -> Any:
-    """A value for an option of this spec. exact: the value decides which object it is."""
+    """Validate a value against its spec. exact: the value names the object, so reject numbers."""
     kind, inner = option.get("type", "str"), option.get("options")
     exact = exact or bool(option.get("no_log"))
     if value is None:
@@ -80,15 +80,15 @@ def _option(value: Any, option: Mapping[str, Any], exact: bool = False) -> Any:
     if kind == "raw" or (kind == "jsonarg" and isinstance(value, Mapping)):
         return value
     if isinstance(value, (Mapping, list, tuple)):
-        raise NotPossible("it should be one value, and no list or dictionary")
-    # Ansible has classes of its own for what stands in a file.
+        raise NotPossible("expected a single value, got a list or a dictionary")
+    # Use isinstance: Ansible wraps values from YAML files in its own subclasses.
     whole = (isinstance(value, int) and not isinstance(value, bool)) or (
         isinstance(value, float) and value.is_integer()
     )
     if kind == "int" and not whole and not isinstance(value, str):
-        raise NotPossible("it should be a whole number")
+        raise NotPossible("expected an integer")
     if kind == "bool" and isinstance(value, date):
-        raise NotPossible("it is a date, and should be true or false")
+        raise NotPossible("expected true or false, got a date")
     of_text = kind in ("str", "jsonarg") and "choices" not in option
     return _word(value, exact) if of_text and not isinstance(kind, Loose) else value
 
@@ -97,14 +97,14 @@ def _word(value: Any, exact: bool) -> str:
     found = words(value)
     if exact and isinstance(found, Digits):
         raise NotPossible(
-            "it is a number, and nobody can see whether there were zeros in front of it: write it "
-            "in quotes, or add | string to its template"
+            "the value is a number, so any leading zeros are lost: put it in quotes, or add | "
+            "string to its template"
         )
     return found
 
 
 def _dictionary(value: Any, options: Mapping[str, Any] | None, exact: bool) -> Any:
-    """A dictionary of these options, or of anything; exact: of secrets."""
+    """Validate a dictionary with these suboptions, or a free-form one. exact: it holds secrets."""
     if isinstance(value, str):
         text = decoded(value).strip()
         with contextlib.suppress(ValueError):
@@ -112,10 +112,10 @@ def _dictionary(value: Any, options: Mapping[str, Any] | None, exact: bool) -> A
         try:
             value = check_type_dict(text)
         except TypeError:
-            # What is wrong with the JSON.
+            # Parse it as JSON to report the syntax error.
             value = from_json(text) if text[:1] == "{" else None
     if not isinstance(value, Mapping):
-        raise NotPossible("it should be a dictionary: see the indentation")
+        raise NotPossible("expected a dictionary: check the indentation")
     found = dict(value)
     if exact and options is None:
         found = {
@@ -130,23 +130,23 @@ def _dictionary(value: Any, options: Mapping[str, Any] | None, exact: bool) -> A
 def _entries(value: Any) -> list[Any]:
     value = from_json(value)
     if not isinstance(value, list):
-        raise NotPossible("it should be a list: begin each entry with a dash")
+        raise NotPossible("expected a list: start each entry with a dash")
     return value
 
 
 def listed(value: Any) -> list[Any]:
-    """The items of a list of texts, which may also be written as "a, b"."""
+    """Return the value as a list. A string such as "a, b" is split at the commas."""
     if isinstance(value, str):
         return [item.strip() for item in value.split(",") if item.strip()]
     if isinstance(value, Mapping):
-        raise NotPossible("it is a dictionary, and should be a list of texts")
+        raise NotPossible("expected a list of strings, got a dictionary")
     return list(value) if isinstance(value, (list, tuple)) else [value]
 
 
 def decoded(text: str) -> str:
-    """The text of a file that Ansible has read as UTF-8, whatever it is.
+    """Decode file content that Ansible read as UTF-8 but that may be UTF-16 or UTF-32.
 
-    Of a file in another encoding the text has surrogates, which stand for its bytes, or zeros.
+    Other encodings show up as NUL characters, or as surrogates in place of the invalid bytes.
     """
     foreign = re.search("[\0\udc80-\udcff]", text)
     if foreign is None:
@@ -154,18 +154,18 @@ def decoded(text: str) -> str:
     content = text.encode("utf-8", "surrogateescape")
     for mark, encoding, size in _ENCODINGS:
         if re.match(mark, content, re.DOTALL):
-            # Ansible takes off the last line feed, which may be a part of a character only.
+            # Ansible strips the final newline byte, which may be part of a multi-byte character.
             whole = content + b"\n" * (-len(content) % size)
             return whole.decode(encoding, "replace").removeprefix("\ufeff")
     line = text.count("\n", 0, foreign.start()) + 1
     raise NotPossible(
-        f"line {line}: this is not in UTF-8, but perhaps in a code page of Windows. Open the file "
-        "in an editor, and save it in UTF-8"
+        f"line {line}: the file is not valid UTF-8, and may use a Windows code page. Open it in "
+        "an editor and save it as UTF-8"
     )
 
 
-# How a file begins, its encoding, and the bytes of a character: a mark, or a zero beside the first
-# letter. The mark of UTF-32 begins with that of UTF-16.
+# Pattern for the start of the file (a BOM, or a NUL next to the first letter), encoding, and bytes
+# per character. UTF-32 comes first because its BOM starts with the UTF-16 BOM.
 _ENCODINGS = (
     (rb"\xff\xfe\0\0", "utf-32-le", 4),
     (rb"\0\0\xfe\xff", "utf-32-be", 4),
@@ -175,18 +175,18 @@ _ENCODINGS = (
 
 
 def _distinct(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    """A dictionary of JSON. Of a key that it has twice, the first value would be dropped."""
+    """JSON object hook that rejects duplicate keys instead of silently keeping the last value."""
     result = dict(pairs)
     if len(result) < len(pairs):
         twice = Counter(key for key, _value in pairs).most_common(1)[0][0]
-        raise NotPossible(f"the JSON has the key {twice} twice in one place: remove one")
+        raise NotPossible(f"the JSON has the duplicate key {twice}: remove one")
     return result
 
 
 def unwrapped(value: Any, key: str, beside: Sequence[str] = ()) -> Any:
-    """The rules that other tools export under this key; any other value as it is.
+    """Extract the rule list from another tool's export, {key: [...]}. Other values pass through.
 
-    beside: further keys that such an export may have.
+    beside: other top-level keys that the export may have.
     """
     if not isinstance(value, Mapping) or key not in value:
         return value
@@ -195,10 +195,10 @@ def unwrapped(value: Any, key: str, beside: Sequence[str] = ()) -> Any:
 
 
 def from_json(value: Any) -> Any:
-    """What a text in JSON holds, as the lookup file returns it; any other value as it is."""
+    """Parse a string as JSON, for example from the file lookup. Other values pass through."""
     if not isinstance(value, str):
         return value
     try:
         return json.loads(decoded(value), object_pairs_hook=_distinct)
     except ValueError as error:
-        raise NotPossible(f"it is text, and no JSON: {error}") from None
+        raise NotPossible(f"the string is not valid JSON: {error}") from None

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Write what differs, and see that the server keeps it, also where others write as well."""
+"""Write planned changes and verify them, retrying if a concurrent writer overwrites them."""
 
 from __future__ import annotations
 
@@ -19,19 +19,19 @@ from .plan import plan
 from .references import blocked_removal
 from .source import Source
 
-# Seconds before each look after a write: a node behind a load balancer may learn of it later than
-# its peer.
+# Delays in seconds between the reads that verify a write. Behind a load balancer, a read may reach
+# a node that has not seen the write yet.
 LOOKS = (0, 0.1, 0.3, 0.6, 1, 2)
-# Seconds until the look after a write without a lock. Whoever had read what was there before has
-# written by then, and ours may be gone.
+# Seconds to wait before verifying a write that the server does not lock. By then, a concurrent
+# writer that read the old state has finished, and may have overwritten our change.
 MOMENT = 0.5
-# How often it is written then; seconds by which writers who meet move apart, more each time.
+# Maximum number of such writes, and the step in seconds of the random backoff between them.
 TRIES = 10
 APART = 0.2
 
 
 def observe(source: Source, wanted: Wanted) -> Observed | None:
-    """The object as it is. Raises Problem."""
+    """Read the object's current state. Raises Problem."""
     with about(wanted.subject):
         return wanted.resource.read(source, wanted)
 
@@ -39,13 +39,13 @@ def observe(source: Source, wanted: Wanted) -> Observed | None:
 def write(
     client: Client, wanted: Wanted, observed: Observed | None, planned: Plan
 ) -> tuple[Observed | None, Plan]:
-    """Create, change or remove the object; returns what it was right before, and what was planned.
+    """Create, update or remove the object. Return its state before the write, and the final plan.
 
     Raises Problem.
     """
     with turn(wanted.resource.record(wanted.name)), about(wanted.subject):
         if existing(observed) is not None:
-            # Another run may have changed it since.
+            # Read again under the lock: another run may have changed the object.
             observed = wanted.resource.read(client, wanted)
             planned = plan(wanted, observed)
         if not planned.changed:
@@ -55,7 +55,7 @@ def write(
         except Rejected as error:
             if error.status >= 500:
                 raise
-            # Another run was faster, or the answer to an earlier try was lost.
+            # A concurrent run may have made the change, or a retried request was applied twice.
             now = wanted.resource.read(client, wanted)
             again = plan(wanted, now)
             if again == planned:
@@ -79,7 +79,7 @@ def _send(client: Client, wanted: Wanted, observed: Observed | None, planned: Pl
 
 
 def settle(wishes: Iterable[Wanted]) -> None:
-    """After these were written, wait until it can be told whether they stay."""
+    """Wait for concurrent writers to finish if the server does not lock one of these objects."""
     if any(wanted.resource.unlocked for wanted in wishes):
         time.sleep(MOMENT)
 
@@ -87,10 +87,11 @@ def settle(wishes: Iterable[Wanted]) -> None:
 def verify(
     source: Source, client: Client, wanted: Wanted, observed: Observed | None, planned: Plan
 ) -> Plan:
-    """See that the server shows what was written, and return what happened. settle() comes before.
+    """Verify that the write took effect, and return the actual change. Call settle() first.
 
-    Looks at source first, then at client. Where somebody else wrote in the meantime, it plans and
-    writes again upon what they left. Raises Problem; NotKept when the server shows otherwise.
+    The first read uses source, later reads use client. If a concurrent writer overwrote the change,
+    plan and write again from the new state. Raises NotKept if the server still shows a different
+    state, or another Problem.
     """
     expected, unlocked, alone = planned, wanted.resource.unlocked, True
     shown: Plan | None = None
@@ -110,16 +111,16 @@ def verify(
         unchanged = unmarked(shown.after) == unmarked(expected.after)
         if not unlocked or (unchanged and alone):
             break
-        # Others write as well, perhaps upon what they saw before: look until nothing changes.
+        # Concurrent writers may still overwrite the change, so verify until the state is stable.
         expected, alone = shown, unchanged
     if shown is not None:
-        # The credential may have gone with the first write only.
+        # The secret may have been sent only in the first write, so keep its placeholder.
         after = {**shown.after, **_secret_mark(wanted, planned)}
         return Plan(planned.before, after, planned.send_secret or shown.send_secret)
     if unlocked:
         lost.reason += (
-            ". If others write to it at the same time, let them do so one after the other "
-            "(throttle: 1), or let one host write for all"
+            ". If several hosts write to this object at the same time, set throttle: 1 on the "
+            "task, or run it on one host only"
         )
     raise lost
 
@@ -127,12 +128,12 @@ def verify(
 def wait_until_shown(
     source: Source, client: Client, wanted: Wanted, observed: Observed | None, planned: Plan
 ) -> Plan:
-    """Look until the server shows what was planned, and return what happened.
+    """Poll until the server shows the planned state, and return the actual change.
 
-    Raises NotKept when it does not in time.
+    Raises NotKept on timeout.
     """
     resource = wanted.resource
-    # Complete from the first read; the object may be gone now.
+    # Use the state from the first read, because the object may have been removed since.
     values = resource.complete(wanted, existing(observed))
     options = {**wanted.options, "update_secret": "on_create"}
     expected = replace(wanted, values=values, options=options)
@@ -146,13 +147,13 @@ def wait_until_shown(
         if not missing and unmarked(left.before) == unmarked(left.after):
             if unmarked(left.after) == unmarked(planned.after):
                 return planned
-            # Others have changed it too, which is reported.
+            # A concurrent writer also changed the object. Report the combined result.
             after = {**left.after, **_secret_mark(wanted, planned)}
             return Plan(planned.before, after, planned.send_secret)
     raise NotKept(
-        f"the server accepted the change and still shows {_difference(left)}",
+        f"the server accepted the change but still shows {_difference(left)}",
         subject=wanted.subject,
-        attempt="see the change",
+        attempt="verify the change",
     )
 
 
@@ -162,7 +163,7 @@ def _secret_mark(wanted: Wanted, planned: Plan) -> dict[str, str]:
 
 
 def _difference(left: Plan) -> Mapping[str, Any] | str:
-    """What the server still shows where it should show something else."""
+    """Describe how the server's state still differs from the plan, for an error message."""
     if not left.after:
         return "it"
     return {name: left.before.get(name) for name in left.after if left.changes(name)} or "nothing"

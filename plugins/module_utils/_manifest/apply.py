@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A whole manifest at once.
+"""Apply a whole manifest in one module call.
 
-Everything is observed, then everything is planned, then what differs is written: kinds in the order
-of their dependencies, objects of a kind at the same time.
+Reads all objects, plans all changes, then writes them. Kinds are written in dependency order, and
+objects of the same kind in parallel.
 """
 
 from __future__ import annotations
@@ -35,17 +35,17 @@ from .restart import hold_back
 from .snapshot import Snapshot
 
 NOTHING = Plan({}, {})
-# From so many objects on, everything at once costs less than each by itself.
+# From this many objects on, a bulk export is faster than reading each object.
 MANY = 3
 
 
 def survey(
     client: Client, wishes: Sequence[Wanted], how: str, pruned: Sequence[str] = ()
 ) -> Snapshot:
-    """What the wishes are read from.
+    """Return the Snapshot to read the objects from, with bulk exports loaded where useful.
 
-    how: auto, bulk (always everything at once) or single (each object by itself); pruned: keys of
-    the manifest of which everything is read anyway.
+    how: auto, bulk (always use exports) or single (read each object separately).
+    pruned: manifest keys to prune, for which all objects must be read anyway.
     """
     snapshot = Snapshot(client)
     least = {"auto": MANY, "bulk": 1, "single": len(wishes) + 1}[how]
@@ -67,14 +67,15 @@ def reconcile(
     progress: Progress,
     pruning: Pruning | None = None,
 ) -> tuple[list[Outcome], Snapshot]:
-    """One outcome per wish, in their order, then one per pruned object; and what was read from.
+    """Apply the desired states. Return the outcomes and the Snapshot that was read.
 
-    how is that of survey. In check mode the plan is the outcome.
+    Outcomes are in input order, followed by the pruned objects. For `how`, see survey(). Check mode
+    stops after planning.
     """
     with ThreadPoolExecutor(max_workers=concurrency) as threads:
 
         def each(function: Callable[[Outcome], None], some: Iterable[Outcome]) -> None:
-            # The list makes it wait for all of them.
+            # list() waits for all threads to finish.
             list(threads.map(function, some))
 
         source = survey(client, wishes, how, pruning.kinds if pruning else ())
@@ -113,14 +114,14 @@ def reconcile(
 
 
 def _postpone(outcomes: Sequence[Outcome], waiting: Sequence[Outcome]) -> None:
-    """Leave to the run after the restart what needs LDAP or a new notification target."""
+    """Defer objects that need LDAP or a new notification target until after the restart."""
     postpone(outcomes)
     for outcome in waiting:
         outcome.notes = {**outcome.notes, "restart_needed": True}
 
 
 def assume_empty(wishes: Sequence[Wanted]) -> list[Outcome]:
-    """The outcomes on a server that has nothing yet."""
+    """Plan all objects as if the server were empty."""
     outcomes = [Outcome(wanted, NOTHING) for wanted in wishes]
     for outcome in outcomes:
         _plan(None, outcome)
@@ -128,7 +129,7 @@ def assume_empty(wishes: Sequence[Wanted]) -> list[Outcome]:
 
 
 def _rounds(outcomes: Sequence[Outcome]) -> Iterator[list[Outcome]]:
-    """What may be written together: what is needed first, and removed last."""
+    """Yield batches to write in parallel. Dependencies are created first and removed last."""
     order = levels(MANIFEST.values())
     rounds = [(True, kinds) for kinds in order] + [(False, kinds) for kinds in reversed(order)]
     for present, kinds in rounds:
@@ -149,7 +150,7 @@ def _is_due(outcome: Outcome) -> bool:
 
 
 def _plan(source: Source | None, outcome: Outcome) -> None:
-    """Plan upon what is there; without a source, upon nothing."""
+    """Read and plan one object. Without a source, assume that the object does not exist."""
     if outcome.error:
         return
     try:
@@ -164,19 +165,19 @@ def _check_references(source: Source, promised: set[tuple[str, str]], outcome: O
 
 
 def _check_removals(source: Source, outcomes: Sequence[Outcome]) -> None:
-    """Foresee what a real run would find out when it comes to the removal."""
+    """In check mode, report the removals that would fail because the object is still in use."""
     due = [outcome for outcome in outcomes if _is_due(outcome)]
     released = set()
     for outcome in due:
         kind, name = outcome.wanted.resource.kind, outcome.wanted.name
-        # The name of an attachment is that of who has the policies.
+        # An attachment is named after the user or group that has the policies.
         released.add(comparable(name) if kind == "policy_attachment" else f"{kind}:{name}")
     for outcome in due:
         _stop_if(outcome, partial(blocked_removal, source, outcome.wanted, outcome.plan, released))
 
 
 def _stop_if(outcome: Outcome, obstacle: Callable[[], Problem | None]) -> None:
-    """Leave the object as it is where there is an obstacle, or where that cannot be told."""
+    """Mark the object as failed and unchanged if obstacle() returns or raises an error."""
     try:
         problem = obstacle()
     except Problem as error:
@@ -203,7 +204,7 @@ def _verify(source: Source, client: Client, outcome: Outcome) -> None:
 
 
 def _fail(client: Client, outcome: Outcome, problem: Problem) -> None:
-    """After a failure the outcome holds what really became of the object."""
+    """Record the error, and read the object again so that the diff shows any partial change."""
     before = outcome.plan.before
     outcome.error, outcome.plan = problem, Plan(before, before)
     try:
@@ -227,7 +228,7 @@ def _note(source: Source, outcome: Outcome) -> None:
 
 
 def _read(params: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
-    """The module's options with the manifest as it is meant, and what is wrong with it."""
+    """Parse and validate the manifest option. Return all options and a list of errors."""
     if params.get("manifest") is None:
         return dict(params), []
     try:
@@ -238,7 +239,7 @@ def _read(params: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
 
 
 class Reconciling(Module):
-    """A module whose entry in the system's log says how many objects it is about, not all of it."""
+    """A module that writes only the number of objects to syslog, not the whole manifest."""
 
     def __init__(self, **rules: Any) -> None:
         self._validating = True
@@ -246,19 +247,21 @@ class Reconciling(Module):
         self._validating = False
 
     def fail_json(self, msg: str, **result: Any) -> None:
-        """Ansible's errors about an entry of the manifest name no object, so ours replace them."""
+        """Replace Ansible's validation errors for manifest entries with errors that name the
+        object.
+        """
         if self._validating and "invocation" not in result:
             msg = "; ".join(validated(self.params.get("manifest") or {})[1]) or msg
         super().fail_json(msg, **result)
 
     def _log_invocation(self) -> None:
-        # Ansible's own would write megabytes, after a search for each of hundreds of secrets.
+        # The default would log megabytes, and first search them for each of hundreds of secrets.
         manifest = self.params["manifest"] or {}
         self.log(f"Invoked with {sum(map(len, manifest.values()))} objects")
 
 
 def options() -> dict[str, dict[str, Any]]:
-    """The argument spec of the module apply, without the connection."""
+    """Return the argument spec of the apply module, without the connection options."""
     kinds = {"type": "list", "elements": "str", "choices": list(PRUNABLE), "default": []}
     return {
         "manifest": {"type": "dict", "options": arguments()},
@@ -277,7 +280,7 @@ def options() -> dict[str, dict[str, Any]]:
 
 
 def run() -> None:
-    """The whole of the module apply."""
+    """Run the apply module."""
     module = start(options(), kind=Reconciling, read=_read)
     params = module.params
     pruning = Pruning(
@@ -313,7 +316,7 @@ def run() -> None:
     except Problem as problem:
         module.fail_json(msg=str(problem))
     result = report(outcomes)
-    # The whole manifest once more in every result would take most of the time of a large one.
+    # Echoing a large manifest in the result would take most of the run time.
     shown = {**params, "manifest": f"{len(outcomes)} objects"}
     result["invocation"] = {"module_args": shown}
     result["observation"] = observation(source)
@@ -324,8 +327,7 @@ def run() -> None:
         result["diff"] = [outcome.diff for outcome in outcomes if outcome.plan.changed]
     if unreachable:
         module.warn(
-            "The server was taken for one that does not exist yet, because this is check mode: "
-            f"{unreachable}"
+            f"The server is unreachable, so check mode assumes a new, empty server: {unreachable}"
         )
     _narrow_secrets(module, [result, str(unreachable)])
     failed = [str(outcome.error) for outcome in outcomes if outcome.error]
@@ -337,17 +339,18 @@ def run() -> None:
 
 def _wishes(params: dict[str, Any]) -> list[Wanted]:
     if not 1 <= params["concurrency"] <= 16:
-        raise NotPossible("concurrency is a number from 1 to 16")
+        raise NotPossible(f"concurrency must be from 1 to 16, not {params['concurrency']}")
     if params["manifest"] is None:
-        # The controller has put the content of manifest_file here.
-        raise NotPossible("give a manifest, or the manifest_file that holds it")
+        # The action plugin has already loaded manifest_file into the manifest option.
+        raise NotPossible("either manifest or manifest_file is required")
     return wishes_of(params["manifest"])
 
 
 def _narrow_secrets(module: AnsibleModule, shown: Any) -> None:
-    """Leave Ansible only those secrets to search for that are in what it shows, usually none.
+    """Reduce no_log_values to the secrets that occur in the output, usually none.
 
-    It searches each text of a result for each secret: hundreds of secrets in thousands of texts.
+    Ansible searches every result string for every secret, which is slow with hundreds of secrets
+    and thousands of strings.
     """
     everything = _as_json(shown)
     module.no_log_values = {
@@ -360,7 +363,7 @@ def _as_json(value: Any) -> str:
 
 
 def observation(source: Snapshot | None) -> dict[str, Any]:
-    """How the state before was found, and why not at once where that failed."""
+    """Report how the current state was read, and why a bulk export failed, if one did."""
     if source is None:
         return {"buckets": "assumed_empty", "identities": "assumed_empty", "notes": []}
     return {
@@ -371,7 +374,7 @@ def observation(source: Snapshot | None) -> dict[str, Any]:
 
 
 def report(outcomes: Sequence[Outcome]) -> dict[str, Any]:
-    """changed, counts and one entry per object."""
+    """Build the module result: changed, counts and one entry per object."""
     counts = {name: 0 for name in ("created", "updated", "removed", "unchanged", "failed")}
     results = [_entry(outcome) for outcome in outcomes]
     for entry in results:
@@ -384,7 +387,7 @@ def report(outcomes: Sequence[Outcome]) -> dict[str, Any]:
 
 
 def _entry(outcome: Outcome) -> dict[str, Any]:
-    """What is reported of one object."""
+    """Build the result entry for one object."""
     wanted = outcome.wanted
     entry = {
         "kind": wanted.resource.kind,

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The manifest's escape for text that Ansible would take for a template: `{\\{` means `{{`.
+"""Escape manifest text that Ansible would evaluate as a template: `{\\{` means `{{`.
 
-Ansible trusts every string in a variables file, and to_yaml and to_json write no `!unsafe`. So an
-export is safe only if its strings contain no template, however the user stores it.
+Ansible trusts every string in a variables file, and to_yaml and to_json do not write `!unsafe`. So
+an export is only safe to store if none of its strings contains a template.
 """
 
 from __future__ import annotations
@@ -13,14 +13,14 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-# The first character of {{, {%, {# and of the header that redefines them. Backslashes that are
-# there already count too, so that unescaping restores every text.
+# Matches the first character of {{, {%, {# and the #jinja2: header. It also matches if backslashes
+# follow that character, so that unescaping always restores the original text.
 _OPENING = r"(\{(?=\\*[{%#])|\A#(?=\\*jinja2:))"
 _PLAIN, _ESCAPED = re.compile(_OPENING), re.compile(_OPENING + r"\\")
 
 
 def escaped(value: Any) -> Any:
-    """The value with no template in any of its strings and keys."""
+    """Escape the template markers in all strings and keys of a nested value."""
     if isinstance(value, str):
         return _PLAIN.sub(r"\1\\", value)
     if isinstance(value, Mapping):
@@ -29,9 +29,9 @@ def escaped(value: Any) -> Any:
 
 
 def unescaped(value: Any, spec: Mapping[str, Any] | None = None) -> Any:
-    """The inverse of escaped. spec: the argument spec of a dictionary, or of a list's entries.
+    """Reverse escaped(). spec: the argument spec of the dictionary, or of the list's entries.
 
-    Secrets stay as they are: no export has one, and a random one may look like an escape.
+    Secrets are not unescaped: exports contain none, and a random secret may look like an escape.
     """
     if isinstance(value, str):
         return _ESCAPED.sub(r"\1", value) if "\\" in value else value

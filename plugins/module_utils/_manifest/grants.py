@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The manifest's short form of permissions: `buckets: {backups: read-write}`.
+"""The manifest's shorthand for permissions: `buckets: {backups: read-write}`.
 
-It is expanded into ordinary IAM policies before anything is planned, so diff, check mode, prune and
-LDAP need to know nothing of it. tests/clients runs real clients with these policies.
+The shorthand is expanded into ordinary IAM policies before planning, so diff, check mode, prune and
+LDAP need no special handling. tests/clients runs real clients against these policies.
 """
 
 from __future__ import annotations
@@ -18,22 +18,22 @@ from .._api.errors import NotPossible
 from .._engine.model import Wanted
 
 OPTION = "buckets"
-# Keys of the manifest whose entries get a policy of their own, and those that hold a document.
+# Manifest keys whose entries get a generated policy attached, and keys whose entries embed it.
 ATTACHING = ("users", "groups")
 EMBEDDING = ("policies", "service_accounts")
 KEYS = (*ATTACHING, *EMBEDDING)
 SHAPE = (
-    f"{OPTION} is a dictionary of buckets and access levels: write it as "
-    "{backups: read-write, logs/app: write-only}"
+    f"{OPTION} must map bucket names to access levels, as in "
+    f"{{backups: read-write, logs/app: write-only}}"
 )
 ARN = "arn:aws:s3:::"
 
 
 @dataclass(frozen=True)
 class Access:
-    """The actions of an access level, without "s3:".
+    """The S3 actions of an access level, without the "s3:" prefix.
 
-    whole_bucket: actions that reveal keys and cannot be limited to a prefix.
+    whole_bucket: actions that reveal object keys and cannot be limited to a prefix.
     """
 
     objects: Sequence[str]
@@ -51,10 +51,10 @@ _READ = (
     "GetObjectVersionAttributes",
 )
 _WRITE = ("AbortMultipartUpload", "ListMultipartUploadParts", "PutObject")
-# Tags can make a lifecycle rule expire an object.
+# Tagging counts as destructive, because a tag can make a lifecycle rule expire the object.
 _CHANGE = ("DeleteObject", "DeleteObjectTagging", "PutObjectTagging")
 _WATCH, _UPLOADS = "ListenBucketNotification", "ListBucketMultipartUploads"
-# What clients query before they start. HeadBucket spares them ListBucket on the whole bucket.
+# Requests that clients send on startup. With HeadBucket they need no bucket-wide ListBucket.
 _PROBE = (
     "GetBucketLocation",
     "GetBucketObjectLockConfiguration",
@@ -67,14 +67,15 @@ LEVELS = {
     "read-write": Access((*_READ, *_WRITE, *_CHANGE), (_WATCH, _UPLOADS)),
     "append-only": Access((*_READ, *_WRITE), (_WATCH, _UPLOADS)),
 }
-# A policy needs a statement. This one is a part of every policy's guard, so it changes nothing.
+# Placeholder for empty grants, because a policy needs a statement. The guard that is added to
+# policies (see _resources/iam.py) denies the same resource, so this statement has no effect.
 _NO_BUCKETS = {"Sid": "NoBuckets", "Effect": "Deny", "Action": "s3:*", "Resource": f"{ARN}*/.."}
 _BUCKET = re.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")
 
 
 @dataclass(frozen=True)
 class Grant:
-    """An access level on a bucket. prefix: empty, or a folder with its final slash."""
+    """An access level on a bucket. prefix is empty, or a folder with a trailing slash."""
 
     bucket: str
     prefix: str
@@ -82,7 +83,7 @@ class Grant:
 
 
 def parse(written: Mapping[str, Any]) -> list[Grant]:
-    """The grants of the option. Raises NotPossible."""
+    """Parse the buckets option into grants. Raises NotPossible."""
     return [_grant(str(place), level) for place, level in written.items()]
 
 
@@ -90,13 +91,16 @@ def _grant(place: str, level: Any) -> Grant:
     bucket, *folders = place.removesuffix("/*").removesuffix("/").split("/")
     if not _BUCKET.fullmatch(bucket):
         problem = (
-            "write BUCKET or BUCKET/PREFIX, where the bucket has 3 to 63 lowercase letters, "
-            "digits, dots and hyphens"
+            "expected BUCKET or BUCKET/PREFIX, where the bucket name has 3 to 63 lowercase "
+            "letters, digits, dots and hyphens"
         )
     elif re.search(r"[*?]|\$\{", "/".join(folders)):
-        problem = "a prefix has no wildcards or variables: name a folder, or write an IAM policy"
+        problem = (
+            "a prefix must not contain wildcards or variables: name a folder, or write an IAM "
+            "policy"
+        )
     elif {"", ".", ".."} & set(folders):
-        problem = "no key has an empty folder, . or ..: remove it from the prefix"
+        problem = "a prefix must not contain an empty, . or .. path segment: remove the segment"
     elif not isinstance(level, str) or level not in LEVELS:
         problem = f"{level!r} is not an access level: use one of {', '.join(LEVELS)}"
     else:
@@ -105,9 +109,10 @@ def _grant(place: str, level: Any) -> Grant:
 
 
 def document(grants: Sequence[Grant]) -> dict[str, Any]:
-    """The IAM policy of these grants, which add up.
+    """Build one IAM policy that allows all of these grants.
 
-    Resources with the same actions share a statement: a service account's policy has 4 KiB.
+    Resources with the same actions share a statement, because service account policies are limited
+    to 4 KiB.
     """
     resources: dict[tuple[Sequence[str], str], list[str]] = {}
     for grant in grants:
@@ -133,13 +138,16 @@ def document(grants: Sequence[Grant]) -> dict[str, Any]:
 def expand(
     key: str, kind: str, entry: Mapping[str, Any]
 ) -> tuple[Mapping[str, Any], dict[str, Any] | None]:
-    """An entry in its long form, and the entry of the policy that it needs. Raises NotPossible."""
+    """Expand the shorthand. Return the entry and its generated policy entry, if any.
+
+    Raises NotPossible.
+    """
     if entry.get(OPTION) is None:
         return entry, None
     policy = document(parse(entry[OPTION]))
     if key in EMBEDDING:
         if entry.get("policy") is not None:
-            raise NotPossible(f"it has both policy and {OPTION}: remove one of them")
+            raise NotPossible(f"policy and {OPTION} are mutually exclusive: remove one of them")
         return {**entry, "policy": policy}, None
     name = f"buckets-{kind}-{entry['name']}"
     attached = {**entry, "policies": [*(entry.get("policies") or []), name]}
@@ -147,7 +155,7 @@ def expand(
 
 
 def unprotected(entry: Mapping[str, Any], wishes: Sequence[Wanted]) -> list[str]:
-    """The append-only grants of an entry under which an overwrite would destroy an object."""
+    """Return an error for each append-only grant on a bucket that is not fully versioned."""
     if entry.get("state") == "absent":
         return []
     appended = {

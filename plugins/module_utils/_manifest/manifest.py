@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The manifest: everything that should exist, as data.
+"""The manifest: a declaration of all objects that should exist.
 
-Its kinds, how parts of it are merged, and what is wrong with it.
+Defines the manifest's keys, merges its parts, and validates it.
 """
 
 from __future__ import annotations
@@ -50,16 +50,16 @@ MANIFEST: dict[str, Resource] = {
     "site_replication": SITE_REPLICATION,
     "buckets": BUCKET,
 }
-# Kinds of the server's identity store, which is read at once where there are many of them.
+# IAM kinds. With many objects, they are read together in one bulk export.
 IDENTITIES = frozenset(("policy", "user", "group", "policy_attachment", "service_account"))
 MAX_OBJECTS = 60_000
-TOO_MANY = f"a manifest has at most {MAX_OBJECTS:,} objects: split it, and apply each part"
+TOO_MANY = f"a manifest may have at most {MAX_OBJECTS:,} objects: split it, and apply each part"
 
 
 def arguments() -> dict[str, dict[str, Any]]:
-    """The argument spec of a manifest: one list per kind.
+    """Return the argument spec of a manifest: one list per kind.
 
-    The lists are no secrets, although they may hold some.
+    The lists themselves are not no_log, although some options of their entries are.
     """
     return {
         key: {
@@ -74,7 +74,7 @@ def arguments() -> dict[str, dict[str, Any]]:
 
 
 def _spec(key: str) -> dict[str, Any]:
-    """The options of an entry: those of its module, and the short form of permissions."""
+    """Return the spec of a manifest entry: its module's options, plus the buckets shorthand."""
     short = {grants.OPTION: {"type": "dict"}} if key in grants.KEYS else {}
     return {**MANIFEST[key].spec(), **short}
 
@@ -84,7 +84,7 @@ def _subject(key: str, entry: Mapping[str, Any]) -> str:
 
 
 def wishes_of(manifest: Mapping[str, Any]) -> list[Wanted]:
-    """The manifest's entries as wishes. Raises NotPossible with everything that is wrong."""
+    """Convert manifest entries to desired states. Raises NotPossible with all errors."""
     wishes, problems = _wishes(manifest)
     if problems:
         raise NotPossible("; ".join(problems))
@@ -108,12 +108,12 @@ def _wishes(manifest: Mapping[str, Any]) -> tuple[list[Wanted], list[str]]:
     ]
     for subject, number in Counter(wanted.subject for wanted in wishes).items():
         if number > 1:
-            problems.append(f"{subject}: the manifest names it {number} times")
+            problems.append(f"{subject}: listed {number} times in the manifest")
     return wishes, problems + _contradictions(wishes) + contradictions(wishes)
 
 
 def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, Any]]], list[str]]:
-    """The manifest with policies for its short forms, and what is wrong with those."""
+    """Expand the buckets shorthand into policies. Return the manifest and a list of errors."""
     expanded: dict[str, list[Mapping[str, Any]]] = {key: [] for key in MANIFEST}
     written = {entry["name"] for entry in manifest.get("policies") or []}
     problems = []
@@ -127,8 +127,8 @@ def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, 
             expanded[key].append(ordinary)
             if policy and policy["name"] in written:
                 problems.append(
-                    f"{_subject(key, entry)}: {grants.OPTION} makes the policy {policy['name']}, "
-                    "which the manifest also has: remove it from policies"
+                    f"{_subject(key, entry)}: {grants.OPTION} generates the policy "
+                    f"{policy['name']}, which the manifest also defines: remove it from policies"
                 )
             elif policy:
                 expanded["policies"].append(policy)
@@ -136,7 +136,7 @@ def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, 
 
 
 def _contradictions(wishes: Sequence[Wanted]) -> list[str]:
-    """What refers to something that the same manifest removes."""
+    """Return an error for each reference to an object that the same manifest removes."""
     removed = {
         (wanted.resource.kind, wanted.name): wanted for wanted in wishes if not wanted.present
     }
@@ -145,7 +145,7 @@ def _contradictions(wishes: Sequence[Wanted]) -> list[str]:
         references = _references(wanted) if wanted.present else []
         problems += [
             f"{wanted.subject}: it refers to {removed[reference].subject}, which the manifest "
-            "removes (state: absent): take one of them out"
+            "removes (state: absent): remove the reference, or keep that object"
             for reference in references
             if reference in removed
         ]
@@ -153,16 +153,16 @@ def _contradictions(wishes: Sequence[Wanted]) -> list[str]:
 
 
 def _references(wanted: Wanted) -> list[tuple[str, str]]:
-    """What a wish names itself, whatever is there already."""
+    """List the objects that a desired state references, ignoring the current state."""
     after = {wanted.resource.key: wanted.name}
     for name, value in wanted.values.items():
-        # A wish for rules also has those that should go; only the others refer to something.
+        # A rules.Wish also lists the rules to remove. Only its desired rules have references.
         after[name] = getattr(value, "rules", value)
     return [(kind, stored_name(name)) for kind, name in wanted.resource.references({}, after)]
 
 
 def levels(resources: Iterable[Resource]) -> list[list[str]]:
-    """Kinds in the order in which they are written. Those of one list are written together."""
+    """Sort the kinds into dependency levels. Kinds of the same level are written in parallel."""
     left = {resource.kind: set(resource.after) for resource in resources}
     left = {kind: after & set(left) for kind, after in left.items()}
     result = []
@@ -174,10 +174,10 @@ def levels(resources: Iterable[Resource]) -> list[list[str]]:
 
 
 def merge(parts: Mapping[str, Any]) -> dict[str, list[dict[str, Any]]]:
-    """One manifest of several. parts: each by the name that messages have for it.
+    """Merge several manifests into one. The keys of parts are their names in error messages.
 
-    An object may stand in several parts, unless they give one option different values. Raises
-    NotPossible with every contradiction. No value is part of a message: it may be a secret.
+    An object may appear in several parts, unless they set an option to different values. Raises
+    NotPossible with all conflicts. Messages never quote a value, because it may be a secret.
     """
     manifest, problems = _merged(parts)
     if problems:
@@ -186,14 +186,14 @@ def merge(parts: Mapping[str, Any]) -> dict[str, list[dict[str, Any]]]:
 
 
 def _merged(parts: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
-    """The manifest of these parts, and what is wrong with them."""
+    """Merge the parts. Return the manifest and a list of errors."""
     problems = [
         f"{part}: {problem}" for part, manifest in parts.items() for problem in _misshapen(manifest)
     ]
     if problems:
         return {}, problems
     result: dict[str, list[dict[str, Any]]] = {}
-    # By key and name, the part that has the object first, and its entry in the result.
+    # Maps (key, name) to the first part that defines the object, and its merged entry.
     seen: dict[tuple[str, Any], tuple[str, dict[str, Any]]] = {}
     entries = [
         (part, key, entry)
@@ -206,13 +206,13 @@ def _merged(parts: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], 
         name = entry.get(resource.key)
         home, first = seen.get((key, name), (part, None))
         if first is None or home == part:
-            # Twice in one part is a mistake, which is told when the whole is judged.
+            # A duplicate within one part is kept here, and reported by _wishes().
             result.setdefault(key, []).append(dict(entry))
             seen[key, name] = part, result[key][-1]
             continue
         problems += [
-            f"{resource.kind} {name}: {home} and {part} give it different values for {option}; "
-            "say it in one of them"
+            f"{resource.kind} {name}: {home} and {part} set different values for {option}; set it "
+            "in only one of them"
             for option in sorted(entry)
             if first.get(option, entry[option]) != entry[option]
         ]
@@ -221,11 +221,11 @@ def _merged(parts: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], 
 
 
 def _misshapen(manifest: Any) -> list[str]:
-    """What is wrong with the shape of a manifest, which may come from any file."""
+    """Return the structural errors of a manifest, which may be arbitrary data from a file."""
     if not isinstance(manifest, Mapping):
-        return [f"a manifest is a dictionary with the keys {', '.join(MANIFEST)}"]
+        return [f"a manifest must be a dictionary with the keys {', '.join(MANIFEST)}"]
     problems = [
-        f"there is no kind {key}; known are {', '.join(MANIFEST)}"
+        f"unknown manifest key {key}; valid keys are {', '.join(MANIFEST)}"
         for key in manifest
         if key not in MANIFEST
     ]
@@ -233,11 +233,11 @@ def _misshapen(manifest: Any) -> list[str]:
         if entries is None:
             continue
         if not isinstance(entries, list) or not all(isinstance(item, Mapping) for item in entries):
-            problems.append(f"{key} is a list of dictionaries")
+            problems.append(f"{key} must be a list of dictionaries")
         elif key in MANIFEST:
             name = MANIFEST[key].key
             if any(isinstance(entry.get(name), (dict, list)) for entry in entries):
-                problems.append(f"{key}: {name} is a text")
+                problems.append(f"{key}: {name} must be a string")
     if (
         sum(len(entries) for entries in manifest.values() if isinstance(entries, list))
         > MAX_OBJECTS
@@ -247,7 +247,7 @@ def _misshapen(manifest: Any) -> list[str]:
 
 
 def read(manifest: Any) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
-    """A manifest as Ansible should get it, and what is wrong with the entries that are left out."""
+    """Validate a raw manifest. Return its valid entries, and the errors of the other entries."""
     problems = _misshapen(manifest)
     if problems:
         return {}, problems
@@ -266,7 +266,7 @@ def read(manifest: Any) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
 
 
 def problems_of(parts: Mapping[str, Any]) -> list[str]:
-    """Everything that is wrong with a manifest of these parts, as far as no server is needed."""
+    """Return all errors in these manifest parts that can be found without a server."""
     manifest, problems = _merged(parts)
     if problems:
         return problems
@@ -276,7 +276,7 @@ def problems_of(parts: Mapping[str, Any]) -> list[str]:
 
 
 def validated(manifest: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
-    """The entries that fit their argument spec, and the errors of the others by object."""
+    """Check entries against their argument spec. Return the valid entries and a list of errors."""
     problems = []
     sound: dict[str, list[dict[str, Any]]] = {}
     for key, resource in MANIFEST.items():

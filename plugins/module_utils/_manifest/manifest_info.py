@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A whole cluster as a manifest, which changes nothing when it is applied."""
+"""Export a cluster's configuration as a manifest. Applying the export changes nothing."""
 
 from __future__ import annotations
 
@@ -25,9 +25,9 @@ from .snapshot import Snapshot
 def describe(
     resource: Resource, source: Source, name: str
 ) -> tuple[dict[str, Any] | None, list[str]]:
-    """An object as an entry of a manifest, and the options that were withheld.
+    """Return an object's manifest entry, and the secret options that were omitted from it.
 
-    The entry is None when the object has gone, or needs none.
+    The entry is None if the object no longer exists or needs no entry.
     """
     observed = existing(observe(source, everything_of(resource, name)))
     if observed is None:
@@ -38,7 +38,7 @@ def describe(
 
 
 def _contains(value: Any, secrets: Collection[str]) -> bool:
-    """Whether a secret is part of a string or a number in the value, at any depth."""
+    """Whether any string or number in a nested value contains one of the secrets."""
     if isinstance(value, Mapping):
         value = list(value.values())
     if isinstance(value, (list, tuple)):
@@ -49,9 +49,9 @@ def _contains(value: Any, secrets: Collection[str]) -> bool:
 
 
 def _check_secrets(manifest: Mapping[str, Sequence[Any]], secrets: Collection[str]) -> None:
-    """Raise NotPossible where Ansible would put asterisks into an object.
+    """Raise NotPossible if Ansible's no_log masking would corrupt an exported object.
 
-    It replaces the caller's secrets wherever they stand, also where they are just a word.
+    Ansible masks the caller's secrets everywhere in a result, even if a secret is a common word.
     """
     changed = [
         f"{MANIFEST[key].kind} {entry[MANIFEST[key].key]}"
@@ -61,15 +61,15 @@ def _check_secrets(manifest: Mapping[str, Sequence[Any]], secrets: Collection[st
     ]
     if changed:
         raise NotPossible(
-            f"the secret key that this runs with is also a word in {', '.join(changed)}. Ansible "
-            "would put asterisks there, and who applies the manifest would change them: use an "
-            "access key with a random secret",
+            f"the connection's secret key also occurs as text in {', '.join(changed)}. Ansible "
+            "would mask it with asterisks, so applying the export would change these objects: "
+            "use an access key with a random secret",
             attempt="export",
         )
 
 
 def run() -> None:
-    """The whole of the module export."""
+    """Run the manifest_info module."""
     every = list(MANIFEST)
     kinds = {"type": "list", "elements": "str", "choices": every, "default": every}
     module = start({"kinds": kinds})

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the server has and the manifest does not: what of it may go, and what is still needed.
+"""Pruning: find objects that are not in the manifest, and remove them unless they are in use.
 
-Only kinds whose objects belong to somebody. The server's own configuration, its keys and its links
-to other sites are reset or removed by name.
+Only the kinds in PRUNABLE are pruned. Server configuration, KMS keys and site replication must be
+reset or removed by name.
 """
 
 from __future__ import annotations
@@ -34,26 +34,28 @@ PRUNABLE = (
     "service_accounts",
     "buckets",
 )
-# For some of them, the kinds whose objects may need one of them.
+# For each prunable kind, the kinds that may depend on it.
 _NEEDED_BY: Mapping[str, Sequence[str]] = {
     "policies": ("users", "groups", "policy_attachments", "openid", "config"),
     "users": ("service_accounts", "groups", "policy_attachments"),
     "groups": ("policy_attachments",),
     "tiers": ("buckets",),
 }
-# The only subsystem of config that names policies.
+# The only config subsystem that references policies.
 _PLUGIN = "identity_plugin"
-# A kind and a name.
+# (kind, name)
 Object = tuple[str, str]
 
 
 @dataclass
 class Pruning:
-    """What should be removed of the server's objects because the manifest does not hold it.
+    """Pruning options: which objects to remove if they are not in the manifest.
 
-    kinds: keys of the manifest; empty: those of which it may hold nothing; force: buckets go with
-    what is in them; keep: names of what stays. kept is filled with what else stays, as kind, name
-    and reason.
+    kinds: the manifest keys to prune.
+    empty: keys that may be pruned even if the manifest has no entries for them.
+    force: also remove buckets that contain objects.
+    keep: names that are never pruned.
+    kept: output. Other objects that were not pruned, each with kind, name and reason.
     """
 
     kinds: Sequence[str]
@@ -63,11 +65,12 @@ class Pruning:
     kept: list[dict[str, str]] = field(default_factory=list)
 
     def check(self, wishes: Iterable[Wanted], session_token: str | None) -> None:
-        """Raise NotPossible for what would more likely be a mistake than a wish."""
+        """Raise NotPossible if pruning could lock out the caller or wipe a kind by mistake."""
         if self.kinds and session_token:
             raise NotPossible(
-                "with a session_token it cannot be told which account this is, whose own rights "
-                "must stay: use an account with keys of its own",
+                "with a session_token the calling account cannot be identified, so its "
+                "permissions could be pruned: use an account with its own access key and secret "
+                "key",
                 subject="prune",
             )
         held = {wanted.resource.kind for wanted in wishes if wanted.present}
@@ -76,9 +79,8 @@ class Pruning:
         ]
         if bare:
             raise NotPossible(
-                f"the manifest holds no {', no '.join(bare)}, so that all of the server's would "
-                "go: take it out of prune, or name it in prune_empty, too, if that is what you "
-                "want",
+                f"the manifest has no {', no '.join(bare)}, so all of them would be removed from "
+                "the server: remove the kind from prune, or add it to prune_empty to confirm",
                 subject="prune",
             )
 
@@ -89,9 +91,10 @@ class Pruning:
         outcomes: Sequence[Outcome],
         each: Callable[..., Iterable[Any]],
     ) -> list[Wanted]:
-        """Wishes for the absence of all that goes.
+        """Return a desired state "absent" for each object to prune.
 
-        outcomes: what is planned for the manifest; each: a map, for reading at the same time.
+        outcomes: the plans for the manifest's objects.
+        each: a map() function that runs the reads in parallel.
         """
         own = _own(client, self.kinds)
         self.kept.clear()
@@ -100,17 +103,19 @@ class Pruning:
         }
         goes = self._candidates(source, planned)
         for candidate in [who for who in goes if _is_own(source, goes[who], own)]:
-            reason = "it is the account that runs this, or has that account"
+            reason = "it is the calling account, or owns the calling account"
             if candidate[0] == "group":
-                reason = "the account that runs this may have its rights from it"
+                reason = "the calling account may get its permissions from this group"
             self._keep(goes, candidate, reason)
         failed = {_loosely(who): who[1] for who, outcome in planned.items() if outcome.error}
         for candidate in [who for who in goes if _loosely(who) in failed]:
             name = failed[_loosely(candidate)]
-            self._keep(goes, candidate, f"the manifest's {name!r} has failed, and may mean it")
+            self._keep(
+                goes, candidate, f"the failed manifest entry {name!r} may refer to this object"
+            )
         needs = self._needs(source, planned, each)
         while True:
-            # What stays may need something, which then stays as well, and so on.
+            # Keep the dependencies of kept objects, transitively.
             needed_by = {
                 needed: needy
                 for needy in sorted(needs)
@@ -125,7 +130,7 @@ class Pruning:
     def _candidates(
         self, source: Source, planned: Mapping[Object, Outcome]
     ) -> dict[Object, Wanted]:
-        """What the server has of these kinds and the manifest does not."""
+        """Return the server's objects of the pruned kinds that are not in the manifest."""
         result = {}
         keep = {*map(comparable, self.keep), *map(stored_name, self.keep)}
         for key in [key for key in MANIFEST if key in self.kinds]:
@@ -144,7 +149,7 @@ class Pruning:
         planned: Mapping[Object, Outcome],
         each: Callable[..., Iterable[set[Object]]],
     ) -> dict[Object, set[Object]]:
-        """For each object that may need something of these kinds, what it needs."""
+        """Map each object that may depend on a pruned kind to its dependencies."""
         keys = {needy for key in self.kinds for needy in _NEEDED_BY.get(key, ())}
         asked = [(key, name) for key in keys for name in _all_names(source, key, planned)]
         needs = each(lambda item: _needs(source, item[0], item[1], planned), asked)
@@ -153,7 +158,7 @@ class Pruning:
             for (key, name), found in zip(asked, needs)
         }
         for who, outcome in planned.items():
-            # With LDAP, a user's access key is built from its policies in every run.
+            # With LDAP, a user's access key is rebuilt from the user's policies on every run.
             for policy in outcome.wanted.options.get("built_from", ()):
                 result.setdefault(who, set()).add(("policy", policy))
         return result
@@ -170,27 +175,28 @@ class Pruning:
 
 
 def _loosely(who: Object) -> Object:
-    """An object without the case of its name and the spaces around it."""
+    """Return a comparison key that ignores case and surrounding spaces in the name."""
     return who[0], who[1].strip().casefold()
 
 
 def _own(client: Client, kinds: Sequence[str]) -> set[str]:
-    """The access key that this runs with, and the account behind it, where identities may go."""
+    """Return the caller's access key and its parent account, if any IAM kind is pruned."""
     if not {MANIFEST[key].kind for key in kinds} & IDENTITIES:
         return set()
-    answer = client.admin("GET", "accountinfo", attempt="ask which account this is")
+    answer = client.admin("GET", "accountinfo", attempt="identify the calling account")
     account = answer.json()["AccountName"]
     if "=" in account and "policy_attachments" in kinds:
         raise NotPossible(
-            f"{account} runs this, and the server does not tell which groups of LDAP give it its "
-            "rights: leave out policy_attachments, or use an account of the server's own",
+            f"the calling account {account} is an LDAP user, and the server does not report which "
+            "LDAP groups grant its permissions: remove policy_attachments from prune, or use a "
+            "built-in MinIO account",
             subject="prune",
         )
     return {stored_name(client.access_key), stored_name(account)}
 
 
 def _is_own(source: Source, wanted: Wanted, own: set[str]) -> bool:
-    """Whether the account that runs this is the object, or a member of the group."""
+    """Whether the object is the calling account, or a group that the account belongs to."""
     if wanted.resource.kind == "group" and own:
         observed = observe(source, everything_of(wanted.resource, wanted.name))
         return observed is not None and bool(own & set(observed.values["members"]))
@@ -198,14 +204,14 @@ def _is_own(source: Source, wanted: Wanted, own: set[str]) -> bool:
 
 
 def _names(source: Source, key: str, planned: Mapping[Object, Outcome]) -> list[str]:
-    """The names of the server's objects of a kind, spelt as in the manifest where it has them."""
+    """List the server's objects of a kind, using the manifest's spelling of equivalent names."""
     resource = MANIFEST[key]
     spelt = {comparable(name): name for kind, name in planned if kind == resource.kind}
     return [spelt.get(comparable(name), name) for name in resource.names(source)]
 
 
 def _all_names(source: Source, key: str, planned: Mapping[Object, Outcome]) -> list[str]:
-    """The names of all objects of a kind, on the server and in the manifest."""
+    """List all objects of a kind that are on the server or in the manifest."""
     resource = MANIFEST[key]
     listed = [_PLUGIN] if key == "config" else _names(source, key, planned)
     there = map(resource.canonical_name, listed)
@@ -213,7 +219,7 @@ def _all_names(source: Source, key: str, planned: Mapping[Object, Outcome]) -> l
 
 
 def _needs(source: Source, key: str, name: str, planned: Mapping[Object, Outcome]) -> set[Object]:
-    """What an object will need when the manifest has been applied."""
+    """Return the dependencies that an object will have after the manifest is applied."""
     resource = MANIFEST[key]
     outcome = planned.get((resource.kind, name))
     if outcome is not None and not outcome.wanted.present:
@@ -236,8 +242,8 @@ def _needs(source: Source, key: str, name: str, planned: Mapping[Object, Outcome
     if key == "policy_attachments":
         kind, _colon, holder = name.partition(":")
         return needed | {(kind, holder)}
-    # Of a group's members the manifest needs only those that it names. Another one just leaves the
-    # group.
+    # A group only protects the members that the manifest lists. Other members can be pruned, and
+    # then leave the group.
     named = outcome.wanted.values.get("members") or [] if outcome is not None else []
     return needed | {("user", member) for member in named}
 
@@ -245,7 +251,10 @@ def _needs(source: Source, key: str, name: str, planned: Mapping[Object, Outcome
 def _policies(
     there: Mapping[str, Any], after: Mapping[str, Any], attachment: Outcome | None
 ) -> set[str]:
-    """The policies that somebody will have. attachment: another entry of the manifest for them."""
+    """Return the policies that a user or group will have after the run.
+
+    attachment: the manifest's policy_attachments entry for the same user or group, if any.
+    """
     plans = [after, attachment.plan.after if attachment is not None else {}]
     told = [plan["policies"] for plan in plans if "policies" in plan]
     policies = set().union(*told) if told else set(there.get("policies") or [])

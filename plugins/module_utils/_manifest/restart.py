@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Notification rules that wait for a restart: the server loads targets only at its start."""
+"""Defer notification rules until a restart, because the server only loads targets on startup."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ from .._resources.config.resource import CONFIG
 
 
 def hold_back(source: Source, outcomes: Sequence[Outcome]) -> list[Outcome]:
-    """Plan buckets without their notification where it needs a target that is not loaded yet.
+    """Replan buckets without their notification rules if a rule's target is not loaded yet.
 
-    Returns these buckets. The run after the restart writes their rules.
+    Returns these buckets. The next run after the restart writes their rules.
     """
     planned = [outcome for outcome in outcomes if outcome.wanted.present and not outcome.error]
     awaited = {
@@ -53,5 +53,5 @@ def _awaits_restart(source: Source, outcome: Outcome) -> bool:
     try:
         return not BUCKET.finds(source, "notification_target", target_arn(wanted.name))
     except Problem:
-        # The check of each bucket's references reports it.
+        # The reference check of each bucket reports this error later.
         return False

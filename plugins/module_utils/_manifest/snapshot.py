@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A server's whole configuration from two requests.
+"""Read all buckets and IAM objects with two bulk exports.
 
-export-bucket-metadata and export-iam are zip archives. The resources read as always: what the
-archives hold is answered from them, all else goes to the server. So there is one way to understand
-an answer. The archive of identities holds secret keys, which are dropped while it is parsed.
+export-bucket-metadata and export-iam return zip archives. Snapshot serves the resources' normal
+read requests from these archives and forwards all others to the server, so both paths use the same
+parsing code. Secret keys in the IAM archive are dropped during parsing.
 """
 
 from __future__ import annotations
@@ -24,29 +24,29 @@ from .._api.errors import Problem, Rejected
 from .._resources.bucket.facets import FACETS
 
 _BY_QUERY = {facet.query: facet for facet in FACETS.values()}
-# What is asked for many objects and answers the same for all.
+# Admin commands whose response is the same for every object, and is therefore cached.
 _ONCE = frozenset(("tier", "healthinfo", "help-config-kv", "list-config-history-kv"))
 _SECRETS = frozenset(("secretKey", "sessionToken"))
 
 
 class Incomplete(Problem):
-    """An archive that the server did not finish, or that is none."""
+    """The export is truncated, corrupt or not a zip archive."""
 
 
 def unpack(archive: bytes) -> dict[str, bytes]:
-    """The files of a zip archive by their names. Raises Incomplete.
+    """Return the files of a zip archive by name. Raises Incomplete.
 
-    When something fails halfway, the server writes the error between two entries, and the table at
-    the end leads to wrong places. So every place and every checksum is checked.
+    If an export fails halfway, the server writes the error text between two entries, and the
+    central directory has wrong offsets. So every offset and checksum is verified.
     """
     files = {}
     try:
         if not archive.startswith(b"PK"):
             came = beginning(archive.partition(b"PK")[0])
-            raise Incomplete(f"this came instead of an archive: {came!r}")
+            raise Incomplete(f"expected a zip archive, got {came!r}")
         with zipfile.ZipFile(io.BytesIO(archive)) as table:
             entries = table.infolist()
-        # zipfile's own open() costs ten times as much for each of tens of thousands of small files.
+        # ZipFile.open() is ten times slower per file, and there may be tens of thousands of files.
         for entry in entries:
             magic, name, extra = struct.unpack_from("<4s22xHH", archive, entry.header_offset)
             start = entry.header_offset + 30 + name + extra
@@ -70,9 +70,11 @@ def _without_secrets(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
 
 @dataclass
 class Snapshot:
-    """Answers reading requests in the server's stead.
+    """Serves read requests from bulk exports instead of querying the server.
 
-    buckets: name -> file -> content; identities: file -> object. None: ask the server.
+    buckets: bucket name -> file name -> content.
+    identities: file name -> parsed JSON.
+    If either is None, its requests are forwarded to the server.
     """
 
     client: Client
@@ -82,7 +84,7 @@ class Snapshot:
     remembered: dict[str, Answer] = field(default_factory=dict)
 
     def take_buckets(self) -> None:
-        """Read all buckets at once; a note says why it was not possible."""
+        """Load the bulk export of all buckets. On failure, add the reason to notes."""
         files = self._archive("export-bucket-metadata")
         if files is None:
             return
@@ -92,7 +94,10 @@ class Snapshot:
             self.buckets.setdefault(bucket, {})[name] = content
 
     def take_identities(self) -> None:
-        """Read all identities and policies at once; a note says why it was not possible."""
+        """Load the bulk export of all identities and policies.
+
+        On failure, add the reason to notes.
+        """
         files = self._archive("export-iam")
         if files is None:
             return
@@ -103,7 +108,7 @@ class Snapshot:
 
     def _archive(self, command: str) -> dict[str, bytes] | None:
         try:
-            return unpack(self.client.admin("GET", command, attempt="read everything at once").body)
+            return unpack(self.client.admin("GET", command, attempt="read the bulk export").body)
         except (Rejected, Incomplete) as problem:
             self.notes.append(f"{command}: {problem}")
             return None
@@ -111,7 +116,7 @@ class Snapshot:
     def s3(
         self, method: str, bucket: str = "", query: Mapping[str, str] | None = None, **more: Any
     ) -> Answer:
-        """As Client.s3; answered from the archive where it can be."""
+        """Like Client.s3, but served from the bucket export where possible."""
         facet = _BY_QUERY.get(next(iter(query or {}), ""))
         if self.buckets is None or method != "GET" or (bucket and facet is None):
             return self.client.s3(method, bucket, query, **more)
@@ -125,13 +130,13 @@ class Snapshot:
             raise Rejected("the bucket does not exist", "NoSuchBucket", 404, attempt)
         content = self.buckets[bucket].get(facet.file, facet.empty)
         if content is None:
-            raise Rejected("there is none", facet.absent, 404, attempt)
+            raise Rejected("not configured", facet.absent, 404, attempt)
         return Answer(200, {}, content)
 
     def admin(
         self, method: str, command: str, query: Mapping[str, str] | None = None, **more: Any
     ) -> Answer:
-        """As Client.admin; answered from the archives where it can be."""
+        """Like Client.admin, but served from the exports where possible."""
         if method != "GET":
             return self.client.admin(method, command, query, **more)
         if command in _ONCE:
@@ -145,20 +150,20 @@ class Snapshot:
         return Answer(200, {}, json.dumps(found).encode())
 
     def kms(self, command: str, query: Mapping[str, str] | None = None, **more: Any) -> Answer:
-        """As Client.kms."""
+        """See Client.kms."""
         return self.client.kms(command, query, **more)
 
     def like(self, **changes: Any) -> Client:
-        """As Client.like."""
+        """See Client.like."""
         return self.client.like(**changes)
 
     def _known(self, command: str, query: Mapping[str, str]) -> Any:
-        """The answer to a question of the admin API, None when the server must be asked."""
+        """Return an admin API response from the exports, or None if the server must be queried."""
         files = (self.buckets or {}).get(query.get("bucket", ""))
         if files is not None and command == "get-bucket-quota":
             return json.loads(files.get("quota.json", b"{}"))
         if files is not None and command == "list-remote-targets":
-            # The archive tells whether there are targets, but not all about them.
+            # The export shows whether there are replication targets, but not all their details.
             has_targets = b"<Targets>" in files.get("bucket-targets.json", b"<Targets>")
             return None if has_targets else []
         answer = _IDENTITIES.get(command)
@@ -171,7 +176,7 @@ def _policy(identities: Mapping[str, Any], query: Mapping[str, str]) -> dict[str
 
 
 def _mapped(identities: Mapping[str, Any], file: str, name: str) -> str:
-    """The policies that are attached to somebody, with commas between them."""
+    """Return the policies attached to a user or group as a comma-separated string."""
     return (identities[file].get(name) or {}).get("policy", "")
 
 
@@ -193,7 +198,7 @@ def _service_account(
     policy = account.get("sessionPolicy")
     expiration = account.get("expiration") or ""
     if expiration.startswith(("0001-", "1970-01-01T00:00:00")):
-        # Go's zero time, or the server's word for never.
+        # Go's zero time and the Unix epoch both mean that the account never expires.
         expiration = ""
     return {
         "parentUser": account["parent"],
@@ -208,7 +213,7 @@ def _service_account(
 
 def _group(identities: Mapping[str, Any], query: Mapping[str, str]) -> dict[str, Any] | None:
     group = identities["groups.json"].get(query["group"])
-    # The server shows the policies of a disabled group elsewhere: let it be asked.
+    # The server reports a disabled group's policies differently, so query it directly.
     if group is None or group["status"] != "enabled":
         return None
     return {

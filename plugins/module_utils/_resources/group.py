@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Groups of the server's own identity store."""
+"""Groups in MinIO's built-in identity store."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from .iam import (
 
 
 class Group(Resource):
-    """A group with its members, and the policies that are attached to it."""
+    """A group with its members and attached policies."""
 
     kind = "group"
     fields = (
@@ -54,7 +54,7 @@ class Group(Resource):
             raise NotPossible(FROM_LDAP, attempt="read it")
         policies = sorted(filter(None, (group.get("policy") or "").split(",")))
         if group["status"] == "disabled":
-            # This server shows a disabled group without its policies, but lists them here.
+            # The group info omits the policies of a disabled group, so query them separately.
             policies = attached(source, "group", wanted.name)
         members = sorted(group.get("members") or [])
         return Observed({"status": group["status"], "members": members, "policies": policies})
@@ -66,7 +66,9 @@ class Group(Resource):
             if observed is None or not observed.values["members"] or wanted.options.get("force"):
                 return None
             members = ", ".join(observed.values["members"])
-            return f"it has members, {members}: set force: true to take them out first"
+            return (
+                f"the group has the members {members}: set force: true to remove them from it first"
+            )
         if observed is None:
             return misnamed("group", wanted.name)
         return stays_disabled("group", observed, after)
@@ -90,7 +92,7 @@ class Group(Resource):
             _add(client, name, sorted(wished - there))
         if there - wished:
             _take_out(client, name, sorted(there - wished))
-        # This server attaches nothing to a disabled group: enable before, disable after.
+        # The server cannot attach policies to a disabled group, so enable first and disable last.
         if after["status"] != before["status"] == "disabled":
             set_status(client, "group", name, "enabled")
         attach(client, "group", name, set(before["policies"]), set(after["policies"]))
@@ -100,7 +102,7 @@ class Group(Resource):
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
         if observed.values["members"]:
             _take_out(client, wanted.name, observed.values["members"])
-        # A removal of no members is this server's way to remove the whole group.
+        # The API deletes a group when asked to remove an empty list of members.
         _update(client, wanted.name, [], remove=True, attempt="remove it")
 
     def names(self, source: Source) -> list[str]:
@@ -108,12 +110,14 @@ class Group(Resource):
 
 
 def _add(client: Client, name: str, members: list[str]) -> None:
-    """Add members; the first request for a group creates it."""
+    """Add members to the group, which creates the group if necessary."""
     _update(client, name, members, remove=False, attempt=f"add {', '.join(members) or 'it'}")
 
 
 def _take_out(client: Client, name: str, members: list[str]) -> None:
-    _update(client, name, members, remove=True, attempt=f"take out {', '.join(members)}")
+    _update(
+        client, name, members, remove=True, attempt=f"remove {', '.join(members)} from the group"
+    )
 
 
 def _update(client: Client, name: str, members: list[str], remove: bool, attempt: str) -> None:

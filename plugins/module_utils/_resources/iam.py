@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the kinds of the server's own identity store share.
-
-Policies, users, groups, service accounts, and what is attached to whom.
-"""
+"""Shared code for IAM resources: policies, users, groups, service accounts and attachments."""
 
 from __future__ import annotations
 
@@ -23,8 +20,8 @@ STATUS = {"type": "str", "choices": ["enabled", "disabled"]}
 NAMES = {"type": "list", "elements": "str"}
 FLAG = {"type": "bool", "default": False}
 FROM_LDAP = (
-    "this server takes its users and groups from LDAP: attach policies to their distinguished "
-    "names, with policy_attachment"
+    "this server gets its users and groups from LDAP: use policy_attachment to attach policies "
+    "to their distinguished names"
 )
 
 
@@ -36,7 +33,7 @@ def look_up(
     attempt: str = "read it",
     decrypted: bool = False,
 ) -> Any:
-    """The answer of the admin API; None when its error code is one of these."""
+    """Send an admin API GET and return its JSON, or None if the error code is in `absent`."""
     try:
         return source.admin("GET", command, query, decrypted=decrypted, attempt=attempt).json()
     except Rejected as error:
@@ -46,14 +43,14 @@ def look_up(
 
 
 def adding(authoritative: str) -> Callable[[Any, Any, Mapping[str, Any]], list[str]]:
-    """The merge of a Field with names, which a wish adds to those that are there.
+    """Build the Field.merge function for a list of names that adds to the existing names.
 
-    Where the option authoritative is true, the names of the wish are all that should exist.
+    If the option named by `authoritative` is true, the desired names replace the existing ones.
     """
 
     def merge(observed: Any, wanted: list[str], options: Mapping[str, Any]) -> list[str]:
         there = observed or []
-        # A name that the server lists in another spelling keeps that spelling.
+        # Keep the server's spelling of equivalent names.
         spelt = {canonical.stored_name(name): name for name in there}
         names = {spelt.get(name, name) for name in map(canonical.stored_name, wanted)}
         return sorted(names if options.get(authoritative) else names.union(there))
@@ -64,25 +61,26 @@ def adding(authoritative: str) -> Callable[[Any, Any, Mapping[str, Any]], list[s
 def new_names(
     kind: str, field: str, before: Mapping[str, Any], after: Mapping[str, Any]
 ) -> list[tuple[str, str]]:
-    """References to the names that a change adds to a field."""
+    """Return (kind, name) references for the names that a change adds to a field."""
     there = before.get(field) or []
     return [(kind, name) for name in after.get(field) or [] if name not in there]
 
 
 def misnamed(kind: str, name: str) -> str | None:
-    """Why the server makes nothing of this name, if that is so. It stores it under a path."""
+    """Return an error if the server would reject the name. It stores names as file paths."""
     if not name or name != name.strip() or set(name) & set("," if kind == "policy" else "=,"):
-        equals = "" if kind == "policy" else "no = and "
-        return f"a {kind}'s name has {equals}no comma, and no space at its ends"
+        equals = "" if kind == "policy" else "an equals sign or "
+        return f"a {kind} name must not contain {equals}a comma, or start or end with a space"
     return limits.NAMES[kind].problem(max(name.split("/"), key=len))
 
 
-# -- documents of policies -------------------------------------------------------------------------
+# -- policy documents ------------------------------------------------------------------------------
 
-# What the guard denies. Servers up to the fork's release of 2026-11 let a bulk delete reach other
-# buckets by keys such as ../other/key (SN-2026-020). Nothing honest has such a key.
-# Who may replicate may say that an upload is a replica, which can replace a locked version
-# (SN-2026-016). `s3:*` is not meant to give that right, so a policy has it only by name.
+# The guard: Deny statements that are added to policies to block two vulnerabilities.
+# BEYOND (SN-2026-020): before the fork's 2026-11 release, a bulk delete can reach other buckets
+# through keys such as ../other/key. No legitimate request uses such a key.
+# REPLICAS (SN-2026-016): s3:ReplicateObject lets a client mark an upload as a replica, which can
+# replace a locked version. A policy must name this action, because `s3:*` is not meant to grant it.
 BEYOND, REPLICAS = canonical.policy(
     {
         "Statement": [
@@ -99,7 +97,7 @@ BEYOND, REPLICAS = canonical.policy(
 
 
 def _guard(statements: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
-    """The statements that guard a policy with these."""
+    """Return the guard statements that a policy with these statements needs."""
     allowed = [
         action for item in statements if item["Effect"] == "Allow" for action in item["Action"]
     ]
@@ -109,9 +107,9 @@ def _guard(statements: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
 
 
 def unguarded(document: Mapping[str, Any]) -> dict[str, Any]:
-    """The fields policy and guard of a canonical document that the server has.
+    """Split a canonical document from the server into the fields policy and guard.
 
-    Statements that are less than its guard, as those of version 1.0.0, stay in the policy.
+    An incomplete guard, such as the one written by version 1.0.0, stays part of the policy.
     """
     statements = document.get("Statement", [])
     kept = [statement for statement in statements if statement not in (BEYOND, REPLICAS)]
@@ -121,7 +119,7 @@ def unguarded(document: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def guarded(values: Mapping[str, Any]) -> dict[str, Any]:
-    """The document of these fields, as the server gets it."""
+    """Return the document to send to the server: the policy, plus the guard if enabled."""
     document = dict(values.get("policy") or {})
     if document and values.get("guard"):
         document["Statement"] = [*document["Statement"], *_guard(document["Statement"])]
@@ -131,17 +129,17 @@ def guarded(values: Mapping[str, Any]) -> dict[str, Any]:
 def too_large(
     limit: limits.Limit, values: Mapping[str, Any], written: Callable[[Any], bytes] = as_json
 ) -> str | None:
-    """Why the server refuses the policy of these fields for its size, which counts the guard."""
+    """Return an error if the policy, including its guard, exceeds the size limit."""
     problem = limit.problem(written(guarded(values)))
     if problem and not limit.problem(written(guarded({**values, "guard": False}))):
-        problem += " with its guard: shorten it, or set guard: false"
+        problem += " including the guard statements: shorten it, or set guard: false"
     return problem
 
 
 def with_guard(values: Mapping[str, Any]) -> Mapping[str, Any]:
-    """The wish, which wants a guard for its policy unless it says otherwise.
+    """Default guard to true, and normalize policy and guard to match a read from the server.
 
-    As the server will answer it, since a policy may have statements of the guard itself.
+    Normalizing is necessary because the user's policy may already contain guard statements.
     """
     if "policy" not in values:
         return values
@@ -150,7 +148,7 @@ def with_guard(values: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def without_guard(values: Mapping[str, Any]) -> dict[str, Any]:
-    """The fields as a manifest has them: what is there by default needs no word."""
+    """Drop the guard field from an export if it has its default value or there is no policy."""
     if values["guard"] or not values["policy"]:
         return {name: value for name, value in values.items() if name != "guard"}
     return dict(values)
@@ -159,20 +157,21 @@ def without_guard(values: Mapping[str, Any]) -> dict[str, Any]:
 # -- accounts --------------------------------------------------------------------------------------
 
 
-# For accounts: sent when they are made, when the server refuses it, or in every run.
+# update_secret choices for accounts: at creation, when a test login fails, or on every run.
 SECRET_SENT = ("on_create", "when_different", "always")
 
 
 def refuses_secret(source: Source, wanted: Wanted) -> bool:
-    """Whether the server refuses an account's secret key, which it never shows.
+    """Whether a test login shows that the account's secret key differs from the desired key.
 
-    Signs in with it, and only where the wish asks for that. A disabled account cannot tell.
+    The server never reveals secret keys. The login is only tried with update_secret:
+    when_different, and cannot detect a difference for a disabled account.
     """
     if wanted.secret is None or wanted.options.get("update_secret") != "when_different":
         return False
     account = source.like(access_key=wanted.name, secret_key=wanted.secret, session_token=None)
     try:
-        account.s3("GET", attempt="sign in with its secret key")
+        account.s3("GET", attempt="log in with its secret key")
     except Rejected as error:
         return error.code == "SignatureDoesNotMatch"
     return False
@@ -182,14 +181,14 @@ def set_status(client: Client, kind: str, name: str, status: str) -> None:
     """Enable or disable a user or a group."""
     option = {"user": "accessKey", "group": "group"}[kind]
     query = {option: name, "status": status}
-    client.admin("PUT", f"set-{kind}-status", query, attempt=f"make it {status}")
+    client.admin("PUT", f"set-{kind}-status", query, attempt=f"set its status to {status}")
 
 
 # -- policies of users and groups ------------------------------------------------------------------
 
 
 def stays_disabled(kind: str, observed: Observed | None, after: Mapping[str, Any]) -> str | None:
-    """Why the policies of a disabled user or group cannot change, if they are to change."""
+    """Return an error if the plan changes the policies of a user or group that stays disabled."""
     if observed is None or observed.values["status"] != "disabled":
         return None
     policies = observed.values["policies"]
@@ -200,36 +199,39 @@ def stays_disabled(kind: str, observed: Observed | None, after: Mapping[str, Any
 
 def disabled(kind: str) -> str:
     return (
-        f"this server does not change the policies of a disabled {kind}: set status: enabled, and "
-        "disable it in a later run"
+        f"the server cannot change the policies of a disabled {kind}: set status: enabled, and "
+        f"disable the {kind} in a later run"
     )
 
 
 def _provider(kind: str, name: str) -> tuple[str, str, str]:
-    """Who knows the entity, and its kind and name there. kind: [ldap_]user or [ldap_]group."""
+    """Return the identity provider, "user" or "group", and the name to send to the API.
+
+    kind: user, group, ldap_user or ldap_group.
+    """
     if kind.startswith("ldap_"):
         return "ldap", kind[len("ldap_") :], dn.stored(name)
     return "builtin", kind, name
 
 
 def attached(source: Source, kind: str, name: str) -> list[str]:
-    """The policies that are attached to one entity itself."""
+    """List the policies that are attached directly to a user or group."""
     provider, holder, name = _provider(kind, name)
     answer = source.admin(
         "GET",
         f"idp/{provider}/policy-entities",
         {holder: name},
         decrypted=True,
-        attempt="list what is attached to it",
+        attempt="list its attached policies",
     ).json()
     mappings = answer.get(f"{holder}Mappings") or []
     return sorted({policy for mapping in mappings for policy in mapping.get("policies") or []})
 
 
 def attachments(source: Source, policy: str | None = None) -> dict[str, list[str]]:
-    """The policies of every entity that has some, for example {"user:edge": ["readonly"]}.
+    """Map each user and group to its attached policies, as in {"user:edge": ["readonly"]}.
 
-    policy: only this one. Entities are named as the kind policy_attachment names them.
+    policy: only list attachments of this policy. The keys are policy_attachment entity names.
     """
     result: dict[str, set[str]] = {}
     for provider, prefix, absent in (
@@ -241,7 +243,7 @@ def attachments(source: Source, policy: str | None = None) -> dict[str, list[str
             f"idp/{provider}/policy-entities",
             {"policy": policy} if policy else {},
             absent,
-            "list what is attached",
+            "list the policy attachments",
             decrypted=True,
         )
         for mapping in (answer or {}).get("policyMappings") or []:
@@ -253,16 +255,16 @@ def attachments(source: Source, policy: str | None = None) -> dict[str, list[str
 
 
 def _entity(source: Source, kind: str, listed: str) -> str:
-    """The entity behind a name in the server's listing, which drops the escapes of LDAP."""
+    """Resolve a listed name to kind:name. The server lists LDAP DNs without their escapes."""
     names = dn.readings(listed) if kind.startswith("ldap_") else [listed]
     found = (name for name in names if len(names) == 1 or attached(source, kind, name))
     return f"{kind}:{next(found, names[0])}"
 
 
 def reaching_further(source: Source) -> list[str]:
-    """Entities whose bulk deletes would reach buckets beyond those of their policies.
+    """List the users and groups whose bulk deletes could reach other buckets (SN-2026-020).
 
-    Their policies let them delete in some buckets, and none of them has the guard.
+    They may delete objects in some buckets, and none of their policies has the guard.
     """
     documents = source.admin("GET", "list-canned-policies", attempt="list the policies").json()
     statements = {
@@ -278,7 +280,7 @@ def reaching_further(source: Source) -> list[str]:
 
 
 def _deletes_in_some(statement: Mapping[str, Any]) -> bool:
-    """Whether it allows to delete objects, but not those of all buckets."""
+    """Whether the statement allows deleting objects in some buckets, but not in all."""
     return (
         statement["Effect"] == "Allow"
         and any(fnmatchcase("s3:DeleteObject", action) for action in statement.get("Action", []))
@@ -287,7 +289,7 @@ def _deletes_in_some(statement: Mapping[str, Any]) -> bool:
 
 
 def attach(client: Client, kind: str, name: str, there: set[str], wished: set[str]) -> None:
-    """Attach the policies that an entity lacks, and detach those that it should not have."""
+    """Attach the missing policies to a user or group, and detach the unwanted ones."""
     provider, holder, name = _provider(kind, name)
     for operation, policies in (
         ("attach", sorted(wished - there)),
@@ -304,6 +306,6 @@ def attach(client: Client, kind: str, name: str, there: set[str], wished: set[st
                 attempt=f"{operation} {', '.join(policies)}",
             )
         except Rejected as error:
-            # Another run was faster, or the answer to an earlier try was lost.
+            # A concurrent run made the same change, or a retried request had already succeeded.
             if error.code != "XMinioAdminPolicyChangeAlreadyApplied":
                 raise

@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Identity providers: the configuration of LDAP, and those of OpenID.
+"""Identity provider resources: the LDAP configuration and the OpenID configurations.
 
-The server checks a configuration with its provider and stores it, but works with the old one until
-it is restarted. What was stored since is in the history of the configuration, so that is read too:
-a run before the restart sees what the server will be, and says that it must be restarted.
+The server validates and stores a new configuration, but only uses it after a restart. Pending
+changes are read from the configuration history. A run before the restart therefore compares against
+the stored state, and reports restart_needed.
 """
 
 from __future__ import annotations
@@ -27,16 +27,16 @@ from .config.notation import understood
 from .config.resource import CONFIGURATION
 from .iam import new_names
 
-# The configuration without a name of its own.
+# Name of the default (unnamed) configuration.
 DEFAULT_NAME = "_"
 ENABLE = "enable"
 
 
 @dataclass(frozen=True)
 class Setting:
-    """A key of the server's configuration, and the option of the same name.
+    """A server configuration key, exposed as a module option with the same name.
 
-    separator: what separates the items, where the setting is a list.
+    separator: the item separator if the setting is a list.
     """
 
     key: str
@@ -45,39 +45,39 @@ class Setting:
     separator: str = ""
 
     def translate(self, written: Any) -> Any:
-        """Items of one text: a distinguished name has commas in it, and is one item."""
+        """Split a string of DNs at semicolons, because commas are part of a DN."""
         if self.separator == ";" and isinstance(written, str):
             return [item.strip() for item in written.split(";") if item.strip()]
         return written
 
     def canonical(self, value: Any) -> Any:
-        """The value of the option in the form in which values are compared."""
+        """Normalize the option's value for comparison."""
         if self.spec["type"] == "bool":
             return bool(value)
         if not self.separator:
             written = canonical.text(value).strip() or self.default
             if canonical.has_password(written):
                 raise NotPossible(
-                    "it has an address with a password before an @, which would be seen wherever "
-                    "the address is shown"
+                    "the URL must not contain a password before an @, because the URL is not "
+                    "treated as a secret"
                 )
             return written
         names = canonical.names(value)
         for name in names:
             if self.separator in name or not name.strip():
                 raise NotPossible(
-                    f"{name!r} is empty or has a {self.separator!r}, which separates the items"
+                    f"{name!r} is empty or contains the list separator {self.separator!r}"
                 )
         return names
 
     def encode(self, value: Any) -> str:
-        """The canonical value as the server writes it."""
+        """Convert a canonical value to the server's string format."""
         if self.spec["type"] == "bool":
             return "on" if value else "off"
         return self.separator.join(value) if self.separator else value
 
     def decode(self, text: str) -> Any:
-        """The canonical value of what the server has written."""
+        """Convert a string from the server to a canonical value."""
         if self.spec["type"] == "bool":
             return _switch(text) is True
         if not self.separator:
@@ -98,21 +98,21 @@ def _list(key: str, separator: str) -> Setting:
 
 
 def _switch(text: str) -> bool | None:
-    """What the server means by a text for on or off; None for an empty one."""
+    """Parse an on/off string as the server does. Return None for an empty string."""
     return text.lower() in ("on", "true", "1", "t", "enabled") if text else None
 
 
 def encode(values: Mapping[str, str]) -> str:
-    """Settings as they are sent."""
+    """Format settings as key="value" pairs for the API."""
     return " ".join(f'{key}="{value}"' for key, value in values.items())
 
 
 @dataclass(frozen=True)
 class Stored:
-    """A configuration as the server will have it after its next start.
+    """The configuration that the server will use after its next restart.
 
-    environment: keys that come from the server's environment; differs: whether the server works
-    with another configuration now.
+    environment: the keys that are set by environment variables.
+    differs: whether the running configuration is different.
     """
 
     values: Mapping[str, str]
@@ -121,13 +121,14 @@ class Stored:
 
 
 class Provider(Resource):
-    """The configuration of an identity provider. LDAP and OpenID differ in their settings."""
+    """Base class for the LDAP and OpenID resources, which differ mainly in their settings."""
 
     key_spec = {"required": False, "default": DEFAULT_NAME}
-    # Its subsystem in the server's configuration, and the keys of that beside enable and secret.
+    # The config subsystem, and its keys other than enable and the secret.
     subsystem: str
     settings: Sequence[Setting]
-    # What must be there when it is enabled. A configuration without the first of them is none.
+    # Keys required when the provider is enabled. If enable is unset, the first of these keys
+    # decides whether the provider counts as enabled.
     needed: Sequence[str]
     secret: str
     unlocked = True
@@ -141,7 +142,7 @@ class Provider(Resource):
             ),
         ]
         self._by_key = {item.key: item for item in self.settings}
-        # What the server does when nothing is configured.
+        # The server's default for each key.
         self.defaults = {
             ENABLE: "",
             **{item.key: item.default for item in self.settings},
@@ -172,22 +173,25 @@ class Provider(Resource):
         kept = sorted(fixed & changed if after else fixed)
         if kept:
             return (
-                f"{', '.join(kept)} comes from the server's environment, which goes before what "
-                "is stored: change it there"
+                f"{', '.join(kept)} is set in the server's environment, which overrides the "
+                "stored configuration: change it there"
             )
         if not after:
             return None
         values = self._whole(observed, after)
         missing = [key for key in self.needed if not values[key]]
         if values["enabled"] and missing:
-            return f"{', '.join(missing)} is needed when it is enabled"
+            return f"{', '.join(missing)} is required when the provider is enabled"
         if observed is None and wanted.secret is None:
-            return f"{self.secret} is needed: it comes from the provider and cannot be made up"
+            return (
+                f"{self.secret} is required: it comes from the identity provider and cannot be "
+                "generated"
+            )
         misread = self._misread({**self._encoded(values), self.secret: wanted.secret or ""})
         if misread:
             return (
-                f"{', '.join(misread)} cannot be written in the form of this server's "
-                "configuration, which would be misread"
+                f"the server would misread the value of {', '.join(misread)}, because its "
+                "key=value syntax has no escaping"
             )
         return self.problem(values)
 
@@ -195,7 +199,7 @@ class Provider(Resource):
         self, client: Client, wanted: Wanted, observed: Observed | None, plan: Plan, secret: Any
     ) -> None:
         changed = {key: value for key, value in plan.after.items() if plan.changes(key)}
-        # Without the switch the server would enable the configuration.
+        # Always send enable, or the server would enable the configuration.
         changed["enabled"] = self._whole(observed, plan.after)["enabled"]
         settings = self._encoded(changed)
         if secret is not None:
@@ -203,15 +207,15 @@ class Provider(Resource):
         self._store(client, wanted.name, settings, "store it")
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
-        # A removal leaves no trace in the history that is read before the restart. A return to the
-        # defaults does, and comes to the same.
+        # Reset to the defaults first. This has the same effect as a deletion, but appears in the
+        # configuration history, so runs before the restart can see it.
         self._store(client, wanted.name, self.defaults, "remove it")
         if wanted.name == DEFAULT_NAME:
             return
         try:
             client.admin("DELETE", self._path(wanted.name), attempt="remove it")
         except Rejected as error:
-            # It was made after the last restart, and the server does not know it yet.
+            # The configuration was created after the last restart, so the server has not loaded it.
             if error.code != "XMinioAdminNoSuchConfigTarget":
                 raise
 
@@ -225,7 +229,7 @@ class Provider(Resource):
         return {"restart_needed": _stored(source, self, wanted.name).differs}
 
     def describe(self, name: str, observed: Observed) -> Mapping[str, Any] | None:
-        """What somebody has stored. What comes from the environment is not the manifest's."""
+        """Export the stored non-default settings, without those set by environment variables."""
         environment, defaults = observed.facts["environment"], self.decoded(self.defaults)
         chosen = {
             key: observed.values[key]
@@ -241,10 +245,10 @@ class Provider(Resource):
     def withheld(self, observed: Observed) -> Sequence[str]:
         return [self.secret] if self.describe("", observed) else []
 
-    # -- forms of a configuration ------------------------------------------------------------------
+    # -- format conversion -------------------------------------------------------------------------
 
     def decoded(self, values: Mapping[str, str]) -> dict[str, Any]:
-        """The fields, from all keys as the server writes them."""
+        """Convert a complete set of server keys to canonical fields."""
         settings = {
             item.key: item.decode(values[item.key] or item.default) for item in self.settings
         }
@@ -254,7 +258,7 @@ class Provider(Resource):
         return {"enabled": enabled, **settings}
 
     def _encoded(self, values: Mapping[str, Any]) -> dict[str, str]:
-        """Some fields as the server writes them."""
+        """Convert the given canonical fields to server keys and strings."""
         result = {}
         if "enabled" in values:
             result[ENABLE] = "on" if values["enabled"] else "off"
@@ -264,15 +268,12 @@ class Provider(Resource):
         return result
 
     def _whole(self, observed: Observed | None, after: Mapping[str, Any]) -> dict[str, Any]:
-        """All fields as they will be."""
+        """Return all fields as they will be after the change."""
         there = observed.values if observed else {**self.decoded(self.defaults), "enabled": True}
         return {**there, **{name: value for name, value in after.items() if name in there}}
 
     def _misread(self, values: Mapping[str, str]) -> list[str]:
-        """Keys whose values the server would take for something else.
-
-        For example one with the name of another key in it.
-        """
+        """List the keys whose values the server would misparse, such as values with newlines."""
         return [
             key
             for key, value in values.items()
@@ -280,7 +281,7 @@ class Provider(Resource):
             or understood(encode({key: value}), self.defaults) != {key: value}
         ]
 
-    # -- speaking to the server --------------------------------------------------------------------
+    # -- API requests ------------------------------------------------------------------------------
 
     def _path(self, name: str) -> str:
         return f"idp-config/{self.kind}/{name}"
@@ -296,7 +297,7 @@ class Provider(Resource):
 
 
 def _stored(source: Source, provider: Provider, name: str) -> Stored:
-    """What the server works with, and what was stored since it was started."""
+    """Return the running configuration, updated with the changes stored since startup."""
     shown = _shown(source, provider, name)
     live = {
         **provider.defaults,
@@ -306,8 +307,8 @@ def _stored(source: Source, provider: Provider, name: str) -> Stored:
     values, secret_waits = dict(live), False
     entries = _entries(source, provider, name)
     started = _started(source) if entries else datetime.now(timezone.utc)
-    # The server's uptime is in whole seconds. What it started with may be applied again, but what
-    # it waits for may not be missed.
+    # Uptime has a resolution of one second, so start one second early. Replaying a change that is
+    # already loaded is harmless, but missing a pending change is not.
     second = timedelta(seconds=1)
     for moment, written in entries:
         if moment < started - second:
@@ -316,14 +317,14 @@ def _stored(source: Source, provider: Provider, name: str) -> Stored:
         values.update({ENABLE: "on", **settings})
         if provider.secret in written and moment >= started + second:
             secret_waits = True
-    # The environment goes before what is stored.
+    # Environment variables override stored values.
     values.update({key: live[key] for key in environment})
     differs = secret_waits or provider.decoded(values) != provider.decoded(live)
     return Stored(values, environment, differs)
 
 
 def _shown(source: Source, provider: Provider, name: str) -> list[dict[str, Any]]:
-    """What the server works with."""
+    """Return the provider's running configuration."""
     path = f"idp-config/{provider.kind}/{name}"
     try:
         answer = source.admin("GET", path, decrypted=True, attempt="read it")
@@ -335,8 +336,8 @@ def _shown(source: Source, provider: Provider, name: str) -> list[dict[str, Any]
 
 
 def _history(source: Source) -> list[dict[str, Any]]:
-    """Every change of the configuration that the server remembers."""
-    query, attempt = {"count": "0"}, "read what was stored"
+    """Return the server's configuration history."""
+    query, attempt = {"count": "0"}, "read the configuration history"
     answer = source.admin("GET", "list-config-history-kv", query, decrypted=True, attempt=attempt)
     return answer.json() or []
 
@@ -344,7 +345,7 @@ def _history(source: Source) -> list[dict[str, Any]]:
 def _entries(
     source: Source, provider: Provider, name: str
 ) -> list[tuple[datetime, dict[str, str]]]:
-    """When a configuration was written, and what, in order of time."""
+    """Return (time, settings) for each write to this configuration, oldest first."""
     head = provider.subsystem if name == DEFAULT_NAME else f"{provider.subsystem}:{name}"
     entries = []
     for entry in _history(source):
@@ -357,8 +358,8 @@ def _entries(
 
 
 def _started(source: Source) -> datetime:
-    """When the server that has run longest was started."""
-    info = source.admin("GET", "info", attempt="ask how long the server has run")
+    """Return the start time of the node with the longest uptime."""
+    info = source.admin("GET", "info", attempt="read the server's uptime")
     servers = info.json().get("servers") or []
     uptime = max((server.get("uptime") or 0 for server in servers), default=0)
     return parsedate_to_datetime(info.headers["Date"]) - timedelta(seconds=uptime)
@@ -368,7 +369,7 @@ def _started(source: Source) -> datetime:
 
 
 class Ldap(Provider):
-    """The server's one configuration of LDAP."""
+    """The LDAP configuration. A server has only one."""
 
     kind = "ldap"
     subsystem = "identity_ldap"
@@ -390,34 +391,36 @@ class Ldap(Provider):
 
     def canonical_name(self, name: str) -> str:
         if name != DEFAULT_NAME:
-            raise NotPossible(f"the server has one configuration of LDAP, {DEFAULT_NAME}")
+            raise NotPossible(
+                f"the server has only one LDAP configuration, and its name is {DEFAULT_NAME}"
+            )
         return name
 
     def problem(self, values: Mapping[str, Any]) -> str | None:
         address = values.get("server_addr", "")
         if "/" in address:
             return (
-                f"server_addr is {address}: write the name and the port alone, such as "
+                f"server_addr is {address}: use only the host and port, such as "
                 "ldap.example.com:636. TLS is on unless server_insecure is true"
             )
         found_by_name = values.get("srv_record_name") or re.search(r":\d+$", address)
         if values.get("server_starttls") and address and not found_by_name:
-            return f"server_addr is {address}: with server_starttls it needs a port, mostly :389"
+            return f"server_addr is {address}: server_starttls requires a port, usually :389"
         if not values.get("enabled", True):
             return None
         users, groups = values.get("user_dn_search_filter"), values.get("group_search_filter")
         if users is not None and ("%s" not in users or "%d" in users):
             return (
-                "user_dn_search_filter needs a %s, which stands for the name that a user signs "
-                f"in with, and has no %d: write (uid=%s) or the like, and not {users}"
+                f"user_dn_search_filter is {users}: it must contain %s (the login name) and no "
+                "%d, as in (uid=%s)"
             )
         bases = values.get("group_search_base_dn")
         if groups is not None and bases is not None and bool(groups) != bool(bases):
-            return "group_search_filter and group_search_base_dn need each other"
+            return "group_search_filter and group_search_base_dn must be set together"
         if groups and "%s" not in groups and "%d" not in groups:
             return (
-                "group_search_filter needs a %d, the user's distinguished name, or a %s, the "
-                f"name that they sign in with: write (member=%d) or the like, and not {groups}"
+                f"group_search_filter is {groups}: it must contain %d (the user's DN) or %s (the "
+                "login name), as in (member=%d)"
             )
         return None
 
@@ -432,7 +435,7 @@ LDAP = Ldap()
 
 
 class OpenID(Provider):
-    """One of several configurations of OpenID."""
+    """An OpenID Connect (OIDC) configuration. A server can have several."""
 
     kind = "openid"
     subsystem = "identity_openid"
@@ -450,7 +453,7 @@ class OpenID(Provider):
         _text("redirect_uri"),
         _flag("redirect_uri_dynamic"),
         _text("vendor", choices=["", "keycloak"]),
-        # Named after a key, though none of these is one.
+        # Ansible would take these for secrets because their names contain "key".
         _text("keycloak_realm", no_log=False),
         _text("keycloak_admin_url", no_log=False),
     )
@@ -460,20 +463,22 @@ class OpenID(Provider):
 
     def canonical_name(self, name: str) -> str:
         if not name or set(name) & set(":/ \t\n="):
-            raise NotPossible("the name of a configuration has no colon, slash, space or =")
+            raise NotPossible(
+                "a configuration name must not be empty or contain a colon, slash, space or ="
+            )
         return name
 
     def problem(self, values: Mapping[str, Any]) -> str | None:
         address = values.get("config_url")
         if address and not re.match(r"https?://[^/]", address):
             return (
-                f"config_url is {address}: write the whole address, such as "
+                f"config_url is {address}: use the full URL, such as "
                 "https://login.example.com/.well-known/openid-configuration"
             )
         if values.get("role_policy") and values.get("claim_name", "") not in ("", "policy"):
             return (
-                "role_policy and claim_name exclude each other: everyone has the same policies, or "
-                "each those that the claim names"
+                "role_policy and claim_name are mutually exclusive: use role_policy to give all "
+                "users the same policies, or claim_name to read each user's policies from a claim"
             )
         return None
 
@@ -483,8 +488,8 @@ class OpenID(Provider):
         return new_names("policy", "role_policy", before, after)
 
     def names(self, source: Source) -> list[str]:
-        """The configurations that the server works with, and those that wait for its restart."""
-        attempt = "list the configurations of OpenID"
+        """List the running configurations, and the stored ones that are waiting for a restart."""
+        attempt = "list the OpenID configurations"
         answer = source.admin("GET", "idp-config/openid", decrypted=True, attempt=attempt)
         names = {item["name"] for item in answer.json() or []}
         written = re.compile(rf"^{self.subsystem}(?::(\S+))? ", re.MULTILINE)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Keys of the key management service that a server uses for encryption."""
+"""Keys in the key management service (KMS) that the server uses for encryption at rest."""
 
 from __future__ import annotations
 
@@ -14,19 +14,19 @@ from .._engine.model import Observed, Plan, Wanted
 from .._engine.resource import Resource
 from .._engine.source import Source
 
-# The server tries the key, and passes on in words what the service answered.
+# The server passes on KMS errors as plain text, so they are matched by their wording.
 _ABSENT = "key with given key ID does not exist"
 _PRESENT = "(key with given key ID already exits)"
 
 
 class KmsKey(Resource):
-    """A key. It has nothing but a name."""
+    """A KMS key. Its name is its only property."""
 
     kind = "kms_key"
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
         query = {"key-id": wanted.name}
-        answer = source.admin("GET", "kms/key/status", query, attempt="try it").json()
+        answer = source.admin("GET", "kms/key/status", query, attempt="test the key").json()
         for field, attempt in (
             ("encryption-error", "encrypt with it"),
             ("decryption-error", "decrypt with it"),
@@ -35,7 +35,7 @@ class KmsKey(Resource):
             if problem == _ABSENT:
                 return None
             if problem:
-                reason = f"the key management service says: {problem}"
+                reason = f"the KMS returned: {problem}"
                 raise NotPossible(reason, attempt=attempt)
         return Observed({})
 
@@ -44,10 +44,10 @@ class KmsKey(Resource):
     ) -> str | None:
         if not after:
             return (
-                "this server cannot remove keys, and what is encrypted under a key is lost with "
-                "it: remove it in the service itself"
+                "the server cannot delete KMS keys. Delete the key in the KMS itself, but note "
+                "that all data encrypted with it will be lost"
             )
-        return None if wanted.name.strip() else "a key has a name"
+        return None if wanted.name.strip() else "the key name must not be empty"
 
     def write(
         self, client: Client, wanted: Wanted, observed: Observed | None, plan: Plan, secret: Any
@@ -55,20 +55,18 @@ class KmsKey(Resource):
         try:
             client.admin("POST", "kms/key/create", {"key-id": wanted.name}, attempt="create it")
         except Rejected as error:
-            # Another run was faster, or the answer to an earlier try was lost.
+            # A concurrent run created the key, or a retried request had already succeeded.
             if not error.reason.endswith(_PRESENT):
                 raise
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
-        """Never called: a removal is refused."""
+        """Never called, because refuse() rejects every removal."""
 
     def names(self, source: Source) -> list[str]:
         try:
-            listed = source.kms(
-                "key/list", {"pattern": ""}, attempt="list the keys of the key management service"
-            )
+            listed = source.kms("key/list", {"pattern": ""}, attempt="list the KMS keys")
         except Rejected as error:
-            # A server without such a service.
+            # The server has no KMS.
             if error.code == "NotImplemented":
                 return []
             raise

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Policies: what may be done, in the language of IAM."""
+"""IAM policies."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from .iam import (
     without_guard,
 )
 
-# The policies that every server has, by the actions of their statements.
+# MinIO's built-in policies, with the actions of each statement.
 BUILT_IN = {
     "consoleAdmin": (["admin:*"], ["kms:*"], ["s3:*"]),
     "diagnostics": (
@@ -54,7 +54,7 @@ def _document(document: Mapping[str, Any]) -> dict[str, Any]:
 
 
 class Policy(Resource):
-    """A policy of the server's own identity store."""
+    """A named IAM policy stored on the server."""
 
     kind = "policy"
     fields = (
@@ -66,7 +66,7 @@ class Policy(Resource):
         return with_guard(wanted.values)
 
     def canonical_name(self, name: str) -> str:
-        # The server also trims the name when it looks a policy up.
+        # The server also strips whitespace from the name when it looks up a policy.
         return canonical.stored_name(name.strip())
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
@@ -80,7 +80,7 @@ class Policy(Resource):
         self, wanted: Wanted, observed: Observed | None, after: Mapping[str, Any]
     ) -> str | None:
         if not after and wanted.name in BUILT_IN:
-            return "it is built into the server, which would have it again after its next start"
+            return "it is a built-in policy, which the server would recreate on its next start"
         there = observed.values if observed else {}
         values = {**there, **after}
         if guarded(values) == guarded(there):
@@ -107,7 +107,7 @@ class Policy(Resource):
         return sorted(listed or {})
 
     def describe(self, name: str, observed: Observed) -> Mapping[str, Any] | None:
-        """Nothing for a built-in policy that nobody has changed."""
+        """Export the policy, unless it is an unmodified built-in policy."""
         statements = observed.values["policy"].get("Statement", ())
         actions = sorted(sorted(statement["Action"]) for statement in statements)
         if name in BUILT_IN and actions == sorted(map(sorted, BUILT_IN[name])):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Policies that are attached to a user or group, which may be one of LDAP."""
+"""Policy attachments of built-in or LDAP users and groups."""
 
 from __future__ import annotations
 
@@ -20,19 +20,21 @@ from .iam import FLAG, NAMES, adding, attach, attached, attachments, disabled, n
 from .user import USER
 
 ENTITIES = ("user", "group", "ldap_user", "ldap_group")
-NO_LDAP = "LDAP is not enabled on this server, or it was not restarted since"
+NO_LDAP = (
+    "LDAP is not enabled on this server, or the server has not been restarted since it was enabled"
+)
 
 
 def entity(written: str) -> str:
-    """The one form of an entity's name: its type, a colon, and its name there.
+    """Normalize an entity name of the form type:name.
 
-    The type belongs to the name because a user and a group may be called the same. The values of a
-    distinguished name keep their case: compare two names by dn.comparable.
+    The type is included because a user and a group can have the same name. DN values keep their
+    case, so compare names with dn.comparable().
     """
     kind, _colon, name = written.partition(":")
     if kind not in ENTITIES or not name.strip():
         forms = ", ".join(f"{item}:NAME" for item in ENTITIES)
-        raise NotPossible(f"an entity is written as one of {forms}")
+        raise NotPossible(f"entity must have one of the forms {forms}")
     return f"{kind}:{dn.normal(name)}" if kind.startswith("ldap_") else written
 
 
@@ -52,14 +54,14 @@ class PolicyAttachment(Resource):
     after = ("policy", "user", "group")
 
     def record(self, name: str) -> str:
-        """That of who has the policies."""
+        """Use the same lock as the user or group that the policies are attached to."""
         return name.replace(":", " ", 1)
 
     def canonical_name(self, name: str) -> str:
         return entity(name)
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
-        """A wish for absence sees only the policies that it names, or all when it names none."""
+        """Read the attached policies. For state: absent, keep only the listed ones, if any."""
         kind, name = _parts(wanted)
         status = "enabled"
         if kind in ("user", "group"):
@@ -80,7 +82,7 @@ class PolicyAttachment(Resource):
         self, wanted: Wanted, observed: Observed | None, after: Mapping[str, Any]
     ) -> str | None:
         if after and "policies" not in after:
-            return "policies is needed"
+            return "policies is required"
         if observed is None or not observed.facts["disabled"]:
             return None
         if after.get("policies") == observed.values["policies"]:
@@ -92,7 +94,7 @@ class PolicyAttachment(Resource):
     ) -> Sequence[tuple[str, str]]:
         kind, _colon, name = after["entity"].partition(":")
         policies = new_names("policy", "policies", before, after)
-        # No request tells whether an LDAP group exists: the server says so at the attachment.
+        # No API checks whether an LDAP group exists. The attach request fails if it does not.
         return policies if kind == "ldap_group" else [(kind, name), *policies]
 
     def write(
@@ -104,14 +106,14 @@ class PolicyAttachment(Resource):
             attach(client, kind, name, there, set(plan.after["policies"]))
         except Rejected as error:
             if kind == "ldap_group" and error.code == "XMinioAdminNoSuchGroup":
-                error.reason = "the group does not exist in LDAP below group_search_base_dn"
+                error.reason = "the group does not exist in LDAP under group_search_base_dn"
             raise
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
         attach(client, *_parts(wanted), set(observed.values["policies"]), set())
 
     def names(self, source: Source) -> list[str]:
-        """Those of LDAP. What the server's own users and groups have is said with these."""
+        """List LDAP entities only. Built-in users and groups have their own policies option."""
         return [name for name in attachments(source) if name.startswith("ldap_")]
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Service accounts: access keys that act for a user."""
+"""Service accounts: access keys that act on behalf of a user."""
 
 from __future__ import annotations
 
@@ -31,9 +31,9 @@ from .iam import (
     without_guard,
 )
 
-# How an update says that an account never expires.
+# The expiration value that makes an update request remove the expiry date.
 NEVER = "1970-01-01T00:00:00Z"
-# The account with which linked sites speak to each other. The server makes it itself.
+# The account that the server creates for site replication.
 SITE_REPLICATOR = "site-replicator-0"
 _NAME = re.compile("[A-Za-z]")
 _LONGEST = {"name": limits.ACCOUNT_NAME, "description": limits.ACCOUNT_DESCRIPTION}
@@ -44,12 +44,12 @@ def _document(document: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _user(name: str) -> str:
-    """A distinguished name is no path."""
+    """Normalize a user name like a path, unless it is an LDAP distinguished name."""
     return name if "=" in name else canonical.stored_name(name)
 
 
 class ServiceAccount(Resource):
-    """An access key of a user. An embedded policy narrows what the user may do."""
+    """A user's access key. An optional embedded policy restricts the user's permissions."""
 
     kind = "service_account"
     key = "access_key"
@@ -104,8 +104,8 @@ class ServiceAccount(Resource):
             return None
         if observed is None and "=" in after.get("user", ""):
             return (
-                "the server takes a user of LDAP by the short name that they sign in with, and "
-                "no distinguished name, for a new account"
+                "for a new service account, user must be the LDAP login name, not a "
+                "distinguished name"
             )
         there = observed.values if observed else {}
         problem = _refuse_size(wanted, there, after)
@@ -114,15 +114,12 @@ class ServiceAccount(Resource):
         for name in ("name", "description"):
             if after.get(name) == "" and there.get(name):
                 return (
-                    f"this server cannot make a {name} empty: write another one, or remove the "
+                    f"the server cannot clear the {name}: set another {name}, or remove the "
                     "account and create it again"
                 )
         expiration = after.get("expiration")
         if expiration and expiration != there.get("expiration") and not _is_possible(expiration):
-            return (
-                f"expiration {expiration} is not between 15 minutes and 365 days from now, which "
-                "this server demands"
-            )
+            return f"expiration {expiration} must be between 15 minutes and 365 days from now"
         return None
 
     def references(
@@ -131,12 +128,12 @@ class ServiceAccount(Resource):
         return [("user", after["user"])] if "user" in after and not before else []
 
     def finds(self, source: Source, kind: str, name: str) -> bool:
-        """Accounts belong to users, to the server's administrator, or to somebody in LDAP.
+        """Whether the parent user exists: a built-in user, the root user or an LDAP user.
 
-        To this server a disabled user does not exist. Who may not ask for users leaves it to the
-        server.
+        The server treats a disabled user as missing. If the caller may not query users, return true
+        and let the server validate the write.
         """
-        attempt = f"look for {name}"
+        attempt = f"look up {name}"
         try:
             user = look_up(
                 source, "user-info", {"accessKey": name}, ["XMinioAdminNoSuchUser"], attempt
@@ -155,7 +152,7 @@ class ServiceAccount(Resource):
         after = plan.after
         if observed is None:
             _create(client, wanted.name, after, secret)
-            # A new account is enabled.
+            # New accounts always start enabled, so disabling takes a second request.
             if after.get("status") == "disabled":
                 _update(client, wanted.name, {"newStatus": "off"}, guarded(after))
             return
@@ -177,7 +174,7 @@ class ServiceAccount(Resource):
         client.admin("DELETE", "delete-service-account", query, attempt="remove it")
 
     def names(self, source: Source) -> list[str]:
-        """Service accounts of all users, those of the server's administrator included."""
+        """List the service accounts of all users, including the root user."""
         answer = source.admin(
             "GET",
             "list-access-keys-bulk",
@@ -201,7 +198,7 @@ class ServiceAccount(Resource):
 
 
 def _refuse_size(wanted: Wanted, there: Mapping[str, Any], after: Mapping[str, Any]) -> str | None:
-    """What is longer or shorter than the server takes, among that which must be written."""
+    """Return an error if a value to be written violates the server's length or name rules."""
     measured = [
         limits.ACCOUNT_KEY.problem(wanted.name) if not there else None,
         limits.ACCOUNT_SECRET.problem(wanted.secret) if wanted.secret is not None else None,
@@ -209,7 +206,7 @@ def _refuse_size(wanted: Wanted, there: Mapping[str, Any], after: Mapping[str, A
     due = {name: value for name, value in after.items() if value and value != there.get(name)}
     measured += [limit.problem(due[name]) for name, limit in _LONGEST.items() if name in due]
     if "name" in due and not _NAME.match(due["name"]):
-        measured.append("the name of a service account begins with a letter from A to Z")
+        measured.append("the name of a service account must start with a letter from A to Z")
     values = {**there, **after}
     if guarded(values) != guarded(there):
         measured.append(too_large(limits.ACCOUNT_POLICY, values, _stored))
@@ -217,7 +214,7 @@ def _refuse_size(wanted: Wanted, there: Mapping[str, Any], after: Mapping[str, A
 
 
 def _stored(document: Mapping[str, Any]) -> bytes:
-    """A policy as the server embeds it in an account: some characters cost it six bytes."""
+    """Return bytes of the size the server stores: Go's JSON escapes some characters to 6 bytes."""
     return re.sub("[<>&\u2028\u2029]", "......", as_json(document).decode()).encode()
 
 
@@ -228,9 +225,9 @@ def _is_possible(expiration: str) -> bool:
 
 
 def _parent(source: Source, wanted: Wanted, shown: str) -> str:
-    """The account's user, under the name that the wish has for it.
+    """Return the account's parent user, spelled as in the desired state if it is the same user.
 
-    A user of LDAP signs in with a short name, and the server shows the distinguished one.
+    For an LDAP user, the options have the login name but the server returns the DN.
     """
     short = wanted.values.get("user", shown)
     if "=" not in shown or short == shown:
@@ -240,14 +237,14 @@ def _parent(source: Source, wanted: Wanted, shown: str) -> str:
 
 
 def _in_directory(source: Source, name: str) -> dict[str, Any] | None:
-    """The access keys of somebody in LDAP, None when there is nobody of that name, or no LDAP."""
+    """Return an LDAP user's access keys, or None if the user does not exist or LDAP is off."""
     try:
         return look_up(
             source,
             "idp/ldap/list-access-keys",
             {"userDN": name, "listType": "svcacc-only"},
             ["XMinioAdminNoSuchUser", "XMinioIAMActionNotAllowed"],
-            f"look for {name} in LDAP",
+            f"look up {name} in LDAP",
             decrypted=True,
         )
     except Rejected as error:
@@ -257,7 +254,7 @@ def _in_directory(source: Source, name: str) -> dict[str, Any] | None:
 
 
 def _everybody(source: Source) -> Collection[str]:
-    """The users and the server's administrator, whom no other request tells."""
+    """List all users including the root user, which no other request returns."""
     return source.admin(
         "GET",
         "list-access-keys-bulk",
@@ -289,9 +286,9 @@ def _create(client: Client, name: str, after: Mapping[str, Any], secret: str) ->
 def _update(
     client: Client, name: str, changes: Mapping[str, Any], policy: Mapping[str, Any] | None
 ) -> None:
-    # Every update says which policy is embedded. Without it, upstream removes the policy, which
-    # gives the account all rights of its user; the maintained fork keeps it. Both take a policy
-    # without statements for none.
+    # Always send the embedded policy. If it is omitted, upstream MinIO removes the policy, which
+    # gives the account all permissions of its user (the maintained fork keeps it). Both treat an
+    # empty statement list as "no policy".
     body = {**changes, "newPolicy": policy or {"Statement": []}}
     query = {"accessKey": name}
     client.admin("POST", "update-service-account", query, body, encrypted=True, attempt="change it")

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Site replication: whole clusters with the same buckets, objects, policies and users.
+"""Site replication: clusters that share the same buckets, objects, policies and users.
 
-It is one object of a cluster, named by the cluster's own name among the sites. The credentials of
-sites link them, and are not kept.
+Each cluster has one such object, named after the cluster's own site name. Site credentials are only
+used to add sites and are not stored.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ WRONG_CREDENTIALS = ("SignatureDoesNotMatch", "InvalidAccessKeyId", "AccessDenie
 
 
 def _sites(sites: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
-    """Endpoints of the wanted sites by name, and the names of those that should go."""
+    """Return the endpoints of the desired sites by name, and the names of the sites to remove."""
     wanted, removed = {}, []
     for site in sites:
         name, endpoint = site["name"], site.get("endpoint") or ""
@@ -43,8 +43,8 @@ def _sites(sites: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
             raise NotPossible(f"two sites have the name {name}")
         if "@" in endpoint:
             raise NotPossible(
-                f"the endpoint of the site {name} has a user or a password before an @: write "
-                "them as access_key and secret_key"
+                f"the endpoint of the site {name} must not contain a user or password before an "
+                "@: use access_key and secret_key instead"
             )
         if site.get("state") == "absent":
             removed.append(name)
@@ -70,7 +70,7 @@ def _endpoints(sites: Sequence[Mapping[str, Any]]) -> dict[str, str]:
 
 
 def _credentials(wanted: Wanted) -> dict[str, tuple[str, str]]:
-    """Access key and secret key of each site that the wish has both for."""
+    """Return (access key, secret key) for each site that has both in the options."""
     return {
         site["name"]: (site["access_key"], site["secret_key"])
         for site in wanted.options.get("sites") or []
@@ -79,7 +79,7 @@ def _credentials(wanted: Wanted) -> dict[str, tuple[str, str]]:
 
 
 class SiteReplication(Resource):
-    """The sites that a cluster is linked with, itself included."""
+    """The set of replicated sites, including this cluster."""
 
     kind = "site_replication"
     fields = (
@@ -95,7 +95,8 @@ class SiteReplication(Resource):
         if wanted.present:
             _check_new_sites(source, wanted, {site["name"] for site in sites})
         if not sites:
-            # What an earlier end has left is still to be removed.
+            # An earlier removal may have left bucket replication rules that still need to be
+            # deleted.
             left = not wanted.present and _linked_buckets(source)
             return Observed({"sites": []}, {"name": wanted.name}) if left else None
         return Observed(
@@ -123,13 +124,13 @@ class SiteReplication(Resource):
         there = _endpoints(observed.values["sites"]) if observed else {}
         if wanted.name not in sites:
             return (
-                f"the site itself, {wanted.name}, must be among the sites; send the request to "
-                "another one to remove it"
+                f"sites must include this cluster, {wanted.name}; to remove it, run the task "
+                "against another site"
             )
         if len(sites) < 2:
             return (
-                "at least two sites are needed (this server would take one); state: absent ends "
-                "the replication"
+                "at least two sites are required, although the server would accept one; use "
+                "state: absent to end the replication"
             )
         lacking = sorted(name for name, endpoint in sites.items() if not endpoint)
         if lacking:
@@ -141,8 +142,8 @@ class SiteReplication(Resource):
         lacking = sorted(set(sites) - set(_credentials(wanted)) - {wanted.name})
         if lacking:
             return (
-                "to link a site, the server asks for access_key and secret_key of every other "
-                f"one: {', '.join(lacking)} lacks them"
+                "adding a site requires access_key and secret_key for all other sites: they are "
+                f"missing for {', '.join(lacking)}"
             )
         return None
 
@@ -159,7 +160,7 @@ class SiteReplication(Resource):
             try:
                 _link(client, wanted, after, expiry)
             except Problem as problem:
-                # There is no way back: a site that holds buckets cannot be linked again.
+                # The removal cannot be rolled back: a site with buckets cannot be added again.
                 if not removed:
                     raise
                 gone = ", ".join(removed)
@@ -174,7 +175,7 @@ class SiteReplication(Resource):
                     "deploymentID": observed.facts["ids"][name],
                 }
                 _send(client, "edit", site, "change an endpoint", encrypted=True)
-        # Linking a site has switched it on everywhere, and doing so again would be an error.
+        # Adding a site has already enabled this on all sites, and enabling it again would fail.
         if plan.changes("replicate_ilm_expiry") and not (added and expiry):
             switch = "enableILMExpiryReplication" if expiry else "disableILMExpiryReplication"
             attempt = "set replicate_ilm_expiry"
@@ -194,12 +195,13 @@ class SiteReplication(Resource):
             replication.write(client, bucket, there, kept, {})
         if failed:
             raise Problem(
-                f"it has ended here, and perhaps not on other sites: end it there, too ({failed})",
+                "site replication has ended on this site, but may still be active on others: end "
+                f"it there too ({failed})",
                 attempt=attempt,
             ) from failed
 
     def names(self, source: Source) -> list[str]:
-        """The cluster's own name among the sites, or nothing."""
+        """Return this cluster's site name, or an empty list without site replication."""
         info = _info(source)
         return [info["name"]] if info.get("enabled") else []
 
@@ -213,9 +215,10 @@ def _info(source: Source) -> dict[str, Any]:
 
 
 def _linked_buckets(source: Source) -> dict[str, replication.There]:
-    """Buckets with a rule that links sites, and their replication.
+    """Return the replication state of each bucket that has a site replication rule.
 
-    Such rules outlive the link: a server that heals it puts them back while another one ends it.
+    These rules can outlive site replication, because one node's healing may restore them while
+    another node removes the sites.
     """
     buckets = {target["sourcebucket"] for target in replication.targets(source, "")}
     found = {bucket: replication.read(source, bucket, new_rules=True) for bucket in sorted(buckets)}
@@ -223,12 +226,12 @@ def _linked_buckets(source: Source) -> dict[str, replication.There]:
 
 
 def _is_link(rule: Mapping[str, Any]) -> bool:
-    """Whether the server made this rule to link sites."""
+    """Whether the server created this bucket replication rule for site replication."""
     return rule["id"].startswith("site-repl-")
 
 
 def _link(client: Client, wanted: Wanted, sites: Mapping[str, str], expiry: bool) -> None:
-    """Link all of these sites, of which some may be linked already."""
+    """Add the sites to the replication. The list may include sites that are already members."""
     given = {wanted.name: (client.access_key, client.secret_key), **_credentials(wanted)}
     body = [
         {
@@ -240,7 +243,7 @@ def _link(client: Client, wanted: Wanted, sites: Mapping[str, str], expiry: bool
         for name, endpoint in sites.items()
     ]
     query = {"replicateILMExpiry": "true" if expiry else "false"}
-    _send(client, "add", body, "link the sites", query, encrypted=True, repeatable=False)
+    _send(client, "add", body, "add the sites", query, encrypted=True, repeatable=False)
 
 
 def _send(
@@ -251,7 +254,7 @@ def _send(
     query: Mapping[str, str] | None = None,
     **how: bool,
 ) -> None:
-    """Change the replication. The server also answers 200 when it has done only a part of it."""
+    """Send a site replication request. Check the body, because partial failures also return 200."""
     answer = client.admin(
         "PUT",
         f"site-replication/{command}",
@@ -263,20 +266,20 @@ def _send(
     status = answer.json() or {}
     if status.get("errorDetail") or status.get("success") is False:
         reason = status.get("errorDetail") or status.get("status")
-        raise Problem(reason or "the server did it in part only", attempt=attempt)
+        raise Problem(reason or "the server applied only part of the change", attempt=attempt)
     if status.get("initialSyncErrorMessage"):
         raise Problem(
-            "the sites are linked, but the first synchronisation failed: "
+            "the sites were added, but the initial sync failed: "
             f"{status['initialSyncErrorMessage']}",
             attempt=attempt,
         )
 
 
-# -- whether a new site can be linked --------------------------------------------------------------
+# -- checks before adding a site -------------------------------------------------------------------
 
 
 def _check_new_sites(source: Source, wanted: Wanted, there: set[str]) -> None:
-    """Raise NotPossible for new sites that the server would refuse, as far as we can ask them."""
+    """Raise NotPossible if the server would reject a new site. Unreachable sites are skipped."""
     endpoints = wanted.values["sites"]["wanted"] if "sites" in wanted.values else {}
     known = {*there, wanted.name}
     new = {name: endpoint for name, endpoint in endpoints.items() if endpoint and name not in known}
@@ -296,22 +299,22 @@ def _check_new_sites(source: Source, wanted: Wanted, there: set[str]) -> None:
         try:
             reason = _obstacle(own, _state(peer))
         except Unreachable:
-            # Only the servers have to reach each other.
+            # The controller may have no route to the site. Only the servers need one.
             continue
         except Rejected as error:
             if error.code not in WRONG_CREDENTIALS:
                 raise
             reason = f"does not accept the credentials ({error.code})"
         if reason:
-            raise NotPossible(f"site {name} {reason}", attempt="link it")
+            raise NotPossible(f"site {name} {reason}", attempt="add it")
 
 
 def _state(site: Source) -> dict[str, Any]:
-    """What decides whether a site can be linked."""
+    """Read the facts that decide whether a site can join the replication."""
     buckets = site.s3("GET", attempt="list the buckets of a site").body.count(b"<Bucket>")
-    info = site.admin("GET", "info", attempt="read the id of a site").json()
+    info = site.admin("GET", "info", attempt="read the deployment ID of a site").json()
     links = site.admin(
-        "GET", "site-replication/info", VERSION, attempt="read the links of a site"
+        "GET", "site-replication/info", VERSION, attempt="read the replication state of a site"
     ).json()
     identities = site.admin(
         "GET",
@@ -331,13 +334,13 @@ def _obstacle(own: Mapping[str, Any], peer: Mapping[str, Any]) -> str | None:
     if peer["id"] == own["id"]:
         return "is the same cluster as the one at this endpoint"
     if peer["linked"]:
-        return "already belongs to a site replication"
+        return "is already part of a site replication"
     if peer["identities"] != own["identities"]:
-        return "has other identity providers (LDAP, OpenID) than the cluster at this endpoint"
+        return "has different identity providers (LDAP, OpenID) from the cluster at this endpoint"
     if peer["buckets"]:
         return (
-            f"holds {peer['buckets']} buckets: only the cluster at this endpoint may hold any "
-            "when a site is linked"
+            f"has {peer['buckets']} buckets: a new site must be empty, and only the cluster at "
+            "this endpoint may have buckets"
         )
     return None
 

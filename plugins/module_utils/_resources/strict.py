@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Policies that mean less to a server with corrections, which reads them as AWS does."""
+"""Find policies that lose permissions on a patched server, which evaluates them as AWS does."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from typing import Any
 
 from .._engine import canonical
 
-# The advisories that have to do with it.
+# The security advisories whose patches make policy evaluation stricter.
 CLOSED = ("SN-2026-004", "SN-2026-010")
-# What changes a bucket itself, which a grant on its objects no longer allows.
+# Bucket-level actions that a grant on `bucket/*` no longer allows after patching.
 _CHANGES = (
     "DeleteBucket ForceDeleteBucket PutBucketPolicy DeleteBucketPolicy PutBucketVersioning "
     "PutBucketObjectLockConfiguration PutLifecycleConfiguration PutReplicationConfiguration "
@@ -28,7 +28,7 @@ def _allows(statement: Mapping[str, Any], action: str) -> bool:
 def read_more_strictly(
     policies: Mapping[str, Mapping[str, Any]], closed: Collection[str]
 ) -> list[str]:
-    """What each policy loses when these advisories are closed, and the remedy."""
+    """Return a warning, with the fix, for each permission lost by patching these advisories."""
     found = []
     for name, document in sorted(policies.items()):
         statements = canonical.policy(document, principals=False).get("Statement", [])
@@ -37,18 +37,19 @@ def read_more_strictly(
         versions = any(_allows(statement, "DeleteObjectVersion") for statement in allowed)
         if "SN-2026-010" in closed and deletes and not versions:
             found.append(
-                f"{name} deletes no versions any more: add s3:DeleteObjectVersion for that"
+                f"{name} no longer allows deleting object versions: add s3:DeleteObjectVersion to "
+                "allow it"
             )
         if "SN-2026-004" in closed and (buckets := _changed_by_their_objects(allowed)):
             found.append(
-                f"{name} no longer changes the settings of {', '.join(buckets)}: name the bucket "
-                "itself for that, beside its objects"
+                f"{name} no longer allows changing the settings of {', '.join(buckets)}: to allow "
+                "it, add the bucket's own ARN to Resource"
             )
     return found
 
 
 def _changed_by_their_objects(allowed: Iterable[Mapping[str, Any]]) -> list[str]:
-    """Buckets that a grant on `bucket/*` alone lets somebody change."""
+    """List the buckets whose bucket-level actions are granted only through `bucket/*`."""
     resources = [
         {resource.removeprefix("arn:aws:s3:::") for resource in statement.get("Resource", [])}
         for statement in allowed

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Remote tiers: where lifecycle rules move objects to."""
+"""Remote tiers: the storage that lifecycle rules transition objects to."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ from .._engine.resource import Resource
 from .._engine.source import Source
 
 RESERVED = ("STANDARD", "REDUCED_REDUNDANCY")
-# For each type, the part of the server's document that describes it.
+# The key of each tier type's section in the server's JSON.
 SECTION = {"minio": "MinIO", "s3": "S3", "azure": "Azure", "gcs": "GCS"}
 _PLACE = ("type", "endpoint", "bucket", "prefix", "region")
-# For each type, its options, and those without which none can be made.
+# The allowed options (OPTIONS) and required options (NEEDED) of each tier type.
 OPTIONS: dict[str, tuple[str, ...]] = {
     "minio": (*_PLACE, "access_key"),
     "s3": (*_PLACE, "storage_class", "access_key"),
@@ -35,11 +35,11 @@ NEEDED: dict[str, tuple[str, ...]] = {
     "azure": ("account_name",),
     "gcs": (),
 }
-# The access tiers of Azure. The server drops any other one without a word.
+# Valid Azure access tiers. The server silently drops any other value.
 AZURE_CLASSES = frozenset(
     "archive cold cool hot premium p4 p6 p10 p15 p20 p30 p40 p50 p60 p70 p80".split()
 )
-# Names of the options in the server's document.
+# The JSON key of each option in the admin API.
 _KEYS = {
     "endpoint": "Endpoint",
     "bucket": "Bucket",
@@ -54,12 +54,15 @@ _PRINCIPAL = {"tenant_id": "TenantID", "client_id": "ClientID"}
 
 def _endpoint(value: str) -> str:
     if canonical.has_password(value):
-        raise NotPossible("it has a password before an @: give it as the secret key of the tier")
+        raise NotPossible(
+            "the URL must not contain a password before an @: use the tier's secret key option "
+            "instead"
+        )
     return value.rstrip("/")
 
 
 def _prefix(kind: str, value: str) -> str:
-    """The server adds a slash, and removes one that is there, but not for gcs."""
+    """Strip a trailing slash from the prefix, as the server does for all types except gcs."""
     return value if kind == "gcs" else value.removesuffix("/")
 
 
@@ -72,7 +75,7 @@ def _fixed(name: str, **more: Any) -> Field:
 
 
 class Tier(Resource):
-    """A bucket elsewhere, with the credential for it."""
+    """A remote bucket and the credentials to access it."""
 
     kind = "tier"
     fields = (
@@ -89,7 +92,7 @@ class Tier(Resource):
     )
     options = {"force": {"type": "bool", "default": False}}
     secret = "secret_key"
-    # jsonarg, because Ansible hands over the text of a credentials.json as a dictionary.
+    # jsonarg, because Ansible passes the content of a credentials.json as a dictionary.
     secret_spec = {"type": "jsonarg", "aliases": ["account_key", "client_secret", "credentials"]}
     renamed = {
         "endpoint": "tier_endpoint",
@@ -121,21 +124,21 @@ class Tier(Resource):
             return None
         name, kind = wanted.name, _kind(wanted, observed)
         if observed is None and (name != name.upper() or name in RESERVED or not name.strip()):
-            return f"a tier's name is in upper case, and is none of {', '.join(RESERVED)}"
+            return f"a tier name must be uppercase, and must not be {' or '.join(RESERVED)}"
         foreign = sorted(set(wanted.values) - set(OPTIONS[kind]))
         if foreign:
-            return f"a tier of type {kind} has no {', '.join(foreign)}"
+            return f"a tier of type {kind} does not support {', '.join(foreign)}"
         missing = [option for option in NEEDED[kind] if not after.get(option)]
         if observed is None and missing:
             return f"a tier of type {kind} needs {', '.join(missing)}"
         if after.get("endpoint") and not _is_address(kind, after["endpoint"]):
             return (
-                "endpoint is http://host:port or https://host:port, without a path, which this "
-                "server would drop"
+                "endpoint must be http://host:port or https://host:port, without a path, which "
+                "the server would drop"
             )
         storage_class = after.get("storage_class") or ""
         if kind == "azure" and storage_class and storage_class.lower() not in AZURE_CLASSES:
-            return f"Azure has no access tier {storage_class}: this server would drop it silently"
+            return f"Azure has no access tier {storage_class}: the server would silently drop it"
         return _refuse_credential(kind, wanted, observed, after)
 
     def write(
@@ -148,7 +151,7 @@ class Tier(Resource):
                 f"tier/{wanted.name}",
                 body=_credential({**observed.values, **plan.after}, secret),
                 encrypted=True,
-                attempt="set its credential",
+                attempt="set its credentials",
             )
             return
         client.admin(
@@ -175,7 +178,7 @@ def _tiers(source: Source) -> list[dict[str, Any]]:
 
 
 def _values(tier: Mapping[str, Any]) -> dict[str, Any]:
-    """The fields of a tier as the server lists it."""
+    """Convert a tier from the server's list to canonical fields."""
     kind = tier["Type"]
     section = tier[SECTION[kind]]
     principal = section.get("SPAuth") or {}
@@ -193,13 +196,10 @@ def _refuse_credential(
     kind: str, wanted: Wanted, observed: Observed | None, after: Mapping[str, Any]
 ) -> str | None:
     if kind == "gcs" and wanted.secret is not None and not _is_object(wanted.secret):
-        return (
-            "the credential of a tier of type gcs is the text of its credentials.json, which "
-            "this is not"
-        )
+        return "the credentials of a gcs tier must be the JSON content of its credentials.json"
     if observed is None:
         if kind == "azure" and bool(after.get("tenant_id")) != bool(after.get("client_id")):
-            return "tenant_id and client_id belong together"
+            return "tenant_id and client_id must be set together"
         return None
     changing = [
         name
@@ -209,8 +209,8 @@ def _refuse_credential(
     sent = wanted.secret is not None and wanted.options.get("update_secret") == "always"
     if changing and not sent:
         return (
-            f"{', '.join(changing)} changes only together with the secret, with update_secret: "
-            "always"
+            f"{', '.join(changing)} can only be changed together with the secret: give the secret "
+            "and set update_secret: always"
         )
     return None
 
@@ -233,7 +233,7 @@ def _force(wanted: Wanted) -> dict[str, str]:
 
 
 def _document(name: str, after: Mapping[str, Any], secret: str) -> dict[str, Any]:
-    """A new tier as the server wants it."""
+    """Build the request body that creates a tier."""
     kind = after["type"]
     section: dict[str, Any] = {
         _KEYS[option]: value for option, value in after.items() if option in _KEYS and value
@@ -253,7 +253,7 @@ def _document(name: str, after: Mapping[str, Any], secret: str) -> dict[str, Any
 
 
 def _credential(values: Mapping[str, Any], secret: str) -> dict[str, Any]:
-    """Another credential for a tier as the server wants it."""
+    """Build the request body that updates a tier's credentials."""
     if values["type"] == "gcs":
         return {"creds": base64.b64encode(secret.encode()).decode()}
     if values["type"] == "azure" and values["client_id"]:

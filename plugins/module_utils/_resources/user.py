@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Users of the server's own identity store."""
+"""Users in MinIO's built-in identity store."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ from .iam import (
 
 
 def _policies(names: Any) -> list[str]:
-    """Named as the manifest's policies are: with LDAP, their statements are looked up there."""
+    """Normalize policy names to match the manifest's policies, which are looked up with LDAP."""
     return sorted({canonical.stored_name(name) for name in canonical.names(names)})
 
 
 class User(Resource):
-    """A user with its secret key, and the policies that are attached to it."""
+    """A user with a secret key and attached policies."""
 
     kind = "user"
     fields = (
@@ -92,8 +92,8 @@ class User(Resource):
         wished = set(plan.after.get("policies", there))
         now = observed.values["status"] if observed else "enabled"
         status = plan.after.get("status", now)
-        # To this server a disabled user does not exist when policies change: enable before them,
-        # disable after them.
+        # The server cannot change the policies of a disabled user, so enable first and disable
+        # last.
         if secret is not None:
             now = "enabled" if wished != there else status
             attempt = "set its secret key" if observed else "create it"
@@ -118,7 +118,7 @@ class User(Resource):
 
 
 def _set_secret(client: Client, name: str, secret: str, status: str, attempt: str) -> None:
-    """Create a user, or give it another secret key."""
+    """Create a user, or change the user's secret key."""
     query, body = {"accessKey": name}, {"secretKey": secret, "status": status}
     try:
         client.admin("PUT", "add-user", query, body, encrypted=True, attempt=attempt)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Objects in memory, a real HTTP server on loopback, and no waiting."""
+"""Fixtures: an in-memory resource, a real HTTP server on loopback, and no sleeping."""
 
 from __future__ import annotations
 
@@ -30,14 +30,14 @@ def no_waiting(monkeypatch: pytest.MonkeyPatch) -> None:
 
 class Server(http.server.ThreadingHTTPServer):
     def handle_error(self, request: Any, client_address: Any) -> None:
-        """A client that does not believe the certificate is part of a test."""
+        """Ignore errors: some tests make the client reject the TLS certificate."""
 
 
 @pytest.fixture
 def serve() -> Iterator[Callable[..., tuple[str, list[str]]]]:
-    """serve(answer, tls) -> URL and the list of request lines.
+    """Factory: serve(answer, tls) starts a server and returns its URL and its request log.
 
-    answer(line) -> status and body; status 0 closes without an answer.
+    answer(line) returns the status and body. Status 0 closes the connection without a response.
     """
     servers = []
 
@@ -66,7 +66,7 @@ def serve() -> Iterator[Callable[..., tuple[str, list[str]]]]:
             do_GET = do_HEAD = do_PUT = do_POST = do_DELETE = respond
 
             def log_message(self, *arguments: Any) -> None:
-                """Say nothing."""
+                """Suppress the access log."""
 
         server = Server(("127.0.0.1", 0), Handler)
         if tls:
@@ -87,7 +87,7 @@ def serve() -> Iterator[Callable[..., tuple[str, list[str]]]]:
 def answers(
     serve: Callable[..., tuple[str, list[str]]],
 ) -> Callable[..., tuple[client_module.Client, list[str]]]:
-    """answers(status, ...) -> client and the list of request lines."""
+    """Factory: answers(status, ...) returns a client that gets these statuses, and the request log."""
 
     def make(
         *statuses: int, body: bytes = b"{}", retries: int = 3

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whatever shape a manifest has, the filters and the action of apply tell its mistakes."""
+"""Fuzz test: the manifest filters and the apply action give readable errors for any input."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from tests.manifests import OBJECTS, PYTHON, SETTINGS, TODAY, cases, manifests  
 
 
 def controller(manifest: Any, as_file: bool) -> Any:
-    """What the action gives to the module."""
+    """Return the manifest that the action plugin passes to the module."""
     action = ActionModule.__new__(ActionModule)
     given = {"manifest_file": "f.yml"} if as_file else {"manifest": manifest}
     action._task = SimpleNamespace(args={**given, "derive_secrets": not as_file})
@@ -35,7 +35,7 @@ def controller(manifest: Any, as_file: bool) -> Any:
 
 
 def told(call: Any, *arguments: Any) -> Any:
-    """What the call returns, or its error where that is one for the user."""
+    """Return the call's result, or the message of a user-facing error."""
     try:
         return call(*arguments)
     except (AnsibleError, Problem) as problem:
@@ -45,7 +45,7 @@ def told(call: Any, *arguments: Any) -> Any:
 @pytest.mark.parametrize(
     ("count", "seed"), [cases(300, 1), cases(20_000, TODAY, pytest.mark.nightly)]
 )
-def test_what_is_wrong_with_a_manifest_is_told_in_words(count, seed):
+def test_random_manifests_never_produce_python_error_text(count, seed):
     for number, manifest in manifests(count, seed, {**OBJECTS, **SETTINGS}):
         parts = {"minio_configure_manifest": manifest}
         answers = [
@@ -55,6 +55,6 @@ def test_what_is_wrong_with_a_manifest_is_told_in_words(count, seed):
             told(controller, manifest, True),
             told(controller, manifest, False),
         ]
-        # What is right is data, or JSON.
+        # Valid results are data or JSON strings. All other strings are error messages.
         messages = [item for item in answers if isinstance(item, str) and item[:1] != "{"]
         assert not PYTHON.search("\n".join(messages)), (number, messages)

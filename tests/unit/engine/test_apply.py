@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A whole manifest at once, of two kinds in memory that depend on each other."""
+"""Tests for reconciling a manifest, using two in-memory kinds where one depends on the other."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ THERE = {"size": 1, "colour": "red"}
 
 @pytest.fixture
 def kinds(monkeypatch, memory):
-    """Boxes, and things that refer to their boxes."""
+    """Two test kinds: boxes, and things that reference a box."""
     box = memory.kind("box")
     thing = memory.kind(
         "thing",
@@ -46,14 +46,12 @@ def kinds(monkeypatch, memory):
     return manifest
 
 
-def bring_about(wishes, how="single", check=False, concurrency=1, path=None):
+def converge(wishes, how="single", check=False, concurrency=1, path=None):
     return reconcile(CLIENT, wishes, how, check, concurrency, Progress(path))[0]
 
 
 @pytest.mark.parametrize("concurrency", [1, 4])
-def test_what_is_needed_is_written_first_and_what_needs_it_removed_first(
-    memory, kinds, concurrency
-):
+def test_dependencies_are_created_first_and_removed_last(memory, kinds, concurrency):
     memory.things = {"old": dict(THERE), "old-box": dict(THERE)}
     wishes = [
         wish(kinds["things"], "new", box="new-box"),
@@ -61,7 +59,7 @@ def test_what_is_needed_is_written_first_and_what_needs_it_removed_first(
         wish(kinds["boxes"], "old-box", state="absent"),
         wish(kinds["things"], "old", state="absent"),
     ]
-    outcomes = bring_about(wishes, concurrency=concurrency)
+    outcomes = converge(wishes, concurrency=concurrency)
     assert memory.written == [
         ("write", "new-box"),
         ("write", "new"),
@@ -80,24 +78,22 @@ def test_what_is_needed_is_written_first_and_what_needs_it_removed_first(
     }
 
 
-def test_what_is_as_it_should_be_is_read_once_and_not_written(memory, kinds):
+def test_unchanged_object_is_read_once_and_not_written(memory, kinds):
     memory.things = {"a": dict(THERE)}
-    (outcome,) = bring_about([wish(kinds["things"], "a", size=1)])
+    (outcome,) = converge([wish(kinds["things"], "a", size=1)])
     assert outcome.plan.action == "unchanged" and memory.calls == [("look", "a")]
 
 
-def test_in_check_mode_the_plan_is_the_outcome(memory, kinds):
+def test_check_mode_reports_the_plan_without_writing(memory, kinds):
     memory.things = {"a": dict(THERE)}
-    outcomes = bring_about(
-        [wish(kinds["things"], "a", size=2), wish(kinds["boxes"], "b")], check=True
-    )
+    outcomes = converge([wish(kinds["things"], "a", size=2), wish(kinds["boxes"], "b")], check=True)
     assert [outcome.plan.action for outcome in outcomes] == [
         "updated",
         "created",
     ] and not memory.written
 
 
-def test_where_nothing_is_taken_to_be_there_everything_is_new_and_nothing_is_asked(memory, kinds):
+def test_assume_empty_plans_all_objects_as_new_without_requests(memory, kinds):
     memory.things = {"a": dict(THERE)}
     wishes = [wish(kinds["things"], "a", box="nowhere"), wish(kinds["boxes"], "b", state="absent")]
     outcomes = assume_empty(wishes)
@@ -108,42 +104,42 @@ def test_where_nothing_is_taken_to_be_there_everything_is_new_and_nothing_is_ask
 @pytest.mark.parametrize(
     ("boxes", "error"),
     [
-        ([], "thing a: cannot refer to it: box b does not exist"),
-        (["there"], "thing a: cannot refer to it: box b does not exist"),
+        ([], "thing a: cannot resolve a reference: box b does not exist"),
+        (["there"], "thing a: cannot resolve a reference: box b does not exist"),
         (["b"], None),
     ],
 )
-def test_a_reference_is_to_what_the_server_or_the_manifest_has(memory, kinds, boxes, error):
-    (outcome, *_others) = bring_about(
+def test_referenced_object_must_exist_on_the_server_or_in_the_manifest(memory, kinds, boxes, error):
+    (outcome, *_others) = converge(
         [wish(kinds["things"], "a", box="b"), *(wish(kinds["boxes"], box) for box in boxes)]
     )
     assert str(outcome.error) == str(error) and ("a" in memory.things) is (error is None)
     assert outcome.plan.changed is (error is None)
 
 
-def test_a_box_that_the_manifest_removes_is_no_promise(memory, kinds):
-    outcomes = bring_about(
+def test_absent_manifest_entry_does_not_satisfy_a_reference(memory, kinds):
+    outcomes = converge(
         [wish(kinds["things"], "a", box="b"), wish(kinds["boxes"], "b", state="absent")]
     )
     assert "box b does not exist" in str(outcomes[0].error)
 
 
-def test_a_question_for_a_reference_that_fails_is_the_objects_error(monkeypatch, memory, kinds):
+def test_failed_reference_lookup_is_reported_on_the_object(monkeypatch, memory, kinds):
     def fail(source, name):
         raise Rejected("try later", "SlowDown", 503, "look for the box")
 
     monkeypatch.setitem(references.EXISTS, "box", fail)
-    (outcome,) = bring_about([wish(kinds["things"], "a", box="b")])
+    (outcome,) = converge([wish(kinds["things"], "a", box="b")])
     assert (
         str(outcome.error) == "thing a: cannot look for the box: try later (SlowDown, HTTP 503)"
         and not memory.written
     )
 
 
-def test_one_failure_leaves_the_others_alone(memory, kinds):
+def test_failed_object_does_not_block_other_objects(memory, kinds):
     memory.things = {"square": {"shape": "square"}, "good": {}}
     memory.before_looks = [lambda: None, unreadable]
-    outcomes = bring_about(
+    outcomes = converge(
         [
             wish(kinds["things"], "square", shape="round"),
             wish(kinds["things"], "dark", size=1),
@@ -151,15 +147,14 @@ def test_one_failure_leaves_the_others_alone(memory, kinds):
         ]
     )
     assert [str(outcome.error or outcome.plan.action) for outcome in outcomes] == [
-        "thing square: cannot change shape to 'round': it is 'square', and shape can only be "
-        "chosen at creation",
+        "thing square: cannot change shape to 'round': the current value is 'square', and shape "
+        "can only be set at creation",
         "thing dark: cannot read it: try later (SlowDown, HTTP 503)",
         "updated",
     ]
 
 
-# What is there, what is wished for, how the write goes, and what then is said to have become of the
-# object.
+# Columns: current state, options, simulated write failure, and the reported (before, after).
 HALF_WAY = [
     ({}, {"size": 2, "colour": "red"}, "keep_half", ({}, {"name": "a", "size": 2, "colour": None})),
     (
@@ -175,28 +170,26 @@ HALF_WAY = [
 
 
 @pytest.mark.parametrize(("there", "params", "fault", "became"), HALF_WAY)
-def test_after_a_failure_the_outcome_is_what_the_server_shows(
-    memory, kinds, there, params, fault, became
-):
+def test_failed_write_reports_the_actual_server_state(memory, kinds, there, params, fault, became):
     memory.things = {"a": dict(there)} if there else {}
     memory.writes = [getattr(memory, fault)] * 2
-    (outcome,) = bring_about([wish(kinds["things"], "a", **params)])
+    (outcome,) = converge([wish(kinds["things"], "a", **params)])
     assert outcome.error is not None and (outcome.plan.before, outcome.plan.after) == became
 
 
-def test_what_cannot_be_read_after_a_failure_is_said_to_be_as_before(memory, kinds):
+def test_object_that_is_unreadable_after_a_failed_write_is_reported_as_unchanged(memory, kinds):
     def fail(name, values):
         memory.before_looks = [unreadable]
         memory.keep_half(name, values)
 
     memory.things, memory.writes = {"a": dict(THERE)}, [fail]
-    (outcome,) = bring_about([wish(kinds["things"], "a", size=2, colour="blue")])
+    (outcome,) = converge([wish(kinds["things"], "a", size=2, colour="blue")])
     assert "the drive is full" in str(
         outcome.error
     ) and outcome.plan.after == outcome.plan.before == {"name": "a", **THERE}
 
 
-# What somebody else does between our look and our write, what we write then, and what is reported.
+# Columns: concurrent change between read and write, expected writes, action, and final state.
 MEANWHILE = [
     ({"size": 2}, [], "unchanged", {"size": 2, "colour": "red"}),
     ({"colour": "blue"}, [("write", "a")], "updated", {"size": 2, "colour": "blue"}),
@@ -205,12 +198,12 @@ MEANWHILE = [
 
 
 @pytest.mark.parametrize(("other", "written", "action", "left"), MEANWHILE)
-def test_what_exists_is_looked_at_again_right_before_it_is_written(
+def test_existing_object_is_read_again_just_before_the_write(
     memory, kinds, other, written, action, left
 ):
     memory.things = {"a": dict(THERE)}
     memory.before_looks = [lambda: None, lambda: memory.overtaken(other)("a", {})]
-    (outcome,) = bring_about([wish(kinds["things"], "a", size=2)])
+    (outcome,) = converge([wish(kinds["things"], "a", size=2)])
     assert (outcome.plan.action, memory.written, memory.things["a"], outcome.error) == (
         action,
         written,
@@ -219,12 +212,12 @@ def test_what_exists_is_looked_at_again_right_before_it_is_written(
     )
 
 
-def test_progress_counts_what_is_read_and_what_is_written(memory, kinds, tmp_path, monkeypatch):
+def test_progress_file_counts_objects_read_and_written(memory, kinds, tmp_path, monkeypatch):
     monkeypatch.setattr(
         "ansible_collections.oracle1.minio.plugins.module_utils._engine.progress.INTERVAL", 0
     )
     memory.things = {"a": dict(THERE)}
-    bring_about(
+    converge(
         [wish(kinds["things"], "a", size=1), wish(kinds["boxes"], "b")],
         path=str(tmp_path / "progress"),
     )
@@ -237,8 +230,8 @@ def test_progress_counts_what_is_read_and_what_is_written(memory, kinds, tmp_pat
     ]
 
 
-def test_between_two_lines_of_progress_lies_some_time(memory, kinds, tmp_path):
-    bring_about(
+def test_progress_lines_are_rate_limited(memory, kinds, tmp_path):
+    converge(
         [wish(kinds["things"], str(number)) for number in range(9)], path=str(tmp_path / "progress")
     )
     assert (tmp_path / "progress").read_text().splitlines() == [
@@ -247,7 +240,9 @@ def test_between_two_lines_of_progress_lies_some_time(memory, kinds, tmp_path):
     ]
 
 
-def test_progress_that_can_no_longer_be_written_stops_nothing(memory, kinds, tmp_path, monkeypatch):
+def test_unwritable_progress_file_does_not_abort_a_running_apply(
+    memory, kinds, tmp_path, monkeypatch
+):
     monkeypatch.setattr(
         "ansible_collections.oracle1.minio.plugins.module_utils._engine.progress.INTERVAL", 0
     )
@@ -258,7 +253,7 @@ def test_progress_that_can_no_longer_be_written_stops_nothing(memory, kinds, tmp
             memory.keep(name, values),
         )
     ]
-    outcomes = bring_about(
+    outcomes = converge(
         [wish(kinds["boxes"], name) for name in ("a", "b")],
         path=str(tmp_path / "logs" / "progress"),
     )
@@ -266,14 +261,16 @@ def test_progress_that_can_no_longer_be_written_stops_nothing(memory, kinds, tmp
     assert (tmp_path / "gone" / "progress").read_text().splitlines()[-1] == "0 of 2 objects written"
 
 
-# -- reading everything at once --------------------------------------------------------------------
+# -- bulk reads ------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(
     ("buckets", "identities", "how"),
     list(itertools.product((0, 1, 3), (0, 1, 3), ("auto", "bulk", "single"))),
 )
-def test_many_are_read_at_once_and_few_each_by_itself(memory, answers, buckets, identities, how):
+def test_bulk_export_is_used_for_many_objects_and_single_reads_for_few(
+    memory, answers, buckets, identities, how
+):
     client, seen = answers(403, 403)
     snapshot = survey(
         client,
@@ -294,7 +291,7 @@ def test_many_are_read_at_once_and_few_each_by_itself(memory, answers, buckets, 
 # -- the report ------------------------------------------------------------------------------------
 
 
-def test_every_object_is_reported_and_no_secret(memory, kinds):
+def test_report_lists_every_object_and_contains_no_secret(memory, kinds):
     kinds["things"] = memory.secretive()
     memory.things, memory.writes = {"old": dict(THERE), "gone": {}}, [memory.keep, memory.keep_half]
     wishes = [
@@ -306,7 +303,7 @@ def test_every_object_is_reported_and_no_secret(memory, kinds):
             ("gone", {"state": "absent"}),
         )
     ]
-    result = report(bring_about(wishes))
+    result = report(converge(wishes))
     assert result["counts"] == {
         "total": 4,
         "created": 1,

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The modules apply and export, with kinds in memory and a real HTTP server."""
+"""Tests for the apply and manifest_info modules, with in-memory kinds and a real HTTP server."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ THERE = {"size": 1, "colour": "red"}
 
 @pytest.fixture(autouse=True)
 def manifest(monkeypatch, memory):
-    """A kind that is listed, one of which nothing is, and one with a secret."""
+    """Three test kinds: one that lists its objects, one that lists none, and one with a secret."""
     kinds = {
         "boxes": memory.kind("box", names=lambda source: sorted(memory.things)),
         "things": memory.kind(),
@@ -37,7 +37,7 @@ def manifest(monkeypatch, memory):
 
 @pytest.fixture
 def alive(serve):
-    """A server that says that it is there."""
+    """A server that returns 200 for every request."""
     return serve(lambda line: (200, b""))
 
 
@@ -48,7 +48,7 @@ def apply(url, manifest, check=False, diff=True, **params):
 
 
 @pytest.mark.parametrize("check", [True, False])
-def test_a_manifest_is_applied_or_foretold(memory, alive, check):
+def test_apply_reports_the_same_changes_in_check_mode_and_in_a_real_run(memory, alive, check):
     memory.things = {"a": dict(THERE)}
     url, seen = alive
     done = apply(
@@ -77,11 +77,11 @@ def test_a_manifest_is_applied_or_foretold(memory, alive, check):
     assert memory.things == ({"a": THERE} if check else {"a": {**THERE, "size": 2}, "b": {}})
 
 
-def test_a_diff_is_returned_only_where_it_is_asked_for(alive):
+def test_apply_returns_a_diff_only_in_diff_mode(alive):
     assert "diff" not in apply(alive[0], {"boxes": [{"name": "a"}]}, check=True, diff=False)
 
 
-def test_a_failed_object_fails_the_module_and_the_others_are_reported(memory, alive):
+def test_failed_object_fails_the_module_and_other_objects_are_still_reported(memory, alive):
     memory.writes = [memory.keep_half]
     failed = apply(
         alive[0],
@@ -100,18 +100,17 @@ def test_a_failed_object_fails_the_module_and_the_others_are_reported(memory, al
 @pytest.mark.parametrize(
     ("params", "words"),
     [
-        ({"concurrency": 0}, "concurrency is a number from 1 to 16"),
-        ({"concurrency": 17}, "concurrency is a number from 1 to 16"),
+        ({"concurrency": 0}, "concurrency must be from 1 to 16, not 0"),
+        ({"concurrency": 17}, "concurrency must be from 1 to 16, not 17"),
         (
             {
                 "manifest": {
                     "boxes": [{"name": "a", "colour": "invisible"}, {"name": "b"}, {"name": "b"}]
                 }
             },
-            "box a: cannot understand colour: there is no such colour; box b: the manifest names "
-            "it 2 times",
+            "box a: cannot parse colour: there is no such colour; box b: listed 2 times",
         ),
-        ({"manifest": None}, "give a manifest, or the manifest_file that holds it"),
+        ({"manifest": None}, "either manifest or manifest_file is required"),
         ({"endpoint": ["nowhere"]}, "endpoint nowhere: endpoint must be"),
         (
             {"progress_path": "/nonexistent/progress"},
@@ -119,14 +118,14 @@ def test_a_failed_object_fails_the_module_and_the_others_are_reported(memory, al
         ),
     ],
 )
-def test_what_is_wrong_is_told_before_anything_is_written(memory, alive, params, words):
+def test_invalid_options_fail_before_any_write(memory, alive, params, words):
     url, _seen = alive
     assert apply(url, **{"manifest": {"boxes": [{"name": "a"}]}, **params})["msg"].startswith(words)
     assert not memory.written
 
 
 @pytest.mark.parametrize("concurrency", [1, 16])
-def test_these_numbers_of_threads_are_taken(alive, concurrency):
+def test_concurrency_accepts_its_minimum_and_maximum(alive, concurrency):
     assert apply(alive[0], {"boxes": [{"name": "a"}]}, concurrency=concurrency)["changed"]
 
 
@@ -140,11 +139,11 @@ NOBODY = "http://127.0.0.1:1"
 @pytest.mark.parametrize(
     "params", [{}, {"endpoint": ["https://127.0.0.1:1"], "ca_path": "/nonexistent"}]
 )
-def test_nobody_there_is_an_empty_server_only_in_check_mode_and_only_by_request(
+def test_unreachable_server_is_assumed_empty_only_in_check_mode_with_the_option_set(
     monkeypatch, memory, check, assume, goes_on, params
 ):
-    # Where other tests have loaded Ansible's own side, a warning would be printed there instead of
-    # being returned.
+    # Capture warnings directly: if another test has imported Ansible's controller code, they are
+    # printed instead of returned.
     warned = []
     monkeypatch.setattr(AnsibleModule, "warn", lambda module, message: warned.append(message))
     done = apply(
@@ -157,12 +156,12 @@ def test_nobody_there_is_an_empty_server_only_in_check_mode_and_only_by_request(
     assert done.get("failed", False) is not goes_on and not memory.calls
     if goes_on:
         assert done["counts"]["created"] == 1 and done["observation"]["buckets"] == "assumed_empty"
-        assert len(warned) == 1 and "taken for one that does not exist yet" in warned[0]
+        assert len(warned) == 1 and "assumes a new, empty server" in warned[0]
     else:
         assert "no answer from" in done["msg"] or "does not exist" in done["msg"]
 
 
-def test_an_empty_manifest_asks_nothing(memory):
+def test_empty_manifest_sends_no_requests(memory):
     done = apply(NOBODY, {})
     assert (
         done["changed"] is False
@@ -171,13 +170,13 @@ def test_an_empty_manifest_asks_nothing(memory):
     )
 
 
-def test_an_account_is_not_made_without_a_secret(memory, alive):
+def test_creating_an_account_requires_a_secret_key(memory, alive):
     done = apply(alive[0], {"accounts": [{"name": "other"}]})
-    assert "secret_key is needed" in done["msg"] and not memory.things
+    assert "secret_key is required" in done["msg"] and not memory.things
 
 
 @pytest.mark.parametrize("secret", ['quoted"back\\slash', "zwölf-zeichen"])
-def test_a_secret_that_shows_in_a_result_is_hidden_among_others_that_do_not(alive, secret):
+def test_secret_that_appears_in_the_result_is_masked(alive, secret):
     done = apply(
         alive[0],
         {
@@ -193,7 +192,7 @@ def test_a_secret_that_shows_in_a_result_is_hidden_among_others_that_do_not(aliv
 
 
 @pytest.mark.parametrize("check", [True, False])
-def test_what_is_pruned_is_reported_by_the_side_of_what_the_manifest_holds(
+def test_pruned_objects_are_reported_together_with_manifest_objects(
     memory, manifest, monkeypatch, serve, check
 ):
     url, seen = serve(
@@ -213,9 +212,7 @@ def test_what_is_pruned_is_reported_by_the_side_of_what_the_manifest_holds(
     assert any("export-bucket-metadata" in line for line in seen) and set(memory.things) == (
         {"ours", "stray"} if check else {"ours"}
     )
-    assert apply(url, {}, prune=["buckets"])["msg"].startswith(
-        "prune: the manifest holds no buckets, so that all"
-    )
+    assert apply(url, {}, prune=["buckets"])["msg"].startswith("prune: the manifest has no buckets")
 
 
 # -- export ----------------------------------------------------------------------------------------
@@ -225,7 +222,7 @@ def export(**params):
     return execute(export_module.run, params)
 
 
-def test_what_is_exported_changes_nothing_when_it_is_applied(memory, alive):
+def test_applying_an_export_changes_nothing(memory, alive):
     memory.things = {"a": dict(THERE), "b": {"labels": ["x"]}}
     done = export(endpoint=[alive[0]], kinds=["boxes"])
     assert (
@@ -235,7 +232,7 @@ def test_what_is_exported_changes_nothing_when_it_is_applied(memory, alive):
     assert apply(alive[0], done["manifest"])["changed"] is False
 
 
-def test_what_went_while_it_was_exported_is_left_out(memory, manifest):
+def test_object_deleted_during_an_export_is_omitted(memory, manifest):
     memory.things = {"a": dict(THERE)}
     manifest["boxes"] = memory.kind("box", names=lambda source: ["gone", "a"])
     assert [entry["name"] for entry in export()["manifest"]["boxes"]] == ["a"]
@@ -250,7 +247,7 @@ def test_what_went_while_it_was_exported_is_left_out(memory, manifest):
         (["tiers"], []),
     ],
 )
-def test_an_export_reads_at_once_what_it_needs(memory, manifest, serve, kinds, asked):
+def test_export_requests_only_the_bulk_archives_it_needs(memory, manifest, serve, kinds, asked):
     manifest.update(
         {
             key: memory.kind(kind, names=lambda source: [])
@@ -265,7 +262,7 @@ def test_an_export_reads_at_once_what_it_needs(memory, manifest, serve, kinds, a
     ) == len(asked)
 
 
-def test_an_export_that_fails_says_why(manifest, memory):
+def test_failed_export_reports_the_reason(manifest, memory):
     assert export(endpoint=["nowhere"])["msg"].startswith("endpoint nowhere: ")
     manifest["buckets"] = memory.kind("bucket", names=lambda source: [])
     assert "no answer from" in export(kinds=["buckets"], **NOWHERE)["msg"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which requests a bucket's facets need."""
+"""Tests for the requests sent for bucket sub-resources."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ EMPTY = {
 
 
 @pytest.mark.parametrize("facet", EMPTY)
-def test_an_empty_facet_of_a_new_bucket_needs_no_request(answers, facet):
+def test_empty_sub_resource_of_a_new_bucket_sends_no_request(answers, facet):
     client, seen = answers(200, 200, body=b"")
     wanted = want(BUCKET, {"name": "new", facet: EMPTY[facet]})
     BUCKET.write(client, wanted, None, plan(wanted, None), None)
     assert seen == ["PUT /new"]
 
 
-def test_every_facet_has_an_empty_value():
+def test_empty_value_table_covers_every_bucket_option():
     assert set(EMPTY) == {item.name for item in BUCKET.fields} - {"versioning"}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How rules with and without an id are merged, and how marks of credentials compare."""
+"""Tests for merging rules with and without an id, and for comparing secret placeholders."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ A, B, NAMELESS = {"id": "a", "n": 1}, {"id": "b", "n": 2}, {"id": "", "n": 1}
         ([NAMELESS], [{"id": "a", "n": 4}], [], False, [NAMELESS, {"id": "a", "n": 4}]),
     ],
 )
-def test_rules_are_recognised_by_id_and_nameless_ones_by_what_they_say(
+def test_rules_are_matched_by_id_or_by_content_if_they_have_no_id(
     observed, wanted, removed, authoritative, result
 ):
     assert merge(observed, wanted, removed, authoritative) == result
 
 
-def test_marks_are_no_part_of_what_is_compared():
+def test_secret_placeholders_are_ignored_in_comparisons():
     assert unmarked({"a": [{"b": SENT, "c": 1}], "d": UNSEEN, "e": SENT}) == {"a": [{"c": 1}]}
     assert unmarked({"a": [SENT], "b": "text"}) == {"a": [SENT], "b": "text"}

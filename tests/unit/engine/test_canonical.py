@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare forms: equal when the meaning is, different when it is not."""
+"""Tests that canonical forms are equal exactly when the values are equivalent."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def policy(*statements, **more):
     return {"Version": "2012-10-17", "Statement": list(statements), **more}
 
 
-# What it is about, one spelling, another one, and whether they mean the same.
+# Columns: test id, two policy documents, and whether they are equivalent.
 TABLE = [
     (
         "string and list",
@@ -70,7 +70,7 @@ TABLE = [
     ("repeated statements", policy(statement(), statement()), policy(statement()), True),
     ("an empty Condition", policy(statement(Condition={})), policy(statement()), True),
     (
-        "the server's double star",
+        "* and ** as Resource",
         policy(statement(Resource="*")),
         policy(statement(Resource=["**"])),
         True,
@@ -83,19 +83,19 @@ TABLE = [
         True,
     ),
     (
-        "truth as text",
+        "boolean as a string",
         policy(statement(Condition={"Bool": {"aws:SecureTransport": True}})),
         policy(statement(Condition={"Bool": {"aws:SecureTransport": ["true"]}})),
         True,
     ),
     (
-        "truth in capitals",
+        "capitalized boolean",
         policy(statement(Condition={"Null": {"s3:prefix": "True"}})),
         policy(statement(Condition={"Null": {"s3:prefix": [True]}})),
         True,
     ),
     (
-        "a time, as YAML reads it and with another zone",
+        "YAML timestamp and another time zone",
         policy(
             statement(
                 Condition={
@@ -121,7 +121,7 @@ TABLE = [
         True,
     ),
     (
-        "a number with zeros",
+        "number with leading zeros",
         policy(statement(Condition={"NumericEquals": {"s3:max-keys": "010"}})),
         policy(statement(Condition={"NumericEquals": {"s3:max-keys": 10}})),
         True,
@@ -133,13 +133,13 @@ TABLE = [
         True,
     ),
     (
-        "an address and its network",
+        "IP address and its /32 network",
         policy(statement(Condition={"IpAddress": {"aws:SourceIp": "192.0.2.9"}})),
         policy(statement(Condition={"IpAddress": {"aws:SourceIp": ["192.0.2.9/32"]}})),
         True,
     ),
     (
-        "an address in its network",
+        "CIDR with host bits set",
         policy(statement(Condition={"NotIpAddress": {"aws:SourceIp": "192.0.2.9/24"}})),
         policy(statement(Condition={"NotIpAddress": {"aws:SourceIp": ["192.0.2.0/24"]}})),
         True,
@@ -174,13 +174,13 @@ TABLE = [
         False,
     ),
     (
-        "the bucket and what is in it",
+        "bucket ARN and object ARN",
         policy(statement(Resource="arn:aws:s3:::b")),
         policy(statement(Resource=R)),
         False,
     ),
     (
-        "one statement more",
+        "an extra statement",
         policy(statement(), statement(Effect="Deny")),
         policy(statement()),
         False,
@@ -191,7 +191,7 @@ TABLE = [
 @pytest.mark.parametrize(
     ("first", "second", "same"), [row[1:] for row in TABLE], ids=[row[0] for row in TABLE]
 )
-def test_policies_are_compared_by_meaning(first, second, same):
+def test_equivalent_policies_have_the_same_canonical_form(first, second, same):
     assert (canonical.policy(first, False) == canonical.policy(second, False)) is same
 
 
@@ -204,7 +204,7 @@ def test_policies_are_compared_by_meaning(first, second, same):
         ("*", {"AWS": "arn:aws:iam::1:user/x"}, False),
     ],
 )
-def test_principals_are_compared_by_meaning(first, second, same):
+def test_equivalent_principals_have_the_same_canonical_form(first, second, same):
     one, other = (
         canonical.policy(policy(statement(Principal=item)), True) for item in (first, second)
     )
@@ -212,14 +212,14 @@ def test_principals_are_compared_by_meaning(first, second, same):
 
 
 @pytest.mark.parametrize("row", TABLE, ids=lambda row: row[0])
-def test_a_canonical_policy_is_its_own_canonical_form(row):
+def test_policy_normalization_is_idempotent(row):
     for document in row[1:3]:
         once = canonical.policy(document, False)
         assert canonical.policy(json.loads(json.dumps(once)), False) == once
 
 
 @pytest.mark.parametrize("access", CANNED)
-def test_a_canned_access_is_recognised(access):
+def test_canned_access_level_is_recognised_from_its_policy(access):
     assert access_of(canned(access, "b"), "b") == access
     assert access_of(canned(access, "b"), "another") == (
         "private" if access == "private" else "custom"
@@ -249,14 +249,14 @@ def test_a_canned_access_is_recognised(access):
         (7.0, 7),
     ],
 )
-def test_sizes(written, size):
+def test_size_strings_are_converted_to_bytes(written, size):
     assert canonical.size(written) == size
 
 
 @pytest.mark.parametrize(
     "written", ["", "much", "-1", "1 2", "1XB", "GiB", 0.5, "0.5", "1.5B", True, "10,5GB"]
 )
-def test_what_is_no_size_is_refused(written):
+def test_invalid_size_is_rejected(written):
     with pytest.raises(NotPossible):
         canonical.size(written)
 
@@ -271,7 +271,7 @@ def test_what_is_no_size_is_refused(written):
         "2030-01-31 12:00:00",
     ],
 )
-def test_moments_of_one_meaning_are_one(written):
+def test_equivalent_timestamps_are_normalized_to_utc(written):
     assert canonical.moment(written) == "2030-01-31T12:00:00Z"
 
 
@@ -281,7 +281,7 @@ def test_moments_of_one_meaning_are_one(written):
         some.one_of(some.none(), some.dates(), some.integers()),
     )
 )
-def test_tags_become_text_and_keep_their_wish_to_go(tags):
+def test_tag_values_become_strings_and_null_values_are_kept(tags):
     result = canonical.tags(tags)
     assert list(result) == sorted(result)
     assert {name for name, value in result.items() if value is None} == {
@@ -290,7 +290,7 @@ def test_tags_become_text_and_keep_their_wish_to_go(tags):
     assert all(value is None or isinstance(value, str) for value in result.values())
 
 
-# How a connection is written, and the passwords in it.
+# Columns: connection string, and the passwords that it contains.
 CONNECTIONS = [
     ("https://db.example.com:5432/events?user=minio", []),
     ("amqp://minio:MARK@mq.example.com", ["MARK"]),
@@ -308,6 +308,6 @@ CONNECTIONS = [
 
 
 @pytest.mark.parametrize(("written", "found"), CONNECTIONS)
-def test_passwords_are_found_in_each_form_of_a_connection(written, found):
+def test_passwords_are_found_in_every_connection_string_format(written, found):
     assert canonical.passwords({"settings": [written]}) == found
     assert canonical.has_password(written) is bool(found)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How endpoints are written, which one is asked, and whose certificate is believed."""
+"""Tests for endpoint URLs, failover between endpoints, and TLS certificate verification."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def client(*endpoints, check_mode=False, **more):
         ("http://[2001:db8::1]", "[2001:db8::1]", 80),
     ],
 )
-def test_the_host_that_is_signed_has_no_port_where_it_goes_without_saying(written, host, port):
+def test_signed_host_header_omits_the_default_port(written, host, port):
     endpoint = client_module._endpoint(written, Connection([written], "access", "secret"), 1)
     assert (endpoint.host, endpoint.pool.port) == (host, port)
 
@@ -55,7 +55,7 @@ def test_the_host_that_is_signed_has_no_port_where_it_goes_without_saying(writte
 @pytest.mark.parametrize(
     ("params", "words"),
     [
-        ({"endpoint": []}, "endpoint: name at least one"),
+        ({"endpoint": []}, "endpoint: the list is empty"),
         (
             {"endpoint": ["http://minio1:9OOO"]},
             "endpoint http://minio1:9OOO: endpoint must be http://host:port",
@@ -72,7 +72,7 @@ def test_the_host_that_is_signed_has_no_port_where_it_goes_without_saying(writte
         *(
             (
                 {"endpoint": [written]},
-                "endpoint: it has a user or a password before an @: write them",
+                "endpoint: the URL must not contain a user or password",
             )
             for written in (
                 "http://user:pass-word@minio1:9000",
@@ -85,16 +85,16 @@ def test_the_host_that_is_signed_has_no_port_where_it_goes_without_saying(writte
             {"endpoint": ["https://minio1"], "ca_path": "/nonexistent"},
             "cannot verify the server's certificate: ca_path /nonexistent does not exist",
         ),
-        ({"timeout": 0}, "timeout: it must be more than 0 seconds"),
-        ({"timeout": -1}, "timeout: it must be more than 0 seconds"),
+        ({"timeout": 0}, "timeout: must be greater than 0"),
+        ({"timeout": -1}, "timeout: must be greater than 0"),
     ],
 )
-def test_a_connection_that_cannot_serve_fails_the_module_with_its_reason(memory, params, words):
+def test_invalid_connection_option_fails_the_module_with_the_reason(memory, params, words):
     failed = execute(lambda: run(memory.kind()), {"name": "a", **params})
     assert failed["failed"] and failed["msg"].startswith(words) and "pass-word" not in str(failed)
 
 
-def test_what_is_needed_to_connect_is_never_shown():
+def test_connection_repr_hides_the_secret_key_and_session_token():
     shown = repr(
         Connection([NOBODY], "access", "the-secret-key", session_token="the-token")
     ) + repr(client(NOBODY)._endpoints)
@@ -104,7 +104,7 @@ def test_what_is_needed_to_connect_is_never_shown():
 # -- several endpoints -----------------------------------------------------------------------------
 
 
-def test_who_does_not_answer_is_left_for_the_next_endpoint_for_good(serve):
+def test_client_stays_on_the_next_endpoint_after_a_failover(serve):
     first, asked_first = serve(lambda line: (0, b""))
     second, asked_second = serve(lambda line: (200, b""))
     both = client(first, second)
@@ -113,14 +113,14 @@ def test_who_does_not_answer_is_left_for_the_next_endpoint_for_good(serve):
     assert (len(asked_first), len(asked_second)) == (1, 3) and both.requests["reads"] == 4
 
 
-def test_after_the_last_endpoint_comes_the_first(serve):
+def test_failover_wraps_around_to_the_first_endpoint(serve):
     left = [0, 200]
     first, asked = serve(lambda line: (left.pop(0), b""))
     client(first, NOBODY, retries=2).s3("GET", "b")
     assert len(asked) == 2
 
 
-def test_an_endpoint_that_another_thread_has_left_is_not_left_twice(serve):
+def test_concurrent_failures_on_one_endpoint_cause_only_one_failover(serve):
     def fail_both(line):
         if line == "GET /outer":
             both.s3("GET", "inner")
@@ -136,16 +136,16 @@ def test_an_endpoint_that_another_thread_has_left_is_not_left_twice(serve):
     ]
 
 
-def test_nobody_there_names_the_endpoint_asked_last():
+def test_unreachable_error_names_the_last_endpoint_tried():
     with pytest.raises(Unreachable, match="no answer from http://localhost:1: "):
         client(NOBODY, "http://localhost:1").s3("GET", "b")
 
 
-# -- asking whether somebody is there --------------------------------------------------------------
+# -- health probe ----------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize("status", [200, 503, 403])
-def test_any_answer_is_one_and_the_next_request_goes_there(serve, status):
+def test_probe_selects_the_first_endpoint_that_returns_any_status(serve, status):
     url, seen = serve(lambda line: (status if "health" in line else 200, b""))
     both = client(NOBODY, url)
     both.probe()
@@ -153,7 +153,7 @@ def test_any_answer_is_one_and_the_next_request_goes_there(serve, status):
     assert seen == ["GET /minio/health/live", "GET /b"] and both.requests["reads"] == 3
 
 
-def test_no_answer_from_any_endpoint_is_unreachable():
+def test_probe_raises_unreachable_if_no_endpoint_responds():
     with pytest.raises(
         Unreachable, match="cannot reach the server: no answer from http://localhost:1"
     ):
@@ -165,7 +165,7 @@ def test_no_answer_from_any_endpoint_is_unreachable():
 
 @pytest.fixture(scope="module")
 def certificate(tmp_path_factory):
-    """A certificate for 127.0.0.1, its key, and a directory of authorities."""
+    """A directory with a self-signed certificate for 127.0.0.1, its key, and a hashed CA folder."""
     where = tmp_path_factory.mktemp("tls")
     (where / "authorities").mkdir()
     subprocess.run(
@@ -210,12 +210,10 @@ def secured(serve, certificate):
 
 
 @pytest.mark.parametrize("authority", ["cert", "authorities"])
-def test_a_certificate_is_believed_by_the_file_or_the_directory_of_its_authority(
-    secured, certificate, authority
-):
+def test_ca_path_can_be_a_file_or_a_directory(secured, certificate, authority):
     url, seen = secured
     client(url, ca_path=str(certificate / authority)).s3("GET", "b")
-    # `verify` writes and reads an object with the minio library, which has a transport of its own.
+    # The verify module uses the minio library's own HTTP client, so test that too.
     assert verify_module._minio(
         Connection([url], "access", "the-secret-key", ca_path=str(certificate / authority)),
         url,
@@ -228,24 +226,24 @@ def test_a_certificate_is_believed_by_the_file_or_the_directory_of_its_authority
     "call",
     [lambda it: it.probe(), lambda it: it.s3("GET", "b"), lambda it: it.admin("PUT", "x", body={})],
 )
-def test_a_certificate_of_nobody_known_ends_it_at_once(secured, call):
+def test_untrusted_certificate_fails_without_retry_or_failover(secured, call):
     url, seen = secured
     both = client(url, NOBODY, retries=5)
-    with pytest.raises(Untrusted, match="set ca_path to the authority that signed it"):
+    with pytest.raises(Untrusted, match="set ca_path to the CA"):
         call(both)
     assert not seen and sum(both.requests.values()) == 1
 
 
-def test_a_certificate_is_not_looked_at_where_that_is_wished(secured):
+def test_validate_certs_false_skips_certificate_verification(secured):
     url, seen = secured
     client(url, validate_certs=False, ca_path="/nonexistent").s3("GET", "b")
     assert seen == ["GET /b"]
 
 
-# -- bodies, and clients like another --------------------------------------------------------------
+# -- request bodies and client copies --------------------------------------------------------------
 
 
-def test_a_body_that_the_server_encrypted_is_read(serve):
+def test_encrypted_response_is_decrypted(serve):
     from minio import crypto
 
     url, _seen = serve(lambda line: (200, crypto.encrypt(b'{"a": 1}', "the-secret-key")))
@@ -254,7 +252,7 @@ def test_a_body_that_the_server_encrypted_is_read(serve):
 
 @pytest.fixture
 def sent(monkeypatch):
-    """The body and the headers of every request."""
+    """Records the body and headers of every request."""
     requests, open_ = [], client_module._open
     monkeypatch.setattr(
         client_module,
@@ -268,41 +266,41 @@ def sent(monkeypatch):
     ("body", "expected"),
     [
         (b"as it is", b"as it is"),
-        # The server's limits count bytes, so none is wasted.
+        # JSON must be compact, because the server's limits count bytes.
         ({"a": ["\u044f", 1]}, '{"a":["\u044f",1]}'.encode()),
         (None, b""),
     ],
 )
-def test_a_body_is_sent_as_json_unless_it_is_bytes(sent, serve, body, expected):
+def test_admin_body_is_sent_as_json_unless_it_is_bytes(sent, serve, body, expected):
     client(serve(lambda line: (200, b""))[0]).admin("PUT", "x", body=body)
     assert [body for body, _headers in sent] == [expected]
 
 
-def test_a_body_is_encrypted_where_the_server_wants_it(sent, serve):
+def test_admin_body_is_encrypted_on_request(sent, serve):
     client(serve(lambda line: (200, b""))[0]).admin(
         "PUT", "add-user", body={"secretKey": "a-new-secret"}, encrypted=True
     )
     ((body, _headers),) = sent
-    # Salt, the way, nonce, the piece and its tag.
+    # Salt, algorithm ID, nonce, ciphertext and authentication tag.
     assert (
         len(body) == 32 + 1 + 8 + len(b'{"secretKey":"a-new-secret"}') + 16
         and b"a-new-secret" not in body
     )
 
 
-def test_a_body_of_s3_comes_with_its_checksum(sent, serve):
+def test_s3_body_is_sent_with_a_content_md5_header(sent, serve):
     client(serve(lambda line: (200, b""))[0]).s3("PUT", "b", body=b"hello")
     assert sent[0][1]["content-md5"] == "XUFAKrxLKna5cZ2REBfFkg=="
 
 
-def test_a_post_that_only_looks_is_sent_in_check_mode_and_counted_as_a_look(serve):
+def test_read_only_post_is_allowed_in_check_mode_and_counted_as_a_read(serve):
     url, seen = serve(lambda line: (200, b""))
     looking = client(url, check_mode=True)
     looking.admin("POST", "heal/", body={}, looks=True)
     assert seen == ["POST /minio/admin/v3/heal/"] and looking.requests == {"reads": 1, "writes": 0}
 
 
-def test_a_client_like_another_counts_with_it_unless_it_speaks_to_another_server(serve):
+def test_client_copy_shares_request_counters_unless_the_endpoint_differs(serve):
     url, _seen = serve(lambda line: (200 if line == "GET /b" else 403, b""))
     first = client(url, check_mode=True)
     first.region = "eu-west-1"

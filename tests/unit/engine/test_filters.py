@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every filter has the function that it names."""
+"""Tests that every entry in the filter registry points to a working function."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from ansible_collections.oracle1.minio.plugins.filter import filters
 
 
 @pytest.mark.parametrize("place", filters.FILTERS.values())
-def test_a_filter_has_its_function(place):
+def test_every_registered_filter_resolves_to_a_function(place):
     module, _dot, function = place.rpartition(".")
     assert callable(getattr(import_module(filters.PLUGINS + module), function))
 
 
-def test_a_filter_passes_its_arguments_on():
+def test_filter_forwards_its_arguments_to_the_function():
     found = filters.FilterModule().filters()
     assert found["by_family"](["192.0.2.11", "192.0.2.0/24"]) == {"ip": ["192.0.2.0/24"]}
     with pytest.raises(Exception, match="unknown server release 'nope'"):

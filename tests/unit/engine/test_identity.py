@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Names of entities, updates of a service account, and the server's configuration as text."""
+"""Tests for entity names, service account updates and the key=value configuration syntax."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ READ = canonical.policy(
         ("ldap_user:UID=a + CN=b,dc=example", "ldap_user:cn=b+uid=a,dc=example"),
     ],
 )
-def test_an_entity_has_one_name(written, name):
+def test_entity_names_are_normalized(written, name):
     assert entity(written) == name == entity(name)
 
 
@@ -63,13 +63,13 @@ def test_an_entity_has_one_name(written, name):
     ["edge", "user:", "role:edge", "ldap_user:edge", "ldap_group:cn=a,b", "ldap_user: ", ":x"]
     + ["ldap_group:cn=R&D + QA,dc=example", r"ldap_user:cn=EXAMPLE\jane,dc=example"],
 )
-def test_what_is_no_entity_is_refused(written):
+def test_invalid_entity_name_is_rejected(written):
     with pytest.raises(NotPossible):
         entity(written)
 
 
 @given(st.text(' ,+;=#\\"<aü/', min_size=1, max_size=8))
-def test_a_dn_survives_the_servers_listing_which_drops_its_escapes(value):
+def test_dn_is_recovered_from_a_server_listing_without_escapes(value):
     escaped = "".join(f"\\{byte:02x}" for byte in value.encode())
     name = dn.normal(f"CN={escaped},OU=People,DC=example")
     assert name in dn.readings(f"cn={value},ou=People,dc=example")
@@ -86,7 +86,7 @@ def test_a_dn_survives_the_servers_listing_which_drops_its_escapes(value):
         ("user:Edge", "user:edge", False),
     ],
 )
-def test_entities_are_compared_as_ldap_compares_them(one, other, same):
+def test_ldap_entities_are_compared_with_ldap_matching_rules(one, other, same):
     assert (dn.comparable(one) == dn.comparable(other)) is same
 
 
@@ -98,8 +98,8 @@ def test_entities_are_compared_as_ldap_compares_them(one, other, same):
         ({}, {"status": "disabled"}, {"newStatus": "off", "newPolicy": {"Statement": []}}),
     ],
 )
-def test_every_update_of_a_service_account_says_which_policy_is_embedded(there, wish, sent):
-    """Without a word about it upstream removes the policy, and the maintained fork keeps it."""
+def test_service_account_update_always_sends_the_embedded_policy(there, wish, sent):
+    """If the policy is omitted, upstream MinIO removes it and the maintained fork keeps it."""
     bodies = []
     client = SimpleNamespace(admin=lambda method, command, query, body, **more: bodies.append(body))
     observed = Observed({"status": "enabled", "policy": there})
@@ -116,7 +116,7 @@ def test_every_update_of_a_service_account_says_which_policy_is_embedded(there, 
         (Plan({}, {"name": "_"}), False, True),
     ],
 )
-def test_a_change_waits_for_a_restart_and_so_may_what_was_changed_earlier(plan, differs, needed):
+def test_ldap_reports_restart_needed_for_new_and_pending_changes(plan, differs, needed):
     observed = Observed({}, {"differs": differs})
     assert LDAP.notes(None, None, observed, plan) == {"restart_needed": needed}
 
@@ -128,7 +128,7 @@ VALUES = st.text(st.characters(exclude_categories=("C", "Z")) | st.just(" ")).fi
 
 
 @given(st.dictionaries(st.sampled_from(KEYS), VALUES))
-def test_the_text_form_is_understood_as_it_was_meant(values):
+def test_settings_survive_a_round_trip_through_the_key_value_syntax(values):
     assume(not any(f"{key}=" in value for key in KEYS for value in values.values()))
     assert understood(encode(values), KEYS) == values
 
@@ -148,12 +148,12 @@ def test_the_text_form_is_understood_as_it_was_meant(values):
         ("", {}),
     ],
 )
-def test_the_text_form_of_others_is_understood(line, values):
+def test_key_value_syntax_from_other_clients_is_parsed(line, values):
     assert understood(line, KEYS) == values
 
 
-def test_with_ldap_a_user_is_an_access_key_with_no_more_than_its_policies():
-    """Without a policy of its own an access key has all rights of the administrator."""
+def test_with_ldap_a_user_becomes_an_access_key_limited_to_its_policies():
+    """An access key without an embedded policy would have all permissions of the root user."""
     manifest = {
         "policies": [{"name": "read", "policy": READ}],
         "users": [{"name": "reader", "policies": ["read"]}, {"name": "nobody"}],

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What happens after a write: it is kept, not kept, kept late, or overwritten by others."""
+"""Tests for verifying a write that is applied, lost, delayed or overwritten by another writer."""
 
 from __future__ import annotations
 
@@ -32,8 +32,8 @@ CLIENT, SNAPSHOT = object(), object()
 THERE = {"size": 1, "colour": "red", "labels": ["x"]}
 
 
-def bring_about(wanted):
-    """Look, plan, write and verify."""
+def converge(wanted):
+    """Read, plan, write and verify one object."""
     observed = observe(CLIENT, wanted)
     planned = plan(wanted, observed)
     observed, planned = write(CLIENT, wanted, observed, planned)
@@ -49,14 +49,14 @@ def bring_about(wanted):
         (THERE, {"state": "absent"}, "removed", None),
     ],
 )
-def test_what_was_planned_is_what_is_there_afterwards(memory, there, params, action, left):
+def test_write_produces_the_planned_state(memory, there, params, action, left):
     memory.things = {"a": dict(there)} if there else {}
-    assert bring_about(wish(memory.kind(), **params)).action == action
+    assert converge(wish(memory.kind(), **params)).action == action
     assert memory.things.get("a") == left
     assert len(memory.written) == 1
 
 
-# What the server does with one write after the other, and what it is said to show still.
+# Columns: current state, options, the server's fault on each write, and the state in the error.
 NOT_KEPT = [
     ({}, {"size": 2}, ("forget", "forget"), "{'name': None, 'size': None}"),
     (THERE, {"size": 2}, ("forget", "forget"), "{'size': 1}"),
@@ -66,59 +66,58 @@ NOT_KEPT = [
 
 
 @pytest.mark.parametrize(("there", "params", "faults", "shown"), NOT_KEPT)
-def test_a_server_that_accepts_and_does_not_keep_it_fails_the_run(
+def test_write_that_the_server_accepts_but_does_not_apply_fails_the_run(
     memory, there, params, faults, shown
 ):
     memory.things = {"a": dict(there)} if there else {}
     memory.writes = memory.removals = [getattr(memory, fault) for fault in faults]
     with pytest.raises(NotKept) as caught:
-        bring_about(wish(memory.kind(), **params))
+        converge(wish(memory.kind(), **params))
     assert (
         str(caught.value)
-        == f"thing a: cannot see the change: the server accepted the change and still shows {shown}"
+        == "thing a: cannot verify the change: the server accepted the change but still shows "
+        f"{shown}"
     )
-    assert len(memory.written) == 2, "it is tried once more, and not for ever"
+    assert len(memory.written) == 2, "the write must be retried exactly once"
 
 
 @pytest.mark.parametrize("there", [{}, THERE])
-def test_what_is_kept_late_is_waited_for_and_written_once(memory, there):
+def test_delayed_write_is_awaited_and_not_repeated(memory, there):
     memory.things = {"a": dict(there)} if there else {}
     memory.writes = [memory.keep_late(looks=len(LOOKS) - 1)]
-    assert bring_about(wish(memory.kind(), size=2)).after == {"name": "a", "size": 2}
+    assert converge(wish(memory.kind(), size=2)).after == {"name": "a", "size": 2}
     assert len(memory.written) == 1
 
 
-def test_what_is_kept_later_still_is_written_again(memory):
+def test_write_is_repeated_if_it_is_not_visible_before_the_timeout(memory):
     memory.writes = [memory.keep_late(looks=len(LOOKS) + 1)]
-    assert bring_about(wish(memory.kind(), size=2)).action == "created"
+    assert converge(wish(memory.kind(), size=2)).action == "created"
     assert len(memory.written) == 2
 
 
-# What is there before, and what is left of it in the end.
+# Columns: initial state, and expected final state.
 LOST = [({}, {"size": 2}), (THERE, {**THERE, "size": 2})]
 
 
 @pytest.mark.parametrize(("there", "left"), LOST)
 @pytest.mark.parametrize("times", [1, TRIES - 1])
-def test_what_is_written_without_a_lock_and_gone_a_moment_later_is_written_again(
-    memory, there, left, times
-):
+def test_lost_write_to_an_unlocked_kind_is_repeated(memory, there, left, times):
     memory.things = {"a": dict(there)} if there else {}
     memory.writes = [memory.forget] * times
-    done = bring_about(wish(memory.kind(unlocked=True), size=2))
+    done = converge(wish(memory.kind(unlocked=True), size=2))
     assert done.after == {"name": "a", "size": 2} and memory.things["a"] == left
     assert len(memory.written) == times + 1
 
 
-def test_what_is_lost_again_and_again_fails_the_run_and_names_others(memory):
+def test_repeatedly_lost_write_fails_and_suggests_throttle(memory):
     memory.writes = [memory.forget] * TRIES
-    with pytest.raises(NotKept, match="one after the other .throttle: 1."):
-        bring_about(wish(memory.kind(unlocked=True), size=2))
+    with pytest.raises(NotKept, match="set throttle: 1"):
+        converge(wish(memory.kind(unlocked=True), size=2))
     assert len(memory.written) == TRIES
 
 
-def test_where_others_write_as_well_it_looks_until_nothing_changes(memory):
-    """One of them had seen the object before ours was there, and writes late."""
+def test_verification_continues_until_concurrent_writers_have_finished(memory):
+    """Another writer read the object before our write, and overwrites our change later."""
     late = [lambda: None, lambda: memory.keep("a", {"labels": ["b"]})]
     memory.writes = [
         lambda name, values: (
@@ -126,21 +125,21 @@ def test_where_others_write_as_well_it_looks_until_nothing_changes(memory):
             memory.before_looks.extend(late),
         )
     ]
-    done = bring_about(wish(memory.kind(unlocked=True), labels=["ours"]))
+    done = converge(wish(memory.kind(unlocked=True), labels=["ours"]))
     assert done.after["labels"] == memory.things["a"]["labels"] == ["b", "ours"]
 
 
-def test_who_finds_the_object_made_by_another_run_does_the_rest(memory):
+def test_object_created_by_a_concurrent_run_is_updated_instead(memory):
     def taken(name, values):
         memory.keep(name, {"size": 2, "labels": ["theirs"]})
         raise Rejected("it is already taken", "ThingExists", 409, "create it")
 
     memory.writes = [taken]
-    done = bring_about(wish(memory.kind(), size=2, labels=["ours"]))
+    done = converge(wish(memory.kind(), size=2, labels=["ours"]))
     assert done.action == "created" and memory.things["a"]["labels"] == ["ours", "theirs"]
 
 
-def test_what_another_run_changed_since_the_first_look_is_not_lost(memory):
+def test_concurrent_change_between_read_and_write_is_preserved(memory):
     memory.things = {"a": dict(THERE)}
     wanted = wish(memory.kind(), labels=["y"])
     observed = observe(CLIENT, wanted)
@@ -149,8 +148,7 @@ def test_what_another_run_changed_since_the_first_look_is_not_lost(memory):
     assert memory.things["a"]["labels"] == ["theirs", "x", "y"]
 
 
-# What somebody else left after our write of size 2, how often it was written then, and what is
-# there in the end.
+# Columns: concurrent change after our write of size 2, expected number of writes, and final state.
 OTHERS = [
     ({"colour": "blue"}, 1, {"size": 2, "colour": "blue", "labels": ["x"]}),
     ({"size": 3}, 2, {"size": 2, "colour": "red", "labels": ["x"]}),
@@ -160,30 +158,32 @@ OTHERS = [
 
 
 @pytest.mark.parametrize(("other", "writes", "left"), OTHERS)
-def test_who_is_overtaken_writes_once_more_upon_what_the_other_left(memory, other, writes, left):
+def test_overwritten_change_is_reapplied_on_top_of_the_concurrent_change(
+    memory, other, writes, left
+):
     memory.things = {"a": dict(THERE)}
     memory.writes = [memory.overtaken(other)]
-    planned = bring_about(wish(memory.kind(), size=2))
+    planned = converge(wish(memory.kind(), size=2))
     assert (planned.before, planned.after) == ({"name": "a", "size": 1}, {"name": "a", "size": 2})
     assert memory.things["a"] == left and len(memory.written) == writes
 
 
-def test_what_another_added_to_a_merged_field_is_told(memory):
+def test_concurrent_addition_to_a_merged_field_is_reported(memory):
     memory.things = {"a": dict(THERE)}
     memory.writes = [memory.overtaken({"labels": ["x", "y", "z"]})]
-    planned = bring_about(wish(memory.kind(), labels=["y"]))
+    planned = converge(wish(memory.kind(), labels=["y"]))
     assert (planned.before["labels"], planned.after["labels"]) == (["x"], ["x", "y", "z"])
 
 
-def test_who_comes_late_to_what_another_has_already_done_writes_nothing_more(memory):
-    """The last look fails to show it, the one after it does."""
+def test_retry_is_skipped_if_the_change_has_become_visible(memory):
+    """The change is invisible to the last verification read, but visible to the retry's read."""
     memory.writes = [memory.keep_late(looks=len(LOOKS))]
-    planned = bring_about(wish(memory.kind(), size=2))
+    planned = converge(wish(memory.kind(), size=2))
     assert planned.action == "created" and planned.after == {"name": "a", "size": 2}
     assert len(memory.written) == 1
 
 
-def test_an_object_that_vanishes_at_once_is_told(memory):
+def test_object_that_disappears_after_the_write_fails_verification(memory):
     memory.things = {"a": dict(THERE)}
     wanted = wish(memory.kind(), size=1)
     observed = observe(CLIENT, wanted)
@@ -195,26 +195,24 @@ def test_an_object_that_vanishes_at_once_is_told(memory):
 @pytest.mark.parametrize(
     ("there", "before"), [({}, {}), (THERE, {"name": "a", "size": 1, "secret_key": UNSEEN})]
 )
-def test_a_secret_that_was_sent_is_told_and_never_shown(memory, there, before):
+def test_sent_secret_appears_in_the_diff_only_as_a_placeholder(memory, there, before):
     memory.things = {"a": dict(there)} if there else {}
-    planned = bring_about(
-        wish(memory.secretive(), size=2, secret_key=SECRET, update_secret="always")
-    )
+    planned = converge(wish(memory.secretive(), size=2, secret_key=SECRET, update_secret="always"))
     assert (planned.before, planned.after) == (before, {"name": "a", "size": 2, "secret_key": SENT})
     assert memory.secrets == {"a": SECRET}
 
 
-def test_what_is_not_kept_is_told_without_the_secret_that_nobody_can_compare(memory):
+def test_verification_error_omits_the_secret(memory):
     memory.things, memory.writes = {"a": dict(THERE)}, [memory.forget] * 2
     with pytest.raises(NotKept, match="still shows {'size': 1}$"):
-        bring_about(wish(memory.secretive(), size=2, secret_key=SECRET, update_secret="always"))
+        converge(wish(memory.secretive(), size=2, secret_key=SECRET, update_secret="always"))
 
 
 @pytest.mark.parametrize("other", [{"size": 3}, {"labels": ["x", "z"]}])
 @pytest.mark.parametrize("always", ["always", "on_create"])
-def test_a_secret_that_was_sent_is_told_also_after_another_writer(memory, other, always):
+def test_secret_placeholder_stays_in_the_diff_after_a_concurrent_write(memory, other, always):
     memory.writes = [memory.overtaken(other)]
-    planned = bring_about(
+    planned = converge(
         wish(memory.secretive(), size=2, labels=["x"], secret_key=SECRET, update_secret=always)
     )
     assert planned.action == "created" and planned.send_secret
@@ -226,7 +224,7 @@ def test_a_secret_that_was_sent_is_told_also_after_another_writer(memory, other,
     }
 
 
-def test_what_a_wish_implied_at_the_first_look_is_confirmed_though_its_cause_is_gone(memory):
+def test_verification_checks_values_implied_by_the_state_before_the_write(memory):
     memory.things = {"a": dict(THERE)}
     wanted = wish(
         memory.kind(
@@ -245,7 +243,7 @@ def test_what_a_wish_implied_at_the_first_look_is_confirmed_though_its_cause_is_
         wait_until_shown(CLIENT, CLIENT, wanted, observed, planned)
 
 
-def test_only_the_first_look_is_at_the_snapshot(memory):
+def test_only_the_first_verification_read_uses_the_snapshot(memory):
     memory.things, sources, kind = {"a": dict(THERE)}, [], memory.kind()
     noted = memory.kind(
         read=lambda source, wanted: (sources.append(source), kind.read(source, wanted))[1]
@@ -257,28 +255,28 @@ def test_only_the_first_look_is_at_the_snapshot(memory):
     assert sources == [SNAPSHOT, CLIENT]
 
 
-def test_a_removal_that_is_repeated_because_its_answer_was_lost_succeeds(memory):
+def test_retried_removal_succeeds_if_the_object_is_already_gone(memory):
     def repeat(name, values):
         memory.drop(name, values)
         raise Rejected("it does not exist", "NoSuchThing", 404, "remove it")
 
     memory.things, memory.removals = {"a": dict(THERE)}, [repeat]
-    assert bring_about(wish(memory.kind(), state="absent")).action == "removed"
+    assert converge(wish(memory.kind(), state="absent")).action == "removed"
 
 
-def test_a_removal_that_the_server_rejects_fails_with_its_reason(memory):
+def test_rejected_removal_fails_with_the_server_reason(memory):
     def reject(name, values):
         raise Rejected("it is in use", "ThingInUse", 409, "remove it")
 
     memory.things, memory.removals = {"a": dict(THERE)}, [reject]
     with pytest.raises(Rejected, match="thing a: cannot remove it: it is in use"):
-        bring_about(wish(memory.kind(), state="absent"))
+        converge(wish(memory.kind(), state="absent"))
 
 
-def test_an_error_in_between_names_the_object(memory):
+def test_read_and_write_errors_name_the_object(memory):
     memory.writes = [memory.keep_half]
     with pytest.raises(Rejected) as rejected:
-        bring_about(wish(memory.kind(), size=2, colour="red"))
+        converge(wish(memory.kind(), size=2, colour="red"))
     assert (
         str(rejected.value)
         == "thing a: cannot set the rest: the drive is full (XMinioStorageFull, HTTP 507)"
@@ -288,29 +286,29 @@ def test_an_error_in_between_names_the_object(memory):
         observe(CLIENT, wish(memory.kind()))
 
 
-def test_an_error_that_names_an_object_keeps_its_name(memory):
+def test_error_that_already_has_a_subject_keeps_it(memory):
     def fail(name, values):
         raise NotPossible("it is full", subject="box b")
 
     memory.writes = [fail]
     with pytest.raises(NotPossible, match="^box b: it is full$"):
-        bring_about(wish(memory.kind(), size=2))
+        converge(wish(memory.kind(), size=2))
 
 
 @pytest.mark.parametrize(("holders", "left"), [(["box:b"], THERE), ([], None)])
-def test_what_something_holds_on_to_is_not_removed(memory, holders, left):
+def test_object_in_use_is_not_removed(memory, holders, left):
     memory.things = {"a": dict(THERE)}
     kind = memory.kind(holders=lambda source, wanted: holders)
     if not holders:
-        assert bring_about(wish(kind, state="absent")).action == "removed"
+        assert converge(wish(kind, state="absent")).action == "removed"
     else:
         with pytest.raises(NotPossible, match="thing a: cannot remove it: it is attached to box:b"):
-            bring_about(wish(kind, state="absent"))
+            converge(wish(kind, state="absent"))
     assert memory.things.get("a") == left and len(memory.written) == (not holders)
 
 
-def test_what_is_seen_for_its_facts_only_is_made_as_if_it_were_not_there(memory):
-    """A resource may tell facts about something that does not exist."""
+def test_object_observed_as_gone_is_created(memory):
+    """A resource may return facts about an object that does not exist."""
 
     def read(source, wanted):
         return memory.kind().read(source, wanted) or Observed({}, {"default": "red"}, gone=True)
@@ -318,5 +316,5 @@ def test_what_is_seen_for_its_facts_only_is_made_as_if_it_were_not_there(memory)
     def complete(wanted, observed):
         return {**wanted.values, "colour": "red" if observed is None else observed.values["colour"]}
 
-    done = bring_about(wish(memory.kind(read=read, complete=complete), size=1))
+    done = converge(wish(memory.kind(read=read, complete=complete), size=1))
     assert done.action == "created" and memory.things == {"a": {"size": 1, "colour": "red"}}

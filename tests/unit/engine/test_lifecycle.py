@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lifecycle codec: what is written is read back, what is foreign goes through unharmed."""
+"""Tests that lifecycle rules survive an XML round trip, and that unmanaged rules are preserved."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ NAMES = some.text(
     min_size=1,
     max_size=20,
 )
-# Everything that XML can carry, white space of all kinds included.
+# Any text that XML can represent, including all kinds of whitespace.
 TEXTS = some.text(
     some.one_of(
         some.sampled_from("\t\n\r <>&\"'"),
@@ -43,7 +43,7 @@ def some_of(**fields):
 
 @some.composite
 def rules(draw, identifier=NAMES):
-    """A rule as a user may write it, of any shape that the server takes."""
+    """Generate a random valid lifecycle rule."""
     rule = {"id": draw(identifier), "enabled": draw(some.booleans())}
     rule.update(
         draw(
@@ -107,7 +107,7 @@ CONFIGURATIONS = some.lists(rules(), max_size=5, unique_by=lambda rule: rule["id
 
 @settings(max_examples=50, deadline=None)
 @given(CONFIGURATIONS)
-def test_what_is_written_is_read_back(configuration):
+def test_lifecycle_rules_survive_an_xml_round_trip(configuration):
     assert lifecycle.decode(lifecycle.encode(configuration)) == configuration
 
 
@@ -117,7 +117,7 @@ def test_what_is_written_is_read_back(configuration):
     some.lists(rules(), max_size=3, unique_by=lambda rule: rule["id"]),
     some.booleans(),
 )
-def test_foreign_rules_survive_unless_the_wish_is_authoritative(there, ours, authoritative):
+def test_unmanaged_rules_are_kept_unless_authoritative(there, ours, authoritative):
     merged = merge(there, ours, [], authoritative)
     result = {
         rule["id"]: rule
@@ -130,7 +130,7 @@ def test_foreign_rules_survive_unless_the_wish_is_authoritative(there, ours, aut
 
 @settings(max_examples=40, deadline=None)
 @given(CONFIGURATIONS)
-def test_a_wish_that_says_what_is_there_changes_nothing(there):
+def test_merging_identical_rules_changes_nothing(there):
     assert merge(there, there, [], authoritative=True) == there
     assert merge(there, [], [], authoritative=False) == there
     assert merge(there, [], [rule["id"] for rule in there], authoritative=False) == []
@@ -200,11 +200,11 @@ DAY = "<Expiration><Days>1</Days></Expiration>"
         ),
     ],
 )
-def test_what_others_write_is_understood(inside, expected):
+def test_lifecycle_xml_from_other_clients_is_parsed(inside, expected):
     assert lifecycle.decode(document(inside)) == [{"id": "r", "enabled": True, **expected}]
 
 
-def test_what_is_unknown_in_a_foreign_rule_is_carried_through():
+def test_unknown_xml_elements_in_an_unmanaged_rule_are_preserved():
     foreign = DAY + "<Future><Deep>a &amp; b</Deep></Future>"
     ours = lifecycle.canonical({"id": "x", "expire_days": 1})
     there = document(foreign)
@@ -219,11 +219,11 @@ def test_what_is_unknown_in_a_foreign_rule_is_carried_through():
     "given_",
     ["2030-01-31", "2030-01-31T00:00:00Z", "2030-01-31T00:00:00.000Z", "2030-01-31T02:00:00+02:00"],
 )
-def test_dates_of_one_meaning_are_one(given_):
+def test_equivalent_dates_are_normalized(given_):
     assert lifecycle.canonical({"id": "a", "expire_date": given_})["expire_date"] == "2030-01-31"
 
 
 @pytest.mark.parametrize("given_", ["", "31.1.2030", "2030-01-31T01:00:00Z", "2030-13-01"])
-def test_other_dates_are_refused(given_):
+def test_invalid_or_non_midnight_date_is_rejected(given_):
     with pytest.raises(NotPossible):
         lifecycle.canonical({"id": "a", "expire_date": given_})

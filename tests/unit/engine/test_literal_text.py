@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Text from a server or a host comes back unchanged from every file that Ansible loads."""
+"""Tests that text exported from a server or host is not templated when Ansible loads it again."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ TEXTS = some.lists(some.sampled_from(PIECES), min_size=1, max_size=5).map("".joi
 
 
 def loaded(text: str, **variables: Any) -> Any:
-    """What a task gets from a variables file with this text."""
+    """Load and template the text as a variables file, and return the values that a task sees."""
     data = DataLoader().load(trust_as_template(text))
     return plain(Templar(variables={**data, **variables}).template(data))
 
@@ -50,7 +50,7 @@ def loaded(text: str, **variables: Any) -> Any:
 @settings(max_examples=150, deadline=None, derandomize=True)
 @given(TEXTS)
 @example("for {{ 6 * 7 }}")
-def test_exported_text_survives_every_way_to_store_a_manifest(text):
+def test_exported_text_is_unchanged_in_every_manifest_storage_format(text):
     found = {"service_accounts": [{"access_key": text, "description": text, "policy": {text: 1}}]}
     exported = escaped(found)
     for stored in (
@@ -77,7 +77,7 @@ def test_secret_that_looks_like_an_escape_is_unchanged(key, options):
 
 
 def old_servers(text: str) -> dict[str, list[dict[str, Any]]]:
-    """A cluster that has the text wherever its hosts can have any."""
+    """Build the facts of an existing cluster, with the text in every free-form field."""
     layout = {"deployment_id": "d", "backend": "xl", "sets": [["1", "2", "3"]]}
     drive = {"path": "/data", "directory": f"/mnt/{text}", "mounted": True, "format_error": ""}
     server = {
@@ -100,7 +100,7 @@ def old_servers(text: str) -> dict[str, list[dict[str, Any]]]:
 @given(text=TEXTS)
 @example(text="{{ 6 * 7 }}")
 @example(text="123")
-def test_adopted_inventory_has_the_text_of_the_old_hosts(hosts, text):
+def test_adopted_inventory_keeps_text_from_the_old_hosts_unchanged(hosts, text):
     found = old_servers(text)
     accounts = {"service_accounts": [{"access_key": "key", "description": text}]}
     variables = {

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Parts of a manifest: merged where they agree, refused where they do not."""
+"""Tests for merging and validating manifest parts."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ SECRET = "a-secret-nobody-may-see"
 GUIDES = Path(__file__).resolve().parents[3] / "docs"
 
 
-def test_parts_are_put_together_and_an_object_may_stand_in_several():
+def test_entries_for_the_same_object_in_several_parts_are_merged():
     parts = {
         "base": {"buckets": [{"name": "a", "versioning": "enabled"}], "users": None},
         "ocr": {
@@ -40,7 +40,7 @@ def test_parts_are_put_together_and_an_object_may_stand_in_several():
     assert parts["base"]["buckets"] == [{"name": "a", "versioning": "enabled"}]
 
 
-def test_a_contradiction_names_the_object_the_option_and_both_parts_and_no_value():
+def test_merge_conflict_names_the_object_option_and_parts_but_no_value():
     with pytest.raises(NotPossible) as refused:
         merge(
             {
@@ -48,15 +48,15 @@ def test_a_contradiction_names_the_object_the_option_and_both_parts_and_no_value
                 "ocr": {"users": [{"name": "ocr", "secret_key": "another-secret"}]},
             }
         )
-    assert "user ocr: base and ocr give it different values for secret_key" in str(refused.value)
+    assert ("user ocr: base and ocr set different values for secret_key") in str(refused.value)
     assert SECRET not in str(refused.value) and "another-secret" not in str(refused.value)
 
 
 BAD = [
-    ({"base": {"bucket": []}}, "base: there is no kind bucket; known are config, ldap"),
-    ({"base": []}, "base: a manifest is a dictionary"),
-    ({"base": {"buckets": {"name": "a"}}}, "base: buckets is a list of dictionaries"),
-    ({"base": {"buckets": ["a"]}}, "base: buckets is a list of dictionaries"),
+    ({"base": {"bucket": []}}, "base: unknown manifest key bucket; valid keys are config, ldap"),
+    ({"base": []}, "base: a manifest must be a dictionary"),
+    ({"base": {"buckets": {"name": "a"}}}, "base: buckets must be a list of dictionaries"),
+    ({"base": {"buckets": ["a"]}}, "base: buckets must be a list of dictionaries"),
     (
         {"base": {"buckets": [{"versioning": "enabled"}]}},
         "bucket number 1: missing required arguments: name",
@@ -75,14 +75,14 @@ BAD = [
     ),
     (
         {"base": {"buckets": [{"name": "a", "quota": "much"}]}},
-        "bucket a: cannot understand quota: 'much' is not a size",
+        "bucket a: cannot parse quota: 'much' is not a size",
     ),
     (
         {"base": {"buckets": [{"name": "a"}, {"name": "a"}]}},
-        "bucket a: the manifest names it 2 times",
+        "bucket a: listed 2 times",
     ),
-    ({"base": {"buckets": [{"name": ["a"]}]}}, "base: buckets: name is a text"),
-    ({"base": {"users": [{"name": {"a": 1}}]}}, "base: users: name is a text"),
+    ({"base": {"buckets": [{"name": ["a"]}]}}, "base: buckets: name must be a string"),
+    ({"base": {"users": [{"name": {"a": 1}}]}}, "base: users: name must be a string"),
     (
         {
             "base": {
@@ -90,8 +90,8 @@ BAD = [
                 "users": [{"name": "ocr", "policies": ["p", "q"]}],
             }
         },
-        "user ocr: it refers to policy p, which the manifest removes (state: absent): take one "
-        "of them out",
+        "user ocr: it refers to policy p, which the manifest removes (state: absent): remove the "
+        "reference",
     ),
     (
         {
@@ -140,39 +140,39 @@ BAD = [
             (
                 "tiers",
                 {"endpoint": f"https://user:{SECRET}@s3.example.com"},
-                "tier a: cannot understand endpoint: it has a password before an @",
+                "tier a: cannot parse endpoint: the URL must not contain a password",
             ),
             (
                 "config",
                 {"settings": {"url": f"amqp://user:{SECRET}@mq"}},
-                "config a: cannot understand settings: url holds a credential",
+                "config a: cannot parse settings: url contains a credential",
             ),
             (
                 "openid",
                 {"config_url": f"https://user:{SECRET}@login"},
-                "openid a: cannot understand config_url: it has an address with a password",
+                "openid a: cannot parse config_url: the URL must not contain a password",
             ),
             (
                 "site_replication",
                 {"sites": [{"name": "b", "endpoint": f"https://{SECRET}@b"}]},
-                "the endpoint of the site b has a user or a password",
+                "site b must not contain a user or password",
             ),
         )
     ),
     (
         {"base": {"policies": [{"name": "p", "policy": {"Statement": [{"Effect": "Allow"}]}}]}},
-        "policy p: cannot understand policy",
+        "policy p: cannot parse policy",
     ),
 ]
 
 
 @pytest.mark.parametrize(("parts", "words"), BAD, ids=[words for _parts, words in BAD])
-def test_what_is_wrong_is_told_without_a_server(parts, words):
+def test_manifest_errors_are_found_without_a_server(parts, words):
     assert any(words in problem for problem in problems_of(parts)), problems_of(parts)
     assert SECRET not in str(problems_of(parts))
 
 
-def test_a_sound_manifest_has_no_problems():
+def test_valid_manifest_has_no_errors():
     assert problems_of({}) == []
     assert (
         problems_of(
@@ -210,7 +210,7 @@ FILES = [
         ["bucket a: value of versioning must be one of: enabled, suspended, got: False"],
     ),
     (
-        # Each of them has an Action of its own, and the merged one counts for nobody.
+        # A key that overrides a YAML merge key (<<) must not count as a duplicate.
         "policies:\n"
         "- {name: a, policy: &a {Statement: &s {Effect: Allow, Action: s3:*, Resource: a}}}\n"
         "- {name: b, policy: {Statement: &t {<<: *s, Action: s3:GetObject}}}\n"
@@ -220,22 +220,22 @@ FILES = [
     ("buckets:\r\n- name: a\r\n  quota: 1GiB\r\n", []),
     ("buckets:\r- name: a\r  quota: 1GiB\r", []),
     ("buckets: [{name: a, tags: {at: 2030-01-31T12:00:00Z, no: 2030-02-30}}]", []),
-    ("buckets: [{name: a, quota: 0x_}]", ["f.yml: it refers to itself, or has a number without"]),
-    ("buckets: &a [*a]", ["f.yml: it refers to itself, or has a number without"]),
+    ("buckets: [{name: a, quota: 0x_}]", ["f.yml: the file has a recursive alias, or a number"]),
+    ("buckets: &a [*a]", ["f.yml: the file has a recursive alias"]),
     ("buckets: []\n---\nusers: []", ["f.yml, line 2: found another document"]),
     (
         "buckets:\n\t- name: a",
-        ["f.yml, line 2: found character that cannot start any token (there is a tab"],
+        ["f.yml, line 2: found character that cannot start any token (found a tab"],
     ),
-    ("buckets:\n\xa0\xa0- name: a", ["f.yml, line 2: it is indented with no-break spaces"]),
-    ("buckets: [{name: 'a\x07'}]", ["f.yml, line 1: a control character, which YAML does not"]),
+    ("buckets:\n\xa0\xa0- name: a", ["f.yml, line 2: the line is indented with no-break spaces"]),
+    ("buckets: [{name: 'a\x07'}]", ["f.yml, line 1: found a control character"]),
     (
         "buckets: [{name: a}]\nusers: []\nbuckets: [{name: b}]",
-        ["f.yml, line 1: the key buckets stands here twice"],
+        ["f.yml, line 1: duplicate key buckets"],
     ),
     (
         "users: [{name: a, secret_key: '{{ vault_a }}'}]",
-        ["f.yml is plain data, and this would not be replaced: {{ vault_a }}"],
+        ["f.yml is not templated, but contains {{ vault_a }}"],
     ),
     (
         f"users:\n  - name: a\n   secret_key: {SECRET}",
@@ -245,12 +245,12 @@ FILES = [
         f"users: [{{name: a, secret_key: !vault {SECRET}}}]",
         ["f.yml, line 1: could not determine a constructor for the tag '!vault'"],
     ),
-    ("just words", ["f.yml: a manifest is a dictionary with the keys"]),
+    ("just words", ["f.yml: a manifest must be a dictionary"]),
 ]
 
 
 @pytest.mark.parametrize(("text", "expected"), FILES)
-def test_a_file_is_judged_as_the_other_parts_are(text, expected):
+def test_manifest_file_is_validated_like_a_manifest_variable(text, expected):
     found = problems({"minio_configure_manifest": {}, "f.yml": text})
     assert len(found) == len(expected), found
     assert all(one.startswith(words) for one, words in zip(found, expected)), found
@@ -258,35 +258,38 @@ def test_a_file_is_judged_as_the_other_parts_are(text, expected):
 
 
 def as_ansible_reads(content: bytes) -> str:
-    """What the lookup file makes of it."""
+    """Decode the bytes as Ansible's file lookup does."""
     return content.decode("utf-8", "surrogateescape").rstrip()
 
 
 @pytest.mark.parametrize(
     "encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"]
 )
-def test_a_file_is_read_in_the_encoding_in_which_editors_save_it(encoding):
+def test_manifest_file_can_be_utf8_utf16_or_utf32(encoding):
     text = "buckets: [{name: a, lifecycle: [{id: größer, expire_days: 3, prefix: 文}]}]\n"
     assert parse(as_ansible_reads(text.encode(encoding)), "f.yml") == yaml.safe_load(text)
 
 
 @pytest.mark.parametrize("encoding", ["cp1252", "cp1251", "mac-roman", "shift-jis"])
-def test_a_file_in_a_code_page_is_refused_with_the_line_and_the_remedy(encoding):
+def test_manifest_file_in_a_legacy_code_page_is_rejected_with_line_and_fix(encoding):
     letter = {"cp1251": "я", "shift-jis": "文"}.get(encoding, "ö")
     text = f"buckets:\n- name: a\n  lifecycle: [{{id: {letter}}}]\n"
     (found,) = problems({"f.yml": as_ansible_reads(text.encode(encoding))})
-    assert found.startswith("f.yml, line 3: this is not in UTF-8") and "save it in UTF-8" in found
+    assert (
+        found.startswith("f.yml, line 3: the file is not valid UTF-8")
+        and "save it as UTF-8" in found
+    )
 
 
-def test_a_file_and_a_variable_must_not_contradict_each_other():
+def test_conflict_between_a_manifest_file_and_a_variable_is_rejected():
     variable = {"buckets": [{"name": "a", "quota": "1GiB"}]}
     found = problems({"variable": variable, "f.yml": "buckets: [{name: a, quota: 2GiB}]"})
     assert found == [
-        "bucket a: variable and f.yml give it different values for quota; say it in one of them"
+        "bucket a: variable and f.yml set different values for quota; set it in only one of them"
     ]
 
 
-def test_the_documentation_describes_what_the_manifest_takes():
+def test_doc_fragment_documents_every_manifest_option():
     from ansible_collections.oracle1.minio.plugins.doc_fragments.manifest import ModuleDocFragment
 
     documented = yaml.safe_load(ModuleDocFragment.DOCUMENTATION)["options"]["manifest"][
@@ -298,16 +301,16 @@ def test_the_documentation_describes_what_the_manifest_takes():
         assert all(option["description"] for option in documented[key]["suboptions"].values())
 
 
-def test_a_number_of_ansibles_own_class_is_a_number():
+def test_ansible_int_subclass_is_accepted_as_an_integer():
     class Tagged(int):
-        """As ansible-core reads numbers from a file."""
+        """Stands in for the int subclass that ansible-core uses for numbers from YAML files."""
 
     entry = {"name": "logs", "lifecycle": [{"id": "a", "expire_days": Tagged(90)}]}
     assert problems_of({"variables": {"buckets": [entry]}}) == []
 
 
-def test_manifests_in_guides_are_sound():
-    """As preflight judges them."""
+def test_example_manifests_in_the_guides_are_valid():
+    """Validate them with the same filter that preflight uses."""
     blocks = [
         yaml.safe_load(block)
         for path in GUIDES.glob("*.md")
@@ -341,10 +344,13 @@ NOT_FOR_OCR = {
     ("manifest", "words"),
     [
         ({"ldap": [{**LDAP, "server_addr": "ldaps://ldap.example.com"}]}, "such as ldap.example"),
-        ({"ldap": [{"server_addr": "ldap.example.com", "server_starttls": True}]}, "needs a port"),
-        ({"ldap": [{**LDAP, "user_dn_search_filter": "(uid=x)"}]}, "write (uid=%s) or the like"),
-        ({"openid": [{"config_url": "login.example.com"}]}, "write the whole address"),
-        ({"openid": [{"role_policy": "a", "claim_name": "b"}]}, "exclude each other"),
+        (
+            {"ldap": [{"server_addr": "ldap.example.com", "server_starttls": True}]},
+            "requires a port",
+        ),
+        ({"ldap": [{**LDAP, "user_dn_search_filter": "(uid=x)"}]}, "it must contain %s"),
+        ({"openid": [{"config_url": "login.example.com"}]}, "use the full URL"),
+        ({"openid": [{"role_policy": "a", "claim_name": "b"}]}, "mutually exclusive"),
         ({"ldap": [LDAP], "groups": [{"name": "crew"}]}, "group crew: with ldap the servers have"),
         (
             {
@@ -355,7 +361,7 @@ NOT_FOR_OCR = {
             "the server deletes user ocr, because it has the service_account device",
         ),
         ({"openid": [{"vendor": "keycloak"}, {"name": "entra"}]}, "openid entra: the server crash"),
-        ({"ldap": [LDAP], "users": [{"name": "a" * 21}]}, "has 3 to 20 bytes, not 21"),
+        ({"ldap": [LDAP], "users": [{"name": "a" * 21}]}, "3 to 20 bytes, not 21"),
         ({"ldap": [LDAP], "users": [{"name": "ocr", "secret_key": SECRET * 9}]}, "8 to 40 bytes"),
         (
             {
@@ -364,7 +370,7 @@ NOT_FOR_OCR = {
                     {"name": "ocr", "buckets": {f"bucket-{n}": "read-only" for n in range(99)}}
                 ],
             },
-            "user ocr: with ldap it becomes an access key, and the policy of a service account has",
+            "user ocr: with ldap it becomes an access key, and the policy of a service account must",
         ),
         (
             {

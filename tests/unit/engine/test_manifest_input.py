@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A manifest drops no key at any depth, and a manifest file has limits."""
+"""Tests that unknown manifest keys are rejected at any depth, and for manifest file limits."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ MINIMUM = {"TransitionDefaultMinimumObjectSize": "all_storage_classes_128K"}
 TAG = {"Key": "k", "Value": "v"}
 STATEMENT = {"Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::abc/*"}
 TARGET = {"endpoint": "https://s3.example.com", "bucket": "copy"}
-# Every form of dictionary whose keys are not the user's to choose.
+# A manifest with every kind of dictionary that has a fixed set of keys.
 MANIFEST = {
     "policies": [{"name": "p", "policy": {"Statement": [STATEMENT]}}],
     "service_accounts": [{"access_key": "key", "policy": {"Statement": dict(STATEMENT)}}],
@@ -79,12 +79,15 @@ def test_unknown_key_is_rejected_by_name_at_any_depth(path):
     [
         ({"lifecycle": {"Rules": [EXPIRES], **MINIMUM}}, ""),
         ({"lifecycle": {"Rules": [MOVES], **MINIMUM}}, "add ObjectSizeGreaterThan"),
-        ({"lifecycle": '{"Rules": [], "Rules": []}'}, "the key Rules twice"),
-        ({"policy": '{"Statement": {"Effect": "Deny", "Effect": "Allow"}}'}, "key Effect twice"),
+        ({"lifecycle": '{"Rules": [], "Rules": []}'}, "duplicate key Rules"),
+        (
+            {"policy": '{"Statement": {"Effect": "Deny", "Effect": "Allow"}}'},
+            "duplicate key Effect",
+        ),
         ({"cors": [{"AllowedOrigins": ["*"], "allowed_origins": ["*"]}]}, "both AllowedOrigins"),
     ],
 )
-def test_export_of_another_tool_is_accepted_or_rejected_for_the_real_reason(options, words):
+def test_aws_cli_export_is_accepted_or_rejected_with_a_specific_reason(options, words):
     found = "".join(problems({"m": {"buckets": [{"name": "abc", **options}]}}))
     assert words in found and bool(found) is bool(words)
 
@@ -95,9 +98,12 @@ def nested_aliases(first: str, form: str, levels: int) -> str:
 
 
 EXCESSIVE = {
-    "aliases": (lambda: nested_aliases(str(["x"] * 10), "[%s]", 6), "its aliases stand for"),
-    "merge keys": (lambda: nested_aliases("{a: b}", "{<<: [%s]}", 10), "its aliases stand for"),
-    "long alias": (lambda: nested_aliases("x" * 100_000, "[%s]", 4), "its aliases stand for"),
+    "aliases": (lambda: nested_aliases(str(["x"] * 10), "[%s]", 6), "aliases expand to more than"),
+    "merge keys": (
+        lambda: nested_aliases("{a: b}", "{<<: [%s]}", 10),
+        "aliases expand to more than",
+    ),
+    "long alias": (lambda: nested_aliases("x" * 100_000, "[%s]", 4), "aliases expand to more than"),
     "size": (lambda: "#" * (20 * 2**20 + 1), "at most 20 MiB"),
     "objects": (lambda: "buckets:\n" + "- name: a\n" * 60_001, "at most 60,000 objects"),
     "depth": (lambda: "[\n" * 1_000_000, "nested more than 100 levels"),
@@ -114,7 +120,11 @@ EXCESSIVE = {
 def test_file_beyond_a_limit_is_rejected_before_it_is_loaded(case, monkeypatch):
     make, words = EXCESSIVE[case]
     text = make()
-    monkeypatch.setattr(yaml, "load", lambda *_text, **_how: pytest.fail("it was loaded"))
+    monkeypatch.setattr(
+        yaml,
+        "load",
+        lambda *_text, **_how: pytest.fail("the file must be rejected before it is loaded"),
+    )
     tracemalloc.start()
     try:
         (found,) = problems({"f.yml": text})
@@ -125,13 +135,13 @@ def test_file_beyond_a_limit_is_rejected_before_it_is_loaded(case, monkeypatch):
     assert peak < 20 * 2**20
 
 
-def test_fifty_thousand_objects_with_shared_defaults_fit():
+def test_file_with_50000_objects_and_shared_defaults_is_within_the_limits():
     text = "buckets:\n- &all {name: first, versioning: enabled, quota: 1GiB, tags: {team: a}}\n"
     text += "".join(f"- {{<<: *all, name: bucket-{number}}}\n" for number in range(1, 50_000))
     assert len(_manifest_file.parse(text, "f.yml")["buckets"]) == 50_000
 
 
-def test_objects_of_all_parts_count_together():
+def test_object_limit_applies_to_all_manifest_parts_together():
     parts = {part: {"users": [{"name": f"{part}{n}"} for n in range(30_001)]} for part in "ab"}
     (found,) = problems(parts)
     assert "at most 60,000 objects" in found

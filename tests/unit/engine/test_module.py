@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The whole of a module: check mode, diff, failure, and what it returns."""
+"""Tests for a complete module run: check mode, diff, failures and return values."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def module(kind, check=False, diff=True, **params):
         ({}, {"state": "absent"}, False),
     ],
 )
-def test_check_mode_foretells_what_a_run_does_and_a_second_run_does_nothing(
+def test_check_mode_matches_the_real_run_and_a_second_run_is_idempotent(
     memory, there, params, changed
 ):
     memory.things = {"a": dict(there)} if there else {}
@@ -62,12 +62,12 @@ def test_check_mode_foretells_what_a_run_does_and_a_second_run_does_nothing(
     )
 
 
-def test_a_diff_is_returned_only_where_it_is_asked_for(memory):
+def test_module_returns_a_diff_only_in_diff_mode(memory):
     assert module(memory.kind(), check=True, size=2)["diff"]["after"] == {"name": "a", "size": 2}
     assert "diff" not in module(memory.kind(), check=True, diff=False, size=2)
 
 
-def test_a_secret_goes_by_another_name_and_into_nothing_that_is_returned(memory):
+def test_renamed_secret_option_is_sent_but_never_returned(memory):
     done = module(memory.secretive(), size=2, thing_secret_key=SECRET)
     assert memory.secrets == {"a": SECRET}
     assert done["diff"]["after"]["secret_key"] == SENT and done["thing"] == {"name": "a", "size": 2}
@@ -81,11 +81,10 @@ def test_a_secret_goes_by_another_name_and_into_nothing_that_is_returned(memory)
 @pytest.mark.parametrize(
     ("params", "words"),
     [
-        ({"colour": "invisible"}, "thing a: cannot understand colour: there is no such colour"),
+        ({"colour": "invisible"}, "thing a: cannot parse colour: there is no such colour"),
         (
             {"shape": "square"},
-            "thing a: cannot change shape to 'square': it is None, and shape can only be chosen "
-            "at creation",
+            "thing a: cannot change shape to 'square': the current value is None",
         ),
         (
             {"endpoint": "minio:9000"},
@@ -95,7 +94,7 @@ def test_a_secret_goes_by_another_name_and_into_nothing_that_is_returned(memory)
     ],
 )
 @pytest.mark.parametrize("check", [True, False])
-def test_what_cannot_be_fails_before_anything_is_written(memory, params, words, check):
+def test_invalid_or_impossible_change_fails_before_any_write(memory, params, words, check):
     memory.things = {"a": dict(THERE)}
     failed = module(memory.kind(), check, **params)
     assert failed["failed"] and failed["msg"].startswith(words)
@@ -105,11 +104,13 @@ def test_what_cannot_be_fails_before_anything_is_written(memory, params, words, 
 @pytest.mark.parametrize(
     ("params", "words"),
     [
-        ({"box": "b"}, "thing a: cannot refer to it: box b does not exist"),
+        ({"box": "b"}, "thing a: cannot resolve a reference: box b does not exist"),
         ({"state": "absent"}, "thing a: cannot remove it: it is attached to box:b"),
     ],
 )
-def test_check_mode_warns_of_what_an_earlier_task_may_see_to(monkeypatch, memory, params, words):
+def test_missing_or_blocking_dependency_is_only_a_warning_in_check_mode(
+    monkeypatch, memory, params, words
+):
     boxes, warned = [], []
     monkeypatch.setitem(references.EXISTS, "box", lambda source, name: name in boxes)
     monkeypatch.setattr(AnsibleModule, "warn", lambda module, text: warned.append(text))
@@ -128,7 +129,7 @@ def test_check_mode_warns_of_what_an_earlier_task_may_see_to(monkeypatch, memory
 
 
 @pytest.mark.parametrize("check", [True, False])
-def test_what_is_not_there_is_held_by_nothing(memory, check):
+def test_removing_a_missing_object_skips_the_in_use_check(memory, check):
     assert (
         module(
             memory.kind(holders=lambda client, wanted: "box c holds on to it"),
@@ -139,14 +140,14 @@ def test_what_is_not_there_is_held_by_nothing(memory, check):
     )
 
 
-def test_a_write_that_fails_fails_the_module(memory):
+def test_failed_write_fails_the_module(memory):
     memory.writes = [memory.keep_half]
     assert module(memory.kind(), size=2, colour="red")["msg"].startswith(
         "thing a: cannot set the rest: the drive is full"
     )
 
 
-def test_notes_stand_beside_the_object(memory):
+def test_resource_notes_are_added_to_the_module_result(memory):
     kind = memory.kind(
         notes=lambda source, wanted, observed, plan: {
             "was": observed and observed.values["size"],
@@ -161,7 +162,7 @@ def test_notes_stand_beside_the_object(memory):
 @pytest.mark.parametrize(
     ("planned", "asked"), [({"size": 2}, ["b"]), ({"size": 1}, []), ({"state": "absent"}, [])]
 )
-def test_what_an_object_refers_to_is_looked_for_only_where_something_is_written(
+def test_references_are_looked_up_only_when_the_object_is_written(
     monkeypatch, memory, planned, asked
 ):
     looked = []
@@ -188,7 +189,7 @@ def action(prepare, check=False, **params):
         (lambda: (False, {"done": 1}), False, (False, {"done": 1})),
     ],
 )
-def test_an_action_is_done_outside_of_check_mode_and_foretold_in_it(act, check, result):
+def test_operation_runs_only_outside_check_mode(act, check, result):
     done = action(
         lambda client, params: Step(True, {"planned": params["size"]}, act), check, size=5
     )
@@ -199,7 +200,7 @@ def test_an_action_is_done_outside_of_check_mode_and_foretold_in_it(act, check, 
 @pytest.mark.parametrize(
     ("subject", "words"), [("", "thing: cannot do it: no"), ("box b", "box b: cannot do it: no")]
 )
-def test_an_action_that_is_refused_names_its_object_or_its_kind(subject, words):
+def test_operation_error_names_its_object_or_else_the_module_kind(subject, words):
     def prepare(client, params):
         raise NotPossible("no", subject, "do it")
 
@@ -209,21 +210,22 @@ def test_an_action_that_is_refused_names_its_object_or_its_kind(subject, words):
     )
 
 
-def test_waiting_ends_when_it_is_done():
+def test_polling_stops_when_the_condition_is_met():
     left = [1, 2, 3]
     assert until(lambda: left.pop(0), lambda seen: seen == 3, 60, "wait", str) == 3 and not left
 
 
-def test_waiting_ends_with_the_time_and_tells_what_was_seen_last():
+def test_polling_timeout_reports_the_last_result():
     with pytest.raises(Unfinished) as unfinished:
         until(lambda: 7, lambda seen: False, 0.05, "wait for it", lambda seen: f"{seen} left")
     assert (
         str(unfinished.value)
-        == "cannot wait for it: it goes on, and did not end within 0.05 seconds: 7 left"
+        == "cannot wait for it: timed out after 0.05 seconds, and the operation is still "
+        "running: 7 left"
     )
 
 
-def test_without_its_library_a_module_says_what_is_missing(monkeypatch, memory):
+def test_missing_urllib3_fails_with_an_installation_hint(monkeypatch, memory):
     monkeypatch.setitem(sys.modules, "urllib3", None)
     spec = importlib.util.spec_from_file_location(
         f"{client_module.__package__}.client_without_library", client_module.__file__
@@ -233,18 +235,14 @@ def test_without_its_library_a_module_says_what_is_missing(monkeypatch, memory):
     spec.loader.exec_module(without)
     monkeypatch.setattr(client_module, "LIBRARY_ERROR", without.LIBRARY_ERROR)
     failed = module(memory.kind(), size=1)
-    assert (
-        failed["failed"]
-        and "urllib3" in failed["msg"]
-        and "The library minio brings it." in failed["msg"]
-    )
+    assert failed["failed"] and "urllib3" in failed["msg"] and "the minio library" in failed["msg"]
     assert "ModuleNotFoundError" in without.LIBRARY_ERROR
 
 
 # -- export ----------------------------------------------------------------------------------------
 
 
-def test_what_is_exported_changes_nothing_and_leaves_out_what_is_empty(memory):
+def test_exported_entry_omits_empty_values_and_changes_nothing_when_applied(memory):
     memory.things = {"a": {**THERE, "box": "", "labels": []}}
     entry, withheld = describe(memory.kind(), None, "a")
     assert withheld == [] and entry == {"name": "a", "size": 1, "colour": "red"}
@@ -254,7 +252,7 @@ def test_what_is_exported_changes_nothing_and_leaves_out_what_is_empty(memory):
 @pytest.mark.parametrize(
     ("described", "entry"), [({"tint": "red"}, {"name": "a", "tint": "red"}), (None, None)]
 )
-def test_a_kind_may_describe_its_objects_otherwise_or_not_at_all(memory, described, entry):
+def test_resource_can_customize_or_omit_its_export_entry(memory, described, entry):
     memory.things = {"a": THERE}
     kind = memory.kind(
         describe=lambda name, observed: described, withheld=lambda observed: ["secret_key"]
@@ -262,5 +260,5 @@ def test_a_kind_may_describe_its_objects_otherwise_or_not_at_all(memory, describ
     assert describe(kind, None, "a") == (entry, ["secret_key"])
 
 
-def test_what_has_gone_in_the_meantime_is_not_exported(memory):
+def test_missing_object_is_not_exported(memory):
     assert describe(memory.kind(), None, "a") == (None, [])

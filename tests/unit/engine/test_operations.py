@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the server answers to a heal, in the module's words, and how long is waited."""
+"""Tests for counting heal results, and for the polling timeout."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def item(before, after, detail="", kind="object"):
             False,
             {"scanned": 1, "healed": 1, "bytes_healed": 7},
         ),
-        # A dry run has healed nothing, and says what it would heal.
+        # A dry run heals nothing, but counts the objects that it would heal.
         (
             item(["missing", "ok"], ["missing", "ok"]),
             True,
@@ -49,7 +49,7 @@ def item(before, after, detail="", kind="object"):
         (
             item(["missing", "ok"], ["missing", "ok"]),
             False,
-            {"scanned": 1, "failed": 1, "why": {"b/k": "a drive still lacks it"}},
+            {"scanned": 1, "failed": 1, "why": {"b/k": "still missing or corrupt on a drive"}},
         ),
         (
             item(["missing", "ok"], ["missing", "ok"], "no room"),
@@ -66,7 +66,7 @@ def item(before, after, detail="", kind="object"):
             False,
             {"scanned": 1, "failed": 1, "why": {"b/k (version v1)": "no room"}},
         ),
-        # A drive that is away can not be healed, and is no failure of this heal.
+        # An offline drive cannot be healed, and does not count as a failure.
         (item(["offline", "ok"], ["offline", "ok"]), False, {"scanned": 1}),
         (
             {
@@ -84,18 +84,18 @@ def item(before, after, detail="", kind="object"):
         ),
     ],
 )
-def test_what_counts_as_healed(seen, dry, expected):
+def test_heal_results_are_counted_as_healed_failed_or_removed(seen, dry, expected):
     nothing = {"scanned": 0, "healed": 0, "failed": 0, "removed": 0, "bytes_healed": 0}
     counts, failed = dict(nothing), {}
     heal.count(counts, failed, seen, dry)
     assert {**counts, "why": failed} == {**nothing, "why": {}, **expected}
 
 
-def test_waiting_ends_with_what_was_seen_last():
+def test_polling_timeout_includes_the_latest_status():
     seen = itertools.count()
     with pytest.raises(
         Unfinished,
-        match=r"cannot wait for it: it goes on, and did not end within 0.3 seconds: at [1-9]",
+        match="cannot wait for it: timed out after 0.3 seconds.*: at [1-9]",
     ):
         until(
             lambda: next(seen),

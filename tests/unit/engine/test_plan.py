@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Planning is pure: every decision of the engine without a server."""
+"""Tests for planning, which needs no server."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ ACTIONS = [
 
 
 @pytest.mark.parametrize(("params", "there", "action"), ACTIONS)
-def test_what_is_to_be_done_with_a_user(params, there, action):
+def test_user_plan_chooses_create_update_remove_or_unchanged(params, there, action):
     planned = plan(want(USER, params), there)
     assert planned.action == action
     assert planned.changed == (planned.before != planned.after) == (action != "unchanged")
@@ -73,11 +73,9 @@ def test_what_is_to_be_done_with_a_user(params, there, action):
         ("SignatureDoesNotMatch", {"secret_key": None}, False),
     ],
 )
-def test_a_secret_that_the_server_refuses_is_sent_where_the_wish_asks_for_that(
-    answer, params, sent
-):
+def test_when_different_sends_the_secret_only_after_a_failed_test_login(answer, params, sent):
     class Server:
-        """Knows the user, and answers a sign-in as the account itself."""
+        """Fake server that has the user, and responds to a test login with the given error."""
 
         def admin(self, *_request, **_more):
             return types.SimpleNamespace(json=lambda: {"status": "enabled"})
@@ -95,7 +93,7 @@ def test_a_secret_that_the_server_refuses_is_sent_where_the_wish_asks_for_that(
     assert plan(wanted, USER.read(Server(), wanted)).send_secret is sent
 
 
-def test_a_managed_field_is_all_that_a_plan_shows():
+def test_plan_contains_only_the_fields_that_the_options_set():
     planned = plan(want(USER, {"name": "usr", "status": "disabled"}), THERE)
     assert (planned.before, planned.after) == (
         {"name": "usr", "status": "enabled"},
@@ -103,7 +101,7 @@ def test_a_managed_field_is_all_that_a_plan_shows():
     )
 
 
-def test_suspending_shows_the_exclusions_that_it_takes_away():
+def test_suspending_versioning_shows_the_cleared_exclusions_in_the_diff():
     there = Observed(
         {
             "versioning": "enabled",
@@ -131,7 +129,7 @@ def test_suspending_shows_the_exclusions_that_it_takes_away():
         (HIDDEN, {"secrets": {"auth_token": "12345678"}, "update_secret": "always"}, True),
     ],
 )
-def test_a_secret_is_due_where_the_server_lacks_it(there, params, sent):
+def test_config_secret_is_sent_if_it_is_missing_or_different_on_the_server(there, params, sent):
     facts = {
         "help": Help({}, {}, True),
         "values": {"auth_token": there},
@@ -145,18 +143,18 @@ def test_a_secret_is_due_where_the_server_lacks_it(there, params, sent):
     )
 
 
-def test_what_is_gone_is_planned_as_what_never_was():
+def test_object_observed_as_gone_is_planned_like_a_missing_object():
     wanted = want(KMS_KEY, {"name": "key"})
     assert plan(wanted, Observed({}, gone=True)) == plan(wanted, None) != plan(wanted, Observed({}))
 
 
-def test_kinds_are_written_after_what_they_need():
+def test_kinds_are_ordered_after_their_dependencies():
     order = [kind for level in levels(MANIFEST.values()) for kind in level]
     assert order.index("policy") < order.index("user") < order.index("service_account")
 
 
 @pytest.mark.parametrize("resource", RESOURCES, ids=lambda resource: resource.kind)
-def test_a_secret_is_hidden_wherever_it_is_an_option(resource):
+def test_every_secret_option_is_no_log(resource):
     for renamed in (True, False):
         spec = resource.spec(renamed)
         secrets = [name for name, option in spec.items() if option.get("no_log")]
@@ -164,7 +162,7 @@ def test_a_secret_is_hidden_wherever_it_is_an_option(resource):
         assert {name for name in spec if name.endswith("secret_key")} <= set(secrets)
 
 
-def test_no_module_option_hides_one_of_the_connection():
+def test_no_module_option_clashes_with_a_connection_option():
     from ansible_collections.oracle1.minio.plugins.module_utils._api.connection import CONNECTION
 
     for resource in RESOURCES:
@@ -190,13 +188,13 @@ def connection(**more):
 @pytest.mark.parametrize(
     "endpoint", ["minio:9000", "ftp://minio", "http://minio/path", "http://", "http://minio?x=y"]
 )
-def test_an_endpoint_that_cannot_serve_is_refused(endpoint):
+def test_invalid_endpoint_url_is_rejected(endpoint):
     with pytest.raises(NotPossible, match="endpoint"):
         Client(connection(endpoint=[endpoint]))
 
 
 @pytest.mark.parametrize("method", ["PUT", "POST", "DELETE"])
-def test_nothing_is_written_in_check_mode(method):
+def test_client_rejects_write_requests_in_check_mode(method):
     client = Client(connection(), check_mode=True)
     for call in (
         lambda: client.s3(method, "b"),
@@ -207,14 +205,14 @@ def test_nothing_is_written_in_check_mode(method):
     assert client.requests == {"reads": 0, "writes": 0}
 
 
-def test_nobody_there_is_told_with_the_attempt_and_without_the_secret():
+def test_unreachable_error_names_the_operation_and_hides_the_secret():
     with pytest.raises(Unreachable) as caught:
         Client(connection()).s3("GET", "b", attempt="read it")
     assert str(caught.value).startswith("cannot read it: no answer from http://127.0.0.1:1")
     assert "a-secret-key" not in str(caught.value) + repr(connection())
 
 
-def test_an_error_of_the_server_reads_well():
+def test_server_error_message_has_object_operation_reason_and_code():
     error = Rejected("The specified bucket is not valid.", "InvalidBucketName", 400, "create it")
     error.subject = "bucket ab"
     assert (
@@ -239,7 +237,7 @@ def test_an_error_of_the_server_reads_well():
         (1, 0, 1, 1, 1, 0),
     ],
 )
-def test_quorum_of_a_set(size, parity, online, read, write, may_lose):
+def test_read_and_write_quorum_of_an_erasure_set(size, parity, online, read, write, may_lose):
     drives = [
         {
             "pool_index": 0,
@@ -274,7 +272,7 @@ def test_quorum_of_a_set(size, parity, online, read, write, may_lose):
     assert info["capacity"]["usable_total"] == 100 * (size - parity)
 
 
-def test_info_of_a_server_that_says_little():
+def test_cluster_info_handles_a_server_that_is_still_initializing():
     info = shape({"mode": "initializing"})
     assert (
         info["mode"] == "initializing" and info["servers"] == [] and info["write_quorum"] is False

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What whoever watches long work is told: how far, how fast, how long yet, and not too often."""
+"""Tests for progress reporting: percentage, rate, remaining time and rate limiting."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class Clock:
         (200_000, "2 d 7 h"),
     ],
 )
-def test_durations(seconds, text):
+def test_duration_is_formatted_with_its_two_largest_units(seconds, text):
     assert duration(seconds) == text
 
 
@@ -51,17 +51,17 @@ def test_durations(seconds, text):
         (5 * 2**50, "5 PiB"),
     ],
 )
-def test_sizes(count, text):
+def test_size_is_formatted_in_binary_units(count, text):
     assert size(count) == text
 
 
-def test_a_pace_grows_from_what_is_seen():
+def test_rate_and_remaining_time_are_estimated_from_recent_progress():
     clock = Clock()
     pace = Pace(clock)
     assert pace.text(0, 100 * MIB) == "0 %, 0 B of 100 MiB"
     clock.now += 10
     assert pace.text(20 * MIB, 100 * MIB) == "20 %, 20 MiB of 100 MiB, 2 MiB/s, 40 s left"
-    # The rate is that of the last minute, not of the whole.
+    # The rate covers only the last minute, not the whole run.
     for _second in range(70):
         clock.now += 1
         text = pace.text(20 * MIB, 100 * MIB)
@@ -72,11 +72,11 @@ def test_a_pace_grows_from_what_is_seen():
     ("total", "text"),
     [(0, "7 MiB"), (5 * MIB, "99 %, 7 MiB of 7 MiB"), (7 * MIB, "99 %, 7 MiB of 7 MiB")],
 )
-def test_more_than_was_counted_before_is_not_the_end(total, text):
+def test_progress_stays_at_99_percent_when_the_estimated_total_is_reached(total, text):
     assert Pace().text(7 * MIB, total) == text
 
 
-def test_lines_come_less_often_the_longer_it_takes(tmp_path):
+def test_progress_interval_grows_with_the_elapsed_time(tmp_path):
     clock, path = Clock(), tmp_path / "progress"
     lines = Lines(str(path), clock)
     for second in range(4 * 3600):
@@ -87,7 +87,7 @@ def test_lines_come_less_often_the_longer_it_takes(tmp_path):
     assert told[-1] - told[-2] == 60
 
 
-def test_a_file_that_cannot_be_written_is_refused_at_once_and_never_later(tmp_path):
+def test_unwritable_progress_file_is_an_error_only_for_the_first_line(tmp_path):
     with pytest.raises(NotPossible, match="progress_path"):
         Lines(str(tmp_path / "none" / "progress")).tell("a")
     clock, folder = Clock(), tmp_path / "folder"
@@ -101,7 +101,7 @@ def test_a_file_that_cannot_be_written_is_refused_at_once_and_never_later(tmp_pa
     assert not folder.exists()
 
 
-def test_without_a_file_nothing_is_told():
+def test_progress_file_is_optional():
     Lines(None).tell("a")
 
 
@@ -117,7 +117,7 @@ def shown(state="ok", healing=False, used=10, host="minio2", **more):
     }
 
 
-def test_a_replaced_drive_is_measured_by_the_fullest_of_its_set():
+def test_drive_heal_progress_is_measured_against_the_fullest_drive_of_the_set():
     info = {
         "servers": [
             {
@@ -143,6 +143,6 @@ def test_a_replaced_drive_is_measured_by_the_fullest_of_its_set():
         ("offline", False, False),
     ],
 )
-def test_when_a_drive_is_whole(state, healing, finished):
+def test_drive_heal_is_finished_when_the_drive_is_ok_and_not_healing(state, healing, finished):
     (drive,) = heal.replaced({"servers": [{"drives": [shown(state, healing)]}]}, [])
     assert drive["finished"] is finished

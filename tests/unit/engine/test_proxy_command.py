@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Connections that a command makes, as `ssh -W %h:%p host` does."""
+"""Tests for connections through a proxy command such as `ssh -W %h:%p host`."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def through(command: str, url: str, **options: object) -> Client:
     )
 
 
-def test_requests_go_through_the_command(serve: Callable[..., Any]) -> None:
+def test_requests_go_through_the_proxy_command(serve: Callable[..., Any]) -> None:
     url, lines = serve(lambda line: (200, b"{}"))
     client = through(RELAY, url)
     for _request in range(2):
@@ -36,10 +36,10 @@ def test_requests_go_through_the_command(serve: Callable[..., Any]) -> None:
 @pytest.mark.parametrize(
     ("command", "reason"),
     [
-        ("sh -c 'echo no way to %h >&2; exit 3'", "it ended with 3: no way to inside.example.com"),
+        ("sh -c 'echo no way to %h >&2; exit 3'", "status 3: no way to inside.example.com"),
         ("no-such-program %h", "no-such-program: No such file"),
     ],
 )
-def test_a_command_that_fails_says_why(command: str, reason: str) -> None:
+def test_failed_proxy_command_reports_its_error(command: str, reason: str) -> None:
     with pytest.raises(Unreachable, match=reason):
         through(command, "https://x:9000").admin("GET", "info")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What goes and what stays when a kind is pruned."""
+"""Tests for which objects are removed and which are kept when a kind is pruned."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ ALL = ["tiers", "policies", "users", "groups", "policy_attachments", "service_ac
 
 
 class Told:
-    """A server that answers what the archives do not."""
+    """Fake client for the requests that the bulk exports do not cover."""
 
     access_key = "own"
     account = "operator"
@@ -125,7 +125,7 @@ class Told:
 
 
 def unlisted(kinds, manifest=None, client=None):
-    """What goes, and what stays and why."""
+    """Plan the pruning. Return the objects to remove, and the kept objects with their reasons."""
     client = client or Told()
     snapshot = Snapshot(
         client, {"mover": {**BARE, "lifecycle.xml": RULE}, "bare": BARE}, IDENTITIES
@@ -142,11 +142,11 @@ def unlisted(kinds, manifest=None, client=None):
     }
 
 
-def test_the_table_of_kinds_is_whole():
+def test_tests_cover_every_prunable_kind():
     assert sorted(PRUNABLE) == sorted(ALL)
 
 
-def test_a_policy_stays_as_long_as_anybody_has_it():
+def test_policy_in_use_is_not_pruned():
     goes, kept = unlisted(["policies"])
     assert goes == {"policy stray"}
     assert kept == {
@@ -158,7 +158,7 @@ def test_a_policy_stays_as_long_as_anybody_has_it():
     }
 
 
-def test_what_needs_something_takes_it_along_and_who_runs_this_stays():
+def test_pruning_all_kinds_removes_dependencies_but_keeps_the_calling_account():
     goes, kept = unlisted(ALL)
     assert goes == {
         "policy stray",
@@ -177,9 +177,11 @@ def test_what_needs_something_takes_it_along_and_who_runs_this_stays():
     assert (
         kept["user operator"]
         == kept["service_account own"]
-        == "it is the account that runs this, or has that account"
+        == "it is the calling account, or owns the calling account"
     )
-    assert kept["group operators"] == "the account that runs this may have its rights from it"
+    assert kept["group operators"] == (
+        "the calling account may get its permissions from this group"
+    )
     assert set(kept) == {
         "user operator",
         "service_account own",
@@ -189,7 +191,7 @@ def test_what_needs_something_takes_it_along_and_who_runs_this_stays():
     }
 
 
-# Kinds, a manifest, and of which of these it depends that they stay.
+# Columns: kinds to prune, manifest, an object, and whether that object is kept.
 STAYS: list[tuple[list[str], dict[str, Any], str, bool]] = [
     (["tiers"], {}, "tier COLD", True),
     (["tiers"], {"buckets": [{"name": "mover", "state": "absent"}]}, "tier COLD", False),
@@ -296,17 +298,19 @@ STAYS: list[tuple[list[str], dict[str, Any], str, bool]] = [
 
 
 @pytest.mark.parametrize(("kinds", "manifest", "subject", "stays"), STAYS)
-def test_it_depends_on_what_the_manifest_leaves_of_it(kinds, manifest, subject, stays):
+def test_object_is_kept_only_if_it_is_still_in_use_after_the_manifest_is_applied(
+    kinds, manifest, subject, stays
+):
     goes, kept = unlisted(kinds, manifest)
     assert (subject in kept, subject in goes) == (stays, not stays)
 
 
-def test_an_attachment_in_another_case_is_the_manifests():
+def test_ldap_attachment_in_a_different_case_matches_the_manifest_entry():
     manifest = {"policy_attachments": [{"entity": f"ldap_user:{ALICE.upper()}", "policies": []}]}
     assert not unlisted(["policy_attachments"], manifest)[0]
 
 
-def test_a_dn_that_the_server_lists_without_escapes_is_pruned_by_its_real_name():
+def test_dn_listed_without_escapes_is_pruned_by_its_escaped_name():
     class Unescaping(Told):
         def admin(self, *question: Any, **more: Any) -> Answer:
             answer = super().admin(*question, **more)
@@ -349,36 +353,36 @@ def test_sso_is_not_switched_on_at_the_cost_of_an_account(manifest, words):
     assert words in str(outcomes[0].error) and not outcomes[0].plan.changed
 
 
-def test_somebody_of_ldap_prunes_no_attachments():
+def test_ldap_account_cannot_prune_policy_attachments():
     client = Told()
     client.access_key, client.account = "hers", ALICE
     assert "user operator" in unlisted(["users", "service_accounts"], client=client)[0]
-    with pytest.raises(NotPossible, match="does not tell which groups of LDAP"):
+    with pytest.raises(NotPossible, match="does not report which LDAP groups"):
         unlisted(["policy_attachments"], client=client)
 
 
 @pytest.mark.parametrize(
     ("pruning", "manifest", "words"),
     [
-        (Pruning(["users", "groups"]), {"groups": [{"name": "a"}]}, "holds no users, so that"),
+        (Pruning(["users", "groups"]), {"groups": [{"name": "a"}]}, "has no users, so"),
         (
             Pruning(["users", "groups"]),
             {"users": [{"name": "abc", "state": "absent"}]},
-            "holds no users, no groups, so that",
+            "has no users, no groups, so",
         ),
         (Pruning(["users"], ["users"]), {}, None),
         (Pruning(["users"]), {"users": [{"name": "abc"}]}, None),
         (Pruning([]), {}, None),
     ],
 )
-def test_nothing_of_a_kind_is_more_likely_a_mistake(pruning, manifest, words):
+def test_pruning_a_kind_without_manifest_entries_requires_prune_empty(pruning, manifest, words):
     if words is None:
         return pruning.check(wishes_of(manifest), None)
     with pytest.raises(NotPossible, match=words):
         pruning.check(wishes_of(manifest), None)
 
 
-def test_a_temporary_credential_prunes_nothing():
+def test_pruning_with_a_session_token_is_rejected():
     Pruning([]).check([], "token")
     with pytest.raises(NotPossible, match="session_token"):
         Pruning(["users"], ["users"]).check([], "token")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How the server says that something exists, or does not."""
+"""Tests for the existence checks of referenced objects."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def error(code):
 
 ADMIN = "GET /minio/admin/v3/"
 TARGETS = json.dumps({"sqsARN": ["arn:minio:sqs:eu-west-1:PRIMARY:webhook"]}).encode()
-# Kind, name, status and body of the answer, whether it exists, and the request.
+# Columns: kind, name, response status and body, whether the object exists, and expected request.
 ANSWERS = [
     ("policy", "p", 200, b"{}", True, ADMIN + "info-canned-policy?name=p&v=2"),
     (
@@ -80,7 +80,9 @@ ANSWERS = [
 
 
 @pytest.mark.parametrize(("kind", "name", "status", "body", "exists", "line"), ANSWERS)
-def test_what_exists_is_told_from_what_does_not(answers, kind, name, status, body, exists, line):
+def test_existence_check_interprets_the_server_response(
+    answers, kind, name, status, body, exists, line
+):
     client, seen = answers(status, body=body)
     assert EXISTS[kind](client, name) is exists
     assert seen == [line]
@@ -90,18 +92,18 @@ def test_what_exists_is_told_from_what_does_not(answers, kind, name, status, bod
     "kind",
     ["policy", "user", "group", "ldap_user", "tier", "bucket", "notification_target", "kms_key"],
 )
-def test_an_error_is_not_taken_for_absence(answers, kind):
+def test_access_denied_is_not_treated_as_a_missing_object(answers, kind):
     client, _seen = answers(403, body=b"" if kind == "bucket" else error("AccessDenied"))
     with pytest.raises(Rejected) as rejected:
         EXISTS[kind](client, "x")
     assert rejected.value.status == 403
 
 
-def test_every_kind_that_can_be_asked_for_is_asked_for_here():
+def test_tests_cover_every_kind_with_an_existence_check():
     assert {row[0] for row in ANSWERS} == set(EXISTS)
 
 
-def test_a_server_without_a_kms_is_told_how_it_gets_one(answers):
+def test_missing_kms_error_explains_how_to_enable_one(answers):
     client, _seen = answers(501, body=error("NotImplemented"))
     with pytest.raises(
         NotPossible, match="this server has no KMS: deploy it with minio_server_encryption: buckets"
@@ -109,7 +111,7 @@ def test_a_server_without_a_kms_is_told_how_it_gets_one(answers):
         EXISTS["kms_key"](client, "k")
 
 
-def test_an_action_demands_what_it_needs(answers):
+def test_operation_fails_if_a_required_object_is_missing(answers):
     demand(answers(200, body=b"")[0], "bucket", "b", "heal it")
     with pytest.raises(NotPossible, match="cannot heal it: bucket b does not exist"):
         demand(answers(404, body=b"")[0], "bucket", "b", "heal it")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is refused because the server would reject it, or drop it silently."""
+"""Tests that input is rejected if the server would reject it or silently drop it."""
 
 from __future__ import annotations
 
@@ -26,8 +26,7 @@ def statement(**fields):
     }
 
 
-# A document, whether it is a bucket's (which has principals), and why it is refused; None: it is
-# not.
+# Columns: document, whether it is a bucket policy, and the expected error (None if valid).
 POLICIES = [
     ({"Statement": [statement()]}, False, None),
     ({"Statement": statement()}, False, None),
@@ -42,62 +41,80 @@ POLICIES = [
     ),
     ({"Version": "2012-10-17"}, False, "the policy has no Statement"),
     ({"Statement": []}, False, "the policy has no Statement"),
-    ({"Statement": ["x"]}, False, "every Statement of a policy is a dictionary"),
-    ({"Statement": [statement(NotAction="s3:*")]}, False, "NotAction is not usable"),
-    ({"Statement": [statement(Principal="*")]}, False, "a policy of IAM has no Principal"),
+    ({"Statement": ["x"]}, False, "Statement of a policy must be a dictionary"),
+    ({"Statement": [statement(NotAction="s3:*")]}, False, "NotAction is not supported"),
+    ({"Statement": [statement(Principal="*")]}, False, "an IAM policy must not have a Principal"),
     (
         {"Statement": [statement(), statement(Resourc="x")]},
         False,
-        "unknown keys, which this server drops silently: Resourc",
+        "would silently drop: Resourc",
     ),
-    ({"Statement": [statement(Effect="allow")]}, False, "Effect is Allow or Deny, not 'allow'"),
-    ({"Statement": [{"Action": "s3:*"}]}, False, "Effect is Allow or Deny, not None"),
+    (
+        {"Statement": [statement(Effect="allow")]},
+        False,
+        "Effect must be Allow or Deny, not 'allow'",
+    ),
+    ({"Statement": [{"Action": "s3:*"}]}, False, "Effect must be Allow or Deny, not None"),
     ({"Statement": [{"Effect": "Deny"}]}, False, "needs an Action"),
     ({"Statement": [statement(Action=[])]}, False, "needs an Action"),
     ({"Statement": [statement()]}, True, "needs a Principal"),
     ({"Statement": [statement(Principal={"AWS": []})]}, True, "needs a Principal"),
     ({"Statement": [statement(Principal={"Federated": "x"})]}, True, "needs a Principal"),
     ({"Statement": [statement()], "Version": datetime.date(2012, 10, 17)}, False, None),
-    ({"Statement": [statement()], "Version": "31.01.2024"}, False, "Version is 2012-10-17"),
-    ({"Statement": [statement(Sid=["a", "b"])]}, False, "statement 1: Sid: it is a list or a dict"),
-    ({"Statement": [statement()], "Id": ["a", "b"]}, False, "ID: it is a list or a dictionary"),
-    ({"Statement": 5}, False, "statement 1: every Statement of a policy is a dictionary"),
-    ({"Statement": [statement(), "x"]}, False, "statement 2: every Statement"),
-    ({"Statement": [statement(Resource=["a", None])]}, False, "Resource: it is empty"),
-    ({"Statement": [statement(Action={"a": 1})]}, False, "Action: it is a list or a dictionary"),
+    ({"Statement": [statement()], "Version": "31.01.2024"}, False, "Version must be 2012-10-17"),
+    (
+        {"Statement": [statement(Sid=["a", "b"])]},
+        False,
+        "statement 1: Sid: expected a string, got a list",
+    ),
+    ({"Statement": [statement()], "Id": ["a", "b"]}, False, "ID: expected a string, got a list"),
+    ({"Statement": 5}, False, "statement 1: each Statement of a policy must be a dictionary"),
+    ({"Statement": [statement(), "x"]}, False, "statement 2: each Statement"),
+    ({"Statement": [statement(Resource=["a", None])]}, False, "Resource: the value is null"),
+    (
+        {"Statement": [statement(Action={"a": 1})]},
+        False,
+        "Action: expected a string, got a list or a dictionary",
+    ),
     *(
         ({"Statement": [statement(Condition=condition)]}, False, f"statement 1: Condition: {why}")
         for condition, why in (
-            (["x"], "it is a dictionary of operators"),
+            (["x"], "expected a dictionary of operators"),
             (
                 {"StringEquals": None, "s3:prefix": "home/"},
-                "StringEquals: an operator has its keys",
+                "StringEquals: indent the condition keys",
             ),
-            ({"StringEquals": {}}, "StringEquals: an operator has its keys"),
-            ({"StringEquals": {"s3:prefix": []}}, "StringEquals: s3:prefix: it needs a value"),
-            ({"StringEquals": {"s3:prefix": True}}, "StringEquals: s3:prefix: an unquoted yes, no"),
-            ({"StringEquals": {"s3:prefix": [None]}}, "StringEquals: s3:prefix: it is empty"),
+            ({"StringEquals": {}}, "StringEquals: indent the condition keys"),
+            ({"StringEquals": {"s3:prefix": []}}, "StringEquals: s3:prefix: expected a value"),
+            (
+                {"StringEquals": {"s3:prefix": True}},
+                "StringEquals: s3:prefix: expected a string, but YAML reads an unquoted yes",
+            ),
+            ({"StringEquals": {"s3:prefix": [None]}}, "StringEquals: s3:prefix: the value is null"),
             (
                 {"Bool": {"aws:SecureTransport": "yes"}},
                 "Bool: aws:SecureTransport: 'yes' is neither",
             ),
             (
                 {"NumericEquals": {"s3:max-keys": 1.5}},
-                "NumericEquals: s3:max-keys: 1.5 is no whole",
+                "NumericEquals: s3:max-keys: 1.5 is not an integer",
             ),
             (
                 {"NumericEquals": {"s3:max-keys": [1, 2]}},
-                "NumericEquals: s3:max-keys: it needs one",
+                "NumericEquals: s3:max-keys: expected only one",
             ),
             ({"DateEquals": {"aws:CurrentTime": "soon"}}, "DateEquals: aws:CurrentTime: 'soon' is"),
-            ({"DateEquals": {"aws:CurrentTime": [""]}}, "DateEquals: aws:CurrentTime: it is empty"),
+            (
+                {"DateEquals": {"aws:CurrentTime": [""]}},
+                "DateEquals: aws:CurrentTime: the value is empty",
+            ),
         )
     ),
 ]
 
 
-def judged(call, why):
-    """Run call, which must be refused for this reason, or not at all where it is None."""
+def check(call, why):
+    """Run call() and expect an error that contains `why`, or success if `why` is None."""
     if why is None:
         return call()
     with pytest.raises(NotPossible) as refused:
@@ -107,8 +124,8 @@ def judged(call, why):
 
 
 @pytest.mark.parametrize(("document", "principals", "why"), POLICIES)
-def test_policies(document, principals, why):
-    result = judged(lambda: canonical.wanted_policy(document, principals), why)
+def test_policy_document_is_accepted_or_rejected_with_a_reason(document, principals, why):
+    result = check(lambda: canonical.wanted_policy(document, principals), why)
     assert result == (canonical.policy(document, principals) if why is None else None)
 
 
@@ -117,10 +134,13 @@ def test_policies(document, principals, why):
     [
         ({"a b+c=._:/@-": "d e"}, None),
         ({"a": None, "b": "", "c": 5, "d": datetime.date(2030, 1, 31)}, None),
-        ({"a": True}, "tag a: an unquoted yes, no, on, off, true or false is a truth value"),
-        ({"a": 1.1}, "tag a: an unquoted number with a point loses its last zeros"),
-        ({"a": datetime.datetime(2030, 1, 31)}, "tag a: an unquoted time is written in another"),
-        ({"a": ["b"]}, "tag a: it is a list or a dictionary, and should be text"),
+        ({"a": True}, "tag a: expected a string, but YAML reads an unquoted yes"),
+        ({"a": 1.1}, "tag a: expected a string, but YAML drops trailing zeros"),
+        (
+            {"a": datetime.datetime(2030, 1, 31)},
+            "tag a: expected a string, but YAML reformats an unquoted timestamp",
+        ),
+        ({"a": ["b"]}, "tag a: expected a string, got a list"),
         (None, None),
         ({"a" * 128: "b" * 256}, None),
         ({"": "x"}, "tag ''"),
@@ -130,17 +150,17 @@ def test_policies(document, principals, why):
         ({"a": "x;y"}, "tag 'a'"),
     ],
 )
-def test_tags_of_a_bucket(tags, why):
-    judged(lambda: canonical.tags(tags), why)
+def test_bucket_tags_are_accepted_or_rejected_with_a_reason(tags, why):
+    check(lambda: canonical.tags(tags), why)
 
 
 @pytest.mark.parametrize(
     ("written", "moment"),
     [("", ""), ("  ", ""), ("2030-01-31", "2030-01-31T00:00:00Z"), ("31.1.2030", None), (5, None)],
 )
-def test_moments(written, moment):
+def test_timestamp_is_normalized_or_rejected(written, moment):
     assert (
-        judged(lambda: canonical.moment(written), "is not a time" if moment is None else None)
+        check(lambda: canonical.moment(written), "is not a time" if moment is None else None)
         == moment
     )
 
@@ -148,11 +168,11 @@ def test_moments(written, moment):
 @pytest.mark.parametrize(
     ("value", "names"), [(None, []), ([], []), (["b", "a", "b", 5], ["5", "a", "b"])]
 )
-def test_a_set_of_names_is_sorted_and_has_each_once(value, names):
+def test_names_are_sorted_and_deduplicated(value, names):
     assert canonical.names(value) == names
 
 
-def test_what_is_no_address_in_a_condition_stays_as_it_is():
+def test_invalid_ip_address_in_a_condition_is_left_unchanged():
     written = {
         "Statement": [
             statement(Condition={"IpAddress": {"aws:SourceIp": ["nowhere", "192.0.2.1"]}})
@@ -163,23 +183,23 @@ def test_what_is_no_address_in_a_condition_stays_as_it_is():
     }
 
 
-# A lifecycle rule beside its id, and why it is refused; None: it is not.
+# Columns: lifecycle rule (id defaults to "r"), and the expected error (None if valid).
 RULES = [
     ({"expire_days": 1}, None),
     ({"transition_tier": "COLD"}, None),
     ({"noncurrent_transition_tier": "COLD", "noncurrent_transition_days": 0}, None),
     ({"transition_tier": "COLD", "transition_date": "2030-01-31"}, None),
     ({"delete_marker_expire_days": 1}, None),
-    ({}, "it has no action"),
-    ({"expire_delete_marker": False}, "it has no action"),
-    ({"prefix": "x", "tags": {}}, "it has no action"),
-    ({"id": "", "expire_days": 1}, "it needs an id"),
-    ({"id": "x" * 256, "expire_days": 1}, "the id of a rule has up to 255 bytes"),
-    ({"id": "é" * 128, "expire_days": 1}, "the id of a rule has up to 255 bytes"),
+    ({}, "has no action"),
+    ({"expire_delete_marker": False}, "has no action"),
+    ({"prefix": "x", "tags": {}}, "has no action"),
+    ({"id": "", "expire_days": 1}, "id is required"),
+    ({"id": "x" * 256, "expire_days": 1}, "a rule id must have at most 255 bytes"),
+    ({"id": "é" * 128, "expire_days": 1}, "a rule id must have at most 255 bytes"),
     ({"id": "é" * 127, "expire_days": 1}, None),
     (
         {"abort_incomplete_multipart_days": 1},
-        "does not implement the abort of incomplete multipart uploads",
+        "Set MINIO_API_STALE_UPLOADS_EXPIRY",
     ),
     *[
         ({"expire_delete_marker": True, name: 0}, f"{name} must be at least 1")
@@ -194,12 +214,12 @@ RULES = [
     ],
     (
         {"expire_days": 1, "expire_date": "2030-01-31"},
-        "expire_days and expire_date exclude each other",
+        "expire_days and expire_date are mutually exclusive",
     ),
-    ({"expire_delete_marker": True, "expire_days": 1}, "expire_delete_marker cannot stand beside"),
+    ({"expire_delete_marker": True, "expire_days": 1}, "expire_delete_marker cannot be combined"),
     (
         {"expire_delete_marker": True, "expire_date": "2030-01-31"},
-        "expire_delete_marker cannot stand beside",
+        "expire_delete_marker cannot be combined",
     ),
     (
         {"expire_all_versions": True, "noncurrent_expire_days": 1},
@@ -224,32 +244,32 @@ RULES = [
     ({"expire_days": 1, "noncurrent_transition_days": 1}, "need noncurrent_transition_tier"),
     (
         {"transition_tier": "COLD", "transition_days": 1, "transition_date": "2030-01-31"},
-        "transition_days and transition_date exclude each other",
+        "transition_days and transition_date are mutually exclusive",
     ),
-    ({"expire_date": "1969-12-31"}, "'1969-12-31' lies before 1970"),
+    ({"expire_date": "1969-12-31"}, "'1969-12-31' is before 1970"),
     ({"expire_date": "1970-01-01"}, None),
-    ({"expire_date": "2030-01-31T01:00:00Z"}, "is not midnight in UTC"),
+    ({"expire_date": "2030-01-31T01:00:00Z"}, "is not midnight UTC"),
     ({"expire_date": "soon"}, "'soon' is not a date"),
     ({"expire_days": 1, "prefix": "a\x00"}, "control characters"),
     ({"id": "a\x1b", "expire_days": 1}, "control characters"),
     ({"expire_days": 1, "tags": {"a\x00": "b"}}, "control characters"),
     ({"expire_days": 1, "tags": {"a": "\ufffe"}}, "control characters"),
-    ({"expire_days": 1, "tags": {"": "b"}}, "the key of a tag has 1 to 128"),
-    ({"expire_days": 1, "tags": {"a" * 129: "b"}}, "the key of a tag has 1 to 128"),
-    ({"expire_days": 1, "tags": {"a": "b" * 257}}, "the value of a tag has up to 256"),
+    ({"expire_days": 1, "tags": {"": "b"}}, "a tag key must have 1 to 128"),
+    ({"expire_days": 1, "tags": {"a" * 129: "b"}}, "a tag key must have 1 to 128"),
+    ({"expire_days": 1, "tags": {"a": "b" * 257}}, "a tag value must have at most 256"),
     ({"expire_days": 1, "tags": {"a": "", "b": 5}}, None),
-    ({"expire_days": 1, "tags": {"a": None}}, "lifecycle rule 'r': tag a: it is empty"),
-    ({"expire_days": 1, "tags": {"a": False}}, "write it in quotes"),
+    ({"expire_days": 1, "tags": {"a": None}}, "lifecycle rule 'r': tag a: the value is null"),
+    ({"expire_days": 1, "tags": {"a": False}}, "put the value in quotes"),
 ]
 
 
 @pytest.mark.parametrize(("rule", "why"), RULES)
-def test_lifecycle_rules(rule, why):
-    result = judged(lambda: lifecycle.canonical({"id": "r", **rule}), why)
+def test_lifecycle_rule_is_accepted_or_rejected_with_a_reason(rule, why):
+    result = check(lambda: lifecycle.canonical({"id": "r", **rule}), why)
     assert why is not None or lifecycle.decode(lifecycle.encode([result])) == [result]
 
 
-# The entries of a list of rules, and the wish (rules, removed ids) or why it is refused.
+# Columns: rule entries, expected (rules, removed ids), and the expected error.
 WISHES = [
     ([], ([], []), None),
     ([{"id": "a"}, {"id": "b"}], ([{"id": "a"}, {"id": "b"}], []), None),
@@ -261,8 +281,8 @@ WISHES = [
 
 
 @pytest.mark.parametrize(("entries", "result", "why"), WISHES)
-def test_lists_of_rules(entries, result, why):
-    wish = judged(lambda: rules.wish(entries, lambda entry: {"id": entry["id"]}), why)
+def test_rule_list_is_split_into_present_and_absent_rules_with_unique_ids(entries, result, why):
+    wish = check(lambda: rules.wish(entries, lambda entry: {"id": entry["id"]}), why)
     assert result is None or (wish.rules, wish.removed) == result
 
 
@@ -274,16 +294,14 @@ def test_lists_of_rules(entries, result, why):
         ([{"id": "x"}, {"id": "b"}], True, ["a"]),
     ],
 )
-def test_rules_of_others_survive_unless_an_option_says_that_there_are_no_others(
-    observed, authoritative, left
-):
+def test_authoritative_option_removes_unmanaged_rules(observed, authoritative, left):
     merged = rules.merging("all_rules")(
         observed, rules.Wish([{"id": "a"}], ["b"]), {"all_rules": authoritative}
     )
     assert [rule["id"] for rule in merged] == left
 
 
-def test_a_rule_that_was_written_without_an_id_is_recognised_by_what_it_says():
+def test_rule_without_an_id_is_matched_by_its_content():
     there = [{"id": "", "days": 1}, {"id": "", "days": 2}]
     assert rules.merge(there, [{"id": "a", "days": 1}], [], False) == there
     assert rules.merge(there, [{"id": "a", "days": 3}], [], False) == [

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The short form of permissions, as preflight validates it."""
+"""Tests for validating the manifest's `buckets` permission shorthand."""
 
 from __future__ import annotations
 
@@ -16,18 +16,18 @@ APPENDS = {"users": [{"name": "app", "buckets": {"data/app": "append-only"}}]}
 @pytest.mark.parametrize(
     ("buckets", "words"),
     [
-        (["data"], "write it as {backups: read-write"),
-        ("data=read-only", "write it as {backups: read-write"),
+        (["data"], "as in {backups: read-write"),
+        ("data=read-only", "as in {backups: read-write"),
         ({"data": "rw"}, "'data': 'rw' is not an access level: use one of read-only, write-only"),
         ({"data": None}, "None is not an access level"),
         ({"data": ["read-only"]}, "['read-only'] is not an access level"),
-        ({"Data": "read-only"}, "'Data': write BUCKET or BUCKET/PREFIX"),
-        ({"*": "read-only"}, "'*': write BUCKET or BUCKET/PREFIX"),
-        ({"s3://data": "read-only"}, "write BUCKET or BUCKET/PREFIX"),
-        ({"data/app*": "read-only"}, "no wildcards or variables"),
-        ({"data/${aws:username}": "read-only"}, "no wildcards or variables"),
-        ({"data//app": "read-only"}, "remove it from the prefix"),
-        ({"data/../other": "read-only"}, "remove it from the prefix"),
+        ({"Data": "read-only"}, "'Data': expected BUCKET or BUCKET/PREFIX"),
+        ({"*": "read-only"}, "'*': expected BUCKET or BUCKET/PREFIX"),
+        ({"s3://data": "read-only"}, "expected BUCKET or BUCKET/PREFIX"),
+        ({"data/app*": "read-only"}, "wildcards or variables"),
+        ({"data/${aws:username}": "read-only"}, "wildcards or variables"),
+        ({"data//app": "read-only"}, "remove the segment"),
+        ({"data/../other": "read-only"}, "remove the segment"),
     ],
 )
 def test_invalid_grant_is_rejected_with_its_fix(buckets, words):
@@ -36,7 +36,7 @@ def test_invalid_grant_is_rejected_with_its_fix(buckets, words):
 
 
 @pytest.mark.parametrize("place", ["data/a/b", "data/a/b/", "data/a/b/*"])
-def test_prefix_is_a_folder_however_it_ends(place):
+def test_trailing_slash_or_star_on_a_prefix_is_optional(place):
     assert grants.parse({place: "read-only"}) == [grants.Grant("data", "a/b/", "read-only")]
 
 
@@ -52,17 +52,17 @@ def test_prefix_is_a_folder_however_it_ends(place):
         ({"versioning": "enabled", "versioning_excluded_prefixes": ["app/"]}, False),
     ],
 )
-def test_append_only_needs_a_bucket_that_keeps_versions(bucket, accepted):
+def test_append_only_requires_a_versioned_bucket(bucket, accepted):
     found = problems_of({"users": APPENDS, "buckets": {"buckets": [{"name": "data", **bucket}]}})
     assert len(found) == (not accepted)
     assert all("add {name: data, versioning: enabled}" in problem for problem in found)
 
 
-def test_removed_user_needs_no_bucket():
+def test_append_only_check_is_skipped_for_an_absent_user():
     assert problems_of({"part": {"users": [{**APPENDS["users"][0], "state": "absent"}]}}) == []
 
 
-def test_short_form_never_replaces_a_written_policy():
+def test_buckets_shorthand_never_overwrites_an_explicit_policy():
     policy = {"Statement": [{"Effect": "Allow", "Action": "s3:*", "Resource": "arn:aws:s3:::*"}]}
     manifest = {
         "policies": [
@@ -72,7 +72,7 @@ def test_short_form_never_replaces_a_written_policy():
         "users": [{"name": "app", "buckets": {}}],
     }
     assert problems_of({"part": manifest}) == [
-        "policy both: it has both policy and buckets: remove one of them",
-        "user app: buckets makes the policy buckets-user-app, which the manifest also has: "
-        "remove it from policies",
+        "policy both: policy and buckets are mutually exclusive: remove one of them",
+        "user app: buckets generates the policy buckets-user-app, which the manifest also "
+        "defines: remove it from policies",
     ]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Signatures against botocore's, and encrypted bodies against the reader of the library minio."""
+"""Compare our request signatures with botocore, and our body encryption with the minio library."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ REQUESTS = [
 
 @pytest.mark.parametrize("token", [None, "a-session-token"])
 @pytest.mark.parametrize(("method", "path", "query", "body", "headers"), REQUESTS)
-def test_a_signature_is_botocores(method, path, query, body, headers, token):
+def test_signature_matches_botocore(method, path, query, body, headers, token):
     now, sent = time.gmtime(), target(path, query)
     ours = sign(
         method, "minio1:9000", sent, "user", "pass word", now, body, headers, "eu-west-1", token
@@ -72,15 +72,15 @@ def test_a_signature_is_botocores(method, path, query, body, headers, token):
 
 
 @pytest.mark.parametrize("size", [1, 16 * 1024, 16 * 1024 + 1, 50_000])
-def test_an_encrypted_body_is_read_by_its_key_only(monkeypatch, size):
-    """minio's reader knows the format, but not how we derive the key."""
+def test_encrypted_body_can_be_decrypted_only_with_its_key(monkeypatch, size):
+    """The minio library supports the format but not PBKDF2, so its key derivation is patched."""
     import hashlib
 
     from minio import crypto
 
     data = os.urandom(size)
     sealed = crypto_module.encrypt(data, "the-secret")
-    # A single byte may stand anywhere by chance.
+    # A single plaintext byte may occur in the ciphertext by chance.
     assert sealed[32:33] == crypto_module.PBKDF2_AES_GCM and (size == 1 or data[:40] not in sealed)
     monkeypatch.setattr(
         crypto,
@@ -99,12 +99,16 @@ def test_an_encrypted_body_is_read_by_its_key_only(monkeypatch, size):
         (
             "Crypto.Cipher",
             crypto_module.encrypt,
-            "cannot encrypt the request: the Python library minio",
+            "cannot encrypt the request: install the Python library minio",
         ),
-        ("minio", crypto_module.decrypt, "cannot decrypt the answer: the Python library minio"),
+        (
+            "minio",
+            crypto_module.decrypt,
+            "cannot decrypt the response: install the Python library minio",
+        ),
     ],
 )
-def test_without_its_library_a_body_is_refused(monkeypatch, missing, call, words):
+def test_missing_crypto_library_fails_with_an_installation_hint(monkeypatch, missing, call, words):
     monkeypatch.setitem(sys.modules, missing, None)
     with pytest.raises(NotPossible, match=words):
         call(b"x", "the-secret")

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Archives that a server did not finish.
+"""Tests for truncated and corrupt bulk export archives.
 
-The faults cannot be provoked on a real one, so the archives are made here.
+These faults cannot be triggered on a real server, so the tests build the archives.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ FILES = {
 
 
 class Broken(io.BytesIO):
-    """A response into which a server writes an error after so many bytes."""
+    """A stream that inserts an XML error after a number of bytes, as a failing server does."""
 
     def __init__(self, after: int) -> None:
         super().__init__()
@@ -42,7 +42,7 @@ class Broken(io.BytesIO):
         return False
 
     def tell(self) -> int:
-        # The writer of the archive does not know of the error: its places are those without it.
+        # The zip writer does not know about the inserted error, so its offsets exclude it.
         return self.counted
 
 
@@ -54,29 +54,29 @@ def archive(stream: io.BytesIO, compression: int = zipfile.ZIP_DEFLATED) -> byte
 
 
 @pytest.mark.parametrize("compression", [zipfile.ZIP_DEFLATED, zipfile.ZIP_STORED])
-def test_every_file_is_read(compression):
+def test_all_files_of_a_valid_archive_are_unpacked(compression):
     assert unpack(archive(io.BytesIO(), compression)) == FILES
 
 
 @pytest.mark.parametrize("after", [1, 500, 900])
-def test_an_error_in_the_middle_is_noticed(after):
+def test_error_inserted_into_an_archive_is_detected(after):
     with pytest.raises(Incomplete):
         unpack(archive(Broken(after)))
 
 
-def test_what_is_cut_short_or_no_archive_is_noticed():
+def test_truncated_or_invalid_archive_is_detected():
     whole = archive(io.BytesIO())
     for data in (b"", b"<Error/>", whole[:-30], whole[: len(whole) // 2], b"x" + whole):
         with pytest.raises(Incomplete):
             unpack(data)
 
 
-def test_what_came_instead_of_an_archive_is_told():
-    with pytest.raises(Incomplete, match="instead of an archive: 'Please sign in'"):
+def test_non_zip_response_is_quoted_in_the_error():
+    with pytest.raises(Incomplete, match="zip archive, got 'Please sign in'"):
         unpack(b"Please\nsign in")
 
 
 @pytest.mark.parametrize(("right", "wrong"), [(b">3<", b">4<"), (b"PK\x03\x04", b"PK\x03\x05")])
-def test_a_file_that_is_not_what_its_checksum_or_its_place_says_is_noticed(right, wrong):
+def test_wrong_checksum_or_file_header_is_detected(right, wrong):
     with pytest.raises(Incomplete, match="is damaged"):
         unpack(archive(io.BytesIO(), zipfile.ZIP_STORED).replace(right, wrong, 1))

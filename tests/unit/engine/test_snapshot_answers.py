@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a snapshot answers in the server's stead, and what it leaves to the server."""
+"""Tests for which requests a snapshot serves from bulk exports, and which it forwards."""
 
 from __future__ import annotations
 
@@ -66,9 +66,9 @@ def archive(files):
 
 @pytest.fixture
 def snapshot(serve):
-    """A snapshot, and the requests that reach the server.
+    """Factory for a snapshot and the log of requests that reach the server.
 
-    take: what is read at once; broken: its archives are cut short.
+    take: the bulk exports to load. broken: truncate the archives.
     """
 
     def make(*take, broken=False):
@@ -106,7 +106,7 @@ def snapshot(serve):
         ("bare", "versioning", b"<VersioningConfiguration/>"),
     ],
 )
-def test_a_facet_is_answered_from_the_archive(snapshot, bucket, facet, content):
+def test_bucket_sub_resource_is_served_from_the_export(snapshot, bucket, facet, content):
     source, seen = snapshot("buckets")
     assert source.s3("GET", bucket, {facet: ""}).body == content and not seen
 
@@ -124,7 +124,7 @@ def test_a_facet_is_answered_from_the_archive(snapshot, bucket, facet, content):
         ("other", "tagging", "NoSuchBucket"),
     ],
 )
-def test_what_is_not_there_is_told_in_the_servers_words(snapshot, bucket, facet, code):
+def test_missing_bucket_or_sub_resource_raises_the_server_error_code(snapshot, bucket, facet, code):
     source, seen = snapshot("buckets")
     with pytest.raises(Rejected) as rejected:
         source.s3("GET", bucket, {facet: ""}, attempt="look")
@@ -135,7 +135,7 @@ def test_what_is_not_there_is_told_in_the_servers_words(snapshot, bucket, facet,
     ) and not seen
 
 
-def test_the_buckets_are_listed_from_the_archive(snapshot):
+def test_bucket_list_is_served_from_the_export(snapshot):
     source, seen = snapshot("buckets")
     assert source.s3("GET").body == (
         b"<ListAllMyBucketsResult><Buckets><Bucket><Name>full</Name></Bucket><Bucket><Name>bare</Name></Bucket>"
@@ -144,8 +144,7 @@ def test_the_buckets_are_listed_from_the_archive(snapshot):
     assert not seen
 
 
-# Command and query of the admin API, and the answer; a question without an answer goes to the
-# server.
+# Columns: admin command, query, and expected response (None if it is forwarded to the server).
 KNOWN = [
     ("get-bucket-quota", {"bucket": "full"}, {"quota": 5}),
     ("get-bucket-quota", {"bucket": "bare"}, {}),
@@ -183,9 +182,7 @@ KNOWN = [
 
 
 @pytest.mark.parametrize(("command", "query", "answer"), KNOWN)
-def test_a_question_to_the_admin_api_is_answered_from_the_archives_or_by_the_server(
-    snapshot, command, query, answer
-):
+def test_admin_query_is_served_from_the_exports_or_forwarded(snapshot, command, query, answer):
     source, seen = snapshot("buckets", "identities")
     found = source.admin("GET", command, query).json()
     assert found == ({"from": "the server"} if answer is None else answer)
@@ -200,7 +197,7 @@ def test_a_question_to_the_admin_api_is_answered_from_the_archives_or_by_the_ser
         ("zero", "", True, ""),
     ],
 )
-def test_a_service_account_is_answered_as_the_server_does(
+def test_service_account_info_from_the_export_has_the_server_format(
     snapshot, name, policy, implied, expiration
 ):
     source, seen = snapshot("identities")
@@ -220,7 +217,7 @@ def test_a_service_account_is_answered_as_the_server_does(
     assert not seen
 
 
-# What is taken at once, a question, and whether the server is asked it.
+# Columns: loaded exports, a request, and whether it reaches the server.
 ASKED = [
     ((), ("s3", "GET"), True),
     ((), ("s3", "GET", "full", {"tagging": ""}), True),
@@ -239,14 +236,14 @@ ASKED = [
 
 
 @pytest.mark.parametrize(("take", "question", "asked"), ASKED)
-def test_writing_and_what_is_in_no_archive_goes_to_the_server(snapshot, take, question, asked):
+def test_writes_and_data_missing_from_the_exports_go_to_the_server(snapshot, take, question, asked):
     source, seen = snapshot(*take)
     call, *arguments = question
     getattr(source, call)(*arguments)
     assert len(seen) == asked
 
 
-def test_the_tiers_are_asked_for_once(snapshot):
+def test_tier_list_is_cached(snapshot):
     source, seen = snapshot()
     assert (
         source.admin("GET", "tier").json()
@@ -259,7 +256,7 @@ def test_the_tiers_are_asked_for_once(snapshot):
 
 
 @pytest.mark.parametrize("what", ["buckets", "identities"])
-def test_where_an_archive_is_damaged_each_object_is_asked_for_and_a_note_says_why(snapshot, what):
+def test_corrupt_export_falls_back_to_single_reads_with_a_note(snapshot, what):
     source, _seen = snapshot(what, broken=True)
     assert getattr(source, what) is None
     (note,) = source.notes

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the transport does when answers fail."""
+"""Tests for the client's retries and its handling of error responses."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import (
 
 @pytest.mark.parametrize("first", [503, 502, 504, 0])
 @pytest.mark.parametrize("method", ["GET", "PUT"])
-def test_a_passing_failure_is_repeated(answers, first, method):
+def test_transient_failure_is_retried(answers, first, method):
     client, seen = answers(first, first, 200)
     assert client.admin(method, "x").json() == {}
     assert seen == [f"{method} /minio/admin/v3/x"] * 3
@@ -24,7 +24,7 @@ def test_a_passing_failure_is_repeated(answers, first, method):
 
 
 @pytest.mark.parametrize("status", [400, 403, 404, 409, 500, 301])
-def test_a_lasting_failure_is_not(answers, status):
+def test_permanent_failure_is_not_retried(answers, status):
     client, seen = answers(status, body=b'{"Code": "SomeCode", "Message": "some reason"}')
     with pytest.raises(Rejected) as caught:
         client.admin("GET", "x", attempt="look")
@@ -32,7 +32,7 @@ def test_a_lasting_failure_is_not(answers, status):
     assert str(caught.value) == f"cannot look: some reason (SomeCode, HTTP {status})"
 
 
-def test_what_must_not_arrive_twice_is_not_sent_again(answers):
+def test_non_idempotent_request_is_retried_only_if_it_was_not_processed(answers):
     client, seen = answers(0, 200)
     with pytest.raises(Unreachable):
         client.admin("PUT", "add-service-account", body={}, repeatable=False)
@@ -42,7 +42,7 @@ def test_what_must_not_arrive_twice_is_not_sent_again(answers):
     assert len(seen) == 2
 
 
-def test_repetition_ends(answers):
+def test_retries_stop_at_the_limit(answers):
     client, seen = answers(503, 503, 503, retries=2)
     with pytest.raises(Rejected):
         client.s3("GET", "bucket")
@@ -59,7 +59,7 @@ def test_repetition_ends(answers):
         (b"{", "HTTP400", "{"),
     ],
 )
-def test_errors_in_every_shape(answers, body, code, message):
+def test_xml_json_and_malformed_error_bodies_are_parsed(answers, body, code, message):
     client, _seen = answers(400, body=body)
     with pytest.raises(Rejected) as caught:
         client.s3("GET", "bucket")
@@ -75,7 +75,7 @@ def test_errors_in_every_shape(answers, body, code, message):
         (None, "GET /bucket"),
     ],
 )
-def test_queries_are_quoted_once(answers, query, line):
+def test_query_string_is_url_encoded_once(answers, query, line):
     client, seen = answers(200)
     client.s3("GET", "bucket", query)
     assert seen == [line]
@@ -99,9 +99,9 @@ CALLS = {
         (200, b"Please\n  sign in.", "Please sign in."),
     ],
 )
-def test_an_answer_that_is_not_from_minio_is_described(answers, call, status, body, words):
+def test_non_minio_response_is_quoted_in_the_error(answers, call, status, body, words):
     client, seen = answers(status, body=body)
-    with pytest.raises(NotMinIO, match="not as MinIO does") as caught:
+    with pytest.raises(NotMinIO, match="not a MinIO API response") as caught:
         CALLS[call](client)
     said = str(caught.value)
     assert said.startswith("cannot look: http://127.0.0.1:") and repr(words) in said
@@ -109,7 +109,7 @@ def test_an_answer_that_is_not_from_minio_is_described(answers, call, status, bo
     assert len(seen) == 1
 
 
-def test_a_page_that_comes_with_an_error_is_quoted(answers):
+def test_html_error_page_is_quoted_in_the_error(answers):
     client, _seen = answers(
         413, body=b"<html><title>413 Request Entity Too Large</title><br></html>"
     )
@@ -120,5 +120,5 @@ def test_a_page_that_comes_with_an_error_is_quoted(answers):
 @pytest.mark.parametrize(
     "body", [b"", b"<a/>", b'{"Version": "x"}', b"<?xml version='1.0'?><a></a>"]
 )
-def test_documents_of_s3_are_taken_as_they_are(answers, body):
+def test_valid_s3_response_body_is_returned_unchanged(answers, body):
     assert answers(200, body=body)[0].s3("GET", "bucket").body == body

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who writes to a record keeps others of this machine waiting, and never for ever."""
+"""Tests for the file lock that serializes writes to a record, and for its timeout."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def place(tmp_path, monkeypatch):
     return tmp_path
 
 
-def test_one_after_the_other_and_nothing_is_left_behind(place):
+def test_lock_serializes_writers_and_leaves_no_file_behind(place):
     inside, most = [], []
 
     def write(number):
@@ -34,26 +34,26 @@ def test_one_after_the_other_and_nothing_is_left_behind(place):
     assert most == [1] * 200 and list(place.iterdir()) == []
 
 
-def test_other_records_do_not_wait(place):
+def test_locks_on_different_records_do_not_block_each_other(place):
     with turn("bucket a"), turn("bucket b"):
         assert len(list(place.iterdir())) == 2
 
 
-def test_nobody_waits_for_ever(place, monkeypatch):
+def test_writer_continues_without_the_lock_after_the_timeout(place, monkeypatch):
     monkeypatch.setattr(file_lock, "PATIENCE", 0.05)
     with turn("bucket a"):
         with turn("bucket a"):
             pass
-        assert len(list(place.iterdir())) == 1, "the lock is still that of the first"
+        assert len(list(place.iterdir())) == 1, "the first holder must still have its lock file"
 
 
-def test_without_a_place_for_locks_it_goes_on(place, monkeypatch):
+def test_writer_continues_without_the_lock_if_the_temp_directory_is_missing(place, monkeypatch):
     monkeypatch.setattr(tempfile, "tempdir", str(place / "missing"))
     with turn("bucket a"):
         assert list(place.iterdir()) == []
 
 
-def test_an_error_gives_the_record_back(place):
+def test_lock_is_released_after_an_exception(place):
     with pytest.raises(ValueError, match="broken"), turn("bucket a"):
         raise ValueError("broken")
     assert list(place.iterdir()) == []

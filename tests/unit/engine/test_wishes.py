@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From options to a wish, and from a wish and what is there to a plan."""
+"""Tests for building the desired state from options, and for planning changes."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.plan import 
 THING = Memory().kind()
 THERE = Observed({"size": 1, "colour": "red", "labels": ["x"], "shape": "round", "box": None})
 
-# Options, and what the plan changes: option -> (before, after).
+# Columns: options, and the planned changes as option -> (before, after).
 CHANGES = [
     ({}, {}),
     ({"size": 1}, {}),
@@ -40,7 +40,7 @@ CHANGES = [
 
 
 @pytest.mark.parametrize(("params", "changes"), CHANGES)
-def test_what_is_written_of_an_object_that_is_there(params, changes):
+def test_plan_for_an_existing_object_changes_only_the_fields_that_differ(params, changes):
     planned = plan(wish(THING, **params), THERE)
     assert {
         item.name: (planned.before[item.name], planned.after[item.name])
@@ -51,7 +51,7 @@ def test_what_is_written_of_an_object_that_is_there(params, changes):
     assert set(planned.before) == set(planned.after) == {"name", *(set(params) - {"all_labels"})}
 
 
-def test_what_is_omitted_at_creation_is_left_to_the_server():
+def test_options_omitted_at_creation_are_not_sent():
     planned = plan(wish(THING, size=1, colour=None), None)
     assert (planned.before, planned.after, planned.action) == (
         {},
@@ -74,19 +74,21 @@ REFUSALS = [
         THING,
         {"shape": "square"},
         THERE,
-        "thing a: cannot change shape to 'square': it is 'round', and shape can only be chosen "
-        "at creation",
+        "thing a: cannot change shape to 'square': the current value is 'round', and shape can "
+        "only be set at creation",
     ),
-    (NEEDING, {"size": 1}, None, "thing a: cannot create it: owner is needed"),
+    (NEEDING, {"size": 1}, None, "thing a: cannot create it: owner is required"),
     (BLIND, {"size": 1}, None, "thing a: cannot create it: ['name', 'size'] cannot be"),
     (BLIND, {"size": 1}, THERE, "thing a: cannot change it: ['name', 'size'] cannot be"),
     (BLIND, {"state": "absent"}, THERE, "thing a: cannot remove it: it is in use"),
-    (Memory().secretive(), {}, None, "thing a: cannot create it: thing_secret_key is needed"),
+    (Memory().secretive(), {}, None, "thing a: cannot create it: thing_secret_key is required"),
 ]
 
 
 @pytest.mark.parametrize(("resource", "params", "there", "words"), REFUSALS)
-def test_what_cannot_be_is_refused_with_the_object_and_the_attempt(resource, params, there, words):
+def test_impossible_change_is_rejected_with_the_object_and_operation(
+    resource, params, there, words
+):
     with pytest.raises(NotPossible) as refused:
         plan(wish(resource, **params), there)
     assert str(refused.value) == words
@@ -103,11 +105,11 @@ def test_what_cannot_be_is_refused_with_the_object_and_the_attempt(resource, par
         (BLIND, {"state": "absent"}, None, "unchanged"),
     ],
 )
-def test_what_can_be_is_not_refused(resource, params, there, action):
+def test_valid_change_is_planned(resource, params, there, action):
     assert plan(wish(resource, **params), there).action == action
 
 
-def test_what_a_wish_implies_is_part_of_the_plan():
+def test_implied_values_are_included_in_the_plan():
     striped = Memory().kind(
         complete=lambda wanted, observed: {
             **wanted.values,
@@ -118,7 +120,7 @@ def test_what_a_wish_implies_is_part_of_the_plan():
     assert plan(wish(striped, size=2), THERE).after == {"name": "a", "size": 2, "colour": "red"}
 
 
-# What the kind is like, options, what is there, and what happens.
+# Columns: resource settings, options, current state, and expected result (a key of SHOWN).
 SECRETS = [
     ({}, {"secret_key": SECRET}, None, "created"),
     ({}, {"secret_key": SECRET}, THERE, "unchanged"),
@@ -146,7 +148,7 @@ SHOWN = {
 
 
 @pytest.mark.parametrize(("kind", "params", "there", "result"), SECRETS)
-def test_when_a_secret_is_sent_and_how_it_is_shown(kind, params, there, result):
+def test_secret_is_sent_only_when_due_and_shown_as_a_placeholder(kind, params, there, result):
     wanted = want(Memory().secretive(**kind), {"name": "a", **params})
     planned = plan(wanted, there)
     assert planned == SHOWN[result]
@@ -154,7 +156,7 @@ def test_when_a_secret_is_sent_and_how_it_is_shown(kind, params, there, result):
     assert SECRET not in repr(wanted) + repr(planned) + repr(Outcome(wanted, planned).diff)
 
 
-def test_a_name_and_an_option_are_understood_or_refused_by_their_option():
+def test_name_is_normalized_and_parse_errors_name_the_option():
     def lower(name):
         if " " in name:
             raise NotPossible("a name is one word")
@@ -163,10 +165,10 @@ def test_a_name_and_an_option_are_understood_or_refused_by_their_option():
     kind = Memory().kind(canonical_name=lower)
     assert (wish(kind, "ABC").name, wish(kind, "ABC").subject) == ("abc", "thing abc")
     for params, words in (
-        ({"name": "a b"}, "thing a b: cannot understand name: a name is one word"),
+        ({"name": "a b"}, "thing a b: cannot parse name: a name is one word"),
         (
             {"name": "a", "colour": "invisible"},
-            "thing a: cannot understand colour: there is no such colour",
+            "thing a: cannot parse colour: there is no such colour",
         ),
     ):
         with pytest.raises(NotPossible) as refused:
@@ -174,7 +176,7 @@ def test_a_name_and_an_option_are_understood_or_refused_by_their_option():
         assert str(refused.value) == words
 
 
-def test_the_options_of_a_kind_hide_its_secret_and_take_other_names_in_the_module():
+def test_argument_spec_marks_the_secret_no_log_and_applies_renames():
     kind = Memory().secretive(key_spec={"aliases": ["title"]}, secret_spec={"type": "dict"})
     assert kind.spec()["name"] == {
         "type": "str",
@@ -206,11 +208,11 @@ def test_the_options_of_a_kind_hide_its_secret_and_take_other_names_in_the_modul
         ([{"a": SENT}, {"b": 1}], [{}, {"b": 1}]),
     ],
 )
-def test_marks_of_secrets_are_left_out_of_comparisons_at_any_depth(value, rest):
+def test_secret_placeholders_are_removed_at_any_depth(value, rest):
     assert unmarked(value) == rest
 
 
-def test_a_diff_and_the_returned_value_are_those_of_the_plan():
+def test_diff_and_return_value_come_from_the_plan():
     outcome = Outcome(wish(THING, size=2), plan(wish(THING, size=2), THERE))
     assert outcome.diff == {
         "before": {"name": "a", "size": 1},
@@ -230,10 +232,10 @@ def test_a_diff_and_the_returned_value_are_those_of_the_plan():
         (Problem("why", "thing a", "do it"), "thing a: cannot do it: why"),
     ],
 )
-def test_a_problem_names_the_object_and_the_attempt_where_they_are_known(problem, words):
+def test_error_message_includes_subject_and_operation_if_set(problem, words):
     assert str(problem) == words
 
 
-def test_a_field_that_says_nothing_takes_what_is_written():
+def test_field_defaults_keep_the_given_value_and_replace_the_current_one():
     plain = Field("x", {"type": "raw"})
     assert (plain.canonical("A"), plain.merge("A", "b", {})) == ("A", "b")

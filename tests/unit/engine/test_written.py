@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What people write, and what is taken for it."""
+"""Tests for validating and converting raw option values."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.validation i
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import MANIFEST
 
 SECRET = "a-secret-nobody-may-see"
-# A number, and a secret that it could have been.
+# An unquoted secret that YAML parsed as a number.
 DIGITS = 21913025
 
-# A key of the manifest, options beside the name, and what the same options become.
+# Columns: manifest key, options as written (without name), and the converted options.
 MEANT = [
     ("buckets", {"versioning": True}, {"versioning": "enabled"}),
     ("buckets", {"versioning": "Suspended", "quota": None}, {"versioning": "suspended"}),
@@ -58,73 +58,97 @@ MEANT = [
 
 
 @pytest.mark.parametrize(("key", "written", "meant"), MEANT)
-def test_what_is_meant(key, written, meant):
+def test_alternative_option_formats_are_converted(key, written, meant):
     found, problems = understood(MANIFEST[key], {"name": "a", **written})
     assert (found, problems) == ({"name": "a", **meant}, [])
 
 
-# The same, and what is wrong.
+# Columns: manifest key, options as written, and the expected error.
 WRONG = [
-    ("users", {"name": 83}, "user 83: name: it is a number"),
-    ("users", {"name": None}, "user without a name: name: it is empty"),
-    ("users", {"name": ["a"]}, "name: it should be one value, and no list or dictionary"),
-    ("users", {"secret_key": DIGITS}, "user a: secret_key: it is a number, and nobody can see"),
-    ("users", {"secret_key": True}, "user a: secret_key: an unquoted yes, no"),
-    ("users", {"policies": ["a", None]}, "user a: policies: it is empty"),
+    ("users", {"name": 83}, "user 83: name: the value is a number"),
+    ("users", {"name": None}, "user without a name: name: the value is null"),
+    ("users", {"name": ["a"]}, "name: expected a single value"),
+    ("users", {"secret_key": DIGITS}, "user a: secret_key: the value is a number"),
+    (
+        "users",
+        {"secret_key": True},
+        "user a: secret_key: expected a string, but YAML reads an unquoted yes",
+    ),
+    ("users", {"policies": ["a", None]}, "user a: policies: the value is null"),
     (
         "users",
         {"policies": {"a": "b"}},
-        "user a: policies: it is a dictionary, and should be a list",
+        "user a: policies: expected a list of strings, got a dictionary",
     ),
-    ("config", {"secrets": {"password": DIGITS}}, "config a: secrets: password: it is a number"),
-    ("tiers", {"account_key": DIGITS}, "tier a: account_key: it is a number"),
+    (
+        "config",
+        {"secrets": {"password": DIGITS}},
+        "config a: secrets: password: the value is a number",
+    ),
+    ("tiers", {"account_key": DIGITS}, "tier a: account_key: the value is a number"),
     (
         "service_accounts",
         {"access_key": "b", "description": 1.1},
-        "service_account b: description: an unquoted number",
+        "service_account b: description: expected a string, but YAML drops trailing zeros",
     ),
-    ("buckets", {"quota": ["a"]}, "bucket a: quota: it should be one value"),
-    ("buckets", {"force": datetime.date(2030, 1, 31)}, "bucket a: force: it is a date, and should"),
-    ("buckets", {"default_retention": {"days": float("inf")}}, "days: it should be a whole number"),
-    ("buckets", {"tags": ["a"]}, "bucket a: tags: it should be a dictionary"),
-    ("buckets", {"policy": "nothing"}, "bucket a: policy: it should be a dictionary"),
+    ("buckets", {"quota": ["a"]}, "bucket a: quota: expected a single value"),
+    (
+        "buckets",
+        {"force": datetime.date(2030, 1, 31)},
+        "bucket a: force: expected true or false, got a date",
+    ),
+    ("buckets", {"default_retention": {"days": float("inf")}}, "days: expected an integer"),
+    ("buckets", {"tags": ["a"]}, "bucket a: tags: expected a dictionary"),
+    ("buckets", {"policy": "nothing"}, "bucket a: policy: expected a dictionary"),
     (
         "buckets",
         {"policy": "{ // why"},
-        "bucket a: policy: it is text, and no JSON: Expecting prop",
+        "bucket a: policy: the string is not valid JSON: Expecting prop",
     ),
-    ("buckets", {"policy": '{"Id": "\udcfc"}'}, "bucket a: policy: line 1: this is not in UTF-8"),
-    ("buckets", {"notification": [{"id": "\udcfc"}]}, "id: it has letters that are not in UTF-8"),
-    ("buckets", {"lifecycle": {"id": "x"}}, "bucket a: lifecycle: it should be a list: begin each"),
-    ("buckets", {"lifecycle": "[{"}, "bucket a: lifecycle: it is text, and no JSON"),
+    (
+        "buckets",
+        {"policy": '{"Id": "\udcfc"}'},
+        "bucket a: policy: line 1: the file is not valid UTF-8",
+    ),
+    (
+        "buckets",
+        {"notification": [{"id": "\udcfc"}]},
+        "id: the value contains characters that are not valid UTF-8",
+    ),
+    ("buckets", {"lifecycle": {"id": "x"}}, "bucket a: lifecycle: expected a list"),
+    ("buckets", {"lifecycle": "[{"}, "bucket a: lifecycle: the string is not valid JSON"),
     (
         "buckets",
         {"lifecycle": ["x"]},
-        "bucket a: lifecycle: entry 1: it should be a dictionary",
+        "bucket a: lifecycle: entry 1: expected a dictionary",
     ),
     (
         "buckets",
         {"lifecycle": [{"id": "x", "expire_days": True}]},
-        "lifecycle: entry 1: expire_days: it should be a whole number",
+        "lifecycle: entry 1: expire_days: expected an integer",
     ),
-    ("buckets", {"lifecycle": [{"id": None}]}, "bucket a: lifecycle: entry 1: id: it is empty"),
+    (
+        "buckets",
+        {"lifecycle": [{"id": None}]},
+        "bucket a: lifecycle: entry 1: id: the value is null",
+    ),
     (
         "buckets",
         {"replication": [{"id": "x", "target": {"secret_key": DIGITS}}]},
-        "entry 1: target: secret_key: it is a number",
+        "entry 1: target: secret_key: the value is a number",
     ),
 ]
 
 
 @pytest.mark.parametrize(("key", "written", "words"), WRONG)
-def test_what_is_wrong_is_told_with_its_place_and_no_secret(key, written, words):
+def test_invalid_option_is_reported_with_its_path_and_without_secrets(key, written, words):
     _found, (problem,) = understood(MANIFEST[key], {"name": "a", **written})
     assert words in problem
     assert str(DIGITS) not in problem
 
 
 FILTER = {"And": {"Prefix": "a/", "Tags": [{"Key": "k", "Value": "v"}], "ObjectSizeGreaterThan": 9}}
-# A rule as other tools write it, beside its ID and Status, and in the words of the options.
+# Columns: a rule in AWS or mc format (without ID and Status), and the equivalent module options.
 RULES = [
     ({"Expiration": {"Days": 3}, "Filter": {"Prefix": "a/"}}, {"expire_days": 3, "prefix": "a/"}),
     (
@@ -144,7 +168,7 @@ RULES = [
         {"Expiration": {"ExpiredObjectDeleteMarker": True}, "Prefix": ""},
         {"expire_delete_marker": True},
     ),
-    # As older versions of mc export them.
+    # Format of older mc versions.
     (
         {
             "Expiration": {"Days": 3, "Date": "0001-01-01T00:00:00Z", "DeleteMarker": False},
@@ -181,7 +205,7 @@ RULES = [
     ],
 )
 @pytest.mark.parametrize(("rule", "options"), RULES)
-def test_lifecycle_rules_of_other_tools(rule, options, wrap):
+def test_lifecycle_rules_in_aws_or_mc_format_are_converted(rule, options, wrap):
     found, problems = understood(
         MANIFEST["buckets"],
         {"name": "a", "lifecycle": wrap({"ID": "x", "Status": "Enabled", **rule})},
@@ -192,25 +216,25 @@ def test_lifecycle_rules_of_other_tools(rule, options, wrap):
 @pytest.mark.parametrize(
     ("rule", "words"),
     [
-        ({"Status": "enabled"}, "rule x: Status is Enabled or Disabled, not 'enabled'"),
+        ({"Status": "enabled"}, "rule x: Status must be Enabled or Disabled, not 'enabled'"),
         (
             {"Expiration": {"Days": "soon"}},
-            "rule x: a number of days, versions or bytes is no whole number",
+            "rule x: days, version counts and sizes must be integers",
         ),
         (
             {"Transitions": [{"Days": 1, "StorageClass": "A"}, {"Days": 2, "StorageClass": "B"}]},
-            "this server takes only one Transition here",
+            "only one Transition",
         ),
-        ({"AllVersionsExpiration": {"Days": 1}}, "this server has no such action"),
+        ({"AllVersionsExpiration": {"Days": 1}}, "does not support AllVersionsExpiration"),
         (
             {"Filter": {"Tag": {"Key": "keep", "Value": False}}},
-            "rule x: Filter: Tag: Value: an unquoted yes, no",
+            "rule x: Filter: Tag: Value: expected a string, but YAML reads an unquoted yes",
         ),
         ({"Filter": {"prefix": "tmp/"}}, "rule x: Filter: unknown key prefix: use Prefix"),
-        ({"Filter": "tmp/"}, "Filter: it should be a dictionary"),
+        ({"Filter": "tmp/"}, "Filter: expected a dictionary"),
         ({"Filter": {"And": {"TagFilters": []}}}, "Filter: And: unknown key TagFilters"),
         ({"Filter": {"Prefix": ["a/", "b/"]}}, "only one Prefix"),
-        ({"Filter": {"Prefix": []}}, "Prefix: it is a list"),
+        ({"Filter": {"Prefix": []}}, "Prefix: expected a string, got a list"),
         ({"Filter": {"Prefix": "a/"}, "Prefix": "b/"}, "Prefix twice"),
         ({"Filter": {"ObjectSizeLessThan": 0}}, "ObjectSizeLessThan must be at least 1"),
         ({"Filter": {"Tags": [{"Key": "k", "Value": value} for value in "ab"]}}, "the same Key"),
@@ -221,7 +245,7 @@ def test_lifecycle_rules_of_other_tools(rule, options, wrap):
         ),
     ],
 )
-def test_lifecycle_rules_of_other_tools_that_this_server_does_not_have(rule, words):
+def test_invalid_or_unsupported_aws_lifecycle_rule_is_rejected(rule, words):
     _found, (problem,) = understood(
         MANIFEST["buckets"], {"name": "a", "lifecycle": [{"ID": "x", "Status": "Enabled", **rule}]}
     )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A kind of object that lives in memory, and what can go wrong when it is written."""
+"""An in-memory test resource with simulated write failures."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def colour(value: str) -> str:
 def together(
     observed: list[str] | None, wanted: list[str], options: Mapping[str, Any]
 ) -> list[str]:
-    """Labels of others survive, unless the wish names them all."""
+    """Merge labels: keep the existing ones unless all_labels is set."""
     return sorted({*wanted, *([] if options.get("all_labels") else observed or [])})
 
 
@@ -54,7 +54,7 @@ OWNER = Field("owner", {"type": "str"}, needed=True)
 
 
 class Thing(Resource):
-    """The kind. Parts of it can be chosen otherwise: an attribute, or a function for a method."""
+    """The test resource. Keyword arguments override its attributes and methods."""
 
     kind = "thing"
     fields = FIELDS
@@ -96,9 +96,10 @@ class Thing(Resource):
 
 
 class Memory:
-    """Objects by their names.
+    """In-memory object store that stands in for the server.
 
-    It has a queue of what happens right before the next looks, and of how the next writes go.
+    before_looks, writes and removals are queues of callbacks that simulate faults in the next
+    reads, writes and removals.
     """
 
     def __init__(self) -> None:
@@ -110,11 +111,11 @@ class Memory:
         self.removals: list[Callable[[str, Mapping[str, Any]], None]] = []
 
     def kind(self, kind: str = "thing", **changes: Any) -> Thing:
-        """The kind, with these parts chosen otherwise."""
+        """Return a test resource with these attributes or methods overridden."""
         return Thing(self, kind=kind, **changes)
 
     def secretive(self, **changes: Any) -> Thing:
-        """The same with a credential."""
+        """Return a test resource that has a secret."""
         credential = {"secret": "secret_key", "renamed": {"secret_key": "thing_secret_key"}}
         return self.kind(**{**credential, **changes})
 
@@ -123,26 +124,26 @@ class Memory:
         return [call for call in self.calls if call[0] != "look"]
 
     def keep(self, name: str, values: Mapping[str, Any]) -> None:
-        """What a good server does."""
+        """Store the values, as a healthy server does."""
         self.things.setdefault(name, {}).update(values)
 
     def drop(self, name: str, values: Mapping[str, Any]) -> None:
         self.things.pop(name)
 
     def forget(self, name: str, values: Mapping[str, Any]) -> None:
-        """Accept it and keep nothing."""
+        """Accept the write but store nothing."""
 
     def round_up(self, name: str, values: Mapping[str, Any]) -> None:
-        """Accept it and make something else of it."""
+        """Accept the write but store a different size."""
         self.keep(name, {**values, "size": 1000})
 
     def keep_half(self, name: str, values: Mapping[str, Any]) -> None:
-        """Keep the first value and fail."""
+        """Store only the first value, then fail."""
         self.keep(name, dict(list(values.items())[:1]))
         raise Rejected("the drive is full", "XMinioStorageFull", 507, "set the rest")
 
     def keep_late(self, looks: int) -> Callable[[str, Mapping[str, Any]], None]:
-        """Show it only after some looks."""
+        """Return a write that only becomes visible after this many reads."""
 
         def write(name: str, values: Mapping[str, Any]) -> None:
             self.before_looks += [_nothing] * looks + [lambda: self.keep(name, values)]
@@ -152,7 +153,7 @@ class Memory:
     def overtaken(
         self, other: Mapping[str, Any] | None
     ) -> Callable[[str, Mapping[str, Any]], None]:
-        """Keep it; then somebody else writes other, or removes the object."""
+        """Return a write after which a concurrent writer stores `other`, or deletes if None."""
 
         def write(name: str, values: Mapping[str, Any]) -> None:
             self.keep(name, values)
@@ -162,7 +163,7 @@ class Memory:
 
 
 def _nothing() -> None:
-    """A look at which nothing happens."""
+    """Placeholder for a read without a side effect."""
 
 
 def unreadable() -> None:
@@ -176,7 +177,7 @@ def wish(resource: Resource, name: str = "a", **params: Any) -> Wanted:
 def execute(
     call: Callable[[], None], params: Mapping[str, Any], check: bool = False, diff: bool = True
 ) -> dict[str, Any]:
-    """Run the whole of a module as Ansible would, and return what it returns."""
+    """Run a module as Ansible would, and return its result."""
     from ansible.module_utils.testing import patch_module_args
 
     output = io.StringIO()

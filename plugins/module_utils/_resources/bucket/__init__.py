@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A bucket: its parts, and how the server writes each of them."""
+"""The bucket resource and its sub-resources (lifecycle, replication, CORS, ...)."""
 
 from __future__ import annotations

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""CORS rules of a bucket: which origins may use it from a browser.
+"""Bucket CORS rules: which origins may access the bucket from a browser.
 
-The first rule that matches a request counts, so the order is kept and the list is replaced as a
-whole. A canonical rule has the options that are set, with sorted lists.
+The first matching rule wins, so the order is preserved and the list is replaced as a whole. A
+canonical rule contains only the options that are set, with sorted lists.
 """
 
 from __future__ import annotations
@@ -32,11 +32,11 @@ SPEC: dict[str, dict[str, Any]] = {
     "max_age_seconds": {"type": "int"},
 }
 UNSUPPORTED = (
-    "this server has no CORS rules for single buckets. Upgrade to the patched build "
-    "(minio_release_corrections: [all]), or remove cors and set the origins of the whole cluster "
-    "with MINIO_API_CORS_ALLOW_ORIGIN"
+    "this server does not support per-bucket CORS rules. Upgrade to the patched build "
+    "(minio_release_corrections: [all]), or remove cors and set cluster-wide origins with "
+    "MINIO_API_CORS_ALLOW_ORIGIN"
 )
-# The XML element of each list. The JSON of the AWS CLI has the plural.
+# The XML element for each list option. The AWS CLI's JSON uses the plural of these names.
 _LISTS = {
     "allowed_origins": "AllowedOrigin",
     "allowed_methods": "AllowedMethod",
@@ -49,23 +49,23 @@ _FROM_AWS = {
     **{f"{element}s": option for option, element in _LISTS.items()},
 }
 _HEADER = r"[\w!#$%&'+.^`|~-]"
-# What each entry of a list must look like, and the fix. Anything else could never match.
+# For each list option: the pattern of a valid entry, and the hint shown for an invalid one.
 _FORMS = {
     "allowed_origins": (
         r"(?!.*\*.*\*)([^\s/]+://[^\s/]+|[^\s/]*\*[^\s/]*|null)",
-        "write scheme and host without a path, such as https://app.example.com, with at most one *",
+        "use a scheme and host without a path, such as https://app.example.com, with at most one *",
     ),
     "allowed_headers": (
         rf"(?=.){_HEADER}*\*?{_HEADER}*",
-        "write a header's name, with at most one *",
+        "use a header name with at most one *",
     ),
-    "expose_headers": (rf"{_HEADER}+", "write a header's name without *, such as ETag"),
+    "expose_headers": (rf"{_HEADER}+", "use a header name without *, such as ETag"),
 }
 
 
 def translated(written: Any) -> Any:
-    """Rules in the words of the options, where they are written as the AWS CLI takes them."""
-    # While cors was only a placeholder, it accepted every empty value.
+    """Convert rules in the AWS CLI's format to module options."""
+    # Accept any empty value, as the option did before CORS was implemented.
     written = unwrapped(from_json(written), "CORSRules") if written else []
     if not isinstance(written, list):
         return written
@@ -80,7 +80,7 @@ def _translated(rule: shared.Rule) -> shared.Rule:
 
 
 def canonical(entries: Sequence[shared.Rule]) -> list[shared.Rule]:
-    """A module's list of rules in canonical form. Raises NotPossible."""
+    """Validate the cors option and return its rules in canonical form. Raises NotPossible."""
     return [located(f"rule {number}", _rule, entry) for number, entry in enumerate(entries, 1)]
 
 
@@ -88,7 +88,7 @@ def _rule(entry: shared.Rule) -> shared.Rule:
     rule = _filled(entry)
     for option in ("allowed_origins", "allowed_methods"):
         if option not in rule:
-            raise NotPossible(f"{option} is empty; name at least one, or remove the rule")
+            raise NotPossible(f"{option} is empty; add at least one entry, or remove the rule")
     for option, (form, fix) in _FORMS.items():
         for value in rule.get(option, ()):
             if not re.fullmatch(form, value, re.ASCII):
@@ -102,14 +102,14 @@ def _rule(entry: shared.Rule) -> shared.Rule:
 
 
 def _filled(rule: shared.Rule) -> dict[str, Any]:
-    """Without the options that are not set. The server does not store an age of 0 either."""
+    """Drop unset options. A max age of 0 counts as unset, because the server does not store it."""
     return filled(
         {name: names(rule.get(name)) if name in _LISTS else rule.get(name) for name in SPEC}
     )
 
 
 def decode(document: bytes | None) -> list[shared.Rule]:
-    """Canonical rules of a configuration as the server or any client wrote it."""
+    """Parse a CORS configuration in XML into canonical rules."""
     found = shared.elements(document).findall("CORSRule") if document else []
     return [_decode_rule(element) for element in found]
 
@@ -124,7 +124,7 @@ def _decode_rule(element: ElementTree.Element) -> shared.Rule:
 
 
 def encode(rules: Sequence[shared.Rule], there: bytes | None = None) -> bytes:
-    """The configuration with exactly these rules."""
+    """Serialize the rules as a CORS configuration in XML."""
     return f"<CORSConfiguration>{''.join(map(_encode_rule, rules))}</CORSConfiguration>".encode()
 
 

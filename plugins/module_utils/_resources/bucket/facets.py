@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The facets of a bucket: how the server addresses each of them, and how it is written."""
+"""Read and write bucket sub-resources ("facets"), such as versioning, tags and lifecycle."""
 
 from __future__ import annotations
 
@@ -20,13 +20,16 @@ from .rules import elements, quoted
 
 @dataclass(frozen=True)
 class Facet:
-    """A document that the server keeps for a bucket, and the option that it is made of.
+    """A bucket sub-resource: a document on the server that corresponds to one module option.
 
-    query addresses it in the S3 API; file is its name in the archive of export-bucket-metadata;
-    absent is the error code when there is none, where that is an error, and empty the answer where
-    it is not. decode and encode translate; encode also gets the document that is there. Without
-    them it is read and written by functions of its own, because it is more than one option or
-    request.
+    query: its S3 query parameter.
+    file: its file name in the export-bucket-metadata archive.
+    absent: the error code that the server returns if it is not configured.
+    empty: the document that the server returns instead, if it returns no error.
+    decode, encode: convert between document and option. encode also gets the current document.
+
+    Sub-resources without decode or encode span several options or requests, and have their own
+    functions.
     """
 
     name: str
@@ -36,13 +39,13 @@ class Facet:
     empty: bytes | None = None
     decode: Callable[[bytes | None], Any] | None = None
     encode: Callable[[Any, bytes | None], bytes] | None = None
-    # Whether the server can remove it. Else an empty document is written.
+    # Whether the server supports DELETE for it. If not, an empty document is written instead.
     removable: bool = True
-    # For a document that not every server knows: the error's text when it answers 501 to a write.
+    # Error message for a write that returns HTTP 501, if only some servers support it.
     unsupported: str = ""
 
     def read(self, source: Source, bucket: str) -> bytes | None:
-        """The document, None when there is none."""
+        """Return the document, or None if it is not configured."""
         try:
             answer = source.s3("GET", bucket, {self.query: ""}, attempt=f"read the {self.name}")
         except Rejected as error:
@@ -54,7 +57,10 @@ class Facet:
         return answer.body
 
     def write(self, client: Client, bucket: str, value: Any, there: bytes | None) -> None:
-        """Bring the document to this value. there: the document as it is."""
+        """Write the value, or delete the document if the value is empty.
+
+        there: current document.
+        """
         query = {self.query: ""}
         try:
             if self.encode is not None and (value or not self.removable):
@@ -89,7 +95,7 @@ def _encode_policy(policy: Mapping[str, Any], there: bytes | None) -> bytes:
     return as_json(policy)
 
 
-# In the order in which they are written.
+# Sub-resources are written in this order.
 FACETS = {
     facet.name: facet
     for facet in (
@@ -123,7 +129,7 @@ FACETS = {
             decode=lifecycle.decode,
             encode=lifecycle.encode,
         ),
-        # Its document also says whether object lock is on, which cannot be changed.
+        # This document also holds the object lock flag, which cannot be changed.
         Facet(
             "default_retention",
             "object-lock",
@@ -168,7 +174,7 @@ FACETS = {
 }
 
 
-# -- what is no document of one option -------------------------------------------------------------
+# -- operations that do not map one option to one document -----------------------------------------
 
 
 def decode_versioning(document: bytes) -> dict[str, Any]:
@@ -196,13 +202,13 @@ def write_versioning(client: Client, name: str, values: Mapping[str, Any]) -> No
 
 
 def read_quota(source: Source, name: str) -> dict[str, Any]:
-    """The quota as the admin API has it."""
+    """Return the bucket's quota in the admin API's format."""
     query = {"bucket": name}
     return source.admin("GET", "get-bucket-quota", query, attempt="read the quota").json() or {}
 
 
 def write_quota(client: Client, name: str, size: int, there: Mapping[str, Any]) -> None:
-    # Both spellings: the server enforces size, its metrics read quota.
+    # Send both fields: the server enforces "size", but its metrics read "quota".
     body = {
         "rate": there.get("rate", 0),
         "requests": there.get("requests", 0),
@@ -215,14 +221,14 @@ def write_quota(client: Client, name: str, size: int, there: Mapping[str, Any]) 
 
 
 def read_lock(source: Source, name: str) -> tuple[bool, dict[str, Any]]:
-    """Whether object lock is on, and the default retention."""
+    """Return whether object lock is enabled, and the default retention."""
     return protection.decode_lock(FACETS["default_retention"].read(source, name))
 
 
 def is_empty(source: Source, name: str) -> bool:
-    """Whether the bucket has neither objects nor versions of objects."""
+    """Whether the bucket has no objects, object versions or delete markers."""
     query = {"versions": "", "max-keys": "1"}
-    root = elements(source.s3("GET", name, query, attempt="see whether it is empty").body)
+    root = elements(source.s3("GET", name, query, attempt="check whether it is empty").body)
     return root.find("Version") is None and root.find("DeleteMarker") is None
 
 

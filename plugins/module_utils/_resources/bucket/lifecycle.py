@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Lifecycle rules: options of a module, canonical rules and the server's XML, in both directions.
+"""Convert lifecycle rules between module options, canonical rules and the server's XML.
 
-A canonical rule is a dictionary with the option names of the module, without what is not set; id
-and enabled are always there. Foreign rules are carried through a change as the XML elements they
-are. Source of the limits: the server's internal/bucket/lifecycle.
+A canonical rule is a dictionary of the module options that are set, and always has id and enabled.
+The XML of unmanaged rules is preserved. The validation follows the server's
+internal/bucket/lifecycle.
 """
 
 from __future__ import annotations
@@ -65,9 +65,9 @@ _POSITIVE = (
 
 
 def canonical(rule: Mapping[str, Any]) -> dict[str, Any]:
-    """A rule from a module's options in canonical form.
+    """Validate a rule from the module options and return its canonical form.
 
-    Refuses what the server rejects or would drop silently.
+    Rejects anything that the server would reject or silently drop.
     """
     return located(f"lifecycle rule {text(rule['id'])!r}", _canonical, rule)
 
@@ -93,38 +93,41 @@ def _canonical(rule: Mapping[str, Any]) -> dict[str, Any]:
 
 def _problem(rule: Mapping[str, Any]) -> str | None:
     if not rule["id"]:
-        return "it needs an id: this server would invent one"
+        return "id is required: otherwise the server generates a random one"
     problem = shared.problem(rule)
     if problem:
         return problem
     if "abort_incomplete_multipart_days" in rule:
         return (
-            "this server does not implement the abort of incomplete multipart uploads: it drops "
-            "the action silently. Set MINIO_API_STALE_UPLOADS_EXPIRY on the server instead"
+            "the server silently drops the action that aborts incomplete multipart uploads. Set "
+            "MINIO_API_STALE_UPLOADS_EXPIRY on the server instead"
         )
     for name in _POSITIVE:
         if rule.get(name, 1) < 1:
             return f"{name} must be at least 1"
     if "expire_days" in rule and "expire_date" in rule:
-        return "expire_days and expire_date exclude each other"
+        return "expire_days and expire_date are mutually exclusive"
     if "expire_delete_marker" in rule and ("expire_days" in rule or "expire_date" in rule):
         return (
-            "expire_delete_marker cannot stand beside expire_days or expire_date: write a rule "
-            "of its own"
+            "expire_delete_marker cannot be combined with expire_days or expire_date: use a "
+            "separate rule"
         )
     if "expire_all_versions" in rule and "expire_days" not in rule:
         return "expire_all_versions needs expire_days"
     if "delete_marker_expire_days" in rule and rule.get("tags"):
-        return "delete_marker_expire_days cannot be combined with tags: a delete marker has none"
+        return (
+            "delete_marker_expire_days cannot be combined with tags, because delete markers have "
+            "no tags"
+        )
     for kind in ("transition", "noncurrent_transition"):
         if rule.get(f"{kind}_days", 0) < 0:
             return f"{kind}_days must be at least 0"
         if f"{kind}_tier" not in rule and (f"{kind}_days" in rule or f"{kind}_date" in rule):
             return f"{kind}_days and {kind}_date need {kind}_tier"
     if "transition_days" in rule and "transition_date" in rule:
-        return "transition_days and transition_date exclude each other"
+        return "transition_days and transition_date are mutually exclusive"
     if not any(name in rule for name in _ACTIONS):
-        return "it has no action: set at least one of " + ", ".join(_ACTIONS)
+        return ("the rule has no action: set at least one of ") + ", ".join(_ACTIONS)
     return None
 
 
@@ -133,22 +136,22 @@ def _date(value: Any) -> str:
     try:
         parsed = datetime.fromisoformat(re.sub("[zZ]$", "+00:00", re.sub(r"\.0+", "", written)))
     except ValueError:
-        raise NotPossible(f"{written!r} is not a date: write it as 2030-01-31") from None
+        raise NotPossible(f"{written!r} is not a date: use the format 2030-01-31") from None
     if parsed.tzinfo is None:
         parsed = parsed.replace(tzinfo=timezone.utc)
     parsed = parsed.astimezone(timezone.utc)
     if parsed.time() != datetime.min.time():
         raise NotPossible(
-            f"{written!r} is not midnight in UTC, which this server demands: write it as 2030-01-31"
+            f"{written!r} is not midnight UTC, which the server requires: use the format 2030-01-31"
         )
     if parsed.year < 1970:
-        # The server takes the year 1 for no date, and would drop it.
-        raise NotPossible(f"{written!r} lies before 1970")
+        # The server treats the year 1 as "no date" and would drop it.
+        raise NotPossible(f"{written!r} is before 1970")
     return parsed.date().isoformat()
 
 
 def translated(written: Any) -> Any:
-    """Rules in the words of the options, where they are written as mc and AWS export them."""
+    """Convert rules exported by mc or the AWS CLI to module options."""
     export = from_json(written)
     listed = unwrapped(export, "Rules", [_MINIMUM])
     if not isinstance(listed, list):
@@ -163,26 +166,27 @@ def translated(written: Any) -> Any:
     moves = options & {"transition_tier", "noncurrent_transition_tier"}
     if moves and isinstance(export, Mapping) and _MINIMUM in export:
         raise NotPossible(
-            f"this server has no {_MINIMUM}, and moves objects of any size: remove the key. To "
-            "keep small objects, add ObjectSizeGreaterThan: 131072 to each transition's Filter"
+            f"the server does not support {_MINIMUM}, and transitions objects of any size: remove "
+            "the key. To exclude small objects, add ObjectSizeGreaterThan: 131072 to each "
+            "transition's Filter"
         )
     return rules
 
 
 def _translated(rule: Mapping[str, Any]) -> dict[str, Any]:
     if rule.get("Status") not in ("Enabled", "Disabled"):
-        raise NotPossible(f"Status is Enabled or Disabled, not {rule.get('Status')!r}")
+        raise NotPossible(f"Status must be Enabled or Disabled, not {rule.get('Status')!r}")
     if "AllVersionsExpiration" in rule:
         raise NotPossible(
-            "this server has no such action as AllVersionsExpiration: use Expiration with Days "
-            "and ExpiredObjectAllVersions"
+            "the server does not support AllVersionsExpiration: use Expiration with Days and "
+            "ExpiredObjectAllVersions"
         )
     element = _element("Rule", rule)
     try:
         _check_filter(element)
         found = _decode_rule(element)
     except ValueError:
-        raise NotPossible("a number of days, versions or bytes is no whole number") from None
+        raise NotPossible("days, version counts and sizes must be integers") from None
     for option, path in _PLACES.items():
         if option.endswith("_date") and inner(element, *path):
             found[option] = inner(element, *path)
@@ -192,10 +196,10 @@ def _translated(rule: Mapping[str, Any]) -> dict[str, Any]:
 
 
 _ABORT = "AbortIncompleteMultipartUpload"
-# The AWS CLI prints it beside the rules. It applies to transitions only.
+# The AWS CLI exports this key next to Rules. It only affects transitions.
 _MINIMUM = "TransitionDefaultMinimumObjectSize"
 _PREDICATES = ("Prefix", "Tag", "Tags", "ObjectSizeGreaterThan", "ObjectSizeLessThan")
-# The keys of each dictionary in a rule's JSON. Every other key holds a single value.
+# Allowed keys of each dictionary in a JSON rule. Keys not listed here hold a scalar.
 _KEYS = {
     "Rule": (
         "ID",
@@ -231,7 +235,7 @@ _KEYS = {
     "NoncurrentVersionTransition": ("NoncurrentDays", "StorageClass"),
     _ABORT: ("DaysAfterInitiation",),
 }
-# The XML element of a key with another name: lists, and what older versions of mc export.
+# JSON keys whose XML element has a different name: lists, and keys from older mc exports.
 _ELEMENTS = {
     "Tags": "Tag",
     "Transitions": "Transition",
@@ -239,18 +243,18 @@ _ELEMENTS = {
     "DeleteMarker": "ExpiredObjectDeleteMarker",
     "MaxNoncurrentVersions": "NewerNoncurrentVersions",
 }
-# Older versions of mc export Go's zero time where a rule has no date.
+# Older versions of mc export Go's zero time for a rule without a date.
 _NO_DATE = "0001-01-01T00:00:00Z"
 
 
 def _element(name: str, value: Any) -> ElementTree.Element:
-    """A part of a rule in JSON as the XML that it stands for. Refuses what would be dropped."""
+    """Convert part of a JSON rule to XML. Reject keys that the server would silently drop."""
     element = ElementTree.Element(name)
     if name not in _KEYS:
         element.text = _leaf(name, value)
         return element
     if not isinstance(value, Mapping):
-        raise NotPossible(f"it should be a dictionary with the keys {', '.join(_KEYS[name])}")
+        raise NotPossible(f"expected a dictionary with the keys {', '.join(_KEYS[name])}")
     only_keys(value, _KEYS[name])
     for key, item in value.items():
         inside = _ELEMENTS.get(key) or key
@@ -259,7 +263,7 @@ def _element(name: str, value: Any) -> ElementTree.Element:
             if one is None or (one == {} and inside in _KEYS):
                 continue
             if inside != "Tag" and element.find(inside) is not None:
-                raise NotPossible(f"this server takes only one {inside} here: write several rules")
+                raise NotPossible(f"the server accepts only one {inside} here: use separate rules")
             element.append(located(key, _element, inside, one))
     return element
 
@@ -275,25 +279,25 @@ def _leaf(name: str, value: Any) -> str:
 
 
 def _check_filter(rule: ElementTree.Element) -> None:
-    """Refuse predicates of which one would be lost, so that the rule matches more objects."""
+    """Reject filters that would lose a condition and then match more objects than intended."""
     scopes = shared.scopes(rule)
     for name in ("Prefix", *_SIZES.values()):
         if len({inner(scope, name) for scope in scopes} - {""}) > 1:
-            raise NotPossible(f"it has {name} twice, with different values: remove one")
+            raise NotPossible(f"the rule has {name} twice, with different values: remove one")
     if any(int(inner(scope, "ObjectSizeLessThan") or 1) < 1 for scope in scopes):
         raise NotPossible("ObjectSizeLessThan must be at least 1")
     tags = {(inner(item, "Key"), inner(item, "Value")) for item in rule.iter("Tag")}
     if len(dict(tags)) < len(tags):
-        raise NotPossible("two tags have the same Key: write a rule for each Value")
+        raise NotPossible("two tags have the same Key: use a separate rule for each Value")
 
 
 def decode(document: bytes | None) -> list[shared.Rule]:
-    """Canonical rules, sorted by id, of a configuration as the server or any client wrote it."""
+    """Parse a lifecycle configuration in XML into canonical rules, sorted by id."""
     return shared.in_order([_decode_rule(element) for element in _elements(document)])
 
 
 def encode(rules: Sequence[Mapping[str, Any]], there: bytes | None = None) -> bytes:
-    """The configuration with exactly these rules. there: the one on the server."""
+    """Serialize the rules as a lifecycle configuration. there: the current XML document."""
     pieces = shared.rewritten(_elements(there), rules, _decode_rule, _encode_rule)
     return f"<LifecycleConfiguration>{''.join(pieces)}</LifecycleConfiguration>".encode()
 
@@ -302,7 +306,7 @@ def _elements(document: bytes | None) -> list[ElementTree.Element]:
     return shared.elements(document).findall("Rule") if document else []
 
 
-# For each option of an action, the two elements that it stands in. The server wants this order.
+# The XML path of each action option. The server requires the elements in this order.
 _PLACES = {
     "expire_days": ("Expiration", "Days"),
     "expire_date": ("Expiration", "Date"),
@@ -355,7 +359,7 @@ def _decode_rule(element: ElementTree.Element) -> dict[str, Any]:
     for option, path in _PLACES.items():
         found[option] = _decode_value(option, inner(element, *path))
     if not found["noncurrent_expire_newer_versions"]:
-        # The name that older servers have for it.
+        # Older servers use this element name.
         older = inner(element, "NoncurrentVersionExpiration", "MaxNoncurrentVersions")
         found["noncurrent_expire_newer_versions"] = int(older or 0)
     rule = {
@@ -380,7 +384,7 @@ def _decode_value(option: str, written: str) -> Any:
 
 
 def _add_days(rule: dict[str, Any]) -> None:
-    """A transition without days and date happens at once."""
+    """Default a transition without days or date to 0 days, which means immediately."""
     for kind in ("transition", "noncurrent_transition"):
         if f"{kind}_tier" in rule and f"{kind}_date" not in rule:
             rule.setdefault(f"{kind}_days", 0)

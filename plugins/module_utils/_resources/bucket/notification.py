@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rules of a bucket's notification: which events go to which target of the server.
+"""Bucket notification rules: which events are sent to which notification target.
 
-A canonical rule has id, arn and events, and prefix and suffix where they are set. Clients write
-rules without an id too. Source of the limits: the server's internal/event.
+A canonical rule has id, arn and events, plus prefix and suffix if set. Rules written by other
+clients may have no id. The validation follows the server's internal/event.
 """
 
 from __future__ import annotations
@@ -61,7 +61,7 @@ EVENTS = frozenset(f"s3:{kind}:{name}" for kind, members in _EVENTS.items() for 
 
 
 def canonical(rule: Mapping[str, Any]) -> dict[str, Any]:
-    """A rule from a module's options in canonical form. Refuses what the server rejects."""
+    """Validate a rule from the module options and return its canonical form."""
     result = {
         "id": rule["id"],
         "arn": without_region(rule.get("arn") or ""),
@@ -72,14 +72,13 @@ def canonical(rule: Mapping[str, Any]) -> dict[str, Any]:
     problem = shared.problem(result, [result.get("suffix", "")])
     if not _ARN.fullmatch(result["arn"]):
         problem = (
-            "arn is the name of a target as the server lists it, such as "
-            "arn:minio:sqs::PRIMARY:webhook"
+            "arn must be the ARN of a notification target, such as arn:minio:sqs::PRIMARY:webhook"
         )
     elif not result["events"]:
-        problem = "it has no events, such as s3:ObjectCreated:*"
+        problem = "events is empty: add at least one, such as s3:ObjectCreated:*"
     elif unknown:
         problem = (
-            f"this server has no event {', '.join(unknown)}; it has {', '.join(sorted(EVENTS))}"
+            f"unknown event {', '.join(unknown)}; supported events are {', '.join(sorted(EVENTS))}"
         )
     if problem:
         raise NotPossible(f"notification {result['id']!r}: {problem}")
@@ -87,23 +86,23 @@ def canonical(rule: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def without_region(arn: str) -> str:
-    """The server puts its own region into the name of a target and takes a name without one."""
+    """Remove the region from a target ARN. The server adds its region, but does not require it."""
     return _ARN.sub(r"arn:minio:sqs::\1", arn)
 
 
 def target_arn(config: str) -> str:
-    """The ARN of a target by its name in the server's configuration, such as notify_webhook:app."""
+    """Return the ARN of a target from its config name, such as notify_webhook:app."""
     kind, _colon, name = config.removeprefix("notify_").partition(":")
     return f"arn:minio:sqs::{name or '_'}:{'postgresql' if kind == 'postgres' else kind}"
 
 
 def decode(document: bytes | None) -> list[shared.Rule]:
-    """Canonical rules of a configuration as the server or any client wrote it."""
+    """Parse a notification configuration in XML into canonical rules."""
     return shared.in_order([_decode_rule(element) for element in _elements(document)])
 
 
 def encode(rules: Sequence[Mapping[str, Any]], there: bytes | None = None) -> bytes:
-    """The configuration with exactly these rules. there: the one on the server."""
+    """Serialize the rules as a notification configuration. there: the current XML document."""
     pieces = shared.rewritten(_elements(there), rules, _decode_rule, _encode_rule)
     return f"<NotificationConfiguration>{''.join(pieces)}</NotificationConfiguration>".encode()
 

@@ -1,11 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What new objects of a bucket get by default: a retention, and encryption.
+"""A bucket's default retention (object lock) and default encryption for new objects.
 
-An empty dictionary stands for none.
-
-Source of the limits: the server's internal/bucket/object/lock and internal/bucket/encryption.
+An empty dictionary means "not configured". The validation follows the server's
+internal/bucket/object/lock and internal/bucket/encryption.
 """
 
 from __future__ import annotations
@@ -31,11 +30,11 @@ _KEY_PREFIX = "arn:aws:kms:"
 
 
 def retention(value: Mapping[str, Any]) -> dict[str, Any]:
-    """A default retention in canonical form."""
+    """Validate the default_retention option and return its canonical form."""
     result = {name: value[name] for name in RETENTION if value.get(name) is not None}
     spans = [name for name in SPANS if name in result]
     if result and ("mode" not in result or len(spans) != 1):
-        raise NotPossible("a default retention has a mode, and either days or years")
+        raise NotPossible("a default retention needs a mode, and either days or years")
     for name in spans:
         problem = SPANS[name].problem(result[name])
         if problem:
@@ -44,7 +43,7 @@ def retention(value: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def decode_lock(document: bytes | None) -> tuple[bool, dict[str, Any]]:
-    """Whether object lock is on, and the default retention."""
+    """Parse the object lock XML. Return whether it is enabled, and the default retention."""
     if document is None:
         return False, {}
     root = elements(document)
@@ -60,7 +59,7 @@ def decode_lock(document: bytes | None) -> tuple[bool, dict[str, Any]]:
 
 
 def encode_lock(value: Mapping[str, Any], there: bytes | None) -> bytes:
-    """The document of a bucket with object lock, and with this default retention."""
+    """Serialize an enabled object lock configuration with this default retention."""
     content = tag("ObjectLockEnabled", "Enabled")
     if value:
         spans = "".join(tag(name.capitalize(), value[name]) for name in SPANS if name in value)
@@ -70,17 +69,19 @@ def encode_lock(value: Mapping[str, Any], there: bytes | None) -> bytes:
 
 
 def encryption(value: Mapping[str, Any]) -> dict[str, Any]:
-    """A default encryption in canonical form."""
+    """Validate the encryption option and return its canonical form."""
     result = {name: value[name] for name in ENCRYPTION if value.get(name)}
     if result and (result.get("algorithm") == "sse-kms") != ("kms_key_id" in result):
-        raise NotPossible("kms_key_id is needed with algorithm: sse-kms, and only with it")
+        raise NotPossible(
+            "kms_key_id is required with algorithm: sse-kms, and not allowed otherwise"
+        )
     if "kms_key_id" in result:
         result["kms_key_id"] = result["kms_key_id"].strip().removeprefix(_KEY_PREFIX)
     return result
 
 
 def decode_encryption(document: bytes | None) -> dict[str, Any]:
-    """The default encryption in canonical form."""
+    """Parse the bucket encryption XML into canonical form."""
     if document is None:
         return {}
     rule = elements(document).find("Rule/ApplyServerSideEncryptionByDefault")
@@ -94,7 +95,7 @@ def decode_encryption(document: bytes | None) -> dict[str, Any]:
 
 
 def encode_encryption(value: Mapping[str, Any], there: bytes | None) -> bytes:
-    """The document with this default encryption, which is not empty."""
+    """Serialize a non-empty encryption option as XML."""
     content = tag("SSEAlgorithm", _ALGORITHMS[value["algorithm"]])
     if "kms_key_id" in value:
         content += tag("KMSMasterKeyID", value["kms_key_id"])

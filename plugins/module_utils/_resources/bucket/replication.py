@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Replication of a bucket: its rules, and the remote targets that they name.
+"""Bucket replication rules and their remote targets.
 
-To the server these are two things: rules in XML refer by ARN to targets of the admin API. Here a
-rule carries its target. A canonical target has every name of ATTRIBUTES, endpoint, bucket and
-access_key; secret_key is there only as the mark SENT. Source of the limits: the server's
+The server stores them separately: XML rules refer by ARN to targets in the admin API. Here, each
+rule embeds its target. A canonical target has endpoint, bucket, access_key and all ATTRIBUTES. Its
+secret_key only ever holds the placeholder SENT. The validation follows the server's
 internal/bucket/replication and cmd/bucket-targets.go.
 """
 
@@ -60,7 +60,7 @@ SPEC: dict[str, dict[str, Any]] = {
     "storage_class": {"type": "str", "choices": ["STANDARD", "REDUCED_REDUNDANCY"]},
     "target": {"type": "dict", "options": _TARGET},
 }
-# What a target has besides its place and its credential, and what it is when nobody says.
+# Optional target settings and their defaults.
 ATTRIBUTES: dict[str, Any] = {
     "region": "",
     "sync": False,
@@ -69,8 +69,7 @@ ATTRIBUTES: dict[str, Any] = {
     "health_check_seconds": 0,
     "proxy": True,
 }
-# The query that makes the server take over an attribute of a target. It has none for the region and
-# the bucket.
+# The query parameter that updates each target setting. Region and bucket cannot be updated.
 _UPDATES = {
     "sync": "sync",
     "bandwidth": "bandwidth",
@@ -92,26 +91,27 @@ _SECOND = 1_000_000_000
 
 @dataclass(frozen=True)
 class There:
-    """What the server has: the XML of the rules, if any, and the targets of the admin API."""
+    """The current replication state: the rules as XML, if any, and the remote targets."""
 
     document: bytes | None
     targets: Sequence[Mapping[str, Any]]
 
     def rules(self) -> list[Rule]:
-        """The rules in canonical form, with their targets."""
+        """Return the rules in canonical form, each with its target."""
         return shared.in_order([_decode(item, self.targets) for item in _elements(self.document)])
 
 
 NOTHING = There(None, [])
 
 
-# -- what should exist ---------------------------------------------------------------------------
+# -- desired state ---------------------------------------------------------------------------------
 
 
 def wish(entries: Sequence[Rule]) -> Wish:
-    """A wish from a module's options.
+    """Build the desired replication rules from the module options.
 
-    Rules with one target may say its attributes together; they must not disagree.
+    Rules with the same endpoint share one target. Their target settings are merged and must not
+    conflict.
     """
     wanted = shared.wish(entries, _canonical)
     targets: dict[str, dict[str, Any]] = {}
@@ -120,8 +120,8 @@ def wish(entries: Sequence[Rule]) -> Wish:
         for name, value in rule["target"].items():
             if common.setdefault(name, value) != value:
                 raise NotPossible(
-                    f"rules disagree on the {name} of the target {common['endpoint']}: this "
-                    "server has one per endpoint"
+                    f"rules set different values for {name} of the target {common['endpoint']}: "
+                    "the server allows only one target per endpoint"
                 )
     rules = [{**rule, "target": targets[_host(rule["target"])]} for rule in wanted.rules]
     present = [entry["target"] for entry in entries if entry.get("state") != "absent"]
@@ -137,13 +137,13 @@ def _canonical(entry: Rule) -> dict[str, Any]:
         rule["tags"] = shared.tags_of(entry["tags"])
     problem = shared.problem(rule)
     if not entry.get("target"):
-        problem = "it needs a target"
+        problem = "target is required"
     elif rule["priority"] < 0:
-        problem = "a priority is at least 0"
+        problem = "priority must be at least 0"
     elif rule["delete_markers"] and len(rule.get("tags", {})) == 1 and "prefix" not in rule:
         problem = (
-            "this server takes no rule for one tag that replicates delete markers: set "
-            "delete_markers: false"
+            "the server rejects a rule that filters on a single tag and replicates delete "
+            "markers: set delete_markers: false"
         )
     if problem:
         raise NotPossible(f"replication {rule['id']!r}: {problem}")
@@ -152,13 +152,13 @@ def _canonical(entry: Rule) -> dict[str, Any]:
 
 
 def _wanted_target(option: Mapping[str, Any]) -> dict[str, Any]:
-    """What a wish says of a target; nothing of what it leaves out."""
+    """Validate the target option and return only the settings that the user gave."""
     parts = urlsplit(option["endpoint"])
     is_address = parts.scheme in ("http", "https") and bool(parts.hostname)
     if not is_address or parts.path.strip("/") or parts.query or "@" in parts.netloc:
         raise NotPossible(
-            "the endpoint of a target is http://host:port or https://host:port, without path and "
-            "credentials"
+            "the endpoint of a target must be http://host:port or https://host:port, without a "
+            "path or credentials"
         )
     result = {
         "endpoint": _endpoint(parts.netloc, parts.scheme == "https"),
@@ -171,12 +171,10 @@ def _wanted_target(option: Mapping[str, Any]) -> dict[str, Any]:
         result["bandwidth"] = size(result["bandwidth"])
         if 0 < result["bandwidth"] < _LEAST_BANDWIDTH:
             raise NotPossible(
-                "the bandwidth of a target is 0, which means no limit, or at least 100MB a second"
+                "the bandwidth of a target must be 0 (unlimited) or at least 100MB per second"
             )
     if result.get("health_check_seconds", 0) < 0:
-        raise NotPossible(
-            "health_check_seconds is at least 0, which leaves the interval to the server"
-        )
+        raise NotPossible("health_check_seconds must be at least 0 (0 uses the server's default)")
     if option.get("update_secret") == "always" and option.get("secret_key"):
         result["secret_key"] = SENT
     return result
@@ -188,17 +186,17 @@ def _endpoint(netloc: str, secure: bool) -> str:
 
 
 def _place(target: Mapping[str, Any]) -> str:
-    """How messages call a target."""
+    """Return the target's name for messages: endpoint/bucket."""
     return f"{target['endpoint']}/{target['bucket']}"
 
 
 def _host(target: Mapping[str, Any]) -> str:
-    """What the server tells the targets of a bucket apart by."""
+    """Return the target's host and port, which identify it among a bucket's targets."""
     return target.get("endpoint", "").partition("://")[2]
 
 
 def complete(wanted: Wish, there: There | None) -> Wish:
-    """The wish with every attribute of its targets, and marks where credentials must be sent."""
+    """Fill in the unset target settings, and mark the targets whose secret must be sent."""
     known = {_host(target): target for target in map(_target, there.targets)} if there else {}
     rules = []
     for rule in wanted.rules:
@@ -214,14 +212,14 @@ def complete(wanted: Wish, there: There | None) -> Wish:
 
 
 def _is_another(target: Mapping[str, Any], now: Mapping[str, Any]) -> bool:
-    """Whether a target cannot be changed into what it should be."""
+    """Whether the target must be recreated, because its bucket or region changes."""
     return any(target[name] != now[name] for name in ("bucket", "region"))
 
 
 def merge(observed: Sequence[Rule] | None, wanted: Wish, options: Mapping[str, Any]) -> list[Rule]:
-    """The rules that should exist.
+    """Merge the desired rules with the current rules.
 
-    Other rules with a target of ours show what becomes of the target.
+    Unmanaged rules that share a target with a desired rule get the new target settings too.
     """
 
     def place(target: Mapping[str, Any]) -> tuple[str, str | None]:
@@ -241,7 +239,7 @@ def _unmarked(target: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def problem(after: Sequence[Rule], wanted: Wish) -> str | None:
-    """Why these rules cannot be, if they cannot."""
+    """Validate the merged rules. Return an error message or None."""
     priorities: dict[int, str] = {}
     targets: dict[str, Mapping[str, Any]] = {}
     for rule in after:
@@ -252,14 +250,15 @@ def problem(after: Sequence[Rule], wanted: Wish) -> str | None:
         known = targets.setdefault(_host(target), target)
         if known.get("bucket") != target.get("bucket"):
             return (
-                f"the replication rule {rule['id']!r} goes to {_place(target)}, and another to "
-                f"{known['bucket']} there: this server has one target per endpoint"
+                f"the replication rule {rule['id']!r} targets {_place(target)}, but another rule "
+                f"targets the bucket {known['bucket']} on that endpoint: the server allows only "
+                "one target per endpoint"
             )
         has_credential = target.get("access_key") and _host(target) in wanted.secrets
         if "secret_key" in target and not has_credential:
             return (
                 f"the target {_place(target)} of the replication rule {rule['id']!r} needs "
-                "access_key and secret_key, because it is new or gets another credential"
+                "access_key and secret_key, because it is new or its credentials change"
             )
     return None
 
@@ -268,21 +267,21 @@ def problem(after: Sequence[Rule], wanted: Wish) -> str | None:
 
 
 def read(source: Source, bucket: str, new_rules: bool) -> There:
-    """What the server has. new_rules: rules are wished for, so that targets matter without any."""
+    """Read the rules and targets. new_rules: read the targets even if no rules exist yet."""
     document = FACETS["replication"].read(source, bucket)
     needed = new_rules or document is not None
     return There(document, targets(source, bucket) if needed else [])
 
 
 def in_force(document: bytes | None) -> bool:
-    """Whether any rule of the document is enabled."""
+    """Whether the replication configuration has an enabled rule."""
     return any(inner(element, "Status") == "Enabled" for element in _elements(document))
 
 
 def targets(source: Source, bucket: str) -> list[dict[str, Any]]:
-    """The targets of a bucket as the admin API lists them."""
+    """List a bucket's remote targets in the admin API's format."""
     query = {"bucket": bucket, "type": "replication"}
-    attempt = "list the targets of the replication"
+    attempt = "list the replication targets"
     try:
         return source.admin("GET", "list-remote-targets", query, attempt=attempt).json() or []
     except Rejected as error:
@@ -292,7 +291,7 @@ def targets(source: Source, bucket: str) -> list[dict[str, Any]]:
 
 
 def _target(listed: Mapping[str, Any]) -> dict[str, Any]:
-    """The canonical form of a target that the admin API lists."""
+    """Convert a target from the admin API's format to canonical form."""
     lookups = {there: name for name, there in _LOOKUPS.items()}
     return {
         "endpoint": _endpoint(listed["endpoint"], bool(listed.get("secure"))),
@@ -312,7 +311,7 @@ def _elements(document: bytes | None) -> list[ElementTree.Element]:
         return []
     root = shared.elements(document)
     rules = root.findall("Rule")
-    # An older client wrote the only target as the role.
+    # Older clients store the ARN of their single target in the Role element.
     if inner(root, "Role").startswith("arn:minio:replication:"):
         for place in (rule.find("Destination/Bucket") for rule in rules):
             if place is not None:
@@ -342,7 +341,7 @@ def _decode(element: ElementTree.Element, targets: Sequence[Mapping[str, Any]]) 
 def write(
     client: Client, bucket: str, there: There, after: Sequence[Rule], secrets: Mapping[str, str]
 ) -> None:
-    """Write the targets, then the rules that name them; then remove unused targets."""
+    """Write the targets, then the rules that refer to them, then remove unused targets."""
     if not after:
         _write_rules(client, bucket, there, [], {})
         return
@@ -353,7 +352,7 @@ def write(
             wanted[host] = rule["target"]
     wanted.pop("", None)
     listed = {_host(_target(item)): item for item in there.targets}
-    # The server has one target per endpoint, so another bucket or region replaces the target.
+    # The server allows one target per endpoint, so a new bucket or region replaces the target.
     outdated = {
         host: item
         for host, item in listed.items()
@@ -389,15 +388,15 @@ def write(
 def _probe(
     client: Client, bucket: str, listed: Mapping[str, Any], target: Mapping[str, Any], secret: str
 ) -> None:
-    """Let the server check a target that is to replace the listed one. Raises Problem.
+    """Have the server validate a replacement target before the old one is removed.
 
-    It checks the credential, the bucket and its versioning before it sees that the endpoint is
-    taken.
+    The server checks the credentials, the bucket and its versioning before it reports that the
+    endpoint already has a target. Raises Problem.
     """
     now = _target(listed)
     if all(target[name] == now[name] for name in ("endpoint", "bucket", "access_key")):
-        # Only the region differs, and the server would check nothing. The way back needs a secret
-        # that works.
+        # Only the region differs, so the server would skip its checks. Test the secret on the old
+        # target instead, because a rollback needs a working secret.
         _set_target(client, bucket, listed, {**now, "secret_key": SENT}, secret)
         return
     try:
@@ -415,12 +414,12 @@ def _remove_outdated(
     ready: Sequence[Rule],
     arns: Mapping[str, str],
 ) -> None:
-    """Remove these targets, and first their rules. ready: wanted rules whose target is in arns."""
+    """Remove the outdated targets and their rules. ready: desired rules with a target in arns."""
     gone = {item["arn"] for item in outdated.values()}
     rules = _elements(there.document)
     kept = [_decode(rule, there.targets) for rule in rules if _arn(rule) not in gone]
     if len(kept) < len(rules):
-        # With the last rule the server would remove all targets, also those that are ready.
+        # Keep at least one rule: deleting the last rule also deletes all targets, even new ones.
         _write_rules(client, bucket, there, kept or ready, arns)
     for item in targets(client, bucket):
         if item["arn"] in gone:
@@ -436,9 +435,9 @@ def _restoring(
     wanted: Mapping[str, Mapping[str, Any]],
     secrets: Mapping[str, str],
 ) -> Iterator[None]:
-    """After a failure, put the outdated targets and all rules back. The error says if that worked.
+    """Roll back the replaced targets and all rules on failure, and add the result to the error.
 
-    The server never shows a target's secret, so they get the credential of their replacement.
+    The server never reveals a target's secret, so restored targets use the new credentials.
     """
     try:
         yield
@@ -453,17 +452,19 @@ def _restoring(
             }
             _restore_rules(client, bucket, there, arns)
         except Problem as second:
-            fate = f"may be gone, and was not restored ({second}): correct the target, run again"
+            fate = (
+                f"may be lost, because the rollback failed ({second}): fix the target and run again"
+            )
         else:
             fate = "was restored"
-        # Not as Rejected: the engine would write again, and report only that second error.
+        # Do not raise Rejected: the engine would retry, and report only the second error.
         raise Problem(f"{problem}. The replication to {places} {fate}") from None
 
 
 def _restore_target(
     client: Client, bucket: str, old: Mapping[str, Any], new: Mapping[str, Any], secret: str
 ) -> str:
-    """Make a target again in place of its replacement; returns its ARN."""
+    """Recreate the old target in place of its replacement. Return its ARN."""
     target = {**_target(old), "access_key": new["access_key"], "secret_key": SENT}
     for item in targets(client, bucket):
         if item["arn"] == old["arn"]:
@@ -474,7 +475,7 @@ def _restore_target(
 
 
 def _restore_rules(client: Client, bucket: str, there: There, arns: Mapping[str, str]) -> None:
-    """Write the rules as they were. arns: the new ARN of each restored target, by its old one."""
+    """Restore the original rules. arns maps each restored target's old ARN to its new ARN."""
     rules = _elements(there.document)
     for rule in rules:
         for place in rule.findall("Destination/Bucket"):
@@ -490,7 +491,7 @@ def _arn(rule: ElementTree.Element) -> str:
 def _write_rules(
     client: Client, bucket: str, there: There, rules: Sequence[Rule], arns: Mapping[str, str]
 ) -> None:
-    """Write the rules, or remove them all. arns: the targets of new and changed rules, by host."""
+    """Write the rules, or delete all if there are none. arns maps target hosts to ARNs."""
     if rules:
         pieces = shared.rewritten(
             _elements(there.document),
@@ -503,7 +504,7 @@ def _write_rules(
     try:
         client.s3("DELETE", bucket, {"replication": ""}, attempt="remove the replication")
     except Rejected as error:
-        # The server removes the targets with the rules, and says so when there are none.
+        # The server deletes the targets with the rules, and returns this error if there are none.
         if error.code != "XMinioAdminRemoteTargetNotFoundError":
             raise
 
@@ -520,7 +521,7 @@ def _set_target(
     target: Mapping[str, Any],
     secret: str | None,
 ) -> str:
-    """Make or change a target; returns its ARN."""
+    """Create or update a target. Return its ARN."""
     query, body = {"bucket": bucket}, _body(bucket, listed, target, secret)
     if listed:
         now = _target(listed)
@@ -537,7 +538,7 @@ def _set_target(
 def _body(
     bucket: str, listed: Mapping[str, Any] | None, target: Mapping[str, Any], secret: str | None
 ) -> dict[str, Any]:
-    """A target as the admin API takes it. The endpoint is spelt as the listed one has it."""
+    """Build the admin API body for a target. An existing target keeps its endpoint spelling."""
     body = {
         "sourcebucket": bucket,
         "type": "replication",
@@ -566,7 +567,7 @@ def _put_target(
         query,
         body,
         encrypted=True,
-        attempt=f"{'change' if 'update' in query else 'make'} the target {_place(target)}",
+        attempt=f"{'update' if 'update' in query else 'create'} the target {_place(target)}",
     ).json()
 
 

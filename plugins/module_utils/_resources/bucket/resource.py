@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Buckets. A facet that a wish does not name is neither read nor written."""
+"""The bucket resource. Sub-resources that the options do not mention are not read or written."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _WRITE = [
     "s3:ListMultipartUploadParts",
     "s3:PutObject",
 ]
-# For each canned access, what everybody may do with the bucket, and what with its objects.
+# For each canned access level: the anonymous actions on the bucket, and those on its objects.
 CANNED = {
     "private": None,
     "public-objects": ([], _READ),
@@ -42,14 +42,14 @@ CANNED = {
         [*_READ, *_WRITE],
     ),
 }
-# What versioning may leave out, and the value for nothing.
+# Options that exclude objects from versioning, with the values that exclude nothing.
 EXCLUSIONS = {"versioning_excluded_prefixes": [], "versioning_exclude_folders": False}
 FLAG = {"type": "bool", "default": False}
 NAME = (
-    "a bucket's name has 3 to 63 small letters, digits, dots and hyphens, and a letter or a digit "
-    "at both ends"
+    "a bucket name must have 3 to 63 lowercase letters, digits, dots and hyphens, and start and "
+    "end with a letter or digit"
 )
-# How many there may be of what.
+# Maximum number of entries for each list or dictionary option.
 _MOST = {
     "tags": limits.TAGS,
     "lifecycle": limits.LIFECYCLE,
@@ -60,7 +60,7 @@ _MOST = {
 
 
 def canned(access: str, bucket: str) -> dict[str, Any]:
-    """The policy of a canned access, in canonical form."""
+    """Return the canonical bucket policy for a canned access level."""
     actions = CANNED[access]
     if actions is None:
         return {}
@@ -72,7 +72,7 @@ def canned(access: str, bucket: str) -> dict[str, Any]:
         if allowed
     ]
     if "s3:DeleteObject" in of_objects:
-        # As the guard of policies: a bulk delete of ../other/key would reach another bucket.
+        # Same guard as in IAM policies: a bulk delete of ../other/key would reach another bucket.
         beyond = [f"{arn}/..", f"{arn}/../*", f"{arn}/*/../*"]
         statements.append(
             {"Effect": "Deny", "Principal": "*", "Action": "s3:*", "Resource": beyond}
@@ -81,18 +81,18 @@ def canned(access: str, bucket: str) -> dict[str, Any]:
 
 
 def access_of(policy: Mapping[str, Any], bucket: str) -> str:
-    """The canned access that a policy amounts to, or custom."""
+    """Return the canned access level that equals this policy, or "custom"."""
     return next((name for name in CANNED if canned(name, bucket) == policy), "custom")
 
 
 def tiers_of(lifecycle_rules: Iterable[Mapping[str, Any]]) -> set[str]:
-    """The tiers that lifecycle rules move objects to."""
+    """Return the tiers that these lifecycle rules transition objects to."""
     options = ("transition_tier", "noncurrent_transition_tier")
     return {rule[option] for rule in lifecycle_rules for option in options if option in rule}
 
 
 def _versioning(written: Any) -> Any:
-    """As AWS and Terraform write it: Enabled, and true."""
+    """Also accept "Enabled" (AWS) and true (Terraform) for the versioning option."""
     if isinstance(written, str):
         return written.lower()
     return "enabled" if written is True else written
@@ -111,7 +111,7 @@ def _merge_tags(
 
 
 def _rules(name: str, kind: Any, **more: Any) -> Field:
-    """A field with a list of rules. kind: the module with their spec and their canonical form."""
+    """Build a Field for a list of rules. kind: the Python module with SPEC and canonical()."""
     spec = {"type": "list", "elements": "dict", "options": kind.SPEC}
     return Field(
         name,
@@ -123,7 +123,7 @@ def _rules(name: str, kind: Any, **more: Any) -> Field:
 
 
 class Bucket(Resource):
-    """A bucket with its facets."""
+    """A bucket with its sub-resources."""
 
     kind = "bucket"
     fields = (
@@ -183,7 +183,7 @@ class Bucket(Resource):
         try:
             return self._read(source, wanted)
         except Rejected as error:
-            # From any of the requests: another run may remove it meanwhile.
+            # Any of the reads can return this, because a concurrent run may remove the bucket.
             if error.code == "NoSuchBucket":
                 return None
             if error.code == "InvalidBucketName":
@@ -192,7 +192,7 @@ class Bucket(Resource):
 
     def _read(self, source: Source, wanted: Wanted) -> Observed:
         name = wanted.name
-        # Only the answer about versioning always tells whether the bucket exists.
+        # Read versioning first: only this request reliably shows whether the bucket exists.
         document = FACETS["versioning"].read(source, name)
         if not wanted.present:
             return Observed({}, _removal_facts(source, name))
@@ -223,7 +223,7 @@ class Bucket(Resource):
         if "access" in result:
             result.setdefault("policy", canned(result["access"], wanted.name))
         if result.get("versioning") == "suspended" and observed is not None:
-            # Suspending removes the exclusions, and the diff shows it.
+            # Suspending versioning clears the exclusions, so show that in the diff.
             for name, nothing in EXCLUSIONS.items():
                 if observed.values.get(name):
                     result.setdefault(name, nothing)
@@ -240,9 +240,9 @@ class Bucket(Resource):
         ignored = _named_principals(after, observed)
         if ignored:
             return (
-                f"its policy is for {', '.join(ignored)}, and this server asks the policy of a "
-                "bucket only about requests without a signature: write a policy of IAM instead, "
-                "and attach it to the user"
+                f"the bucket policy has the principal {', '.join(ignored)}, but the server "
+                "applies bucket policies only to anonymous requests: write an IAM policy "
+                "instead, and attach it to the user"
             )
         facts = observed.facts if observed else {}
         locked = bool(after.get("object_lock") or facts.get("locked"))
@@ -258,17 +258,17 @@ class Bucket(Resource):
         if reason:
             return reason
         if "access" in after and after["policy"] != canned(after["access"], wanted.name):
-            return "access and policy contradict each other: access is a policy written by its name"
+            return "access and policy conflict: access is shorthand for a policy, so set only one"
         replicated = facts.get("replicated") and after.get("replication") != []
         if after.get("versioning") == "suspended" and replicated:
             return (
-                "versioning cannot be suspended while there are replication rules: remove them, "
-                "or leave it enabled"
+                "versioning cannot be suspended while the bucket has replication rules: remove "
+                "the rules, or keep versioning enabled"
             )
         if not after.get("replication"):
             return None
         if versioning != "enabled":
-            return "replication needs versioning: enabled, here and on the target"
+            return "replication needs versioning: enabled on both the source and the target bucket"
         return replication.problem(after["replication"], wanted.values["replication"])
 
     def references(
@@ -292,7 +292,7 @@ class Bucket(Resource):
         facts = observed.facts if observed else {}
 
         def due(facet: str) -> bool:
-            """Whether a facet must be written. A new bucket needs no request for an empty one."""
+            """Whether a sub-resource must be written. Empty values are skipped for a new bucket."""
             return plan.changes(facet) and (observed is not None or bool(after[facet]))
 
         def replicate() -> None:
@@ -302,7 +302,7 @@ class Bucket(Resource):
 
         if observed is None:
             facets.create(client, name, bool(after.get("object_lock")))
-        # Replication needs versioning: remove it before, and set it up after.
+        # Replication needs versioning: remove it before versioning changes, and add it afterwards.
         if due("replication") and not after["replication"]:
             replicate()
         if any(map(due, ("versioning", *EXCLUSIONS))):
@@ -326,7 +326,7 @@ class Bucket(Resource):
 
     def describe(self, name: str, observed: Observed) -> Mapping[str, Any] | None:
         result = dict(observed.values)
-        # A policy that has a name is described by it.
+        # Export a canned policy as access, and any other policy as policy.
         del result["access" if result["access"] == "custom" else "policy"]
         if result.get("access") == "private":
             del result["access"]
@@ -342,14 +342,14 @@ def _read_facet(source: Source, wanted: Wanted, facet: facets.Facet) -> bytes | 
     try:
         return facet.read(source, wanted.name)
     except Rejected as error:
-        # Accounts that were made to export manifests before 1.2.0 may lack s3:GetBucketCors.
+        # Export accounts created before 1.2.0 may lack the s3:GetBucketCors permission.
         if facet.name == "cors" and wanted.all_fields and error.code == "AccessDenied":
             return None
         raise
 
 
 def _removal_facts(source: Source, name: str) -> dict[str, Any]:
-    """What decides whether a bucket can be removed."""
+    """Read the facts that decide whether a bucket can be removed."""
     empty = facets.is_empty(source, name)
     locked, _retention = facets.read_lock(source, name)
     replicates = not empty and replication.in_force(FACETS["replication"].read(source, name))
@@ -357,7 +357,7 @@ def _removal_facts(source: Source, name: str) -> dict[str, Any]:
 
 
 def _named_principals(after: Mapping[str, Any], observed: Observed | None) -> list[str]:
-    """Whom a new policy names beside everyone. A policy that is there already may stay."""
+    """List the principals other than * in a changed bucket policy. Unchanged policies pass."""
     document = after.get("policy") or {}
     if observed is not None and document == observed.values.get("policy"):
         return []
@@ -370,16 +370,19 @@ def _refuse_removal(wanted: Wanted, observed: Observed | None) -> str | None:
         return None
     if not wanted.options.get("force"):
         switch = "prune_force" if wanted.options.get("pruned") else "force"
-        return f"it holds objects or versions of objects; {switch}: true removes them for good"
+        return (
+            f"the bucket contains objects or object versions; {switch}: true deletes them "
+            "permanently"
+        )
     if observed.facts["locked"]:
         return (
-            "object lock is on: this server does not remove such a bucket before all its "
+            "object lock is enabled: the server only removes the bucket after all object "
             "versions have been deleted"
         )
     if observed.facts["replicates"]:
         return (
-            "replication rules are in force, under which this server removes no bucket by force: "
-            "remove or disable them first"
+            "the server does not force-delete a bucket with enabled replication rules: remove or "
+            "disable the rules first"
         )
     return None
 
@@ -392,14 +395,14 @@ def _refuse_versioning(
         return f"{' and '.join(EXCLUSIONS)} need versioning: enabled"
     if locked and (after.get("versioning") == "suspended" or excluded):
         return (
-            "object lock demands versioning of everything: it cannot be suspended, nor exclude "
-            "anything"
+            "object lock requires versioning for all objects: versioning cannot be suspended or "
+            "have exclusions"
         )
     return None
 
 
 def _refuse_size(after: Mapping[str, Any], observed: Observed | None) -> str | None:
-    """What is more than the server takes, among that which must be written."""
+    """Return an error if a changed value exceeds one of the server's limits."""
     there = observed.values if observed else {}
     due = {name: value for name, value in after.items() if value and value != there.get(name)}
     measured = [limit.problem(len(due[name])) for name, limit in _MOST.items() if name in due]
@@ -414,17 +417,17 @@ def _refuse_locked(after: Mapping[str, Any], locked: bool) -> str | None:
     if locked and any(map(_needs_no_lock, after.get("lifecycle") or [])):
         return "expire_all_versions and delete_marker_expire_days are not possible with object lock"
     if after.get("default_retention") and not locked:
-        return "default_retention needs object_lock, which can only be chosen at creation"
+        return "default_retention needs object_lock, which can only be set at creation"
     return None
 
 
 def _needs_no_lock(rule: Mapping[str, Any]) -> bool:
-    """Whether a lifecycle rule is possible only without object lock."""
+    """Whether a lifecycle rule is incompatible with object lock."""
     return bool(rule.get("expire_all_versions") or rule.get("delete_marker_expire_days"))
 
 
 def _depends_on_lock(wanted: Wanted) -> bool:
-    """Whether object lock is wished for, or decides whether the wish is possible."""
+    """Whether the object lock state must be read, to compare it or to validate other options."""
     values = wanted.values
     if wanted.reads("object_lock") or wanted.reads("default_retention"):
         return True

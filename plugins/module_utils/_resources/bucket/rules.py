@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a bucket's lists of rules share: lifecycle, notification and replication.
+"""Shared code for lifecycle, notification and replication rules.
 
-A canonical rule is a dictionary with the option names of the module; id is always there, and empty
-where a client wrote none.
+A canonical rule is a dictionary of module options. It always has an id, which is empty if another
+client wrote the rule without one.
 """
 
 from __future__ import annotations
@@ -28,9 +28,9 @@ _NOT_XML = re.compile("[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]"
 
 @dataclass(frozen=True)
 class Wish:
-    """A wish for rules: those that should exist, and the ids of those that should not.
+    """The desired state of a rule list: the rules to ensure, and the ids of the rules to remove.
 
-    secrets: credentials by whatever identifies them; they are sent, and never compared or shown.
+    secrets: credentials for the rules, such as by target host. They are never compared or shown.
     """
 
     rules: Sequence[Rule]
@@ -39,7 +39,7 @@ class Wish:
 
 
 def wish(entries: Sequence[Rule], canonical: Callable[[Rule], Rule]) -> Wish:
-    """A wish from a module's list of rules. Raises NotPossible for a doubled id."""
+    """Build the desired state from a module's rule list. Raises NotPossible for a duplicate id."""
     ids = [entry["id"] for entry in entries if entry["id"]]
     doubled = sorted(name for name, count in Counter(ids).items() if count > 1)
     if doubled:
@@ -51,7 +51,7 @@ def wish(entries: Sequence[Rule], canonical: Callable[[Rule], Rule]) -> Wish:
 
 
 def merging(option: str) -> Callable[[Any, Wish, Mapping[str, Any]], list[Rule]]:
-    """The merge of a Field with rules. Where the option is true, other rules are removed."""
+    """Build the Field.merge function for a rule list. If `option` is true, it drops other rules."""
 
     def merge_wish(
         observed: Sequence[Rule] | None, wanted: Wish, options: Mapping[str, Any]
@@ -64,9 +64,9 @@ def merging(option: str) -> Callable[[Any, Wish, Mapping[str, Any]], list[Rule]]
 def merge(
     observed: Sequence[Rule], wanted: Sequence[Rule], removed: Sequence[str], authoritative: bool
 ) -> list[Rule]:
-    """The rules that should exist: the wanted ones, and others unless authoritative is true.
+    """Return the desired rules, plus the other existing rules unless authoritative is true.
 
-    A rule is recognised by its id, and one that was written without an id by all that it says.
+    Existing rules are matched by id, or by content if they have no id.
     """
     foreign = list(observed)
     result = []
@@ -83,12 +83,12 @@ def merge(
 
 
 def in_order(rules: Sequence[Rule]) -> list[Rule]:
-    """The rules by their ids, so that their order means nothing."""
+    """Sort the rules by id, so that their order does not affect comparison."""
     return sorted(rules, key=lambda rule: (rule["id"], json.dumps(rule, sort_keys=True)))
 
 
 def elements(document: bytes) -> ElementTree.Element:
-    """The root of an XML document, without namespaces: the server and its clients mix them."""
+    """Parse an XML document and strip namespaces, which servers and clients use inconsistently."""
     root = ElementTree.fromstring(document)
     for element in root.iter():
         element.tag = element.tag.rpartition("}")[2]
@@ -96,19 +96,19 @@ def elements(document: bytes) -> ElementTree.Element:
 
 
 def inner(element: ElementTree.Element | None, *path: str) -> str:
-    """The text at a path of elements; empty where there is none."""
+    """Return the text of the element at this path, or "" if it does not exist."""
     for name in path:
         element = element.find(name) if element is not None else None
     return (element.text or "") if element is not None else ""
 
 
 def tag(name: str, content: Any) -> str:
-    """An element with a text."""
+    """Serialize an XML element with escaped text content."""
     return f"<{name}>{quoted(content)}</{name}>"
 
 
 def render(element: ElementTree.Element) -> str:
-    """An element and all that is in it, as text."""
+    """Serialize an XML element and its children."""
     if not len(element):
         return tag(element.tag, element.text or "")
     return f"<{element.tag}>{''.join(map(render, element))}</{element.tag}>"
@@ -120,9 +120,9 @@ def rewritten(
     decode: Callable[[ElementTree.Element], Rule],
     encode: Callable[[Rule], str],
 ) -> list[str]:
-    """The rules as XML. there: the elements on the server.
+    """Serialize the rules as XML. there: the current rule elements on the server.
 
-    An element whose rule does not change is kept, with all in it that is unknown here.
+    Unchanged rules keep their original XML, including elements that this collection does not know.
     """
     known = [(decode(element), element) for element in there]
     result = []
@@ -133,7 +133,7 @@ def rewritten(
 
 
 def encode_filter(rule: Rule, further: Sequence[str] = ()) -> str:
-    """The Filter element of prefix, tags and further predicates."""
+    """Serialize a rule's prefix, tags and further conditions as a Filter element."""
     predicates = [tag("Prefix", rule["prefix"])] if rule.get("prefix") else []
     predicates += [
         f"<Tag>{tag('Key', key)}{tag('Value', value)}</Tag>"
@@ -147,13 +147,13 @@ def encode_filter(rule: Rule, further: Sequence[str] = ()) -> str:
 
 
 def scopes(rule: ElementTree.Element) -> list[ElementTree.Element]:
-    """The elements that may hold a rule's predicates. In the older API that is the rule itself."""
+    """Return the elements that may hold filter conditions. The legacy API uses the rule itself."""
     outer = rule.find("Filter")
     return [rule] if outer is None else [rule, outer, *outer.findall("And")]
 
 
 def decode_filter(rule: ElementTree.Element) -> dict[str, Any]:
-    """prefix and tags of a rule, empty where it has none."""
+    """Return the prefix and tags of a rule's filter, empty if unset."""
     prefix, tags = "", {}
     for scope in scopes(rule):
         prefix = inner(scope, "Prefix") or prefix
@@ -162,21 +162,21 @@ def decode_filter(rule: ElementTree.Element) -> dict[str, Any]:
 
 
 def tags_of(value: Mapping[str, Any]) -> dict[str, str]:
-    """Tags of a filter from a module's option."""
+    """Convert a rule's tags option to a sorted dictionary of strings."""
     return dict(sorted(tag_texts(value).items()))
 
 
 def problem(rule: Rule, texts: Sequence[str] = ()) -> str | None:
-    """What is wrong with the id, the filter or the further texts of a canonical rule."""
+    """Validate a canonical rule's id, its filter and the extra `texts`. Return an error or None."""
     tags = rule.get("tags", {})
     written = [rule["id"], rule.get("prefix", ""), *tags, *tags.values(), *texts]
     if any(map(_NOT_XML.search, written)):
-        return "control characters cannot be written in XML"
+        return "the rule contains control characters, which XML does not allow"
     measured = [limits.RULE_ID.problem(rule["id"]), *map(limits.TAG_KEY.problem, tags)]
     measured += map(limits.TAG_VALUE.problem, tags.values())
     return next(filter(None, measured), None)
 
 
 def quoted(value: Any) -> str:
-    """The value as text within XML. A parser turns a bare carriage return into a line feed."""
+    """Escape a value for XML, including carriage returns, which parsers turn into line feeds."""
     return escape(text(value), {"\r": "&#13;"})

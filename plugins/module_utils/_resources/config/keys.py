@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the keys of the configuration mean, and what they are when nobody has set them."""
+"""Types, defaults and secrecy of the server's configuration keys."""
 
 from __future__ import annotations
 
@@ -11,21 +11,20 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-# Subsystems whose change a running server takes over at once. All others wait for its restart.
+# Subsystems that apply changes immediately. All other subsystems need a restart.
 DYNAMIC = frozenset(
     "api audit_kafka audit_webhook batch browser callhome compression drive heal ilm "
     "logger_webhook scanner storage_class subnet".split()
 )
-# Keys that hold a credential and nothing else.
+# Keys whose whole value is a secret.
 SECRET = frozenset(
     ("auth_token", "client_secret", "lookup_bind_password", "password", "sasl_password", "token")
 )
-# Keys that may hold a credential among other things, or that the server shows although they are
-# one.
+# Keys whose value may contain a secret, or is a secret that the server does not redact.
 REVEALING = frozenset(("api_key", "connection_string", "dsn_string", "license"))
-# An address with a user and a password.
+# Matches a URL with embedded credentials.
 USERINFO = re.compile(r"//\S*@")
-# Subsystems that are kinds of objects of their own.
+# Subsystems that the ldap and openid resources manage.
 OTHER_KINDS = frozenset(("identity_ldap", "identity_openid"))
 
 _WEBHOOK = {
@@ -46,7 +45,7 @@ _KAFKA = {
 }
 _NOTIFY = {"enable": "off", "queue_limit": "0"}
 _DATABASE = {**_NOTIFY, "format": "namespace"}
-# What a key is when nobody has set it, where the server's help does not say it. Else it is empty.
+# Defaults that the server's help output omits. Keys not listed in either default to "".
 DEFAULTS: dict[str, dict[str, str]] = {
     "api": {"requests_max": "0", "replication_max_lrg_workers": "10", "gzip_objects": "off"},
     "audit_kafka": {**_KAFKA, "queue_size": "100000"},
@@ -120,24 +119,24 @@ _SPAN = re.compile(r"(\d+(?:\.\d+)?)(ns|us|µs|ms|s|m|h)")
 
 @dataclass(frozen=True)
 class Help:
-    """What the server says of a subsystem. targets: whether it has any."""
+    """The server's help for a subsystem. targets: whether it supports named targets."""
 
     types: Mapping[str, str]
     defaults: Mapping[str, str]
     targets: bool
 
     def default(self, key: str) -> str:
-        """What the key is when nobody has set it."""
+        """Return the key's default value."""
         return self.defaults.get(key, "")
 
     def same(self, key: str, one: str, other: str) -> bool:
-        """Whether two texts are the same value of this key."""
+        """Whether two strings are equivalent values for this key, such as 60s and 1m."""
         kind = "on|off" if key == "enable" else self.types.get(key, "")
         return meaning(kind, one) == meaning(kind, other)
 
 
 def meaning(kind: str, value: str) -> Any:
-    """The value that the server understands. kind: the key's type, as the server's help has it."""
+    """Parse a value for comparison. kind: the key's type from the server's help."""
     text = value.strip()
     if kind in ("on|off", "boolean", "bool"):
         return "on" if text.lower() in _ON else "off" if text.lower() in _OFF else text

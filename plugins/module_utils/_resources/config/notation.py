@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How the server writes its configuration, and how it reads what is sent to it."""
+"""Format and parse the key=value syntax of the server's configuration API."""
 
 from __future__ import annotations
 
@@ -12,15 +12,15 @@ from typing import Any
 from ..._api.errors import NotPossible
 from ..._engine import canonical
 
-# The server puts a value with a space between quotes, and escapes nothing: the first form, and the
-# last for a quote in its first word.
+# The server quotes values that contain a space, but escapes nothing. The three alternatives match a
+# quoted value, an unquoted value, and a quoted value with a quote in its first word.
 _PAIR = re.compile(r'(\w+)=(?:"([^"]*\s.*?)"|(\S*)|"(.*?\s.*?)") (?=\w+=|$)')
 
 
 def texts(values: Mapping[str, Any]) -> dict[str, str | None]:
-    """Settings as the server writes them: on and off, lists with commas. None: the default.
+    """Convert settings to the server's strings: on/off for booleans, commas for lists.
 
-    Raises NotPossible, without the value.
+    None means the default. Raises NotPossible, whose message never includes the value.
     """
     return {
         canonical.text(key): None if value is None else _text(key, value)
@@ -34,27 +34,28 @@ def _text(key: str, value: Any) -> str:
     if isinstance(value, (list, tuple)):
         return ",".join(canonical.text(item) for item in value)
     if isinstance(value, Mapping):
-        raise NotPossible(f"{key} is a dictionary: values are text, numbers, booleans or lists")
+        raise NotPossible(f"{key} is a dictionary: expected a string, number, boolean or list")
     result = canonical.text(value)
     if any(ord(character) < 32 for character in result):
         raise NotPossible(
-            f"{key} has a line break or another control character, which this server cannot store"
+            f"{key} contains a line break or another control character, which the server cannot "
+            "store"
         )
     return result
 
 
 def command(name: str, values: Mapping[str, str]) -> str:
-    """The settings of a subsystem as they are sent.
+    """Format a subsystem's settings for set-config-kv.
 
-    The server takes off one pair of double and then one of single quotes.
+    The server strips one pair of double quotes and then one pair of single quotes from each value.
     """
     return name + "".join(f" {key}=\"'{value}'\"" for key, value in values.items())
 
 
 def understood(text: str, keys: Iterable[str]) -> dict[str, str]:
-    """What the server understands of the text behind a subsystem's name.
+    """Parse key=value pairs exactly as the server does.
 
-    It looks for the first place of each key, also inside of values.
+    The server splits at the first occurrence of each key, even inside another key's value.
     """
     places = sorted((text.index(f"{key}="), key) for key in keys if f"{key}=" in text)
     ends = [place for place, _key in places[1:]] + [len(text)]
@@ -68,9 +69,9 @@ def understood(text: str, keys: Iterable[str]) -> dict[str, str]:
 
 
 def printed(text: str) -> tuple[dict[str, dict[str, str]], dict[str, dict[str, str]]]:
-    """An answer to get-config-kv: the values of each name, and the variables that override them.
+    """Parse a get-config-kv response into stored values and environment overrides, per target.
 
-    The variables are without their prefix MINIO_.
+    The variable names are returned without the MINIO_ prefix.
     """
     values: dict[str, dict[str, str]] = {}
     overriding: dict[str, dict[str, str]] = {}
@@ -89,18 +90,18 @@ def printed(text: str) -> tuple[dict[str, dict[str, str]], dict[str, dict[str, s
 
 
 def unwritable(values: Mapping[str, str], keys: Iterable[str]) -> str | None:
-    """Why one of these values cannot be sent, if that is so: the notation has no escapes."""
+    """Return an error if a value cannot be represented, because the syntax has no escaping."""
     for key, value in values.items():
         sent = command("x", {key: value}).partition(" ")[2]
         if understood(sent, keys) != {key: value} or not _readable(key, value):
             return (
-                f"this server's notation cannot carry the value of {key}: it has quotes or the "
-                "name of a key before an equals sign"
+                f"the server would misread the value of {key}, because it contains quotes, or a "
+                "key name followed by an equals sign"
             )
     return None
 
 
 def _readable(key: str, value: str) -> bool:
-    """Whether the server's answer with this value is understood."""
+    """Whether printed() can parse this value back from the server's response."""
     shown = f'"{value}"' if re.search(r"\s", value) else value
     return printed(f"x {key}={shown} next=1 ")[0]["x"] == {key: value, "next": "1"}

@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One subsystem of the server's configuration, or one target of it.
+"""The config resource: one subsystem of the server's configuration, or one of its targets.
 
-A running server shows the configuration that it runs with. Most subsystems take over what is stored
-only at the next start, so what is stored is read as well: from the health report, and for what that
-does not show, from the history of what was set.
+get-config-kv returns the running configuration, but most subsystems only load stored changes on
+restart. So the stored configuration is also read, from the health report. Values that the report
+redacts come from the configuration history.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ from .notation import command, printed, texts, understood, unwritable
 
 # The server stores its whole configuration as one record.
 CONFIGURATION = "configuration"
-# Stands for a value that the server has and does not show.
+# Placeholder for a value that is set but not shown by the server.
 HIDDEN = "(hidden)"
 _REDACTED = "*redacted*"
 
@@ -34,18 +34,18 @@ Values = Mapping[str, str]
 
 
 def _settings(values: Mapping[str, Any]) -> dict[str, str | None]:
-    """The wish for settings, which may hold nothing that must not be shown."""
+    """Normalize the settings option. Reject passwords, because settings appear in diffs."""
     result = texts(values)
     revealing = [key for key, value in result.items() if canonical.has_password(value or "")]
     if revealing:
         raise NotPossible(
-            f"{', '.join(revealing)} holds a credential: write it under secrets, not under settings"
+            f"{', '.join(revealing)} contains a credential: move it from settings to secrets"
         )
     return result
 
 
 class Config(Resource):
-    """The settings of a subsystem. The facts of an observation are those of _facts()."""
+    """The settings of one subsystem. See _facts() for the contents of Observed.facts."""
 
     kind = "config"
     fields = (Field("settings", {"type": "dict"}, _settings),)
@@ -61,12 +61,14 @@ class Config(Resource):
         subsystem, colon, target = wanted.name.partition(":")
         if colon and not re.fullmatch(r"[A-Za-z0-9][\w.-]*", target):
             raise NotPossible(
-                "a target's name has letters, digits, dots, hyphens and underscores: write "
-                "subsystem:target"
+                "the name must be subsystem:target, where the target has only letters, digits, "
+                "dots, hyphens and underscores"
             )
         help_ = _help(source, subsystem)
         if colon and not help_.targets:
-            raise NotPossible(f"{subsystem} has no targets: write {subsystem} alone")
+            raise NotPossible(
+                f"{subsystem} has no targets: use the name {subsystem} without a colon"
+            )
         exists, facts = _facts(source, wanted, help_)
         if not wanted.present:
             in_environment = colon and facts["overridden"]
@@ -90,7 +92,7 @@ class Config(Resource):
         wish = wanted.values["settings"]
         settings: dict[str, str] = {}
         if observed is None:
-            # There is nothing to reset, and a new target is enabled unless the wish says otherwise.
+            # A new target has nothing to reset, and is enabled by default.
             given = {key: value for key, value in wish.items() if value is not None}
             settings = {"enable": "on", **given} if wish else {}
         else:
@@ -111,18 +113,15 @@ class Config(Resource):
                 return None
             variables = sorted(name for name, _value in observed.facts["overridden"].values())
             return (
-                f"it comes from the server's environment: remove {', '.join(variables)} there and "
+                f"it is set in the server's environment: remove {', '.join(variables)} there and "
                 "restart the server"
             )
         settings, secrets = after.get("settings") or {}, texts(wanted.secret or {})
         if observed is None and not settings:
-            return "settings is needed"
+            return "settings is required"
         misplaced = sorted(SECRET & set(settings))
         if misplaced:
-            return (
-                f"{', '.join(misplaced)} holds a credential: write it under secrets, not under "
-                "settings"
-            )
+            return f"{', '.join(misplaced)} contains a credential: move it from settings to secrets"
         twice = sorted(set(settings) & set(secrets))
         if twice:
             return f"{', '.join(twice)} is both in settings and in secrets"
@@ -135,10 +134,11 @@ class Config(Resource):
         return unwritable({**settings, **given}, known)
 
     def secret_due(self, wanted: Wanted, observed: Observed) -> bool:
-        """Whether a secret is missing there, or is another one, or is there and unwanted."""
+        """Whether any secret must be added, changed or removed on the server."""
         there = observed.facts["values"]
         for key, value in texts(wanted.secret).items():
-            # Of a hidden one nobody knows what it is, only that it is there.
+            # A hidden secret cannot be compared, so it only counts as different if it must be
+            # removed.
             if there[key] != (value or "") and (value is None or there[key] != HIDDEN):
                 return True
         return False
@@ -152,7 +152,7 @@ class Config(Resource):
         if setting:
             attempt = f"set {', '.join(sorted(setting))}"
             if "enable" not in changes and "enable" in there:
-                # The server enables what is set, unless it is told otherwise.
+                # Send the current enable value, or the server would enable the subsystem.
                 setting["enable"] = there["enable"]
             _send(client, "PUT", "set-config-kv", command(wanted.name, setting), attempt)
         if observed is None:
@@ -169,7 +169,7 @@ class Config(Resource):
         _send(client, "DELETE", "del-config-kv", wanted.name, "reset it")
 
     def names(self, source: Source) -> list[str]:
-        """Every target, and every subsystem in which somebody has set something."""
+        """List all targets, and all subsystems with non-default settings."""
         stored = _all_stored(source)
         result = []
         for subsystem in _subsystems(source):
@@ -206,7 +206,7 @@ class Config(Resource):
 
 def _ask_help(source: Source, subsystem: str) -> dict[str, Any]:
     query = {"subSys": subsystem, "key": ""}
-    attempt = "ask what can be configured"
+    attempt = "read the configuration help"
     return source.admin("GET", "help-config-kv", query, attempt=attempt).json()
 
 
@@ -221,7 +221,7 @@ def _help(source: Source, subsystem: str) -> Help:
         if error.code != "XMinioConfigError":
             raise
         known = ", ".join(_subsystems(source))
-        raise NotPossible(f"this server has no subsystem {subsystem}, only {known}") from None
+        raise NotPossible(f"unknown subsystem {subsystem}; the server supports {known}") from None
     types, defaults = {}, dict(DEFAULTS.get(subsystem, {}))
     for item in answer["keysHelp"]:
         types[item["key"]] = item["type"]
@@ -232,12 +232,14 @@ def _help(source: Source, subsystem: str) -> Help:
 
 
 def _facts(source: Source, wanted: Wanted, help_: Help) -> tuple[bool, dict[str, Any]]:
-    """Whether the server has such a target, and what else is to know of it.
+    """Return whether the subsystem or target exists, and these facts about it.
 
-    help: what the server says of the subsystem; known: its keys; values: what is stored, or HIDDEN;
-    configured: whether anybody has set something; overridden: by key, the variable of the server's
-    environment that goes before what is stored, and its value; pending: whether the next start of
-    the server brings another configuration.
+    help: the server's help for the subsystem.
+    known: the subsystem's keys.
+    values: the stored values, with HIDDEN for secrets.
+    configured: whether it is a stored target or has non-default values.
+    overridden: key -> (environment variable, value) for each override.
+    pending: whether stored changes are waiting for a restart.
     """
     name, is_target = wanted.name, ":" in wanted.name
     running, overridden = _running(source, name, help_)
@@ -264,7 +266,7 @@ def _facts(source: Source, wanted: Wanted, help_: Help) -> tuple[bool, dict[str,
 
 
 def _mentioned(wanted: Wanted, known: Sequence[str]) -> set[str]:
-    """The keys that the wish is about. Raises NotPossible when the subsystem lacks one."""
+    """Return the keys in the desired state. Raises NotPossible for an unknown key."""
     if not wanted.present:
         return set()
     if wanted.all_fields:
@@ -274,7 +276,7 @@ def _mentioned(wanted: Wanted, known: Sequence[str]) -> set[str]:
     if unknown:
         subsystem = wanted.name.partition(":")[0]
         raise NotPossible(
-            f"{subsystem} has no {', '.join(unknown)}, only {', '.join(known)}",
+            f"{subsystem} has no key {', '.join(unknown)}; valid keys are {', '.join(known)}",
             attempt="configure it",
         )
     return mentioned
@@ -283,9 +285,9 @@ def _mentioned(wanted: Wanted, known: Sequence[str]) -> set[str]:
 def _running(
     source: Source, name: str, help_: Help
 ) -> tuple[dict[str, str] | None, dict[str, tuple[str, str]]]:
-    """The values that the server runs with, and what overrides them.
+    """Return the running values and the environment overrides.
 
-    The first is None where there is no such target, the second has variable and value by key.
+    The values are None if the target does not exist. Overrides map key -> (variable, value).
     """
     subsystem, _colon, target = name.partition(":")
     query = {"key": subsystem}
@@ -300,7 +302,7 @@ def _running(
     values = every.get(name)
     if not values:
         return None, overridden
-    # What is not shown is on, or empty, or a secret.
+    # The server omits enable=on, empty values and secrets.
     for key in (*help_.types, *help_.defaults):
         unseen = HIDDEN if key in SECRET else ""
         values.setdefault(key, "on" if key == "enable" else unseen)
@@ -308,15 +310,15 @@ def _running(
 
 
 def _stored(source: Source, name: str) -> dict[str, str] | None:
-    """The values that the server has stored, None where there is no such target."""
+    """Return the stored values, or None if the target does not exist."""
     subsystem, _colon, target = name.partition(":")
     pairs = _all_stored(source).get(subsystem, {}).get(target or "_")
     return None if pairs is None else {pair["key"]: pair["value"] for pair in pairs}
 
 
 def _all_stored(source: Source) -> dict[str, dict[str, list[dict[str, str]] | None]]:
-    """What is stored, by subsystem and target, as pairs of key and value."""
-    attempt = "read what is stored"
+    """Return the whole stored configuration: subsystem -> target -> key/value pairs."""
+    attempt = "read the stored configuration"
     answer = source.admin("GET", "healthinfo", {"minioconfig": "true"}, attempt=attempt)
     report = json.loads(answer.body.decode().strip().splitlines()[-1])["minio"]["config"]
     if "config" not in report:
@@ -326,9 +328,13 @@ def _all_stored(source: Source) -> dict[str, dict[str, list[dict[str, str]] | No
 
 
 def _set_last(source: Source, name: str, keys: Sequence[str]) -> dict[str, str]:
-    """What was set last for each key, as far as the server's history goes."""
+    """Return the last value of each key in the server's configuration history."""
     answer = source.admin(
-        "GET", "list-config-history-kv", {"count": "0"}, decrypted=True, attempt="read what was set"
+        "GET",
+        "list-config-history-kv",
+        {"count": "0"},
+        decrypted=True,
+        attempt="read the configuration history",
     )
     result: dict[str, str] = {}
     for entry in sorted(answer.json() or [], key=lambda item: item["createTime"]):
@@ -342,7 +348,7 @@ def _set_last(source: Source, name: str, keys: Sequence[str]) -> dict[str, str]:
 def _unredacted(
     source: Source, name: str, stored: Values, running: Values, mentioned: set[str]
 ) -> dict[str, str]:
-    """The stored values, and where the health report hides one, what was set last or what runs."""
+    """Replace redacted stored values with values from the history or the running configuration."""
     redacted = {key for key, value in stored.items() if value == _REDACTED}
     needed = redacted & mentioned - SECRET
     last = _set_last(source, name, list(stored)) if needed else {}
@@ -353,7 +359,7 @@ def _unredacted(
 
 
 def _differ(stored: Values | None, running: Values | None) -> bool:
-    """Whether the next start of the server brings another configuration."""
+    """Whether the stored configuration differs from the running configuration."""
     if stored is None or running is None:
         return stored is not running
     return any(value != running.get(key, "") for key, value in stored.items())
@@ -364,40 +370,40 @@ def _is_default(help_: Help, pairs: Sequence[Mapping[str, str]]) -> bool:
 
 
 def _in_force(facts: Mapping[str, Any], key: str) -> str:
-    """A value as it may be shown: that of the environment, if there is one, or the stored one."""
+    """Return a key's effective value (environment, else stored), hidden if it has a password."""
     overridden = facts["overridden"]
     value = overridden[key][1] if key in overridden else facts["values"][key]
     return HIDDEN if canonical.has_password(value) else value
 
 
 def _chosen(facts: Mapping[str, Any], is_target: bool) -> dict[str, str]:
-    """What somebody has set: no defaults, and nothing that comes from the environment."""
+    """Return the non-default settings that are not overridden by the environment."""
     help_, values, overridden = facts["help"], facts["values"], facts["overridden"]
     chosen = {
         key: value
         for key, value in sorted(values.items())
         if key not in overridden and not help_.same(key, value, help_.default(key))
     }
-    # Without this the settings would be enabled where they are new.
+    # Always export enable, because applying new settings without it would enable them.
     if values.get("enable") and "enable" not in overridden and (chosen or is_target):
         chosen["enable"] = values["enable"]
     return chosen
 
 
 def _reveals(key: str, value: str, known: Sequence[str]) -> bool:
-    """Whether an export must leave a value out: it may be a credential, or cannot be written."""
+    """Whether an export must omit the value, because it may be secret or cannot be sent back."""
     if key in SECRET or key in REVEALING or value in (HIDDEN, _REDACTED):
         return True
     return USERINFO.search(value) is not None or unwritable({key: value}, known) is not None
 
 
-# -- what a wish comes to --------------------------------------------------------------------------
+# -- planning and writing --------------------------------------------------------------------------
 
 
 def _enables(values: Mapping[str, Any], facts: Mapping[str, Any]) -> bool:
-    """Whether the wish configures something for the first time and does not say enable.
+    """Whether to add enable=on: the subsystem is newly configured and enable is not given.
 
-    It is then enabled, because it would have no effect.
+    Without it, the new settings would have no effect.
     """
     settings = values.get("settings")
     if not settings or "enable" in settings or "enable" in facts["overridden"]:
@@ -418,7 +424,7 @@ def _refuse_overridden(settings: Values, facts: Mapping[str, Any]) -> str | None
 def _changes(
     wanted: Wanted, observed: Observed | None, plan: Plan, secret: Mapping[str, Any] | None
 ) -> dict[str, str | None]:
-    """What must be sent by key; None: reset it."""
+    """Return the keys and values to send. None means: reset the key to its default."""
     before, after = plan.before.get("settings") or {}, plan.after.get("settings") or {}
     changes: dict[str, str | None] = {}
     for key, value in after.items():
