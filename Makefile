@@ -1,8 +1,8 @@
-# Every target works from a fresh clone: what is missing is installed first (Debian 12/13, Ubuntu 24.04).
+# Every target works from a fresh clone and installs its missing dependencies first (Debian 12/13, Ubuntu 24.04).
 PYTHON3 := $(shell command -v /usr/bin/python3 || command -v python3)
 RUN     := PATH="$(CURDIR)/.venv/bin:$$PATH" PYTHONPATH=collections
 SCENARIO ?= default
-# Images for CI often set it. .venv is installed without compiled code, so each start of Ansible would compile all of it again.
+# CI images often set this. .venv is installed without bytecode, so Ansible would recompile on every start.
 unexport PYTHONDONTWRITEBYTECODE
 
 .PHONY: help demo demo-down test test-nightly test-fast lint sanity unit meta integration clients sso checker upstream arm64 molecule resilience tools lab docs reference module release certify lock bundle execution-environment venv
@@ -10,69 +10,69 @@ unexport PYTHONDONTWRITEBYTECODE
 help:  ## Show the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 14
 
-demo:  ## Three nodes, a balancer and a monitoring host on this machine, from nothing to verified
+demo:  ## Deploy and verify three nodes, a load balancer and a monitoring host on this machine
 	@$(PYTHON3) lab/demo.py up
 
-demo-down:  ## Remove all that `make demo` made
+demo-down:  ## Remove everything that `make demo` created
 	@$(PYTHON3) lab/demo.py down
 
-test: lab  ## What every change must pass, and what CI runs: all tests but those marked `nightly`
+test: lab  ## Run the tests that every change must pass, as CI does: all except those marked `nightly`
 	@$(RUN) PYTEST_ADDOPTS='-m "not nightly" --no-cov' python tests/run.py lint+sanity-short+unit+meta binaries \
 		integration clients checker molecule-default molecule-ordinary
 
-test-nightly: tools  ## Every test, and the scenarios that take long: some hours
+test-nightly: tools  ## Run all tests, including the long scenarios (several hours)
 	@$(RUN) python tests/run.py lint+docs+sanity+unit+meta binaries integration clients sso checker molecule-default molecule-ordinary upstream arm64 \
 		molecule-images molecule-debian13 molecule-tls molecule-operations molecule-topology molecule-adopt molecule-offline molecule-releases molecule-sites molecule-changes molecule-vm
 
-test-fast: venv  ## Lint, unit and meta tests, a few minutes
+test-fast: venv  ## Run the lint, unit and meta tests (a few minutes)
 	@$(RUN) python tests/run.py lint+unit+meta
 
-lint sanity unit meta: venv  ## One suite by itself
+lint sanity unit meta: venv  ## Run a single suite
 	@$(RUN) python tests/run.py $@
 
 integration clients sso upstream arm64: tools
 	@$(RUN) python tests/run.py binaries $@
 
-checker: lab  ## Clients under random faults, judged for linearizability: 2 minutes, and an hour of nightly tests
+checker: lab  ## Check linearizability under random faults (2 minutes, plus an hour of nightly tests)
 	@$(RUN) python tests/run.py binaries $@
 
-molecule: $(if $(filter images,$(SCENARIO)),lab,tools)  ## One scenario: make molecule SCENARIO=default
+molecule: $(if $(filter images,$(SCENARIO)),lab,tools)  ## Run one Molecule scenario: make molecule SCENARIO=default
 	@$(RUN) python tests/run.py molecule-$(SCENARIO)
 
-resilience: lab  ## What clients notice of faults and maintenance: docs/resilience.md (hours; continues where it stopped)
+resilience: lab  ## Measure the client impact of faults and maintenance for docs/resilience.md (hours; resumable)
 	@$(RUN) python lab/lab.py up resilience tests/resilience/lab.json
 	@export $(RUN); python -m tests.resilience --lab resilience --converge --repeat 5 --resume; failed=$$?; \
 	python lab/lab.py down resilience; TOPOLOGY_REPORT=docs/resilience.json molecule test -s topology || failed=1; \
 	python -m tests.resilience --lab resilience --render; exit $$failed
 
-module: venv  ## Write the files of a new module: make module NAME=quota
+module: venv  ## Scaffold a new module: make module NAME=quota
 	@$(RUN) python docs/contributing/new_module.py $(NAME)
 
-reference: venv  ## Write the reference, the roles' READMEs and the dashboards
+reference: venv  ## Generate the reference, the roles' READMEs and the dashboards
 	@$(RUN) python docs/generate.py
 
 release: venv  ## Write the changelog of the version in galaxy.yml, and build its archive
 	@$(RUN) antsibull-changelog release
 	@$(RUN) ansible-galaxy collection build --force --output-path build
 	@$(RUN) python tests/compat/interface.py . | grep -v ^internal/ > tests/compat/$$(sed -n 's/^version: *//p' galaxy.yml).txt
-	@echo 'Commit the changelog and what the release promises (tests/compat), tag the commit with the version, and publish the archive: ansible-galaxy collection publish build/oracle1-minio-*.tar.gz'
+	@echo 'Commit the changelog and the interface snapshot (tests/compat), tag the commit with the version, and publish the archive: ansible-galaxy collection publish build/oracle1-minio-*.tar.gz'
 
-certify: lab  ## Try a release of MinIO: make certify RELEASE=RELEASE.2026-02-12T20-18-48Z
+certify: lab  ## Run the certification tests for a MinIO release: make certify RELEASE=RELEASE.2026-02-12T20-18-48Z
 	@$(RUN) python tests/certify.py $(RELEASE) $(PARTS)
 
 docs: venv  ## Build the documentation as a site with search: build/site/README.html
 	@$(RUN) python tests/run.py docs
 
-bundle: lab  ## Everything that site.yml needs, in one file, for networks without a way out (ARCH="amd64 arm64")
+bundle: lab  ## Pack everything that site.yml needs into one file for air-gapped networks (ARCH="amd64 arm64")
 	@$(RUN) python lab/bundle.py make build/oracle1-minio.tar $(ARCH)
 
-execution-environment: lab  ## What an image for AWX is built from (docs/awx.md; ARCH=amd64, RELEASES="further releases")
+execution-environment: lab  ## Create the build context for an AWX execution environment (docs/awx.md; ARCH=amd64, RELEASES="further releases")
 	@for release in "" $(RELEASES); do $(RUN) python tests/binaries.py $(or $(ARCH),amd64 arm64) $${release:+minio_release=$$release} || exit 1; done
 	@rm -rf build/artifacts build/execution-environment && mkdir -p build
 	@cp -r ~/.cache/oracle1.minio/artifacts build/ && rm -rf build/artifacts/*/*/.[a-z]*
 	@$(RUN) uvx -q ansible-builder create -f execution-environment.yml -c build/execution-environment --output-filename Dockerfile
 
-lock: venv  ## Write .config/requirements.lock after a change of requirements*.txt
+lock: venv  ## Regenerate .config/requirements.lock after changing requirements*.txt
 	@$(RUN) uv pip compile -q requirements-dev.txt --universal --python-version 3.11 --generate-hashes --no-annotate \
 		--custom-compile-command "make lock" -o .config/requirements.lock
 	@sed -i -e ':next' -e '/\\$$/{N;s/ *\\\n */ /;b next' -e '}' .config/requirements.lock  # One package on one line
@@ -83,6 +83,6 @@ venv:
 lab: venv
 	@$(PYTHON3) lab/bootstrap.py host gpg gpg-agent patch
 
-# What only the night's tests need: emulators and a browser.
+# Only the nightly tests need these emulators and the browser.
 tools: lab
 	@$(PYTHON3) lab/bootstrap.py host qemu-user-static qemu-system-$(if $(filter x86%,$(shell uname -m)),x86,arm) binfmt-support arch-test chromium

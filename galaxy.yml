@@ -4,7 +4,7 @@ version: 1.1.0
 readme: README.md
 authors:
   - The oracle1.minio maintainers
-description: Install, prove and operate a production MinIO cluster on bare metal and VMs
+description: Deploy, verify and operate a highly available MinIO cluster on bare metal and VMs
 license:
   - GPL-3.0-or-later
 tags: [minio, s3, object_storage, storage, cluster, monitoring]

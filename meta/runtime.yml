@@ -27,7 +27,7 @@ action_groups:
     - verify
 plugin_routing:
   modules:
-    # Names of release 0.1.0.
+    # Module names from release 0.1.0.
     info:
       redirect: oracle1.minio.cluster_info
     export:
@@ -43,8 +43,8 @@ plugin_routing:
     metadata_export:
       tombstone:
         removal_version: 1.0.0
-        warning_text: The playbook backup.yml keeps users, policies and settings in encrypted archives.
-    # One module does what these did.
+        warning_text: The playbook backup.yml backs up users, policies and settings to encrypted archives.
+    # These modules were merged into the host module.
     host_files: &host {redirect: oracle1.minio.host}
     host_packages: *host
     host_units: *host

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs the module apply with what only the controller has. Under -v it shows how far it is.
+"""Runs the apply module with the manifest file and the derived secrets from the controller.
 
-That is the manifest in a file, and derived secrets.
+With -v, it also displays the module's progress.
 """
 
 from __future__ import annotations
@@ -23,13 +23,13 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as de
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged, read
 from ansible_collections.oracle1.minio.plugins.plugin_utils._progress import Watched
 
-# Kinds of accounts as keys of the manifest, with the option that names an account and what the
-# lookup oracle1.minio.secret calls its kind.
+# Manifest keys that contain accounts. Each maps to the option that names an account, and to the
+# account's prefix in the lookup oracle1.minio.secret.
 ACCOUNTS = {"users": ("name", "user"), "service_accounts": ("access_key", "service_account")}
 
 
 class ActionModule(Watched):
-    """Its lines are for -v: a play that reconciles is mostly done before the first one."""
+    """Displays progress only with -v, because most runs finish before the first line."""
 
     verbosity = 1
 
@@ -53,13 +53,13 @@ class ActionModule(Watched):
                 secrets = derive.from_variables(told, self._templar, self._loader)
                 update = self._templar.template(task_vars.get("minio_secret_update", False))
                 manifest = with_secrets(manifest, secrets, update=boolean(update))
-            # As one text, because Ansible would look at every value of a dictionary several times.
+            # Pass one JSON string, because Ansible processes every value of a dict several times.
             return {**given, "manifest": json.dumps(manifest, default=str)}
         except (Problem, TypeError, ValueError) as error:
             raise AnsibleError(str(error)) from None
 
     def _text(self, path: str, task_vars: dict[str, Any]) -> str:
-        """The text of a file. It is found as copy finds it, and opened if it is in a vault."""
+        """Read a file from the copy module's search path, and decrypt it if it is vaulted."""
         file = lookup_loader.get(
             "oracle1.minio.manifest_file", loader=self._loader, templar=self._templar
         )
@@ -69,9 +69,10 @@ class ActionModule(Watched):
 def with_secrets(
     manifest: Mapping[str, Any], secrets: derive.Secrets, update: bool = False
 ) -> dict[str, Any]:
-    """The manifest with a secret key for each account that has none of its own.
+    """Return the manifest with a derived secret key for each account that has none.
 
-    `update`: accounts that exist get it, too; otherwise only those with a higher generation.
+    An existing account is rotated to the derived key only if `update` is true or its key version is
+    above 1.
     """
     filled = dict(manifest)
     for key, (name, kind) in ACCOUNTS.items():

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Installs the packages that the module finds missing, and calls it again."""
+"""Runs the host module, installs the packages that it reports missing, and runs it again."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ class ActionModule(ActionBase):
             return result
         task = self._task.copy()
         task.args = {"name": result["missing"], "state": "present", **result["apt"]}
-        # The task's own environment counts more.
+        # The task's own environment overrides the proxy variables.
         proxy = self._templar.template((task_vars or {}).get("__minio_proxy", {}))
         task.environment = [proxy, *(self._task.environment or [])]
         package = self._shared_loader_obj.action_loader.get(
@@ -44,7 +44,7 @@ class ActionModule(ActionBase):
             },
             task_vars=task_vars,
         )
-        # What the package manager says it did is what was done.
+        # Only the package manager knows whether it really installed anything.
         installed = bool(package.get("changed"))
         return {
             **rest,

@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reads the controller's clock before and after the module, and asks no host for what is known.
+"""Records the controller's time around the host_facts module, for the clock skew check.
 
-A registered result does not say when it was asked for.
+A registered result has no such timestamps. If the facts are already known, the host is not
+contacted.
 """
 
 from __future__ import annotations

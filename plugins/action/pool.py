@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs the module pool and shows how far it is."""
+"""Runs the pool module and displays its progress."""
 
 from __future__ import annotations
 
@@ -9,4 +9,4 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._progress import Wat
 
 
 class ActionModule(Watched):
-    """Always: it may take hours."""
+    """Always displays progress, because a decommission can take hours."""

@@ -41,7 +41,10 @@ printf '%s\\n%s\\n%s\\n' "$2" $((now + {LEASE})) "$owner" >"$1"
 
 
 def owner(variables: dict[str, Any]) -> str:
-    """Who runs which playbook since when. Other arguments stay out: they may hold secrets."""
+    """Describe the run's user, playbook and start time.
+
+    Other command line arguments are omitted, because they may contain secrets.
+    """
     playbooks = " ".join(Path(name).name for name in context.CLIARGS.get("args") or ())
     if variables.get("awx_job_id"):
         who = f"AWX job {variables['awx_job_id']} of {variables.get('awx_user_name', 'a schedule')}"
@@ -100,14 +103,14 @@ class ActionModule(ActionBase):
             )
         if answer["rc"]:
             said = (answer["stderr"] or answer["stdout"]).strip()
-            Display().warning(f"This host cannot hold the run lock: {said}")
+            Display().warning(f"Cannot take the run lock on this host: {said}")
             return result
         if "taken" in answer["stdout"] and not os.fork():
             self._keep(lock, text, pid)
         return {**result, "held": True, "waited": answer["waited"]}
 
     def _call(self, lock: list[str], text: str) -> dict[str, Any]:
-        """Take or renew the lock; release it if there is no text."""
+        """Take or renew the lock, or release it if `text` is empty."""
         return self._low_level_execute_command(shlex.join(["sh", "-c", SCRIPT, "sh", *lock, text]))
 
     def _take(self, lock: list[str], text: str, timeout: int) -> dict[str, Any]:
@@ -124,7 +127,7 @@ class ActionModule(ActionBase):
     def _keep(self, lock: list[str], text: str, pid: int) -> NoReturn:
         try:
             os.setsid()
-            # A reader of the playbook's output waits until every copy of its pipe is closed.
+            # Close inherited pipes, or a reader of the playbook's output would never see EOF.
             nothing = os.open(os.devnull, os.O_RDWR)
             for descriptor in os.listdir("/dev/fd"):
                 os.dup2(nothing, int(descriptor))
@@ -142,7 +145,7 @@ class ActionModule(ActionBase):
             os._exit(0)
 
     def _try(self, lock: list[str], text: str) -> None:
-        """The host may be rebooting."""
+        """Renew or release the lock, and ignore errors because the host may be rebooting."""
         with contextlib.suppress(AnsibleError, OSError):
             signal.alarm(LEASE // 2)
             self._call(lock, text)

@@ -5,62 +5,62 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """How a module reaches the server.
+    """Connection options shared by all API modules.
 
-    The options are typed in plugins/module_utils/_api/connection.py.
+    The argument spec is in plugins/module_utils/_api/connection.py.
     """
 
     DOCUMENTATION = r"""
 options:
   endpoint:
     description:
-      - Address of the server or of its load balancer, such as V(https://minio.example.com:9000).
-        The scheme decides whether TLS is used.
-      - It has no path, because the signature covers the path.
-      - Several are tried in turn, as a list or separated by commas, when one does not answer; what
-        was written through one is the same through another only if they lead to the same cluster.
+      - URL of the server or its load balancer, such as V(https://minio.example.com:9000). The
+        scheme decides whether TLS is used.
+      - The URL must not have a path, because the request signature covers the path.
+      - For failover, give several URLs as a list or separated by commas. The next URL is tried when
+        one does not respond. All URLs must point to the same cluster.
     type: list
     elements: str
     required: true
   access_key:
-    description: Access key of the caller.
+    description: Access key to authenticate with.
     type: str
     required: true
   secret_key:
-    description: Secret key of the caller.
+    description: Secret key to authenticate with.
     type: str
     required: true
   session_token:
-    description: Session token, where the credential is a temporary one.
+    description: Session token for temporary (STS) credentials.
     type: str
   ca_path:
-    description: File or directory with the certificates of the authorities to trust. The system's
-      store by default.
+    description: CA bundle, or directory of CA certificates. Defaults to the system trust store.
     type: path
   ca_content:
-    description: The certificates of the authorities to trust, in PEM, instead of a file with them.
+    description: CA certificates as PEM text, instead of O(ca_path).
     type: str
   proxy_command:
     description:
-      - Command that connects to the server where no direct way leads there, like OpenSSH's
-        C(ProxyCommand), for example V(ssh -W %h:%p minio1). Its standard input and output are the
-        connection; C(%h) and C(%p) stand for the host and the port of O(endpoint).
+      - Command that tunnels the connection if the server is not directly reachable, like OpenSSH's
+        C(ProxyCommand), for example V(ssh -W %h:%p minio1). Its standard input and output carry the
+        connection. C(%h) and C(%p) are replaced with the host and port of O(endpoint).
     type: str
   validate_certs:
-    description: Whether the server's certificate is verified.
+    description: Whether to verify the server's TLS certificate.
     type: bool
     default: true
   region:
-    description: Without effect, because the server says its region. For playbooks that were written
-      for release 0.1.0.
+    description:
+      - Ignored, because the server reports its region. Kept for playbooks written for release
+        0.1.0.
     type: str
     default: us-east-1
   timeout:
-    description: Seconds to wait for an answer. A connection is waited for 10 seconds at most.
+    description: Seconds to wait for a response. The connect timeout is at most 10 seconds.
     type: float
     default: 30
   retries:
-    description: How often a request is repeated when there is no answer or the server is too busy.
+    description: Number of retries when the server does not respond or is too busy.
     type: int
     default: 4
 requirements:
@@ -69,8 +69,8 @@ notes:
   - O(endpoint), O(access_key), O(secret_key), O(session_token), O(ca_path) and O(proxy_command)
     fall back to the environment variables E(ORACLE1_MINIO_ENDPOINT), E(ORACLE1_MINIO_ACCESS_KEY),
     E(ORACLE1_MINIO_SECRET_KEY), E(ORACLE1_MINIO_SESSION_TOKEN), E(ORACLE1_MINIO_CA_PATH) and
-    E(ORACLE1_MINIO_PROXY_COMMAND) of the machine where the module runs.
-  - To write the options once for a play, put them into its C(module_defaults) under
+    E(ORACLE1_MINIO_PROXY_COMMAND) on the host where the module runs.
+  - To set these options once per play, put them in C(module_defaults) under
     C(group/oracle1.minio.minio), as in L(this example,
     https://github.com/oracle1/oracle1.minio/blob/main/docs/configuration.md).
 """

@@ -15,12 +15,12 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest i
 
 
 def _short_form(key: str, kind: str) -> dict[str, Any]:
-    """The option that only the manifest has."""
+    """Document the short-form permissions option, which exists only in the manifest."""
     becomes = (
-        f"It becomes the policy C(buckets-{kind}-NAME), which is attached beside "
+        f"It becomes the policy C(buckets-{kind}-NAME), which is attached in addition to "
         f"O(manifest.{key}[].policies), and removed together with the {kind}."
         if key in grants.ATTACHING
-        else f"It takes the place of O(manifest.{key}[].policy)."
+        else f"It replaces O(manifest.{key}[].policy)."
     )
     levels = ", ".join(f"V({level})" for level in grants.LEVELS)
     return {
@@ -36,7 +36,7 @@ def _short_form(key: str, kind: str) -> dict[str, Any]:
 
 
 def _described(key: str, resource: Resource) -> dict[str, Any]:
-    """The options of one kind, in the words of the module that manages a single object of it."""
+    """Document one object kind by reusing the option docs of its single-object module."""
     module = importlib.import_module(
         f"ansible_collections.oracle1.minio.plugins.modules.{resource.kind}"
     )
@@ -63,13 +63,13 @@ def _described(key: str, resource: Resource) -> dict[str, Any]:
     shown = walk(shown)
     if resource.kind in ("user", "service_account"):
         written = shown[resource.secret]["description"]
-        kept = "Comes from the master secret when omitted and O(derive_secrets) is true."
+        kept = "Derived from the master secret if omitted and O(derive_secrets) is true."
         shown[resource.secret]["description"] = [
             *([written] if isinstance(written, str) else written),
             kept,
         ]
     kind = resource.kind
-    said = f"Objects of the kind {kind}, with the options of M(oracle1.minio.{kind})."
+    said = f"List of {kind} objects, each with the options of M(oracle1.minio.{kind})."
     if key in grants.KEYS:
         shown[grants.OPTION] = _short_form(key, kind)
         said += f" They also take C({grants.OPTION}), such as C({{backups: read-write}})."
@@ -85,20 +85,20 @@ def _described(key: str, resource: Resource) -> dict[str, Any]:
 
 
 class ModuleDocFragment:
-    """The manifest as an option.
+    """The manifest option.
 
-    Made of the documentation of the modules, so that there is one text for each option.
+    Generated from the modules' documentation, so that each option is described only once.
     """
 
-    # With its type, because ansible-test takes every plain assignment here for a text that it can
-    # read.
+    # The type annotation hides this from ansible-test, which expects every plain assignment here to
+    # be a string literal.
     DOCUMENTATION: str = yaml.safe_dump(
         {
             "options": {
                 "manifest": {
                     "description": [
-                        "What should exist. What it does not name is left alone.",
-                        "Needed, unless O(manifest_file) names a file.",
+                        "The desired state. Objects that are not listed are left unchanged.",
+                        "Required unless O(manifest_file) is set.",
                     ],
                     "type": "dict",
                     "suboptions": {

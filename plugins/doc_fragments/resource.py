@@ -5,15 +5,16 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """What the engine does alike for every kind of object."""
+    """Check mode and diff mode attributes shared by all resource modules."""
 
     DOCUMENTATION = r"""
 attributes:
   check_mode:
     support: full
-    description: Predicts exactly what a run would change, and sends no writing request.
+    description: Predicts exactly what a run would change. Sends no write requests.
   diff_mode:
     support: full
-    description: Shows the managed fields before and after; an empty dictionary stands for an object
-      that does not exist.
+    description:
+      - Shows the managed fields before and after. An empty dictionary means that the object does
+        not exist.
 """

@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: adoption
-  short_description: What an inventory must say about a cluster that runs already
+  short_description: Derive inventory variables from a running cluster
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

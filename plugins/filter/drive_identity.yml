@@ -1,13 +1,14 @@
 DOCUMENTATION:
   name: drive_identity
-  short_description: The id that a drive of a place has
+  short_description: Look up the expected UUID of a drive
   version_added: 1.0.0
   deprecated:
     removed_in: 2.0.0
     why: The roles of this collection no longer use it.
     alternative: Use the playbook C(replace_drive.yml).
   author: The oracle1.minio maintainers (@oracle1)
-  description: Read from the format of the other drives of its pool, which name all drives.
+  description:
+    - Reads the UUID from the format.json of the other drives in the pool, which lists all drives.
   positional: _input, hosts, name
   options:
     _input:
@@ -19,7 +20,7 @@ DOCUMENTATION:
       type: dict
       required: true
     name:
-      description: The drive's place, as C(host:path).
+      description: The drive, as C(host:path).
       type: str
       required: true
 

@@ -1,6 +1,6 @@
 DOCUMENTATION:
   name: pool_switch
-  short_description: In which order nodes change over to another list of pools
+  short_description: Plan the restart order for a change of the pool list
   version_added: 1.0.0
   deprecated:
     removed_in: 2.0.0
@@ -8,9 +8,9 @@ DOCUMENTATION:
     alternative: Use the playbooks C(expand.yml) and C(remove_pool.yml).
   author: The oracle1.minio maintainers (@oracle1)
   description:
-    - The nodes restart one after the other, and a balancer sends requests to nodes with the same list only.
-    - A node becomes ready when half of its peers have its list, and when new nodes are ready, which need a quorum of nodes with their list in each
-      old pool. So the first ones may have to wait for others.
+    - The nodes do a rolling restart. The load balancer sends requests only to nodes that have the same pool list.
+    - A node becomes ready when half of its peers have its pool list and the new nodes are ready. New nodes need a quorum of nodes
+      with the new list in each old pool. So the first restarted nodes may have to wait for later ones.
   positional: _input, nodes, new, assume_due, plan
   options:
     _input:
@@ -28,7 +28,7 @@ DOCUMENTATION:
       elements: str
       default: []
     assume_due:
-      description: Whether a restart is due on all others, whatever their state says, as in check mode.
+      description: Whether to assume that all existing nodes need a restart, as in check mode.
       type: bool
       default: false
     plan:
@@ -41,7 +41,7 @@ EXAMPLES: |
 RETURN:
   _value:
     description:
-      - C(problems); C(start), nodes to start; C(rounds), each with C(node) to restart, C(drained), the nodes without requests meanwhile,
-        C(wait_for), C(waiting) and C(behind) as M(oracle1.minio.server_restart) takes them,
-        and C(changes_sides), whether the requests change over to the nodes with the new list in this round.
+      - C(problems) lists errors, C(start) the nodes to start, and C(rounds) the restart steps.
+      - Each step has the C(node) to restart, the C(drained) nodes, the options C(wait_for), C(waiting) and C(behind) of
+        M(oracle1.minio.server_restart), and C(changes_sides), which is true if traffic switches to the nodes with the new list in this step.
     type: dict

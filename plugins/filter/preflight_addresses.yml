@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: preflight_addresses
-  short_description: Check what the hosts' facts say about their addresses
+  short_description: Validate the hosts' network addresses
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.1.0

@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: wireguard
-  short_description: The configuration of WireGuard for a host of a cluster
+  short_description: Build the WireGuard configuration for a host
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

@@ -12,35 +12,36 @@ version_added: 1.0.0
 author:
   - The oracle1.minio maintainers (@oracle1)
 description:
-  - The CA is the same on every controller, so nothing has to be kept there. It reads the variables
+  - Every controller derives the same CA, so none has to store it. The lookup reads the variables
     C(minio_master_secret), C(minio_cluster_name) and C(minio_tls_ca_generation).
-  - With what the hosts have in place it says what they should trust, and who signs. A run never
-    changes either by itself; the phases of C(playbooks/rotate_ca.yml) bring the hosts to another
-    generation while clients keep working.
-  - Where release 0.1.0 has left its CA in C(.pki) beside the inventory, that one is generation 0,
-    and its recipient of backups in C(.backup) the first generation of that.
-  - Holds a private key, so a task that prints what uses it needs C(no_log).
+  - From the hosts' current certificates, the lookup determines which CAs they should trust and
+    which CA signs. A normal run changes neither. The phases of C(playbooks/rotate_ca.yml) rotate
+    the hosts to a new CA version (generation) without downtime for clients.
+  - A CA that release 0.1.0 left in C(.pki) next to the inventory is generation 0. A backup key pair
+    that it left in C(.backup) is the first generation of the backup key.
+  - The result contains a private key. Set C(no_log) on any task that could print it.
 options:
   _terms:
-    description: Nothing for the CA, or V(backup) for the recipient of encrypted backups.
+    description: Omit to get the CA. Use V(backup) to get the key pair that encrypts backups.
     type: list
     elements: str
   hosts:
-    description: The texts C(ca) and C(certificate) of each host's files, by name, V("") for a file
-      that is not there.
+    description:
+      - Maps each host name to the content of its C(ca) and C(certificate) files, with V("") for a
+        missing file.
     type: dict
     default: {}
   phase:
     description:
-      - V(keep) leaves things as they are. V(trust) adds the generation of the inventory to what is
-        trusted, V(issue) lets it sign, V(drop) removes the others.
+      - Phase of a CA rotation. V(keep) changes nothing. V(trust) adds the inventory's CA generation
+        to the trusted CAs. V(issue) makes it the signing CA. V(drop) removes the other CAs.
     type: str
     choices: [keep, trust, issue, drop]
     default: keep
 """
 
 EXAMPLES = r"""
-- name: Give clients what they need to trust the cluster
+- name: Write the CA bundle for clients
   ansible.builtin.copy:
     content: "{{ lookup('oracle1.minio.authority').bundle }}"
     dest: oracle1-ca.crt
@@ -57,27 +58,29 @@ _raw:
       description: Certificate of the CA that signs, in PEM.
       type: str
     key:
-      description: Its private key, in PEM. For V(backup) all keys that open backups, one below the
-        other.
+      description:
+        - Private key of the signing CA, in PEM. For V(backup), all keys that decrypt backups,
+          concatenated.
       type: str
     identifier:
-      description: Its key identifier, which every certificate that it signs names.
+      description:
+        - Key identifier of the signing CA, which appears in every certificate that it signs.
       type: str
     bundle:
-      description: Certificates of all that are trusted, in PEM.
+      description: Certificates of all trusted CAs, in PEM.
       type: str
     trusted:
-      description: Their generations.
+      description: Generations of the trusted CAs.
       type: list
       elements: int
     signs:
       description: Generation of the CA that signs.
       type: int
     due:
-      description: Which of the phases V(trust), V(issue) and V(drop) has something to do.
+      description: For each of the phases V(trust), V(issue) and V(drop), whether it has work to do.
       type: dict
     problems:
-      description: Why hosts must be left alone.
+      description: Reasons why the hosts' certificates must not be changed.
       type: list
       elements: str
 """
@@ -94,12 +97,12 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._former import Files
 
 
 class LookupModule(LookupBase):
-    """Derive the CA, or the recipient of backups."""
+    """Derive the CA or the backup key pair."""
 
     def run(
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
     ) -> list[dict[str, Any]]:
-        # Imported when it is used: cryptography takes a while, and most tasks do without it.
+        # Import lazily, because cryptography is slow to load and most tasks do not need it.
         from ansible_collections.oracle1.minio.plugins.plugin_utils import _authority as authority
 
         self.set_options(var_options=variables, direct=kwargs)

@@ -7,17 +7,17 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: certificate_files
-short_description: Whether the certificate files for a host can be used
+short_description: Validate the user-supplied certificate files of a host
 version_added: 1.1.0
 author:
   - The oracle1.minio maintainers (@oracle1)
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Reads the files that C(minio_tls_cert_file), C(minio_tls_key_file) and C(minio_tls_ca_file) name
-    on this computer, also where Ansible Vault has encrypted them. Relative paths begin at the
-    working directory.
-  - Checks their form, whether certificate and key belong together, dates, names, and who signed.
-  - Finds nothing where C(minio_tls_source) is not V(files).
+  - Reads the files C(minio_tls_cert_file), C(minio_tls_key_file) and C(minio_tls_ca_file) on the
+    controller. They may be encrypted with Ansible Vault. Relative paths start at the working
+    directory.
+  - Checks the file format, the key match, the validity dates, the host names and the issuer.
+  - Returns no problems unless C(minio_tls_source) is V(files).
 options: {}
 seealso:
   - plugin: oracle1.minio.authority
@@ -41,7 +41,7 @@ _raw:
       type: list
       elements: str
     warnings:
-      description: What works and is worth knowing.
+      description: Findings that do not prevent the use of the files.
       type: list
       elements: str
 """
@@ -55,7 +55,7 @@ from ansible.plugins.lookup import LookupBase
 
 
 class LookupModule(LookupBase):
-    """Judge the files."""
+    """Validate the certificate, key and CA files."""
 
     def run(
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
@@ -64,14 +64,14 @@ class LookupModule(LookupBase):
         try:
             if self._templar.template(given.get("minio_tls_source")) != "files":
                 return [{"problems": [], "warnings": []}]
-            problems, warnings = self._judge(given)
+            problems, warnings = self._validate(given)
         except AnsibleUndefinedVariable:
-            # Preflight names variables that refer to nothing.
+            # Preflight reports undefined variables separately.
             return [{"problems": [], "warnings": []}]
         return [{"problems": problems, "warnings": warnings}]
 
-    def _judge(self, given: Mapping[str, Any]) -> tuple[list[str], list[str]]:
-        # Imported when it is used: cryptography takes a while, and most tasks do without it.
+    def _validate(self, given: Mapping[str, Any]) -> tuple[list[str], list[str]]:
+        # Import lazily, because cryptography is slow to load and most tasks do not need it.
         from ansible_collections.oracle1.minio.plugins.plugin_utils import _certificates
 
         files = {}
@@ -90,7 +90,7 @@ class LookupModule(LookupBase):
             )
         )
         if shown and not shown.startswith(directory):
-            # Clients of this load balancer see a certificate of its own.
+            # This load balancer shows clients a separate certificate.
             endpoints, domain = [], ""
         names, others = _certificates.asked(
             given["inventory_hostname"],
@@ -104,7 +104,7 @@ class LookupModule(LookupBase):
         return _certificates.judge(files, names, others)
 
     def _read(self, path: str) -> bytes | str | None:
-        """The content without the vault's encryption, why it cannot be read, None for no file."""
+        """Return the decrypted content, an error message, or None if the file is missing."""
         place = os.path.realpath(os.path.expanduser(path))
         if not path or not os.path.isfile(place):
             return None

@@ -66,6 +66,6 @@ class LookupModule(LookupBase):
             growth = _VAULT_GROWTH if file.read(len(_VAULT)) == _VAULT else 1
         if os.path.getsize(found) > MAX_BYTES * growth:
             raise AnsibleError(f"{path}: {TOO_LARGE}")
-        # Byte by byte: it may be in another encoding.
+        # Latin-1 preserves the raw bytes, in case the file is not UTF-8.
         content = self._loader.get_text_file_contents(found, encoding="latin-1").encode("latin-1")
         return content.decode("utf-8", "surrogateescape")

@@ -12,12 +12,12 @@ version_added: 1.0.0
 author:
   - The oracle1.minio maintainers (@oracle1)
 description:
-  - The same name gives the same secret on every controller, so nothing has to be kept there. It
+  - Every controller derives the same secret from the same name, so none has to store it. The lookup
     reads the variables C(minio_master_secret), C(minio_cluster_name) and
     C(minio_secret_generations).
-  - A higher generation in C(minio_secret_generations) gives another secret.
-  - Where release 0.1.0 has left a secret in C(.secrets) beside the inventory, that one counts as
-    the first generation.
+  - To rotate a secret, increase its key version in C(minio_secret_generations).
+  - A secret that release 0.1.0 left in C(.secrets) next to the inventory counts as the first key
+    version.
 options:
   _terms:
     description: Names of credentials, such as V(root), V(user:ocr) for a user or
@@ -26,13 +26,13 @@ options:
     elements: str
     required: true
   length:
-    description: Number of characters, letters and digits.
+    description: Length of the secret, which consists of letters and digits.
     type: int
     default: 40
 """
 
 EXAMPLES = r"""
-- name: Give the service its credential
+- name: Write a user's secret key to a file
   ansible.builtin.copy:
     content: "{{ lookup('oracle1.minio.secret', 'user:ocr') }}"
     dest: /etc/ocr/secret-key

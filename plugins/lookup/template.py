@@ -13,7 +13,8 @@ author:
   - The oracle1.minio maintainers (@oracle1)
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - The same as P(ansible.builtin.template#lookup), which first copies each value of every variable.
+  - Works like P(ansible.builtin.template#lookup), but skips that lookup's deep copy of all
+    variables.
   - A template must not change values in place, such as with C(append) on a variable's list.
 options:
   _terms:
@@ -22,7 +23,7 @@ options:
     elements: str
     required: true
   template_vars:
-    description: Variables that only the template gets.
+    description: Additional variables for this template only.
     type: dict
     default: {}
 seealso:
@@ -51,7 +52,7 @@ from ansible.plugins.lookup import LookupBase
 
 
 class _Variables(dict[str, Any]):
-    """Variables whose deep copy shares their values."""
+    """A dict whose deep copy is shallow, so that Ansible's lookup does not copy the values."""
 
     def __deepcopy__(self, memo: object) -> dict[str, Any]:
         return dict(self)

@@ -9,94 +9,96 @@ module: apply
 short_description: Reconcile a manifest of buckets, identities and server configuration
 version_added: 1.0.0
 description:
-  - Brings everything that the manifest names to the wanted state in one call, in dependency order
-    and concurrently.
-  - What the manifest does not name is left alone, unless O(prune) names its kind. One failing
-    object does not keep the others from being done; the task fails at the end and lists it.
+  - Converges all objects in the manifest to the desired state in one call, concurrently and in
+    dependency order.
+  - Objects that are not in the manifest are left unchanged, unless O(prune) lists their kind. If an
+    object fails, the others are still applied. The task then fails and lists the failed objects.
   - In the manifest, C({\{), C({\%) and C({\#) stand for the literal text C({{), C({%) and C({#),
     except in secrets.
   - A manifest has at most 60,000 objects.
-  - An interrupted run is finished by the next one.
-  - A server that takes its people from LDAP has no users of its own. There the users of the
-    manifest are access keys of the account that runs this, with the same names, secret keys and
-    permissions. LDAP is not switched on while an account of the server would lose permissions.
+  - If a run is interrupted, the next run completes it.
+  - A server that uses LDAP has no built-in users. On such a server, the manifest's users are
+    created as access keys of the calling account, with the same names, secret keys and permissions.
+    The module does not enable LDAP if an existing account would lose permissions.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   manifest_file:
     description:
-      - File on the controller that holds the manifest as YAML, also one that C(ansible-vault) has
-        encrypted. It is searched for as M(ansible.builtin.copy) does for its C(src).
-      - This is the fast way for a large manifest, because Ansible looks at every value of a
+      - YAML file on the controller that contains the manifest. It may be encrypted with
+        C(ansible-vault). The search path is the same as for C(src) of M(ansible.builtin.copy).
+      - Faster than O(manifest) for large manifests, because Ansible processes every value of a
         variable several times.
-      - The file has at most 20 MiB and 2,000,000 values, with its aliases expanded. Aliases stand
-        for at most 1,000,000 of the values.
-      - The file is plain data without templates. What needs one, such as a secret from a variable,
-        goes into O(manifest), and both are merged. An object may stand in both as long as they
-        agree on every option that both of them have.
+      - The limits are 20 MiB and 2,000,000 values after YAML aliases are expanded. At most
+        1,000,000 values may come from aliases.
+      - The file is not templated. Put values that need templating, such as a secret from a
+        variable, in O(manifest). The two are merged. An object may appear in both if its options do
+        not conflict.
     type: path
   derive_secrets:
     description:
-      - Whether users and service accounts without a secret key get the one that
-        P(oracle1.minio.secret#lookup) gives for C(user:NAME) and C(service_account:NAME). It comes
-        from the variable C(minio_master_secret), so every controller knows it, and none keeps it.
-      - An account that exists gets it, too, where the server refuses it, and
-        C(minio_secret_generations) has a higher generation for it or C(minio_secret_update) is
-        true.
+      - Whether to derive missing secret keys of users and service accounts from the variable
+        C(minio_master_secret). The key is the value that P(oracle1.minio.secret#lookup) returns for
+        C(user:NAME) or C(service_account:NAME), so every controller can compute it and none stores
+        it.
+      - An existing account is rotated to the derived key if the server rejects that key, and either
+        C(minio_secret_generations) sets a higher key version for the account or
+        C(minio_secret_update) is true.
     type: bool
     default: false
   secrets_dir:
-    description: Folder on the controller with secrets of release 0.1.0, one file per account, which
-      are used instead of derived ones. Given, O(derive_secrets) is true.
+    description:
+      - Directory on the controller with secrets from release 0.1.0, one file per account. They take
+        precedence over derived secrets. Implies O(derive_secrets=true).
     type: path
   concurrency:
-    description: How many objects are read or written at a time, from 1 to 16.
+    description: Number of objects to read or write in parallel, from 1 to 16.
     type: int
     default: 8
   observe:
     description:
-      - How the state before is found. V(bulk) reads all buckets in one request and all policies,
-        users, groups and service accounts in another, which needs the permissions
-        C(admin:ExportBucketMetadata) and C(admin:ExportIAM). V(single) reads each object of the
-        manifest by itself. V(auto) takes the cheaper one.
-      - Where the server does not answer in bulk, or the caller may not ask so, each object is read
-        by itself, and RV(observation) tells why. The secret keys that the server's answer holds are
-        dropped while it is read.
+      - How to read the current state. V(bulk) reads all buckets in one request, and all policies,
+        users, groups and service accounts in another. It requires the permissions
+        C(admin:ExportBucketMetadata) and C(admin:ExportIAM). V(single) reads each object in the
+        manifest separately. V(auto) picks the cheaper method.
+      - If the bulk export fails or is not permitted, each object is read separately and
+        RV(observation) gives the reason. Secret keys in the export are discarded during parsing.
     type: str
     choices: [auto, bulk, single]
     default: auto
   progress_path:
     description:
-      - File to which a line such as C(300 of 1000 objects written) is added every few seconds.
-      - Under C(-v) the lines are shown while the task runs, where the module runs on the
-        controller.
+      - File to which a progress line such as C(300 of 1000 objects written) is appended every few
+        seconds.
+      - If the module runs on the controller, C(-v) displays these lines while the task runs.
     type: path
   prune:
     description:
-      - Kinds of which everything is removed that the server has and the manifest does not hold.
-      - Policies that every server brings stay, and so do the account that runs the module, its user
-        and the groups that this is in. What something needs that stays is left, too, whether the
-        manifest holds that or not, and listed in RV(kept) - a policy that is attached or is a role
-        policy, a user with service accounts, a user that a group of the manifest names as a member,
-        a tier that a lifecycle rule names.
-      - A bucket that holds objects or versions is not removed, and fails, unless O(prune_force) is
-        true. A group goes with its members taken out.
-      - Does nothing where O(assume_empty_if_unreachable) takes the server for one that does not
-        exist.
+      - Object kinds to prune. Objects of these kinds that exist on the server but not in the
+        manifest are deleted.
+      - Built-in policies are never pruned. Neither are the calling account, its parent user and
+        that user's groups. Objects that a remaining object depends on, in the manifest or not, are
+        kept and listed in RV(kept). These are attached policies, role policies, users with service
+        accounts, members of a group in the manifest, and tiers used by a lifecycle rule.
+      - Pruning a bucket that contains objects or versions fails unless O(prune_force) is true. A
+        group is emptied and then deleted.
+      - Has no effect when O(assume_empty_if_unreachable) treats the server as not yet installed.
     type: list
     elements: str
     choices: [tiers, policies, users, groups, policy_attachments, service_accounts, buckets]
     default: []
   prune_empty:
-    description: Kinds of O(prune) of which the manifest may hold nothing, so that all of them go.
-      Without it that is taken for a mistake.
+    description:
+      - Kinds in O(prune) that may have no entries in the manifest, so that all their objects are
+        deleted. For other kinds, an empty list is treated as a mistake.
     type: list
     elements: str
     choices: [tiers, policies, users, groups, policy_attachments, service_accounts, buckets]
     default: []
   prune_force:
-    description: Whether buckets that O(prune) removes go with all objects and versions in them, for
-      good.
+    description:
+      - Whether O(prune) also deletes non-empty buckets. All their objects and versions are lost
+        permanently.
     type: bool
     default: false
   prune_keep:
@@ -108,10 +110,10 @@ options:
     version_added: 1.1.0
   assume_empty_if_unreachable:
     description:
-      - Whether, in check mode only, a server that does not answer is taken for one that does not
-        exist yet, so that everything is predicted to be created. RV(observation) tells that it was
-        so. A real run always fails.
-      - A missing O(ca_path) counts as no answer. A certificate that is not accepted does not.
+      - Whether check mode treats an unreachable server as not yet installed, and reports every
+        object as created. RV(observation) shows when this happened. Outside check mode, an
+        unreachable server always fails the task.
+      - A missing O(ca_path) file counts as unreachable. A failed certificate verification does not.
     type: bool
     default: false
 extends_documentation_fragment:
@@ -121,7 +123,7 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Bring the cluster to what the manifest says
+- name: Apply a manifest
   oracle1.minio.apply:
     derive_secrets: true
     manifest:
@@ -150,12 +152,12 @@ EXAMPLES = r"""
           description: The device at the north gate
   register: applied
 
-- name: Do the same for a manifest in a file
+- name: Apply a manifest from a file
   oracle1.minio.apply:
     manifest_file: manifest.yml
     derive_secrets: true
 
-- name: See which other groups would go, if this were the only one
+- name: Preview which groups would be pruned
   oracle1.minio.apply:
     prune: [groups]
     manifest:
@@ -164,14 +166,14 @@ EXAMPLES = r"""
   check_mode: true
   diff: true
 
-- name: Show what became of each object
+- name: Show the result for each object
   ansible.builtin.debug:
     var: applied.results
 """
 
 RETURN = r"""
 counts:
-  description: Objects by what became of them.
+  description: Number of objects per outcome.
   returned: success or failure of objects
   type: dict
   contains:
@@ -179,19 +181,19 @@ counts:
       description: Objects in the manifest.
       type: int
     created:
-      description: Objects that did not exist.
+      description: Objects that were created.
       type: int
     updated:
-      description: Objects that were different.
+      description: Objects that were updated.
       type: int
     removed:
-      description: Objects that should not exist.
+      description: Objects that were deleted.
       type: int
     unchanged:
-      description: Objects that were as they should be.
+      description: Objects that were already in the desired state.
       type: int
     failed:
-      description: Objects that could not be brought to the wanted state.
+      description: Objects that could not be applied.
       type: int
 results:
   description: One entry per object of the manifest, then one for each object that is pruned.
@@ -200,8 +202,7 @@ results:
   elements: dict
   contains:
     kind:
-      description: The module that manages a single object of its kind, such as V(bucket) or
-        V(policy).
+      description: Object kind, named after its module, such as V(bucket) or V(policy).
       type: str
     name:
       description: Name, or access key, of the object.
@@ -210,20 +211,21 @@ results:
       description: V(created), V(updated), V(removed), V(unchanged) or V(failed).
       type: str
     changed:
-      description: Whether the object is different from before. Can be true of a failed one.
+      description: Whether the object was changed. Can be true for a failed object.
       type: bool
     error:
-      description: What was attempted and what the server said. Only of a failed object.
+      description: The failed operation and the server's error. Only for failed objects.
       type: str
     restart_needed:
-      description: Whether what is stored takes effect only when the servers are restarted, or the
-        object can only be written then. Only of kinds that may need it.
+      description:
+        - Whether the servers must restart before the stored setting takes effect, or before the
+          object can be written. Only for kinds that can require a restart.
       type: bool
     pruned:
-      description: V(true) for an object that the manifest does not hold and that O(prune) is about.
+      description: V(true) if the object is not in the manifest and was selected by O(prune).
       type: bool
 kept:
-  description: What the manifest does not hold and O(prune) leaves all the same.
+  description: Objects that are not in the manifest but that O(prune) did not delete.
   returned: when O(prune) names a kind
   type: list
   elements: dict
@@ -235,36 +237,39 @@ kept:
       description: Name, or access key, of the object.
       type: str
     reason:
-      description: What needs it.
+      description: Why the object is still needed.
       type: str
 observation:
-  description: How the state before was found.
+  description: How the current state was read.
   returned: success or failure of objects
   type: dict
   contains:
     buckets:
       description:
-        - V(export) means that all buckets were read in one request, V(single_reads) that each was
-          read by itself.
-        - V(assumed_empty) means that the server did not answer, see O(assume_empty_if_unreachable).
+        - V(export) means that all buckets were read in one request. V(single_reads) means that each
+          bucket was read separately.
+        - V(assumed_empty) means that the server was unreachable, see
+          O(assume_empty_if_unreachable).
       type: str
     identities:
-      description: The same for policies, users, groups and service accounts.
+      description:
+        - How policies, users, groups and service accounts were read, with the same values as
+          RV(observation.buckets).
       type: str
     notes:
-      description: Why reading at once was tried and did not work.
+      description: Reasons why a bulk export failed.
       type: list
       elements: str
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success or failure of objects
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

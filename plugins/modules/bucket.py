@@ -6,11 +6,11 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: bucket
-short_description: Manage a bucket and everything that is configured on it
+short_description: Manage a bucket and its settings
 version_added: 1.0.0
 description:
-  - Creates, configures and removes one bucket. An option that is omitted is not managed, so it is
-    neither read nor changed.
+  - Creates, configures and deletes one bucket. Omitted options are unmanaged, so they are neither
+    read nor changed.
   - For more than a few buckets use M(oracle1.minio.apply), which handles them in one call.
 author:
   - The oracle1.minio maintainers (@oracle1)
@@ -20,26 +20,29 @@ options:
     type: str
     required: true
   state:
-    description: Whether the bucket exists. One that holds objects or versions is only removed with
-      O(force).
+    description:
+      - Whether the bucket should exist. Deleting a bucket that contains objects or versions
+        requires O(force).
     type: str
     choices: [present, absent]
     default: present
   force:
     description:
-      - Whether O(state=absent) removes a bucket together with all objects and versions in it. It
-        has no meaning otherwise.
-      - MinIO does not do so with object lock, nor while replication rules are in force; both are
-        refused.
+      - Whether O(state=absent) also deletes all objects and versions in the bucket. Ignored
+        otherwise.
+      - MinIO cannot force-delete a bucket with object lock or with active replication rules. The
+        task fails in both cases.
     type: bool
     default: false
   object_lock:
-    description: Whether objects can be locked. Can only be chosen when the bucket is created;
-      implies versioning.
+    description:
+      - Whether to enable object lock (WORM). Can only be set when the bucket is created. Implies
+        versioning.
     type: bool
   versioning:
-    description: Versioning of objects. A bucket that ever had it can only suspend it. V(true) means
-      V(enabled).
+    description:
+      - Object versioning. Once enabled, versioning can be suspended but not disabled. V(true) means
+        V(enabled).
     type: str
     choices: [enabled, suspended]
   versioning_excluded_prefixes:
@@ -50,12 +53,13 @@ options:
     description: Whether keys that end in a slash are not versioned. Needs enabled versioning.
     type: bool
   quota:
-    description: Most bytes that the bucket may hold, as a number or as V(10GiB) or V(10GB). V(10G)
-      is V(10GB), as in C(mc). V(0) means no limit.
+    description:
+      - Maximum size of the bucket, in bytes or with a unit such as V(10GiB) or V(10GB). V(10G)
+        means V(10GB), as in C(mc). V(0) means no limit.
     type: str
   tags:
     description:
-      - Tags of the bucket, up to 50. They are merged into those that are there.
+      - Bucket tags, up to 50. They are merged with the existing tags.
       - A null value removes the tag.
     type: dict
   tags_authoritative:
@@ -64,46 +68,46 @@ options:
     default: false
   access:
     description:
-      - What everybody may do without an account.
-      - V(private) allows nothing. V(public-objects) lets everybody read an object whose name they
-        know, and V(public-read) list the names, too. V(public-write) lets everybody upload and
-        delete, and V(public) do all of this.
-      - The last three are C(download), C(upload) and C(public) of C(mc anonymous set), but no bulk
-        delete gets out of the bucket (SN-2026-020).
+      - Anonymous access to the bucket.
+      - V(private) allows nothing. V(public-objects) allows downloading objects by key.
+        V(public-read) also allows listing. V(public-write) allows uploads and deletes. V(public)
+        allows all of these.
+      - The last three match C(download), C(upload) and C(public) of C(mc anonymous set), except
+        that they also deny bulk deletes that traverse into other buckets (SN-2026-020).
     type: str
     choices: [private, public-objects, public-read, public-write, public]
   policy:
     description:
-      - The bucket's policy as a document. An empty dictionary removes it. Give this or O(access),
-        not both.
-      - It is about requests without an account. M(oracle1.minio.policy) says what users may do.
+      - Bucket policy document. An empty dictionary removes the policy. Mutually exclusive with
+        O(access).
+      - The bucket policy applies to anonymous requests. Use M(oracle1.minio.policy) for the
+        permissions of users.
     type: dict
   lifecycle:
     description:
-      - Rules of the bucket's lifecycle, recognised by their O(lifecycle[].id). A rule is replaced
-        as a whole.
-      - Rules with other ids stay, unless O(lifecycle_authoritative).
-      - Rules may also be written as C(mc ilm rule export) and AWS have them, as data or as the text
-        of a JSON file.
+      - Lifecycle rules, identified by O(lifecycle[].id). Each rule is replaced as a whole.
+      - Rules with other IDs are kept unless O(lifecycle_authoritative) is true.
+      - The AWS format, as written by C(mc ilm rule export), is also accepted, as data or as JSON
+        text.
     type: list
     elements: dict
     suboptions:
       id:
-        description: Name of the rule, by which it is recognised.
+        description: Unique ID of the rule.
         type: str
         required: true
       state:
-        description: V(absent) removes the rule of this O(lifecycle[].id); its other options are
-          then without meaning.
+        description:
+          - V(absent) removes the rule with this O(lifecycle[].id) and ignores its other options.
         type: str
         choices: [present, absent]
         default: present
       enabled:
-        description: Whether the rule is in force.
+        description: Whether the rule is enabled.
         type: bool
         default: true
       prefix:
-        description: Only objects whose key begins so.
+        description: Only objects whose key starts with this prefix.
         type: str
       tags:
         description: Only objects that have all these tags.
@@ -118,38 +122,39 @@ options:
         description: Days after which an object expires.
         type: int
       expire_date:
-        description: Objects expire when this day begins in UTC, such as V(2030-01-31).
+        description: Date on which objects expire, at midnight UTC, such as V(2030-01-31).
         type: str
       expire_all_versions:
         description:
-          - Whether the expiry takes all versions of the object. Needs O(lifecycle[].expire_days);
-            an extension of MinIO.
-          - A server with the integrity fault DATA-7 also deletes C(a/b) when it expires C(a). The
-            default build does not.
+          - Whether expiry deletes all versions of the object. Requires O(lifecycle[].expire_days).
+            This is a MinIO extension.
+          - A server with the data integrity bug DATA-7 also deletes C(a/b) when it expires C(a).
+            The default build is not affected.
         type: bool
       expire_delete_marker:
-        description: Whether a delete marker is removed once no version is left under it.
+        description: Whether to remove delete markers that have no versions left.
         type: bool
       delete_marker_expire_days:
         description:
-          - Days after which an object whose newest version is a delete marker is removed whole; an
-            extension of MinIO.
-          - MinIO does this only in a bucket where an enabled rule has another action, too.
+          - Days after which all versions of an object are deleted if its latest version is a delete
+            marker. This is a MinIO extension.
+          - MinIO applies this only if an enabled rule of the bucket also has another action.
           - The warning at O(lifecycle[].expire_all_versions) applies here as well.
         type: int
       noncurrent_expire_days:
         description: Days after which a version expires, counted from when it became noncurrent.
         type: int
       noncurrent_expire_newer_versions:
-        description: How many noncurrent versions are kept in any case. Alone, every older one
-          expires at once.
+        description:
+          - Number of newest noncurrent versions to keep. If set alone, all older versions expire
+            immediately.
         type: int
       transition_days:
         description: Days after which an object moves to O(lifecycle[].transition_tier). V(0) means
           at once, and is the default.
         type: int
       transition_date:
-        description: Objects move to O(lifecycle[].transition_tier) when this day begins in UTC.
+        description: Date on which objects move to O(lifecycle[].transition_tier), at midnight UTC.
         type: str
       transition_tier:
         description: Name of the remote tier, which must exist.
@@ -163,8 +168,8 @@ options:
         type: str
       abort_incomplete_multipart_days:
         description:
-          - Always refused, because MinIO ignores it. E(MINIO_API_STALE_UPLOADS_EXPIRY) of the
-            server does it for the whole cluster.
+          - Always rejected, because MinIO ignores it. Set E(MINIO_API_STALE_UPLOADS_EXPIRY) on the
+            servers instead, which applies to the whole cluster.
         type: int
   lifecycle_authoritative:
     description: Whether rules that are not in O(lifecycle) are removed.
@@ -172,72 +177,75 @@ options:
     default: false
   default_retention:
     description:
-      - How long a new version is locked if its writer does not say. Needs O(object_lock). An empty
-        dictionary switches this off.
+      - Default retention for new object versions, used if the upload sets none. Requires
+        O(object_lock). An empty dictionary removes the default.
     type: dict
     suboptions:
       mode:
-        description: Whether those with the permission may shorten the retention (V(governance)), or
-          nobody may (V(compliance)).
+        description:
+          - With V(governance), users with the bypass permission can shorten the retention. With
+            V(compliance), nobody can.
         type: str
         choices: [governance, compliance]
       days:
-        description: Days, from 1 to 36500. Give these or O(default_retention.years).
+        description:
+          - Retention in days, from 1 to 36500. Set either this or O(default_retention.years).
         type: int
       years:
-        description: Years, from 1 to 100.
+        description: Retention in years, from 1 to 100.
         type: int
   encryption:
     description:
-      - How a new object is encrypted if its writer does not say. An empty dictionary switches this
-        off.
-      - The server needs a KMS for it, for both algorithms.
+      - Default encryption at rest for new objects, used if the upload requests none. An empty
+        dictionary removes the default.
+      - Both algorithms require a KMS.
     type: dict
     suboptions:
       algorithm:
-        description: Whether the server chooses the key (V(sse-s3)) or O(encryption.kms_key_id) is
-          the key (V(sse-kms)).
+        description:
+          - V(sse-s3) uses the server's default key. V(sse-kms) uses O(encryption.kms_key_id).
         type: str
         choices: [sse-s3, sse-kms]
       kms_key_id:
-        description: Name of the key in the KMS, which must have it.
+        description: Name of an existing key in the KMS.
         type: str
   notification:
     description:
-      - Which events are sent to which target of the server, recognised by their
-        O(notification[].id). A rule is replaced as a whole.
-      - C(mc event add) writes rules without an id; such a rule counts as the one here that says the
-        same.
-      - Rules with other ids stay, unless O(notification_authoritative).
+      - Bucket notification rules, identified by O(notification[].id). Each rule sends events to a
+        notification target of the server, and is replaced as a whole.
+      - C(mc event add) creates rules without an ID. Such a rule is matched to the rule in this list
+        that has the same content.
+      - Rules with other IDs are kept unless O(notification_authoritative) is true.
     type: list
     elements: dict
     suboptions:
       id:
-        description: Name of the rule. Empty for a rule that has none, which is then recognised by
-          all that it says.
+        description:
+          - ID of the rule. Use an empty string for a rule without an ID, which is then matched by
+            its content.
         type: str
         required: true
       state:
-        description: V(absent) removes the rule of this O(notification[].id); its other options are
-          then without meaning.
+        description:
+          - V(absent) removes the rule with this O(notification[].id) and ignores its other options.
         type: str
         choices: [present, absent]
         default: present
       arn:
         description:
-          - Name of the target, such as V(arn:minio:sqs::PRIMARY:webhook), which the server must
-            have. C(mc admin info --json) lists them.
-          - The region in it has no meaning, because the server puts its own there.
+          - ARN of a notification target that is configured on the server, such as
+            V(arn:minio:sqs::PRIMARY:webhook). C(mc admin info --json) lists the ARNs.
+          - The region in the ARN is ignored, because the server substitutes its own.
         type: str
       events:
         description: Events such as V(s3:ObjectCreated:*) or V(s3:ObjectRemoved:Delete).
         type: list
         elements: str
       prefix:
-        description: Only objects whose key begins so.
+        description: Only objects whose key starts with this prefix.
         type: str
       suffix:
-        description: Only objects whose key ends so.
+        description: Only objects whose key ends with this suffix.
         type: str
   notification_authoritative:
     description: Whether rules that are not in O(notification) are removed.
@@ -245,46 +253,49 @@ options:
     default: false
   replication:
     description:
-      - Rules of the bucket's replication, together with the remote targets that they go to,
-        recognised by their O(replication[].id).
+      - Bucket replication rules and their remote targets, identified by O(replication[].id).
       - A rule is replaced as a whole, and takes its defaults from C(mc replicate add).
-      - Needs enabled versioning, here and in the bucket of the target. With object lock the
-        target's bucket needs it too.
-      - Rules with other ids stay, unless O(replication_authoritative).
-      - A target to which no rule replicates any more is removed.
+      - Requires versioning on both the source and the target bucket. If the source has object lock,
+        the target needs it too.
+      - Rules with other IDs are kept unless O(replication_authoritative) is true.
+      - A target that is no longer used by any rule is removed.
     type: list
     elements: dict
     suboptions:
       id:
-        description: Name of the rule. Empty for a rule that has none, which is then recognised by
-          all that it says.
+        description:
+          - ID of the rule. Use an empty string for a rule without an ID, which is then matched by
+            its content.
         type: str
         required: true
       state:
-        description: V(absent) removes the rule of this O(replication[].id); its other options are
-          then without meaning.
+        description:
+          - V(absent) removes the rule with this O(replication[].id) and ignores its other options.
         type: str
         choices: [present, absent]
         default: present
       enabled:
-        description: Whether the rule is in force.
+        description: Whether the rule is enabled.
         type: bool
         default: true
       priority:
-        description: Of two rules with the same target that fit an object, the one with the higher
-          number counts. No two may be equal.
+        description:
+          - If several rules with the same target match an object, the highest priority wins.
+            Priorities must be unique.
         type: int
         default: 0
       prefix:
-        description: Only objects whose key begins so.
+        description: Only objects whose key starts with this prefix.
         type: str
       tags:
-        description: Only objects that have one of these tags. S3 would ask for all of them, as
-          lifecycle rules do.
+        description:
+          - Only objects that have at least one of these tags. This differs from AWS S3 and from
+            lifecycle rules, which require all tags.
         type: dict
       delete_markers:
-        description: Whether delete markers are replicated. Not possible in a rule for one tag and
-          no prefix.
+        description:
+          - Whether to replicate delete markers. Not supported in a rule that has exactly one tag
+            and no prefix.
         type: bool
         default: true
       deletes:
@@ -292,12 +303,12 @@ options:
         type: bool
         default: true
       existing_objects:
-        description: Whether objects are replicated that were there before the rule.
+        description: Whether to replicate objects that existed before the rule was created.
         type: bool
         default: true
       metadata_sync:
-        description: Whether changes to the metadata of a replica are replicated back, in
-          replication both ways.
+        description:
+          - Whether metadata changes on a replica are replicated back, for two-way replication.
         type: bool
         default: true
       storage_class:
@@ -306,64 +317,67 @@ options:
         choices: [STANDARD, REDUCED_REDUNDANCY]
       target:
         description:
-          - Where the rule replicates to. Needed, unless the rule is V(absent).
-          - Rules may share a target, so what is omitted is not changed. This server has one target
+          - The replication target. Required unless the rule is V(absent).
+          - Rules may share a target, so omitted options are left unchanged. MinIO keeps one target
             per endpoint and bucket.
         type: dict
         suboptions:
           endpoint:
-            description: Address of the other server, such as V(https://backup.example.com:9000),
-              whose certificate this one must trust.
+            description:
+              - URL of the remote server, such as V(https://backup.example.com:9000). The source
+                cluster must trust its certificate.
             type: str
             required: true
           bucket:
-            description: Name of the bucket there, which must exist. Another one makes a new target
-              in the place of the old one.
+            description:
+              - Name of an existing bucket on the remote server. Changing it replaces the target.
             type: str
             required: true
           access_key:
             description:
-              - Access key for the other server. Needed for a new target.
-              - The server shows it, so another one is seen, and sent together with
-                O(replication[].target.secret_key).
+              - Access key for the remote server. Required for a new target.
+              - The server returns the access key, so a change is detected. The new key is sent
+                together with O(replication[].target.secret_key).
             type: str
           secret_key:
             description:
-              - Secret key for the other server. It is never shown or compared.
-              - It is sent with a new target and with another access key, and as
-                O(replication[].target.update_secret) says.
+              - Secret key for the remote server. It is never shown or compared.
+              - It is sent for a new target, when the access key changes, and as set by
+                O(replication[].target.update_secret).
             type: str
           update_secret:
             description:
-              - When the secret key is sent to a target that exists. It can never be compared, so
-                V(always) sends it, and reports a change, in every run.
+              - When to send the secret key for an existing target. The key cannot be compared, so
+                V(always) sends it and reports a change on every run.
             type: str
             choices: [on_create, always]
             default: on_create
           region:
-            description: Region of the bucket there. Another one makes a new target in the place of
-              the old one.
+            description: Region of the remote bucket. Changing it replaces the target.
             type: str
           sync:
-            description: Whether a write waits for its replication. New targets do not.
+            description:
+              - Whether replication is synchronous. New targets are asynchronous by default.
             type: bool
           bandwidth:
-            description: Most bytes per second, as a number of at least 100 million or as V(200MB).
-              V(0) means no limit.
+            description:
+              - Bandwidth limit in bytes per second, as a number or with a unit such as V(200MB).
+                The minimum is 100 MB. V(0) means no limit.
             type: str
           bucket_lookup:
             description:
-              - How the bucket is addressed, as V(path) or as V(dns) name. This server stores it,
-                and chooses by itself.
+              - Addressing style of the remote bucket, V(path) or V(dns). MinIO stores this value
+                but picks the style itself.
             type: str
             choices: [auto, path, dns]
           health_check_seconds:
-            description: Seconds between looks whether the other server answers. V(0) leaves it to
-              the server.
+            description:
+              - Seconds between health checks of the remote server. V(0) uses the server's default.
             type: int
           proxy:
-            description: Whether reads of objects that have not arrived here yet are passed on to
-              the other server. New targets do.
+            description:
+              - Whether reads of objects that have not been replicated here yet are proxied to the
+                remote server. Enabled by default for new targets.
             type: bool
   replication_authoritative:
     description: Whether rules that are not in O(replication) are removed.
@@ -371,9 +385,10 @@ options:
     default: false
   cors:
     description:
-      - CORS rules, which say from which origins browsers may use the bucket. They grant no access.
-      - The first rule that matches counts. The list replaces all rules of the bucket, and V([])
-        removes them. The JSON of C(aws s3api put-bucket-cors) is accepted, too.
+      - CORS rules, which define the origins from which browsers may use the bucket. They grant no
+        permissions.
+      - The first matching rule applies. The list replaces all rules of the bucket, and V([])
+        removes them. The JSON format of C(aws s3api put-bucket-cors) is also accepted.
       - A bucket without rules follows C(cors_allow_origin) of the server's subsystem C(api), which
         allows every origin by default.
       - Needs the patched server. Other servers reject the write, which check mode cannot predict.
@@ -399,8 +414,9 @@ options:
         required: true
         version_added: 1.2.0
       allowed_headers:
-        description: Request headers that they may send, each with at most one V(*). Uploads need
-          at least V(Content-Type).
+        description:
+          - Request headers that these origins may send, each with at most one V(*). Uploads need at
+            least V(Content-Type).
         type: list
         elements: str
         version_added: 1.2.0
@@ -418,7 +434,7 @@ extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resourc
 """
 
 EXAMPLES = r"""
-- name: Keep documents that everyone may read
+- name: Create a publicly readable bucket with a quota
   oracle1.minio.bucket:
     name: oracle1-documents
     access: public-read
@@ -426,7 +442,7 @@ EXAMPLES = r"""
     tags:
       owner: ocr
 
-- name: Keep versioned backups, the three newest noncurrent versions for at least 30 days
+- name: Expire noncurrent versions after 30 days, but keep the three newest
   oracle1.minio.bucket:
     name: oracle1-backups
     versioning: enabled
@@ -438,7 +454,7 @@ EXAMPLES = r"""
       - id: orphaned-delete-markers
         expire_delete_marker: true
 
-- name: Let cached results expire, and have no other rule
+- name: Expire cached results and remove all other lifecycle rules
   oracle1.minio.bucket:
     name: oracle1-cache
     lifecycle_authoritative: true
@@ -449,7 +465,7 @@ EXAMPLES = r"""
           keep: "false"
         expire_days: 7
 
-- name: Keep records that nobody may delete for seven years, encrypted
+- name: Create an encrypted WORM bucket with seven years of retention
   oracle1.minio.bucket:
     name: oracle1-records
     object_lock: true
@@ -459,7 +475,7 @@ EXAMPLES = r"""
     encryption:
       algorithm: sse-s3
 
-- name: Tell a webhook of the server about new documents
+- name: Notify a webhook when a PDF is uploaded
   oracle1.minio.bucket:
     name: oracle1-inbox
     notification:
@@ -478,7 +494,7 @@ EXAMPLES = r"""
         expose_headers: [ETag]
         max_age_seconds: 3600
 
-- name: Replicate backups to another site, and nothing else anywhere
+- name: Replicate backups to another site and remove all other replication rules
   oracle1.minio.bucket:
     name: oracle1-backups
     versioning: enabled
@@ -494,7 +510,7 @@ EXAMPLES = r"""
           secret_key: "{{ offsite_secret_key }}"
           bandwidth: 200MB
 
-- name: Remove a bucket with all that is in it
+- name: Delete a bucket and all its objects
   oracle1.minio.bucket:
     name: scratch
     state: absent
@@ -503,21 +519,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 bucket:
-  description: The bucket as it is after the run, managed fields only, in the form of the options.
-    Empty when it does not exist.
+  description:
+    - The bucket's managed fields after the run, in the same format as the options. Empty if the
+      bucket does not exist.
   returned: success
   type: dict
   sample: {name: oracle1-cache, quota: 10737418240, versioning: enabled}
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

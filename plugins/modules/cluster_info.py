@@ -6,26 +6,27 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_info
-short_description: Report servers, drives, quorum, capacity, pools, healing, replication and use of
-  a cluster
+short_description: Get a cluster's servers, drives, quorum, capacity, healing and replication status
 version_added: 1.0.0
 description:
-  - Asks the server for its own view of the cluster. The keys are the same whatever the release.
-  - Needs the permission C(admin:ServerInfo), and more for what O(gather) names besides V(cluster).
+  - Queries the admin API for the state of the cluster. The returned keys are the same for all MinIO
+    releases.
+  - Requires the permission C(admin:ServerInfo). Values of O(gather) other than V(cluster) require
+    further permissions.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   gather:
     description:
-      - What is asked for. Each is at least one further request to the server.
-      - V(cluster) is servers, drives, quorum, capacity and use as a whole, in one request.
-      - V(pools) is pools, decommission and rebalance, in two.
-      - V(healing) is what the servers heal by themselves, in one.
-      - V(replication) is how far sites and the targets of buckets are behind, in three and one for
-        every bucket that replicates.
-      - V(usage) is the use of every bucket, in one.
-      - V(tiers) is the remote tiers and their use, in two.
-      - V(buckets) is the names of the buckets that the account may see, in one.
+      - Which information to gather. Each value costs at least one request.
+      - V(cluster) returns servers, drives, quorum, capacity and total usage (one request).
+      - V(pools) returns pools with their decommission and rebalance status (two requests).
+      - V(healing) returns the background healing status (one request).
+      - V(replication) returns the site and bucket replication backlog (three requests, plus one per
+        replicated bucket).
+      - V(usage) returns the usage of each bucket (one request).
+      - V(tiers) returns the remote tiers and their usage (two requests).
+      - V(buckets) returns the names of the buckets that the account can see (one request).
     type: list
     elements: str
     choices: [cluster, pools, healing, replication, usage, tiers, buckets]
@@ -41,17 +42,17 @@ extends_documentation_fragment: [oracle1.minio.connection]
 """
 
 EXAMPLES = r"""
-- name: Ask the cluster for its state
+- name: Get the cluster's state
   oracle1.minio.cluster_info:
   register: cluster
 
-- name: Demand that a drive may be lost
+- name: Assert that every erasure set can lose another drive
   ansible.builtin.assert:
     that: cluster.info.sets | map(attribute='may_still_lose') | min >= 1
     fail_msg: One more lost drive stops writes.
     quiet: true
 
-- name: See whether every object has reached every site
+- name: Wait until the site replication queue is empty
   oracle1.minio.cluster_info:
     gather: [replication]
   register: behind
@@ -62,7 +63,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 info:
-  description: What the server says of the cluster.
+  description: The cluster's state, as reported by the server.
   returned: success
   type: dict
   contains:
@@ -70,14 +71,15 @@ info:
       description: V(online), or V(initializing) while a server starts.
       type: str
     deployment_id:
-      description: Id of the cluster.
+      description: Deployment ID of the cluster.
       type: str
     versions:
-      description: The different versions that servers run; one is healthy.
+      description:
+        - The distinct MinIO versions that the servers run. A healthy cluster has exactly one.
       type: list
       elements: str
     uptime:
-      description: Seconds since the start of the server that started last.
+      description: Uptime in seconds of the most recently started server.
       type: int
     servers:
       description: The servers, in the order of pools.
@@ -91,19 +93,19 @@ info:
           description: V(online), V(offline) or V(initializing).
           type: str
         version:
-          description: Version that it runs.
+          description: MinIO version of the server.
           type: str
         commit:
-          description: Commit of its source.
+          description: Source commit of that version.
           type: str
         uptime:
-          description: Seconds since its start.
+          description: Uptime in seconds.
           type: int
         pool:
           description: Index of its pool.
           type: int
         drives:
-          description: How many drives it has.
+          description: Number of drives in the server.
           type: int
     servers_online:
       description: Servers in state online.
@@ -114,7 +116,7 @@ info:
       elements: dict
       contains:
         endpoint:
-          description: Address or path of the drive as the cluster names it.
+          description: URL or path by which the cluster identifies the drive.
           type: str
         server:
           description: Address of its server.
@@ -123,13 +125,13 @@ info:
           description: Path on its server.
           type: str
         state:
-          description: V(ok), or what is wrong, such as V(offline), V(unformatted), V(corrupt)
+          description: V(ok), or a fault such as V(offline), V(unformatted) or V(corrupt).
           type: str
         healing:
           description: Whether it is being healed.
           type: bool
         uuid:
-          description: The drive's own id.
+          description: UUID of the drive.
           type: str
         pool:
           description: Index of its pool.
@@ -141,13 +143,13 @@ info:
           description: Index of the drive in the set.
           type: int
         total:
-          description: Bytes.
+          description: Size in bytes.
           type: int
         used:
-          description: Bytes.
+          description: Used bytes.
           type: int
         available:
-          description: Bytes.
+          description: Free bytes.
           type: int
     drives_online:
       description: Drives in state ok.
@@ -156,11 +158,11 @@ info:
       description: Drives that are being healed.
       type: int
     backend:
-      description: How objects are stored.
+      description: The storage backend and its erasure coding settings.
       type: dict
       contains:
         type:
-          description: V(Erasure), or V(FS) for a single drive of old.
+          description: V(Erasure), or V(FS) for the legacy single-drive backend.
           type: str
         standard_parity:
           description: Parity drives of the standard storage class.
@@ -195,22 +197,22 @@ info:
           description: Data drives.
           type: int
         read_quorum:
-          description: Drives that a read needs.
+          description: Number of drives required for reads.
           type: int
         write_quorum:
-          description: Drives that a write needs.
+          description: Number of drives required for writes.
           type: int
         write_quorum_met:
           description: Whether enough drives are online for writes.
           type: bool
         may_still_lose:
-          description: Further drives that may be lost before writes stop.
+          description: Number of additional drives that can fail before writes stop.
           type: int
     write_quorum:
       description: Whether every set has enough drives for writes.
       type: bool
     capacity:
-      description: Room.
+      description: Raw and usable capacity.
       type: dict
       contains:
         raw_total:
@@ -220,13 +222,13 @@ info:
           description: Bytes free on all drives.
           type: int
         usable_total:
-          description: Bytes without parity.
+          description: Usable capacity in bytes, excluding parity.
           type: int
         usable_free:
-          description: Bytes free, without parity.
+          description: Usable free space in bytes, excluding parity.
           type: int
     usage:
-      description: What is stored, as of the server's last scan, which may be minutes old.
+      description: Total usage as of the server's last scan, which may be minutes old.
       type: dict
       contains:
         buckets:
@@ -246,8 +248,8 @@ info:
           type: int
     pools:
       description:
-        - The pools. Empty where the servers' drives are not written as V({1...n}), because the
-          server then knows none.
+        - The server pools. Empty if the drives are not specified with the V({1...n}) notation,
+          because MinIO then reports no pools.
       returned: when O(gather) has V(pools)
       type: list
       elements: dict
@@ -260,22 +262,21 @@ info:
           type: str
         state:
           description:
-            - V(serving), or what became of a decommission, which is V(active), V(complete),
-              V(canceled) or V(failed).
-            - In every state but V(serving) the pool takes no new objects.
+            - V(serving), or the decommission status V(active), V(complete), V(canceled) or
+              V(failed).
+            - A pool accepts new objects only in the state V(serving).
           type: str
         started:
           description: When the decommission began. Empty when none is active or complete.
           type: str
         total:
-          description: Bytes without parity.
+          description: Usable capacity in bytes, excluding parity.
           type: int
         free:
-          description: Bytes free, without parity.
+          description: Usable free space in bytes, excluding parity.
           type: int
         free_before:
-          description: Bytes that were free when the decommission began, without parity. 0 when none
-            began.
+          description: Usable free bytes when the decommission started. 0 if none was started.
           type: int
         moved:
           description: Versions of objects that the decommission has moved.
@@ -290,16 +291,17 @@ info:
           description: Bytes that could not be moved.
           type: int
     rebalance:
-      description: The rebalance that runs or ran last.
+      description: The current or most recent rebalance.
       returned: when O(gather) has V(pools)
       type: dict
       contains:
         state:
-          description: V(none), also when a pool has been removed since, V(active), V(complete),
-            V(stopped) or V(failed).
+          description:
+            - V(none), V(active), V(complete), V(stopped) or V(failed). Also V(none) if a pool was
+              removed after the rebalance.
           type: str
         id:
-          description: The server's id for it.
+          description: ID of the rebalance.
           type: str
         objects:
           description: Objects moved.
@@ -311,22 +313,22 @@ info:
           description: Bytes moved, parity included.
           type: int
     healing:
-      description: What the servers heal by themselves.
+      description: Background healing status.
       returned: when O(gather) has V(healing)
       type: dict
       contains:
         servers_offline:
-          description: Servers that could not be asked.
+          description: Servers that did not respond.
           type: list
           elements: str
         scanned:
-          description: Items that the background heal has looked at.
+          description: Number of items scanned by background healing.
           type: int
         items_healed:
           description: Objects healed after incomplete writes since the servers' start.
           type: int
         bytes_healed:
-          description: Their size.
+          description: Total size of these objects in bytes.
           type: int
         drives:
           description: Drives that are being healed.
@@ -334,7 +336,7 @@ info:
           elements: dict
           contains:
             endpoint:
-              description: Address or path of the drive as the cluster names it.
+              description: URL or path by which the cluster identifies the drive.
               type: str
             pool:
               description: Index of its pool.
@@ -355,22 +357,24 @@ info:
               description: Bytes to heal, as of the server's last scan.
               type: int
             percent:
-              description: Share of the objects that was looked at, as of the server's last scan.
+              description:
+                - Percentage of objects scanned, based on the object count of the server's last
+                  scan.
               type: int
             bucket:
               description: The bucket that is being healed.
               type: str
             finished:
-              description: Whether it has ended.
+              description: Whether healing of the drive has finished.
               type: bool
     replication:
-      description: How far other sites and targets are behind, as the server that answers has
-        counted since its start.
+      description:
+        - Replication backlog and statistics, as counted by the responding server since it started.
       returned: when O(gather) has V(replication)
       type: dict
       contains:
         linked:
-          description: Whether the cluster is one of several sites.
+          description: Whether site replication is enabled.
           type: bool
         sites:
           description: The sites.
@@ -381,53 +385,53 @@ info:
               description: Name of the site.
               type: str
             endpoint:
-              description: Address by which the others reach it.
+              description: URL at which the other sites reach this site.
               type: str
             deployment_id:
-              description: Id of its cluster.
+              description: Deployment ID of the site.
               type: str
             self:
-              description: Whether it is the one that was asked.
+              description: Whether this is the queried site.
               type: bool
             online:
-              description: Whether the one that was asked reaches it. Null before anything was sent
-                there.
+              description:
+                - Whether the queried site can reach this site. Null until data has been sent to it.
               type: bool
             latency:
-              description: Milliseconds to reach it.
+              description: Latency to this site in milliseconds.
               type: float
             replicated:
-              description: Sent there.
+              description: Data replicated so far.
               type: dict
               contains:
                 objects:
-                  description: Number of versions of objects.
+                  description: Number of object versions.
                   type: int
                 bytes:
-                  description: Their size.
+                  description: Total size in bytes.
                   type: int
             failed:
-              description: Attempts to send that failed.
+              description: Failed replication attempts.
               type: dict
               contains:
                 objects:
-                  description: Number of versions of objects.
+                  description: Number of object versions.
                   type: int
                 bytes:
-                  description: Their size.
+                  description: Total size in bytes.
                   type: int
             failed_last_hour:
-              description: Attempts to send that failed in the last hour.
+              description: Failed replication attempts in the last hour.
               type: dict
               contains:
                 objects:
-                  description: Number of versions of objects.
+                  description: Number of object versions.
                   type: int
                 bytes:
-                  description: Their size.
+                  description: Total size in bytes.
                   type: int
         differences:
-          description: How many of each kind are not the same on all sites.
+          description: Number of items of each kind that are out of sync between the sites.
           type: dict
           contains:
             buckets:
@@ -443,18 +447,18 @@ info:
               description: Groups.
               type: int
         queued:
-          description: Waiting to be sent to sites.
+          description: Data queued for site replication.
           type: dict
           contains:
             objects:
-              description: Number of versions of objects.
+              description: Number of object versions.
               type: int
             bytes:
-              description: Their size.
+              description: Total size in bytes.
               type: int
         buckets:
-          description: The targets to which buckets have sent something, be it to sites or by their
-            own rules.
+          description:
+            - Statistics per bucket and target, for both site replication and bucket replication.
           type: list
           elements: dict
           contains:
@@ -465,44 +469,44 @@ info:
               description: ARN of the target.
               type: str
             queued:
-              description: Waiting to be sent, to all targets of the bucket.
+              description: Data queued for all targets of the bucket.
               type: dict
               contains:
                 objects:
-                  description: Number of versions of objects.
+                  description: Number of object versions.
                   type: int
                 bytes:
-                  description: Their size.
+                  description: Total size in bytes.
                   type: int
             replicated:
-              description: Sent there.
+              description: Data replicated so far.
               type: dict
               contains:
                 objects:
-                  description: Number of versions of objects.
+                  description: Number of object versions.
                   type: int
                 bytes:
-                  description: Their size.
+                  description: Total size in bytes.
                   type: int
             failed:
-              description: Attempts to send that failed.
+              description: Failed replication attempts.
               type: dict
               contains:
                 objects:
-                  description: Number of versions of objects.
+                  description: Number of object versions.
                   type: int
                 bytes:
-                  description: Their size.
+                  description: Total size in bytes.
                   type: int
             failed_last_hour:
-              description: Attempts to send that failed in the last hour.
+              description: Failed replication attempts in the last hour.
               type: dict
               contains:
                 objects:
-                  description: Number of versions of objects.
+                  description: Number of object versions.
                   type: int
                 bytes:
-                  description: Their size.
+                  description: Total size in bytes.
                   type: int
     buckets:
       description: Names of the buckets, sorted.
@@ -510,7 +514,7 @@ info:
       type: list
       elements: str
     bucket_usage:
-      description: What every bucket holds, as of the server's last scan, which may be minutes old.
+      description: Usage per bucket as of the server's last scan, which may be minutes old.
       returned: when O(gather) has V(usage)
       type: dict
       contains:
@@ -535,7 +539,7 @@ info:
               description: Number of delete markers.
               type: int
             size:
-              description: Bytes.
+              description: Size in bytes.
               type: int
     tiers:
       description: The remote tiers.
@@ -550,33 +554,33 @@ info:
           description: V(minio), V(s3), V(azure) or V(gcs).
           type: str
         endpoint:
-          description: Address of the service.
+          description: URL of the remote service.
           type: str
         bucket:
-          description: Bucket there.
+          description: Remote bucket.
           type: str
         prefix:
-          description: Prefix there.
+          description: Prefix in the remote bucket.
           type: str
         objects:
-          description: Objects there, as of the last scan.
+          description: Number of objects in the tier, as of the last scan.
           type: int
         versions:
-          description: Versions there.
+          description: Number of versions in the tier.
           type: int
         size:
-          description: Their size in bytes.
+          description: Total size in bytes.
           type: int
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0.
+      description: Number of write requests. Always 0.
       type: int
 """
 

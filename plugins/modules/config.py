@@ -9,14 +9,14 @@ module: config
 short_description: Manage a subsystem of the server's configuration
 version_added: 1.0.0
 description:
-  - Sets keys of one subsystem, or of one target of it, such as C(api) or C(notify_webhook:primary),
-    and resets them.
-  - The values are compared with what the server has stored, which for most subsystems is not what
-    it runs with until it is restarted. RV(restart_needed) tells.
-  - Keys and subsystems that the server does not know are refused before anything is written. The
-    server would take an unknown key for a part of the value before it.
-  - A value that an environment variable of the server overrides cannot be changed here and is
-    refused. RV(overridden) lists them.
+  - Sets and resets keys of one subsystem or subsystem target, such as C(api) or
+    C(notify_webhook:primary).
+  - Values are compared with the stored configuration. Most subsystems apply stored values only
+    after a restart, see RV(restart_needed).
+  - Unknown keys and subsystems are rejected before anything is written, because MinIO would parse
+    an unknown key as part of the preceding value.
+  - Changing a value that is overridden by a server environment variable fails. RV(overridden) lists
+    these keys.
   - Needs the permissions C(admin:ConfigUpdate) and, for subsystems that are not dynamic,
     C(admin:OBDInfo).
 author:
@@ -39,47 +39,47 @@ options:
     description:
       - Values by key. Keys that are not mentioned keep their values. A null value resets a key to
         its default.
-      - Compared by meaning, so that V(true) is V(on) and V(60m) is V(1h). A list is written with
-        commas.
-      - A target is enabled when it is configured for the first time and C(enable) is not mentioned,
-        as with C(mc).
-      - A credential, such as C(auth_token) or a C(connection_string) with a password, belongs into
+      - Values are normalized before comparison, so V(true) equals V(on) and V(60m) equals V(1h).
+        Lists are joined with commas.
+      - As with C(mc), a new target is enabled unless C(enable) is set.
+      - Put credentials, such as C(auth_token) or a C(connection_string) with a password, in
         O(secrets).
     type: dict
   secrets:
     description:
-      - Values by key that are neither shown nor returned. A null value removes one.
-      - One that the server has is sent again only with O(update_secret=always), because the server
-        does not show it. One that the server lacks is sent. A value that the server does show, such
-        as a C(dsn_string) with a password in it, is compared.
+      - Secret values by key. They are never logged or returned. A null value removes the key.
+      - The server hides most secrets, so an existing secret is sent again only with
+        O(update_secret=always). A missing secret is always sent. Values that the server does
+        return, such as a C(dsn_string) with a password, are compared.
     type: dict
   update_secret:
     description:
-      - When O(secrets) are sent. They cannot be compared, so V(always) sends them, and reports a
-        change, in every run.
+      - When to send O(secrets). They cannot be compared, so V(always) sends them and reports a
+        change on every run.
     type: str
     choices: [on_create, always]
     default: on_create
 attributes:
   check_mode:
     support: full
-    description: Predicts exactly what a run would change, and sends no writing request.
+    description: Predicts exactly what a run would change. Sends no write requests.
   diff_mode:
     support: full
-    description: Shows the managed keys before and after; an empty dictionary stands for a target
-      that does not exist.
+    description:
+      - Shows the managed keys before and after. An empty dictionary means that the target does not
+        exist.
 extends_documentation_fragment: [oracle1.minio.connection]
 """
 
 EXAMPLES = r"""
-- name: Take 1600 requests at a time, shared by all nodes, and keep unfinished uploads for two days
+- name: Allow 1600 concurrent requests cluster-wide and keep incomplete uploads for two days
   oracle1.minio.config:
     name: api
     settings:
       requests_max: 1600
       stale_uploads_expiry: 48h
 
-- name: Know a webhook for audit logs, and leave it off for now
+- name: Configure an audit log webhook, but leave it disabled
   oracle1.minio.config:
     name: audit_webhook:siem
     settings:
@@ -89,7 +89,7 @@ EXAMPLES = r"""
     secrets:
       auth_token: "{{ siem_token }}"
 
-- name: Put one key back to its default
+- name: Reset one key to its default
   oracle1.minio.config:
     name: api
     settings:
@@ -103,32 +103,33 @@ EXAMPLES = r"""
 
 RETURN = r"""
 config:
-  description: The target as it is after the run, managed keys only. Empty when it does not exist.
+  description: The target's managed keys after the run. Empty if the target does not exist.
   returned: success
   type: dict
   sample: {name: api, settings: {requests_max: "1600"}}
 restart_needed:
   description:
-    - Whether the servers must be restarted before they run with what is stored, because of this run
-      or of an earlier change.
+    - Whether the servers must restart to apply the stored configuration, because of this run or an
+      earlier change.
   returned: success
   type: bool
 overridden:
-  description: Keys that an environment variable of the server overrides, and the name of the
-    variable.
+  description:
+    - Maps each key that is overridden by a server environment variable to the name of that
+      variable.
   returned: success
   type: dict
   sample: {requests_max: MINIO_API_REQUESTS_MAX}
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

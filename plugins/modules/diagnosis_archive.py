@@ -6,18 +6,18 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: diagnosis_archive
-short_description: Make one archive of what hosts and cluster say, and a summary
+short_description: Pack host and cluster diagnostics into one archive
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Writes a compressed tar archive with one directory for each host, what the cluster says of
-    itself, and a summary. Only its owner can read it.
+  - Writes a compressed tar archive with one directory per host, the cluster's status and a summary.
+    Only the owner can read the archive.
   - Runs on the controller.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   path:
-    description: The archive, whose name ends in C(.tar.gz). It is replaced at once.
+    description: Path of the archive, ending in C(.tar.gz). An existing file is replaced atomically.
     type: path
     required: true
   hosts:
@@ -26,21 +26,21 @@ options:
     type: dict
     required: true
   info:
-    description: What M(oracle1.minio.cluster_info) returned as C(info). Empty when the cluster did
-      not answer.
+    description:
+      - The C(info) result of M(oracle1.minio.cluster_info). Empty if the cluster did not respond.
     type: dict
     default: {}
 attributes:
   check_mode:
     support: full
-    description: The summary is made, and the archive is not written.
+    description: Returns the summary without writing the archive.
   diff_mode:
     support: none
     description: The archive differs every time.
 """
 
 EXAMPLES = r"""
-- name: Keep what was seen
+- name: Write the diagnostics archive
   oracle1.minio.diagnosis_archive:
     path: /tmp/minio-diagnosis.tar.gz
     hosts: {minio1: "{{ seen }}"}
@@ -49,11 +49,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 file:
-  description: The archive.
+  description: Path of the archive.
   returned: success
   type: str
 summary:
-  description: What is worth knowing at first, one line each.
+  description: The main findings, one per line.
   returned: success
   type: list
   elements: str
@@ -79,7 +79,7 @@ SPEC = {
 
 
 def contents(hosts: dict[str, Any], info: dict[str, Any], summary: list[str]) -> dict[str, str]:
-    """Texts by their path in the archive."""
+    """Map each path in the archive to its content."""
     result = {
         "summary.txt": "\n".join(summary) + "\n",
         "cluster.json": json.dumps(info, indent=1) + "\n",

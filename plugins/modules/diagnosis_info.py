@@ -6,49 +6,50 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: diagnosis_info
-short_description: Gather what a host's logs, drives and configuration say of its part of a cluster
+short_description: Collect a host's logs, mounts and configuration for troubleshooting
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Reads the journal of the units, the load balancer's log of requests, the kernel's errors,
-    mounts, and configurations with their secrets hidden.
-  - Changes nothing. M(oracle1.minio.diagnosis_archive) makes one archive of the results of many
-    hosts.
+  - Reads the units' journals, the load balancer's access log, kernel errors, mounts, and
+    configuration files with secrets redacted.
+  - Changes nothing. M(oracle1.minio.diagnosis_archive) packs the results of all hosts into one
+    archive.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   units:
-    description: Units whose state and journal are read. One that the host does not have is left
-      out.
+    description:
+      - Units whose state and journal to read. Units that do not exist on the host are skipped.
     type: list
     elements: str
     default: [minio.service, nginx.service]
   access_log:
-    description: The load balancer's log of requests, one JSON object a line. Empty for none.
+    description: The load balancer's access log, with one JSON object per line. Empty to skip it.
     type: str
     default: /var/log/nginx/minio_access.log
   configurations:
-    description: Files to take along. What is assigned to a variable whose name speaks of a secret
-      is hidden.
+    description:
+      - Configuration files to include. Values of variables whose names suggest a secret are
+        redacted.
     type: list
     elements: path
     default: [/etc/default/minio, /etc/nginx/nginx.conf]
   commands:
-    description: Commands whose output is taken along, such as those that print versions. One that
-      is missing is left out.
+    description:
+      - Commands whose output to include, such as version commands. Missing commands are skipped.
     type: list
     elements: list
     default: [[/usr/local/bin/minio, --version], [nginx, -v], [uname, -a], [timedatectl]]
   hours:
-    description: How far back the journal is read.
+    description: Hours of journal history to read.
     type: int
     default: 24
   lines:
-    description: How many lines of each log are read, from its end.
+    description: Number of lines to read from the end of each log.
     type: int
     default: 20000
   slow_seconds:
-    description: A request that takes this long is slow.
+    description: Requests that take at least this many seconds count as slow.
     type: float
     default: 5
 attributes:
@@ -61,7 +62,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Look at the host
+- name: Collect the host's diagnostics
   oracle1.minio.diagnosis_info:
     hours: 2
   register: seen
@@ -73,14 +74,16 @@ units:
   returned: success
   type: dict
 errors:
-  description: The server's errors, those that differ in numbers only together, with C(message),
-    C(api), C(count) and C(last).
+  description:
+    - MinIO errors, each with C(message), C(api), C(count) and C(last). Messages that differ only in
+      numbers are grouped.
   returned: success
   type: list
   elements: dict
 requests:
-  description: The load balancer's log in short, with C(requests), C(statuses), C(nodes), C(failed),
-    C(failed_total), C(slow) and C(slow_total).
+  description:
+    - Summary of the access log, with C(requests), C(statuses), C(nodes), C(failed),
+      C(failed_total), C(slow) and C(slow_total).
   returned: success
   type: dict
 mounts:
@@ -90,7 +93,7 @@ mounts:
   type: list
   elements: dict
 files:
-  description: Texts for the archive by file name.
+  description: File contents for the archive, by file name.
   returned: success
   type: dict
 """

@@ -6,32 +6,31 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: endpoint_info
-short_description: Ask one HTTP health endpoint and look at the certificate that it serves
+short_description: Probe an HTTP health endpoint and its TLS certificate
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Sends one anonymous GET request from the host it runs on and returns status, MinIO's health
-    headers and the served certificate's dates.
-  - Never fails because of what it finds. M(oracle1.minio.verify) judges.
-  - Needs nothing but Python's standard library on the host.
+  - Sends one anonymous GET request from the host, and returns the status, MinIO's health headers
+    and the certificate's expiry date.
+  - An unhealthy endpoint does not fail the task. M(oracle1.minio.verify) evaluates the results.
+  - Requires only the Python standard library on the host.
 author: The oracle1.minio maintainers (@oracle1)
 options:
   url:
-    description: The address to ask, for example V(https://minio1:9000/minio/health/cluster).
+    description: URL to probe, for example V(https://minio1:9000/minio/health/cluster).
     type: str
     required: true
   ca_path:
-    description: File with the certificates of the authorities to trust, on the host. The system's
-      store by default.
+    description: CA bundle on the host. Defaults to the system trust store.
     type: path
   timeout:
     description:
-      - Seconds to wait for the answer.
-      - The server itself takes up to 10 seconds before it reports a lost quorum.
+      - Seconds to wait for the response.
+      - MinIO can take up to 10 seconds to report a lost quorum.
     type: float
     default: 15
   unit:
-    description: A systemd unit whose last log lines are returned when the answer is not 200.
+    description: A systemd unit whose last log lines are returned if the status is not 200.
     type: str
   peers:
     description: Names of nodes to resolve.
@@ -54,7 +53,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Ask this node whether its cluster has write quorum
+- name: Check that this node has write quorum
   oracle1.minio.endpoint_info:
     url: https://minio1:9000/minio/health/cluster
     ca_path: /etc/minio/certs/CAs/ca.crt
@@ -68,32 +67,31 @@ ok:
   returned: always
   type: bool
 status:
-  description: The HTTP status, or 0 when there was no answer.
+  description: The HTTP status, or 0 if there was no response.
   returned: always
   type: int
 error:
-  description: Why there was no answer. Empty when there was one.
+  description: The connection error. Empty if there was a response.
   returned: always
   type: str
 write_quorum:
-  description: Drives that a write needs in each erasure set, as the server reports it. Absent for
-    other endpoints.
-  returned: when the server says so
+  description: Write quorum of each erasure set, as reported by MinIO. Absent for other endpoints.
+  returned: when the server reports it
   type: int
 healing_drives:
   description: Drives that are being healed.
-  returned: when the server says so
+  returned: when the server reports it
   type: int
 certificate:
-  description: The served certificate's end of life. Empty without TLS.
+  description: Expiry of the served certificate. Empty without TLS.
   returned: always
   type: dict
   contains:
     not_after:
-      description: End of validity, ISO 8601, UTC.
+      description: Expiry time in ISO 8601 format, UTC.
       type: str
     days_left:
-      description: Whole days until then.
+      description: Full days until the certificate expires.
       type: int
 addresses:
   description: The host's addresses.
@@ -108,14 +106,15 @@ peers:
   elements: dict
   version_added: 1.2.0
 vip_rivals:
-  description: MAC addresses of other machines that answer for O(vip).
+  description: MAC addresses of other machines that answer ARP requests for O(vip).
   returned: when this host holds O(vip)
   type: list
   elements: str
   version_added: 1.2.0
 load_balancer:
-  description: The nodes that this load balancer has C(drained), and whether it has
-    C(stopped) all clients.
+  description:
+    - State of this load balancer. C(drained) lists the drained nodes, and C(stopped) is true if it
+      rejects all client requests.
   returned: on a load balancer
   type: dict
   version_added: 1.2.0
@@ -140,7 +139,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node.health import 
 
 
 def probe(url: str, ca_path: str | None, timeout: float) -> dict[str, Any]:
-    """One request; the result has the keys of RETURN."""
+    """Send one request. The result uses the keys documented in RETURN."""
     answer = Node(url, ca_path, timeout).get(urlsplit(url).path or "/")
     result = {
         "ok": answer.status == 200,
@@ -161,8 +160,8 @@ def probe(url: str, ca_path: str | None, timeout: float) -> dict[str, Any]:
     return result
 
 
-def around(peers: list[str], vip: str) -> dict[str, Any]:
-    """What this host makes of names, the VIP and drained nodes."""
+def network_state(peers: list[str], vip: str) -> dict[str, Any]:
+    """Return the host's addresses, peer DNS results, VIP conflicts and load balancer state."""
     found: dict[str, Any] = {"addresses": system.addresses(), "peers": system.resolve(peers, 2)}
     rivals = free_address.rivals(vip, 0.3) if vip else None
     if rivals is not None:
@@ -202,7 +201,7 @@ def main() -> None:
         )
         result["journal"] = tail.stdout.splitlines()
     module.exit_json(
-        changed=False, **result, **around(module.params["peers"], module.params["vip"])
+        changed=False, **result, **network_state(module.params["peers"], module.params["vip"])
     )
 
 

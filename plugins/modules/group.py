@@ -6,19 +6,19 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: group
-short_description: Manage a group of the server's own identity store
+short_description: Manage a group in MinIO's built-in identity provider
 version_added: 1.0.0
 description:
   - Creates, changes and removes one group, its members, its status and the policies that are
     attached to it.
   - A group may be empty. When a user is removed, the server takes it out of its groups.
-  - With LDAP enabled the server has no groups of its own, and every group is refused. Attach
-    policies to the groups of LDAP with M(oracle1.minio.policy_attachment).
+  - With LDAP enabled, the server has no built-in groups and this module fails. Attach policies to
+    LDAP groups with M(oracle1.minio.policy_attachment).
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   name:
-    description: Name of the group, without = and comma.
+    description: Name of the group. Must not contain an equals sign or a comma.
     type: str
     required: true
   state:
@@ -28,9 +28,9 @@ options:
     default: present
   status:
     description:
-      - Whether the group's policies count. New groups are enabled.
-      - The members of a disabled group have no rights at all, neither their own nor those from
-        other groups.
+      - Whether the group is enabled. New groups are enabled by default.
+      - Members of a disabled group lose all permissions, including their own and those from other
+        groups.
     type: str
     choices: [enabled, disabled]
   members:
@@ -40,7 +40,7 @@ options:
     type: list
     elements: str
   members_authoritative:
-    description: Whether members that are not in O(members) are taken out of the group.
+    description: Whether to remove members that are not in O(members).
     type: bool
     default: false
   policies:
@@ -48,8 +48,8 @@ options:
       - Names of policies that are attached to the group. They must exist, or be in the same
         manifest.
       - To attach a policy to a group that is managed elsewhere, use
-        M(oracle1.minio.policy_attachment). Where both are used for one group, only one of them may
-        be authoritative.
+        M(oracle1.minio.policy_attachment). If both modules manage the same group, only one may be
+        authoritative.
     type: list
     elements: str
   policies_authoritative:
@@ -57,26 +57,27 @@ options:
     type: bool
     default: false
   force:
-    description: Whether a group that has members is removed, which takes its members out of it
-      first.
+    description:
+      - Whether to delete a group that still has members. The members are removed from the group
+        first.
     type: bool
     default: false
 extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resource]
 """
 
 EXAMPLES = r"""
-- name: Have a user
+- name: Create a user
   oracle1.minio.user:
     name: grouped
     user_secret_key: "{{ edge_secret_key }}"
 
-- name: Have a group that may read, with this user beside its other members
+- name: Create a read-only group and add the user to it
   oracle1.minio.group:
     name: readers
     members: [grouped]
     policies: [readonly]
 
-- name: Let nobody else be in it
+- name: Remove all other members
   oracle1.minio.group:
     name: readers
     members: [grouped]
@@ -91,21 +92,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 group:
-  description: The group as it is after the run, managed fields only, in the form of the options.
-    Empty when it does not exist.
+  description:
+    - The group's managed fields after the run, in the same format as the options. Empty if the
+      group does not exist.
   returned: success
   type: dict
   sample: {members: [edge], name: readers, policies: [readonly], status: enabled}
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

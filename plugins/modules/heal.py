@@ -9,103 +9,103 @@ module: heal
 short_description: Heal a cluster, a bucket or a prefix
 version_added: 1.0.0
 description:
-  - Starts a heal, which compares the copies of every object on all drives and restores what is
-    missing or damaged, and waits for its end.
-  - What could not be restored, because it was locked for example, is tried again twice, five
-    seconds later each time, unless that is more than a thousand, or with O(dry_run). Each try looks
-    at everything once more.
-  - A heal of the same objects that runs already is ended first, because it may have been
-    abandoned. A task that still waits for that heal fails, and says why.
-  - Drives that were replaced are healed by the servers themselves, without this module.
-    O(action=status) shows that.
+  - Starts a heal and waits for it to finish. A heal checks the shards of every object on all drives
+    and rebuilds missing or corrupt ones.
+  - If some objects fail to heal, for example because they are locked, the heal is retried twice at
+    intervals of five seconds. Each retry scans everything again. There are no retries with
+    O(dry_run) or after more than 1,000 failures.
+  - A running heal of the same objects is stopped first, because it may have been abandoned. A task
+    that is still waiting for that heal fails with an explanation.
+  - MinIO heals replaced drives automatically, without this module. O(action=status) shows the
+    progress.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   action:
     description:
-      - V(start) heals. V(status) shows what the servers heal by themselves in the background.
-      - V(drives) waits until the servers have taken O(drives) into use and rebuilt on them what
-        they are to hold, as they do by themselves with drives that were replaced. It starts
-        nothing, and fails when an object could not be rebuilt.
+      - V(start) starts a heal. V(status) returns the background healing status.
+      - V(drives) waits until MinIO has brought O(drives) online and rebuilt their data, which it
+        does automatically for replaced drives. This action starts nothing, and fails if an object
+        could not be rebuilt.
     type: str
     choices: [start, status, drives]
     default: start
   drives:
     description:
-      - Drives to wait for with O(action=drives), as C(host:path), with the name and the path by
-        which the cluster knows them. All if not given.
+      - Drives to wait for with O(action=drives), as C(host:path), using the host name and path
+        known to the cluster. Defaults to all drives.
     type: list
     elements: str
     default: []
   bucket:
     description:
-      - Bucket to heal. The whole cluster if not given, its configuration included.
+      - Bucket to heal. If omitted, the whole cluster is healed, including its configuration.
       - A heal of the whole cluster also repairs bucket settings on the patched server. For other
         releases use M(oracle1.minio.heal_bucket_settings).
     type: str
   prefix:
     description:
-      - Only objects of O(bucket) whose key begins so.
-      - Letters, digits and C(/ - _ . ~) only, because this server finds nothing under a prefix with
-        other characters.
+      - Only heal objects in O(bucket) whose key starts with this prefix.
+      - May contain only letters, digits and C(/ - _ . ~), because MinIO finds no objects under a
+        prefix with other characters.
     type: str
   recursive:
-    description: Whether objects below folders are healed as well.
+    description: Whether to also heal objects under nested prefixes.
     type: bool
     default: true
   scan_mode:
     description:
-      - V(normal) looks whether every part of an object is there and has the right size.
+      - V(normal) checks that every part of an object exists and has the right size.
       - V(deep) reads every part and verifies its checksum, which takes as long as reading all data.
     type: str
     choices: [normal, deep]
     default: normal
   remove_dangling:
     description:
-      - Whether parts of objects that no object refers to any more are removed.
-      - Objects of which too few copies are left to be read are removed in any case, by the server's
-        own decision.
+      - Whether to remove dangling parts that no object references.
+      - Regardless of this option, MinIO removes objects that have too few shards left to be read.
     type: bool
     default: false
   dry_run:
     description:
-      - Whether copies are only looked at. What would be healed is then counted as healed, and
+      - Whether to scan without repairing. Objects that would be healed are counted as healed, and
         C(changed) is false.
-      - This server removes objects of which too few copies are left even in a dry run. They could
-        not be read before either.
+      - Even in a dry run, MinIO removes objects that have too few shards left. These objects were
+        already unreadable.
     type: bool
     default: false
   wait:
     description:
-      - Whether to wait for the end. Without it a heal that was started counts as a change.
-      - The server stops after a thousand results that nobody reads. To heal more than that in the
-        background, wait, and give the task C(async) and C(poll=0).
+      - Whether to wait for the heal to finish. If false, starting a heal counts as a change.
+      - The server stops healing after 1,000 unread results. To heal more objects in the background,
+        keep waiting enabled and run the task with C(async) and C(poll=0).
     type: bool
     default: true
   wait_timeout:
     description:
-      - Most seconds to wait. After that, the server heals a thousand more objects at most.
+      - Maximum seconds to wait. After a timeout, the server heals at most 1,000 more objects.
     type: int
     default: 3600
   use_timeout:
-    description: Most seconds for which a drive of O(action=drives) may be offline or not formatted.
+    description: Maximum seconds that a drive may stay offline or unformatted with O(action=drives).
     type: int
     default: 300
   progress_path:
     description:
       - >-
-        File to which a line is added every few seconds while O(wait) waits, such as
+        File to which a progress line is appended every few seconds during O(wait), such as
         C(minio2:/mnt/minio/drive1 heals: 512 objects, 43 %, 1.2 GiB of 2.8 GiB, 23.1 MiB/s,
         1 min 10 s left).
-      - Without it the lines are shown while the task runs, where the module runs on the controller.
+      - If omitted and the module runs on the controller, the lines are displayed while the task
+        runs.
     type: path
 attributes:
   check_mode:
     support: partial
     description: Can run in check mode.
     details:
-      - Starts nothing, and reports no change, because only a heal finds out what it would change,
-        and not even the server's dry run is without effect.
+      - Starts nothing and reports no change. Only a heal can tell what needs repair, and even
+        MinIO's dry run has side effects.
   diff_mode:
     support: none
     description: There is nothing to compare.
@@ -128,25 +128,25 @@ EXAMPLES = r"""
     bucket: oracle1-documents
     scan_mode: deep
 
-- name: Wait until a drive that was replaced is whole again
+- name: Wait until a replaced drive is healed
   oracle1.minio.heal:
     action: drives
     drives: ["{{ replaced_drive }}"]  # minio2:/mnt/minio/drive1
     wait_timeout: 86400
 
-- name: Look at the background heal
+- name: Get the background healing status
   oracle1.minio.heal:
     action: status
 """
 
 RETURN = r"""
 heal:
-  description: What was healed, or with O(action=status) what the servers heal by themselves.
+  description: The heal result or, with O(action=status), the background healing status.
   returned: success
   type: dict
   contains:
     action:
-      description: The action that was asked for.
+      description: The requested action.
       type: str
     bucket:
       description: The bucket, empty for the whole cluster.
@@ -165,11 +165,11 @@ heal:
       returned: when O(action=start)
       type: str
     seconds:
-      description: How long it took.
+      description: Duration in seconds.
       returned: when O(action=start) or O(action=drives)
       type: float
     scanned:
-      description: Versions of objects that were looked at, in the first try.
+      description: Number of object versions scanned in the first attempt.
       returned: when O(action=start) or O(action=status)
       type: int
     healed:
@@ -178,13 +178,13 @@ heal:
       returned: when O(action=start) or O(action=drives)
       type: int
     failed:
-      description: Those that could not be restored in any of the tries.
+      description: Number of items that could not be healed in any attempt.
       returned: when O(action=start) or O(action=drives)
       type: int
     removed:
       description:
-        - Objects that the server found to be unreadable for good and removed. One that a client has
-          deleted in the meantime counts as well.
+        - Number of objects that the server removed as unrecoverable. Includes objects that a client
+          deleted during the heal.
       returned: when O(action=start)
       type: int
     bytes_healed:
@@ -192,20 +192,21 @@ heal:
         the servers' start.
       type: int
     problems:
-      description: Up to 20 of those that failed, with their version if they have one, and the
-        server's reason.
+      description:
+        - Up to 20 failed objects, each with its version ID, if any, and the server's error.
       returned: when O(action=start)
       type: list
       elements: str
     buckets:
-      description: For each bucket its name as C(bucket), and its own C(scanned), C(healed),
-        C(failed), C(removed), C(bytes_healed) and C(problems).
+      description:
+        - Results per bucket, with the keys C(bucket), C(scanned), C(healed), C(failed), C(removed),
+          C(bytes_healed) and C(problems).
       returned: when O(action=start)
       type: list
       elements: dict
       version_added: 1.2.0
     servers_offline:
-      description: Servers that could not be asked.
+      description: Servers that did not respond.
       returned: when O(action=status)
       type: list
       elements: str
@@ -220,7 +221,7 @@ heal:
       elements: dict
       contains:
         endpoint:
-          description: Address or path of the drive as the cluster names it.
+          description: URL or path by which the cluster identifies the drive.
           type: str
         pool:
           description: Index of its pool.
@@ -241,40 +242,41 @@ heal:
           description: Bytes to heal, as of the server's last scan.
           type: int
         percent:
-          description: Share of the objects that was looked at, as of the server's last scan.
+          description:
+            - Percentage of objects scanned, based on the object count of the server's last scan.
           type: int
         bucket:
           description: The bucket that is being healed.
           type: str
         finished:
-          description: Whether it has ended.
+          description: Whether healing of the drive has finished.
           type: bool
         name:
           description: The drive as C(host:path).
           returned: when O(action=drives)
           type: str
         state:
-          description: V(ok), or what the server says is wrong with it.
+          description: V(ok), or the fault that the server reports for the drive.
           returned: when O(action=drives)
           type: str
         used:
-          description: Bytes used on it.
+          description: Bytes used on the drive.
           returned: when O(action=drives)
           type: int
         used_by_others:
-          description: Bytes used on the fullest of the other drives of its set.
+          description: Bytes used on the fullest other drive in the same erasure set.
           returned: when O(action=drives)
           type: int
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

@@ -10,23 +10,25 @@ short_description: Repair outdated copies of bucket settings
 version_added: 1.2.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - A drive that was offline while a setting of a bucket changed keeps the old versioning, object
-    lock, policy and so on. Without the integrity patches no heal repairs that.
-  - Compares the copies on all drives. Where they differ, one setting of the bucket is written again
-    with the value that most nodes report, which saves all its settings on all drives.
+  - A drive that was offline while a bucket setting changed keeps the old versioning, object lock,
+    policy and other settings. Without the integrity patches, a heal does not repair them.
+  - Compares the copies on all drives. If they differ, the module rewrites one setting with the
+    value that most nodes report. This makes MinIO save all settings of the bucket to all drives.
   - All drives must be online. Runs on one node, as root.
 author: The oracle1.minio maintainers (@oracle1)
 options:
   endpoints:
-    description: Addresses of all nodes, not of a load balancer.
+    description: URLs of all nodes, not of a load balancer.
     type: list
     elements: str
     required: true
   ca_path:
-    description: File on the node with the CA bundle. The system's store if not given.
+    description: CA bundle on the node. Defaults to the system trust store.
     type: path
   access_key:
-    description: An administrator. Root by default, with the credentials of the live process.
+    description:
+      - Access key of an administrator. Defaults to the root credentials of the running MinIO
+        process.
     type: str
   secret_key:
     description: The administrator's secret key.
@@ -34,7 +36,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Names the buckets that would be repaired.
+    description: Lists the buckets that would be repaired.
   diff_mode:
     support: none
     description: No setting changes its value.
@@ -57,7 +59,7 @@ repaired:
   type: list
   elements: str
 problems:
-  description: What could not be compared or repaired, and why.
+  description: Buckets that could not be compared or repaired, with the reason.
   returned: success
   type: list
   elements: str

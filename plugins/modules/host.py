@@ -7,22 +7,21 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host
-short_description: Bring about a part of a host, described as data, in one task
+short_description: Configure packages, users, sysctls, files and systemd units in one task
 version_added: 1.1.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Compares packages, accounts, kernel settings, files and units with what is wanted, and changes
-    what differs, in this order. Every task costs a connection and a process on every host, even
-    when nothing is to be done, so a role describes its part of a host in one.
-  - Packages are installed by M(ansible.builtin.package), and only when one is missing, because a
-    package manager needs seconds to find that nothing is to be done. C(module_defaults) of the
-    package manager hold. Where apt has no lists of packages, or some that are older than a day, it
-    gets them first, and waits up to ten minutes for others who use it.
-  - Units are enabled and started, but not restarted. RV(stale) names those that run on old files,
-    for a handler. That is asked of the processes and not of what a run has changed, so the next run
-    finishes one that was interrupted.
-  - Fails with the last lines of its log for a unit that does not stay up, also when systemd starts
-    it again and again.
+  - Compares packages, accounts, kernel settings, files and units with the desired state, and
+    applies the differences in that order. Each Ansible task costs a connection and a process per
+    host even if nothing changes, so a role passes its whole host configuration in one call.
+  - M(ansible.builtin.package) is called only if a package is missing, because package managers take
+    seconds even with nothing to do. The package manager's C(module_defaults) apply. The apt cache
+    is updated first if it is missing or older than a day. The module waits up to ten minutes for
+    the apt lock.
+  - Units are enabled and started, but not restarted. RV(stale) lists the units that run with
+    outdated files, for use in a handler. This is determined from the running processes, not from
+    this run's changes, so the next run completes an interrupted one.
+  - Fails with the last log lines if a unit does not stay up, including a unit in a restart loop.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
@@ -38,7 +37,7 @@ options:
     elements: str
     default: []
   users:
-    description: System users. One that is there keeps its shell and its own group.
+    description: System users. An existing user keeps its shell and primary group.
     type: list
     elements: dict
     default: []
@@ -48,23 +47,25 @@ options:
         type: str
         required: true
       group:
-        description: Its own group, made where it is missing. One with the user's name when omitted.
+        description: Primary group, created if missing. Defaults to a group with the user's name.
         type: str
       groups:
-        description: Groups that it is a member of, among others.
+        description: Supplementary groups to add the user to.
         type: list
         elements: str
         default: []
       home:
-        description: Its home, which is not made.
+        description: Home directory. It is not created.
         type: path
   sysctl:
-    description: Kernel settings and their values, which are written to O(sysctl_file). The file
-      remembers what was there before. A setting that is no longer named goes back to that. Nothing
-      is touched when omitted.
+    description:
+      - Kernel settings and their values, written to O(sysctl_file). The file records the previous
+        values, and a setting that is no longer listed reverts to its previous value. If omitted,
+        kernel settings are not managed.
     type: dict
   kernel_files:
-    description: The same for files under C(/sys), by O(tmpfiles_file).
+    description:
+      - Like O(sysctl), but for files under C(/sys). They are persisted in O(tmpfiles_file).
     type: dict
   sysctl_file:
     description: File in C(sysctl.d).
@@ -75,106 +76,117 @@ options:
     type: path
     default: /etc/tmpfiles.d/minio.conf
   files:
-    description: What is to be there, or not, in this order, so that a file may be validated against
-      one before it. A file that is refused is not written, and nothing after it.
+    description:
+      - Files to manage. They are applied in order, so a file can be validated against an earlier
+        one. If validation fails, that file and all later ones are not written.
     type: list
     elements: dict
     default: []
     suboptions:
       path:
-        description: Absolute path. A symbolic link in the place of a file is replaced.
+        description:
+          - Absolute path. If a file is expected and a symbolic link exists, the link is replaced.
         type: path
         required: true
       state:
         description:
-          - V(file) needs O(files[].content) or O(files[].secret), and its directory.
-          - V(json) merges O(files[].content) into the JSON that is there. Null removes a key.
-          - V(block) keeps O(files[].content) between two marks in a file that belongs to others. An
-            empty one is removed. A block in C(/etc/hosts) also goes into the template from which
-            cloud-init writes that file at each boot.
-          - V(link) leads to O(files[].target), which may be missing, and replaces a file.
-          - V(directory) is made with its parents.
-          - V(absent) removes a directory with all that is in it.
+          - V(file) requires O(files[].content) or O(files[].secret). The parent directory must
+            exist.
+          - V(json) merges O(files[].content) into the existing JSON. Null removes a key.
+          - V(block) manages O(files[].content) between two marker lines in a shared file. Empty
+            content removes the block. A block in C(/etc/hosts) is also added to the template from
+            which cloud-init rewrites that file at boot.
+          - V(link) creates a symbolic link to O(files[].target), replacing an existing file. The
+            target need not exist.
+          - V(directory) creates the directory and its parents.
+          - V(absent) removes the path, recursively for a directory.
         type: str
         choices: [file, json, block, link, directory, absent]
         default: file
       content:
-        description: Content, to the last newline. Stays out of the host's log, but not of the diff.
+        description:
+          - Exact content, including the final newline. It appears in the diff, but not in the
+            host's log.
         type: str
       secret:
-        description: Content that must not be shown anywhere, in the place of O(files[].content).
+        description:
+          - Content that must never be logged or shown in a diff. Used instead of
+            O(files[].content).
         type: str
       target:
-        description: Where a link leads.
+        description: Target of the link.
         type: str
       marker:
-        description: What the marks of a block say.
+        description: Text of the block's marker lines.
         type: str
       owner:
-        description: Its owner, in the place of O(owner).
+        description: Owner of the file. Overrides O(owner).
         type: str
       group:
-        description: Its group, in the place of O(group).
+        description: Group of the file. Overrides O(group).
         type: str
       mode:
-        description: Its permissions. V(0644) for a file and V(0755) for a directory when omitted.
+        description: Permissions. Defaults to V(0644) for a file and V(0755) for a directory.
         type: str
       validate:
-        description: Command that must accept the file before it is put in place. C(%s) is its path.
-          It is no shell's command.
+        description:
+          - Command that validates the file before it is installed. C(%s) is replaced with the
+            file's path. The command does not run in a shell.
         type: str
   owner:
-    description: Owner of all files that name none. What is there already keeps its own when
-      omitted.
+    description: Default owner for all files. If omitted, existing files keep their owner.
     type: str
   group:
-    description: Group of all files that name none.
+    description: Default group for all files.
     type: str
   units:
-    description: Units of systemd.
+    description: The systemd units to manage.
     type: list
     elements: dict
     default: []
     suboptions:
       name:
-        description: Name with its suffix.
+        description: Unit name, including the suffix.
         type: str
         required: true
       state:
         description:
-          - V(started) also starts it at every boot.
-          - V(stopped) also keeps it from being started at a boot. It may be unknown to systemd.
+          - V(started) starts and enables the unit.
+          - V(stopped) stops and disables the unit. The unit need not exist.
         type: str
         choices: [started, stopped]
         default: started
       reads:
-        description: What it must have read.
+        description: Files that the running unit must have loaded, used to detect stale units.
         type: list
         elements: dict
         default: []
         suboptions:
           files:
-            description: Files, none of which may be younger than what the process has read.
-              Symbolic links are followed.
+            description:
+              - The unit is stale if any of these files changed after the process loaded them.
+                Symbolic links are followed.
             type: list
             elements: path
             required: true
           stamp:
-            description: File that the unit touches when it has read them. Without one, it has read
-              them when its process was started.
+            description:
+              - File that the unit touches after it loads the files. If omitted, the start time of
+                the process is used.
             type: path
           state:
-            description: What makes it read them.
+            description: Action that makes the unit load the files.
             type: str
             choices: [reloaded, restarted]
             default: restarted
 attributes:
   check_mode:
-    description: Foresees what would change, also where directories, accounts and units are yet to
-      be made. Validates nothing, and does not ask the package manager.
+    description:
+      - Predicts changes, even if directories, accounts or units do not exist yet. Does not run
+        validation commands or the package manager.
     support: full
   diff_mode:
-    description: Names each item that changes, with the content and attributes of files.
+    description: Shows each changed item, with the content and attributes of files.
     support: full
 """
 
@@ -192,7 +204,7 @@ EXAMPLES = r"""
         content: "{{ lookup('ansible.builtin.file', 'example.py', rstrip=false) }}"
         mode: "0755"
       - path: /etc/example.json
-        # As text: some versions of Ansible take JSON for the data that it stands for.
+        # Force a string, because some Ansible versions convert JSON text to data.
         content: "{{ lookup('ansible.builtin.template', 'example.json.j2') | string }}"
         validate: python3 -m json.tool %s
       - path: /etc/example.password
@@ -225,19 +237,20 @@ missing:
   elements: str
   sample: [nginx]
 apt:
-  description: Options of M(ansible.builtin.apt) for packages that are missing.
+  description: Options to pass to M(ansible.builtin.apt) when installing the missing packages.
   returned: success
   type: dict
   sample: {lock_timeout: 600, update_cache: true, cache_valid_time: 0}
 accounts:
-  description: Accounts that were made or changed.
+  description: Accounts that were created or changed.
   returned: success
   type: list
   elements: str
   sample: [user example]
 kernel:
-  description: Settings whose live value was changed (C(applied)), that this kernel does not have
-    (C(unknown)), and that it lets nobody write, as in a container (C(refused)).
+  description:
+    - Kernel settings that were changed (C(applied)), are not supported by this kernel (C(unknown)),
+      or are read-only, as in a container (C(refused)).
   returned: success
   type: dict
 paths:
@@ -257,12 +270,12 @@ started:
   type: list
   elements: str
 stopped:
-  description: Units that were stopped, or are no longer started at a boot.
+  description: Units that were stopped or disabled.
   returned: success
   type: list
   elements: str
 stale:
-  description: Units whose process has not read its files, each with what makes it read them.
+  description: Units that run with outdated files, each with the required reload or restart.
   returned: success
   type: list
   elements: dict
@@ -281,12 +294,12 @@ from ansible_collections.oracle1.minio.plugins.module_utils._converge.converge i
 
 class Module(AnsibleModule):
     def _log_invocation(self) -> None:
-        """Say nothing: the files' content would be in the host's log."""
+        """Skip logging the arguments, which would put file contents in the host's log."""
 
 
 def main() -> None:
     module = Module(argument_spec=arguments(), supports_check_mode=True)
-    # Nobody is to read a new file before it has its owner and mode.
+    # Keep new files private until their owner and mode are set.
     os.umask(0o077)
     module.exit_json(**Part(module).bring_about())
 

@@ -6,14 +6,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_facts
-short_description: Read everything that preflight judges about a host
+short_description: Gather the host facts that the preflight checks need
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Returns clock, size, system, the state of the configured drives, who listens on the given ports,
-    and what the host's resolver answers for the given names, in one call.
-  - Changes nothing. Needs nothing but Python's standard library on the host.
-  - Reading the owner of a port, the signature of a device and MinIO's files needs root.
+  - Returns the clock, CPU and memory, OS, state of the configured drives, listeners on the given
+    ports, and DNS results for the given names, in one call.
+  - Changes nothing. Requires only the Python standard library on the host.
+  - Requires root to read port owners, device signatures and MinIO's files.
 author: The oracle1.minio maintainers (@oracle1)
 options:
   drives:
@@ -36,12 +36,11 @@ options:
         description: Label of the file system.
         type: str
       format:
-        description: Whether the role may make a file system on a device without any signature. Not
-          used here.
+        description: Whether the role may format a blank device. Ignored by this module.
         type: bool
         default: false
   ports:
-    description: TCP ports whose listeners are wanted.
+    description: TCP ports to check for listeners.
     type: list
     elements: int
     default: []
@@ -57,8 +56,8 @@ options:
     default: []
     version_added: 1.2.0
   certs_dir:
-    description: Directory of the host's certificates, as the role C(minio_tls) makes it. Not read
-      when empty.
+    description:
+      - The host's certificate directory, as created by the role C(minio_tls). Empty to skip it.
     type: str
     default: ""
   admin_networks:
@@ -67,24 +66,26 @@ options:
     elements: str
     default: []
   reached:
-    description: Where this host must reach others, each an address and a TCP port with a blank
-      between them.
+    description:
+      - Endpoints that this host must be able to reach, each as an address and a TCP port separated
+        by a space.
     type: list
     elements: str
     default: []
     version_added: 1.1.0
   shared_address:
-    description: An address that one of several hosts is to have. Not looked for when empty.
+    description: The virtual IP (VIP) whose current holder to look up. Empty to skip it.
     type: str
     default: ""
     version_added: 1.1.0
   known:
-    description: Facts that this run has read already. They are returned, and the host is not asked.
+    description:
+      - Facts gathered earlier in this run. If set, they are returned without contacting the host.
     type: dict
     default: {}
     version_added: 1.1.0
   resolve_timeout:
-    description: Seconds to wait for the resolver, for all names together.
+    description: Total seconds to wait for DNS, for all names together.
     type: float
     default: 2
 attributes:
@@ -97,7 +98,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Read what preflight judges
+- name: Gather facts for the preflight checks
   oracle1.minio.host_facts:
     drives:
       - path: /mnt/minio/drive1
@@ -109,16 +110,15 @@ EXAMPLES = r"""
 
 RETURN = r"""
 facts:
-  description: What was found.
+  description: The gathered facts.
   returned: always
   type: dict
   contains:
     time:
       description:
-        - Seconds since the epoch when the module began (C(start)) and ended (C(end)) by the host's
-          clock, and C(synchronized), whether the kernel's clock is disciplined by a time service
-          (null if it does not say).
-        - C(controller) holds C(sent) and C(received) by the controller's clock, around the whole
+        - Unix time on the host at the start (C(start)) and end (C(end)) of the module.
+          C(synchronized) is true if NTP disciplines the kernel clock, and null if unknown.
+        - C(controller) contains the controller's time before (C(sent)) and after (C(received)) the
           call.
       type: dict
       sample:
@@ -127,8 +127,7 @@ facts:
         synchronized: true
         controller: {sent: 1763999999.6, received: 1764000000.25}
     refused_client:
-      description: The address from which Ansible connects by SSH, if it is in none of
-        O(admin_networks).
+      description: Source address of Ansible's SSH connection, if it is outside O(admin_networks).
       type: str
     hostname:
       description: The host's own name.
@@ -140,18 +139,19 @@ facts:
       description: Memory in bytes.
       type: int
     machine:
-      description: The kernel's name of the architecture.
+      description: CPU architecture, as named by the kernel.
       type: str
     architecture:
-      description: Go's name of the architecture.
+      description: CPU architecture, as named by Go.
       type: str
       sample: amd64
     distribution:
       description: C(id), C(version) and C(name) from os-release.
       type: dict
     other_python:
-      description: The Python that Ansible uses, if it is not the distribution's and lacks the
-        library cryptography. Empty otherwise.
+      description:
+        - The Python interpreter that Ansible uses, if it is not the distribution's and lacks the
+          cryptography library. Empty otherwise.
       type: str
     addresses:
       description: Addresses of this host, loopback excluded.
@@ -175,12 +175,13 @@ facts:
           description: Whether the path is a mount point.
           type: bool
         mount:
-          description: C(point), C(source), C(fstype), C(options), device C(number) and C(subtree)
-            of the mount, null if there is none. C(uuid) of the file system where the drive names
-            another device.
+          description:
+            - The mount's C(point), C(source), C(fstype), C(options), device C(number) and
+              C(subtree), or null if nothing is mounted. Includes the file system's C(uuid) if the
+              drive is configured with a different device.
           type: dict
         held_by:
-          description: The mount point that holds the path.
+          description: Mount point of the file system that contains the path.
           type: str
         number:
           description: Device number of the path, or of its nearest existing parent.
@@ -190,7 +191,7 @@ facts:
           description: Name of the whole disk behind that device.
           type: str
         on_root:
-          description: Whether that device is the one of the root file system.
+          description: Whether the path is on the same device as the root file system.
           type: bool
         submounts:
           description: Mount points below the path.
@@ -204,15 +205,15 @@ facts:
           type: int
         device:
           description:
-            - The device that the drive names. C(named_by), C(path), C(exists), C(block), C(number),
-              C(disk), C(size) in bytes, C(mounted_at), C(busy), C(fstype), C(uuid), C(label),
+            - The configured device, with C(named_by), C(path), C(exists), C(block), C(number),
+              C(disk), C(size) in bytes, C(mounted_at), C(busy), C(fstype), C(uuid), C(label) and
               C(partition_table).
             - C(signature) is empty for a device without any signature and null where it could not
               be read.
           type: dict
         content:
-          description: Up to five names on the drive that are neither MinIO's own nor the file
-            system's.
+          description:
+            - Up to five entries on the drive that belong to neither MinIO nor the file system.
           type: list
           elements: str
         format_json:
@@ -223,47 +224,52 @@ facts:
           description: Why format.json could not be read, empty if it could or does not exist.
           type: str
     ports:
-      description: Listeners on the given ports, each with C(port), C(address), C(pid), C(process)
-        and systemd's C(unit), null where they cannot be seen.
+      description:
+        - Listeners on the given ports, each with C(port), C(address), C(pid), C(process) and
+          systemd C(unit). Fields that cannot be read are null.
       type: list
       elements: dict
     programs:
-      description: Programs that others may have, too, by the names of their units. Each with
-        C(ours), C(before), whether its package or data was there before it became ours, and
-        C(used), the files that show that other software uses it.
+      description:
+        - Ownership of services such as nginx that may also be installed for other purposes, by unit
+          name. C(ours) is true if this collection manages the service. C(before) is true if its
+          package or data existed before that. C(used) lists files that show that other software
+          uses it.
       type: dict
     silent:
-      description: Those of O(reached) that say neither yes nor no to a connection, as behind a
-        firewall.
+      description:
+        - Entries of O(reached) where the connection timed out, as it does behind a firewall.
       type: list
       elements: str
     shared_address:
-      description: Who has O(shared_address), V(this host) or the hardware address of another
-        machine. Empty for nobody.
+      description:
+        - Holder of O(shared_address), as V(this host) or the MAC address of another machine. Empty
+          if the VIP is free.
       type: str
     router_ids:
-      description: Numbers of the groups of routers (VRRP) to which another keepalived on this host
-        belongs.
+      description: VRRP router IDs used by another keepalived instance on this host.
       type: list
       elements: int
     firewalld:
       description: Whether firewalld runs.
       type: bool
     ufw:
-      description: Ports that ufw opens for the cluster, null where there is no ufw.
+      description: Ports that ufw opens for the cluster. Null if ufw is not installed.
       type: list
       elements: str
       sample: [9000/tcp, 9010/tcp]
     firewall:
-      description: The rules about the cluster's ports.
+      description: State of the firewall rules for the cluster's ports.
       type: dict
       contains:
         loaded:
-          description: Name of the rules that are in force, now and after the next boot. Empty if
-            there are none.
+          description:
+            - Name of the rule set that is both active and loaded at boot. Empty if there is none.
           type: str
         strangers:
-          description: Whom they did not know in the last day, each with the port.
+          description:
+            - Unknown source addresses that the rules saw in the last day, each with the destination
+              port.
           type: list
           elements: str
           sample: [203.0.113.7 to port 9001]
@@ -272,66 +278,71 @@ facts:
         yet.
       type: str
     stopped:
-      description: Whether C(stop.yml) has stopped the server of this node, and it does not run.
+      description: Whether the server was stopped by C(stop.yml) and is still down.
       type: bool
       version_added: 1.1.0
     former:
       description: Whether release 0.1.0 of this collection has installed the server.
       type: bool
     load_balancer:
-      description: Nodes that get no requests from the load balancer on this host (C(drained)), and
-        whether all requests wait (C(held)). Null where there is none.
+      description:
+        - State of the load balancer on this host, or null if there is none. C(drained) lists the
+          drained nodes, and C(held) is true if all requests are paused.
       type: dict
     client:
       description: The release of the client C(mc) that this host has. Null where there is none.
       type: str
     hidden_client:
-      description: Path of another program that is called mc, if it is going to be hidden by ours.
+      description: Path of an unrelated binary named mc that the MinIO client would shadow.
       type: str
     encryption:
-      description: What opens the data that this node has encrypted. All is empty where it does not.
+      description:
+        - The KMS or key that encrypts this node's data. All fields are empty if encryption is off.
       type: dict
       contains:
         service:
           description: V(a static key), V(KES) or V(MinIO KMS).
           type: str
         digest:
-          description: By which a static key is known again.
+          description: Fingerprint of the static key.
           type: str
         file:
-          description: Where that key is, if not among the server's settings.
+          description:
+            - Path of the static key, if it is stored in a file instead of the server's environment.
           type: str
     pools:
-      description: The server pools that this node was told, each a list of arguments. Empty where
-        there is no server yet.
+      description:
+        - The server pools configured on this node, each as a list of arguments. Empty if no server
+          is installed yet.
       type: list
       elements: list
     release:
-      description: The release of MinIO that this node has. Null where there is none.
+      description: The installed MinIO release, or null.
       type: str
     running_release:
-      description: The release that its server was started from. Null where none runs.
+      description: The release of the running server, or null if it is not running.
       type: str
       version_added: 1.1.0
     certificates:
-      description: Content of O(certs_dir). Texts are empty where there is no file.
+      description: Content of O(certs_dir). A missing file gives an empty string.
       type: dict
       contains:
         ca:
-          description: The authorities that this host trusts.
+          description: The CA bundle that this host trusts.
           type: str
         extra:
-          description: Other authorities that the server trusts.
+          description: Additional CA certificates that the server trusts.
           type: str
         certificate:
           description: The host's own certificate.
           type: str
         key_is_newer:
-          description: Whether the private key is younger than the certificate, which then belongs
-            to another.
+          description:
+            - Whether the private key is newer than the certificate, which means that they no longer
+              match.
           type: bool
         authorities:
-          description: SHA-1 of each file of authorities that the server trusts.
+          description: SHA-1 of each CA file that the server trusts.
           type: list
           elements: str
         files:
@@ -344,12 +355,14 @@ facts:
       type: list
       elements: dict
     proxied:
-      description: Those of the given names that services would ask through a proxy, because
-        systemd gives it to all of them.
+      description:
+        - Entries of O(peers) that services would reach through the HTTP proxy set in systemd's
+          default environment.
       type: list
       elements: str
     only_in_block:
-      description: Those of O(unwritten) that resolve through that block alone.
+      description:
+        - Entries of O(unwritten) that resolve only through the collection's block in C(/etc/hosts).
       type: list
       elements: str
     free:
@@ -359,8 +372,9 @@ facts:
       description: Whether fapolicyd runs.
       type: bool
     lost_at_boot:
-      description: Those of the given names that are in C(/etc/hosts) until cloud-init writes it
-        again (C(manage_etc_hosts)).
+      description:
+        - Entries of O(peers) that are in C(/etc/hosts) now, but will be lost when cloud-init
+          rewrites the file (C(manage_etc_hosts)).
       type: list
       elements: str
 """
@@ -393,14 +407,14 @@ DRIVE = {
     "label": {"type": "str"},
     "format": {"type": "bool", "default": False},
 }
-# Where the role minio_server writes them.
+# Files written by the role minio_server.
 ENVIRONMENT = "/etc/default/minio"
 CONFIGURATION = "/etc/minio/config.yml"
-# Under which the role minio_cluster opens the ports in ufw.
+# Name of the ufw application profile that opens the cluster's ports.
 APPLICATION = "oracle1-minio"
 UNIT = "/etc/systemd/system/minio.service"
 BINARY = "/usr/local/bin/minio"
-# What stop.yml leaves.
+# Marker file written by stop.yml.
 STOPPED = "/opt/minio/stopped"
 CLIENT = "/usr/local/bin/mc"
 ARGUMENTS = {
@@ -445,7 +459,7 @@ def main() -> None:
             system.ssh_client() if module.params["admin_networks"] else "",
             module.params["admin_networks"],
         ),
-        # A first question may be lost, and is asked again after one and after three seconds.
+        # Five seconds cover the TCP retransmissions of a lost SYN after one and three seconds.
         "silent": system.silent(module.params["reached"], 5),
         "shared_address": vip.holder(module.params["shared_address"], 1)
         if module.params["shared_address"]

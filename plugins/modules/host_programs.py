@@ -7,37 +7,40 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_programs
-short_description: Keep what others had on a host, and put it back
+short_description: Back up and restore the configuration of pre-existing services
 version_added: 1.1.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Before this collection takes over a program that was on a host already, this module puts aside
-    its configuration. When the cluster is removed, it puts everything back.
+  - Backs up the configuration of an already installed service before this collection takes it over.
+    Restores the configuration when the cluster is uninstalled.
   - The copies are in C(/var/lib/oracle1-minio/before). Only root can read them.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   names:
-    description: The programs, by the names of their units.
+    description: The services, by unit name.
     type: list
     elements: str
     choices: [minio, nginx, prometheus, prometheus-alertmanager, prometheus-node-exporter]
     default: [minio, nginx, prometheus, prometheus-alertmanager, prometheus-node-exporter]
   state:
     description:
-      - V(kept) puts aside what is there, once. From then on the program is ours.
-      - V(returned) puts it back.
+      - V(kept) backs up the existing configuration once. From then on, this collection manages the
+        service.
+      - V(returned) restores the backup.
     type: str
     choices: [kept, returned]
     required: true
   used:
-    description: Programs that may be taken over even if others use them. Others are refused.
+    description:
+      - Services that may be taken over even though other software uses them. Any other service that
+        is in use fails the task.
     type: list
     elements: str
     default: []
 attributes:
   check_mode:
-    description: Foresees which programs would change hands.
+    description: Reports which services would be taken over or restored.
     support: full
   diff_mode:
     support: none
@@ -45,7 +48,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Keep the settings of an nginx that is there already
+- name: Back up the configuration of an existing nginx
   oracle1.minio.host_programs:
     names: [nginx]
     state: kept
@@ -53,7 +56,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 names:
-  description: Programs that changed hands, or would in check mode.
+  description: Services that were taken over or restored, or would be in check mode.
   returned: success
   type: list
   elements: str
@@ -69,7 +72,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._facts import owners
 
 
 def main() -> None:
-    # Grafana's role sees to its own.
+    # The Grafana role handles its own backup.
     names = [name for name in ownership.PROGRAMS if name != "grafana-server"]
     module = AnsibleModule(
         argument_spec={
@@ -84,7 +87,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    # What is put aside may hold passwords.
+    # The backups may contain passwords.
     os.umask(0o077)
     keeps = module.params["state"] == "kept"
     due = (ownership.foreign if keeps else ownership.kept)(module.params["names"])
@@ -92,8 +95,8 @@ def main() -> None:
         by = ownership.used(name)
         if by:
             module.fail_json(
-                msg=f"Others use {name} here ({', '.join(by)}). Nothing was touched; "
-                "playbooks/preflight.yml says what you can do."
+                msg=f"Others use {name} here ({', '.join(by)}), so it was not taken over and "
+                "nothing was changed. Run playbooks/preflight.yml to see your options."
             )
     if not module.check_mode:
         for name in due:

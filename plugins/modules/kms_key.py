@@ -6,16 +6,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kms_key
-short_description: Create a key in the key management service of a server
+short_description: Create a key in the server's KMS
 version_added: 1.0.0
 description:
-  - Creates a key in the key management service that the server is connected to, for the encryption
-    of buckets.
-  - The server tells whether a key exists by encrypting and decrypting with it. So a key that exists
-    and cannot be used fails the task.
-  - The built-in key management, with one key in C(MINIO_KMS_SECRET_KEY), has that key only and
-    refuses to create another one. In check mode the service is not asked whether it would create
-    one.
+  - Creates a key for bucket encryption in the key management service (KMS) that the server uses.
+  - The server checks for a key by encrypting and decrypting with it, so an existing but unusable
+    key fails the task.
+  - The built-in KMS has only the key in C(MINIO_KMS_SECRET_KEY) and cannot create others. Check
+    mode does not test whether the KMS can create keys.
   - Needs the permissions C(admin:KMSKeyStatus) and C(admin:KMSCreateKey).
 author:
   - The oracle1.minio maintainers (@oracle1)
@@ -26,24 +24,24 @@ options:
     required: true
   state:
     description:
-      - Whether the key exists. A server cannot remove keys, so that V(absent) is refused for one
-        that exists.
+      - Whether the key should exist. MinIO cannot delete keys, so V(absent) fails if the key
+        exists.
     type: str
     choices: [present, absent]
     default: present
 attributes:
   check_mode:
     support: full
-    description: Predicts what a run would change, and sends no writing request.
+    description: Predicts what a run would change. Sends no write requests.
   diff_mode:
     support: full
-    description: Shows the key before and after; an empty dictionary stands for a key that does not
-      exist.
+    description:
+      - Shows the key before and after. An empty dictionary means that the key does not exist.
 extends_documentation_fragment: [oracle1.minio.connection]
 """
 
 EXAMPLES = r"""
-- name: Have a key for the encryption of a bucket
+- name: Create a key for bucket encryption
   oracle1.minio.kms_key:
     name: oracle1-models
 """
@@ -55,15 +53,15 @@ kms_key:
   type: dict
   sample: {name: oracle1-models}
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

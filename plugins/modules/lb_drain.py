@@ -7,58 +7,58 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: lb_drain
-short_description: Keep new requests of a balancer from nodes, without a reload
+short_description: Drain nodes on a load balancer without reloading nginx
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Names the nodes that nginx, as the role P(oracle1.minio.minio_lb#role) configures it, sends no
-    new requests to, and waits until what is under way there has ended. All other nodes get requests
-    again.
-  - nginx looks for a file of each node at every request, so nothing is reloaded and no client's
-    connection is closed. The files survive a restart and a reboot.
-  - nginx is prepared for each node, for each two that follow each other in its list, and for the
-    nodes that an upgrade takes together. Of another set the largest part that it is prepared for is
+  - Stops nginx, as configured by the role P(oracle1.minio.minio_lb#role), from sending new requests
+    to the given nodes, and waits for their in-flight requests. All other nodes are put back in
+    service.
+  - nginx checks a marker file per node on every request, so no reload is needed and no client
+    connection is closed. The files survive restarts and reboots.
+  - The nginx configuration supports draining any single node, any two adjacent nodes, and the
+    groups that an upgrade restarts together. For any other set, the largest supported subset is
     drained, with a warning.
-  - Runs on the load balancer, as root. A host where the role has not been is left alone.
+  - Runs on the load balancer, as root. Does nothing on a host that the role has not configured.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   nodes:
-    description: Inventory names of the nodes. Empty lets all nodes have requests again.
+    description:
+      - Inventory names of the nodes to drain. An empty list puts all nodes back in service.
     type: list
     elements: str
     required: true
   timeout:
     description:
-      - Seconds to wait for the end of requests that are under way. What is still there then is
-        returned in RV(busy), and is no error.
-      - nginx keeps idle connections for five seconds, and they count.
+      - Seconds to wait for in-flight requests. Remaining connections are returned in RV(busy) and
+        do not fail the task.
+      - Idle keepalive connections count too. nginx closes them after five seconds.
     type: int
     default: 0
   hold:
     description:
-      - Whether S3 requests wait instead of going to any node, and the end of those under way is
-        awaited, at most ten seconds.
-      - They wait until this module is called with V(false), or for 45 seconds; then all pass. The
-        admin API and metrics do not wait.
+      - Whether to pause all new S3 requests. The module then waits up to ten seconds for in-flight
+        requests.
+      - Paused requests resume when the module is called with V(false), or after 45 seconds. Admin
+        API and metrics requests are not paused.
     type: bool
     default: false
   stopped:
     description:
-      - Whether clients are told to come back later (status 503 with C(Retry-After)) instead of
-        going to any node, and the end of all requests under way is awaited, as long as O(timeout)
-        says.
-      - It stays so over a restart and a reboot, until this module is called with V(false).
+      - Whether to reject client requests with status 503 and C(Retry-After). The module then waits
+        up to O(timeout) seconds for in-flight requests.
+      - This state survives restarts and reboots, until the module is called with V(false).
     type: bool
     default: false
     version_added: 1.1.0
   settings:
-    description: File in which the role describes the balancer.
+    description: JSON file in which the role describes the load balancer.
     type: path
     default: /etc/nginx/minio_lb.json
 attributes:
   check_mode:
-    description: Says which nodes would be drained. Waits for nothing.
+    description: Reports which nodes would be drained. Does not wait.
     support: full
   diff_mode:
     description: Shows the drained nodes.
@@ -68,18 +68,18 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Keep requests from a node, and wait for those that are under way
+- name: Drain a node and wait for its in-flight requests
   oracle1.minio.lb_drain:
     nodes: [minio2]
     timeout: 60
 
-- name: Let requests wait while all nodes restart
+- name: Pause requests while all nodes restart
   oracle1.minio.lb_drain:
     nodes: []
     hold: true
     timeout: 10
 
-- name: Turn clients away before all nodes stop for longer
+- name: Reject requests before a longer shutdown
   oracle1.minio.lb_drain:
     nodes: []
     stopped: true
@@ -92,30 +92,30 @@ EXAMPLES = r"""
 
 RETURN = r"""
 drained:
-  description: Nodes that get no new requests now.
+  description: Nodes that are drained now.
   returned: success
   type: list
   elements: str
   sample: [minio2]
 before:
-  description: Nodes that got no new requests before.
+  description: Nodes that were drained before.
   returned: success
   type: list
   elements: str
   sample: []
 held:
-  description: Whether requests wait now.
+  description: Whether requests are paused now.
   returned: success
   type: bool
   sample: false
 stopped:
-  description: Whether clients are told to come back later.
+  description: Whether requests are rejected with status 503.
   returned: success
   type: bool
   sample: false
   version_added: 1.1.0
 busy:
-  description: Connections that were left at the end of O(timeout), by node.
+  description: Connections still open when O(timeout) expired, by node.
   returned: success
   type: dict
   sample: {}
@@ -149,20 +149,20 @@ def main() -> None:
         before, drained, left = lb.drained(settings), lb.choose(settings, wanted), {}
         if set(drained) != set(wanted):
             module.warn(
-                f"the load balancer is not prepared to leave out {', '.join(wanted)} together, "
-                f"only {', '.join(drained) or 'nobody'} of them; to drain all, set "
+                f"the load balancer's configuration cannot drain {', '.join(wanted)} together, "
+                f"so it drains only {', '.join(drained) or 'none'} of them. To drain all, set "
                 "minio_lb_drained in the inventory and run the role oracle1.minio.minio_lb"
             )
         if hold and not settings.get("hold"):
             module.warn(
-                "the load balancer is not prepared to let requests wait; run the role "
-                "oracle1.minio.minio_lb for that"
+                "the load balancer's configuration cannot pause requests; run the role "
+                "oracle1.minio.minio_lb to update it"
             )
             hold = False
         if stop and not settings.get("stopped"):
             raise lb.CannotDrain(
-                "the load balancer is not prepared to turn clients away; run playbooks/site.yml "
-                "first"
+                "the load balancer's configuration cannot reject requests during a shutdown; "
+                "run playbooks/site.yml first"
             )
         held, stopped = lb.held(settings), lb.stopped(settings)
         if not module.check_mode:
@@ -180,7 +180,7 @@ def main() -> None:
     except lb.CannotDrain as error:
         module.fail_json(msg=f"{error}.")
     except (OSError, ValueError) as error:
-        module.fail_json(msg=f"The drained nodes cannot be set: {error}")
+        module.fail_json(msg=f"Cannot update the drained nodes: {error}")
     module.exit_json(
         changed=set(before) != set(drained) or held != hold or stopped != stop,
         drained=drained,

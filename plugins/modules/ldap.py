@@ -6,40 +6,43 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ldap
-short_description: Manage the configuration of LDAP
+short_description: Manage the LDAP configuration
 version_added: 1.0.0
 description:
-  - Creates, changes and removes the configuration with which users sign in by LDAP or Active
-    Directory. A server has one.
-  - With LDAP enabled the server takes users and groups from it alone. Its own users can no longer
-    be managed; the root user and service accounts stay.
+  - Creates, updates and removes the configuration for logging in with LDAP or Active Directory. A
+    server has only one.
+  - With LDAP enabled, all users and groups come from the directory. Built-in users can no longer be
+    managed. The root user and service accounts remain.
 
-  - The server checks a configuration that is enabled with the provider before it stores it, and
-    rejects it when the provider is unreachable. A disabled one is stored as it is.
-  - The server reads it only when it starts. RV(restart_needed) says so. A run before the restart
-    compares with what is stored, which it finds in the history of the server's configuration. A
-    removal by another tool leaves no trace there and is only seen after the restart.
-  - What comes from the server's environment goes before what is stored, and is not changed.
+  - The server tests an enabled configuration against the provider before storing it, and rejects it
+    if the provider is unreachable. A disabled configuration is stored untested.
+  - Changes take effect after a restart, see RV(restart_needed). Until then, the module reads the
+    stored values from the server's configuration history. A removal by another tool leaves no
+    history entry, so it is detected only after the restart.
+  - Server environment variables take precedence over stored values. The module does not change
+    them.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   name:
-    description: Name of the only configuration that there can be.
+    description: Name of the configuration. MinIO supports only one.
     type: str
     default: _
   state:
-    description: Whether there is a configuration.
+    description: Whether the configuration should exist.
     type: str
     choices: [present, absent]
     default: present
   enabled:
-    description: Whether the configuration is used. A new one is.
+    description: Whether the configuration is enabled. A new configuration is enabled by default.
     type: bool
   server_addr:
     description: Address of the directory, such as V(ldap.example.com:636). Needed when enabled.
     type: str
   srv_record_name:
-    description: How O(server_addr) is looked up as a service record of DNS. Empty for an address.
+    description:
+      - Service name for looking up O(server_addr) as a DNS SRV record. Leave empty for a plain
+        address.
     type: str
     choices: ['', ldap, ldaps, 'on']
   lookup_bind_dn:
@@ -51,45 +54,46 @@ options:
     type: str
   update_secret:
     description:
-      - When the password is sent. It can never be compared, so V(always) sends it, and reports a
-        change, in every run.
+      - When to send the password. It cannot be compared, so V(always) sends it and reports a change
+        on every run.
     type: str
     choices: [on_create, always]
     default: on_create
   user_dn_search_base_dn:
-    description: Where users are looked for; none of them below another. Needed when enabled.
+    description: Base DNs for the user search. They must not be nested. Required when enabled.
     type: list
     elements: str
   user_dn_search_filter:
-    description: Filter that finds a user, with %s for the name that they sign in with, such as
-      (uid=%s). Needed when enabled.
+    description:
+      - Search filter for users, such as V((uid=%s\)). C(%s) is the login name. Required when
+        enabled.
     type: str
   user_dn_attributes:
     description: Attributes of a user that policies can refer to.
     type: list
     elements: str
   group_search_base_dn:
-    description: Where groups are looked for. Needs O(group_search_filter).
+    description: Base DNs for the group search. Requires O(group_search_filter).
     type: list
     elements: str
   group_search_filter:
-    description: Filter that finds a user's groups, with %d for the user's distinguished name or %s
-      for the name that they sign in with.
+    description:
+      - Search filter for a user's groups. C(%d) is the user's DN and C(%s) is the login name.
     type: str
   tls_skip_verify:
-    description: Whether the directory's certificate is taken without verification.
+    description: Whether to skip verification of the LDAP server's TLS certificate.
     type: bool
   server_insecure:
-    description: Whether the server speaks to the directory without TLS.
+    description: Whether to connect to the LDAP server without TLS.
     type: bool
   server_starttls:
-    description: Whether the server starts TLS on a plain connection.
+    description: Whether to use StartTLS.
     type: bool
 extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resource]
 """
 
 EXAMPLES = r"""
-- name: Let people of the directory sign in
+- name: Enable login with LDAP
   oracle1.minio.ldap:
     server_addr: ldap.example.com:636
     lookup_bind_dn: cn=reader,dc=example,dc=com
@@ -100,44 +104,44 @@ EXAMPLES = r"""
     group_search_filter: (&(objectclass=groupOfNames)(member=%d))
   register: directory
 
-- name: Say that the server must be restarted
+- name: Report that a restart is required
   ansible.builtin.debug:
     msg: Restart the server to use the directory.
   when: directory.restart_needed
 
-- name: Switch it off
+- name: Disable LDAP
   oracle1.minio.ldap:
     enabled: false
 
-- name: Remove it
+- name: Remove the LDAP configuration
   oracle1.minio.ldap:
     state: absent
 """
 
 RETURN = r"""
 ldap:
-  description: The configuration as it is after the run, managed fields only, in the form of the
-    options. Empty when it does not exist.
+  description:
+    - The configuration's managed fields after the run, in the same format as the options. Empty if
+      the configuration does not exist.
   returned: success
   type: dict
   sample: {enabled: true, name: _, server_addr: 'ldap.example.com:636'}
 restart_needed:
   description:
-    - Whether the server waits for a restart, because it reads this configuration only when it
-      starts.
-    - True until then, also in runs that change nothing.
+    - Whether the server must restart, because it reads this configuration only at startup.
+    - Stays true until the restart, even in runs that change nothing.
   returned: success
   type: bool
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

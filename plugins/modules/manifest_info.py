@@ -6,28 +6,27 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: manifest_info
-short_description: Describe a live cluster as a manifest
+short_description: Export a live cluster as a manifest
 version_added: 1.0.0
 description:
-  - Returns what is there in the form that M(oracle1.minio.apply) takes, so that applying it changes
-    nothing. With it a cluster that was set up by hand comes under management.
-  - No secret is part of it. Applied to another cluster, users and service accounts get new ones.
-  - Text from the server is never a template. Its C({{), C({%) and C({#) are returned as C({\{),
-    C({\%) and C({\#), which M(oracle1.minio.apply) reads back. So the manifest is safe to store in
-    a variables file.
-  - It fails when the secret key that it runs with is also a word in an object, because Ansible
-    would replace that word by asterisks.
-  - Policies that every server brings are left out unless they were changed.
-  - Of the server's own configuration, LDAP and OpenID, that is exported which is stored and no
-    default. What comes from the server's environment is not. Site replication is exported as seen
-    from this cluster.
-  - The caller needs the right to read each kind. One that it may not read fails the task; O(kinds)
-    leaves it out.
+  - Returns the current state in the format of M(oracle1.minio.apply). Applying the result changes
+    nothing. Use it to bring a manually configured cluster under management.
+  - Secrets are not exported. On another cluster, users and service accounts get new secret keys.
+  - Jinja delimiters in values from the server are escaped, so the manifest is safe to store in a
+    variables file. C({{), C({%) and C({#) are returned as C({\{), C({\%) and C({\#), which
+    M(oracle1.minio.apply) unescapes.
+  - The module fails if the caller's secret key occurs in an exported value, because Ansible would
+    mask that text with asterisks.
+  - Built-in policies are exported only if they were modified.
+  - For the server configuration, LDAP and OpenID, only stored non-default values are exported.
+    Values from environment variables are omitted. Site replication is exported as seen from this
+    cluster.
+  - The caller needs read permission for each kind, or the task fails. Use O(kinds) to skip a kind.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   kinds:
-    description: Keys of the manifest that are wanted. All by default.
+    description: Manifest keys to export. Defaults to all.
     type: list
     elements: str
     choices: [config, ldap, openid, kms_keys, tiers, policies, users, groups, policy_attachments,
@@ -45,36 +44,35 @@ extends_documentation_fragment: [oracle1.minio.connection]
 """
 
 EXAMPLES = r"""
-- name: See what is there
+- name: Export the current state
   oracle1.minio.manifest_info:
   register: exported
 
-- name: Keep it as a part of the manifest
+- name: Save the export as a variables file
   ansible.builtin.copy:
     content: "{{ {'minio_configure_manifest': exported.manifest} | to_nice_yaml(indent=2) }}"
     dest: "{{ manifest_file }}"
     mode: "0640"
 
-- name: Nothing changes when it is applied
+- name: Apply the export, which changes nothing
   oracle1.minio.apply:
     manifest: "{{ exported.manifest }}"
 """
 
 RETURN = r"""
 manifest:
-  description: One list of entries for each of O(kinds); the option
-    O(oracle1.minio.apply#module:manifest).
+  description:
+    - One list of entries for each of O(kinds), in the format of
+      O(oracle1.minio.apply#module:manifest).
   returned: success
   type: dict
 withheld:
   description:
-    - Credentials that the server has and that are not part of RV(manifest). Another cluster needs
-      them beside it.
-    - Secret keys of users and service accounts are not listed, because new ones can be made for
-      them.
-    - A setting is withheld as a whole when it is a credential, or an address with one before an
-      C(@). Other texts with a credential in them, such as an address that nobody may know, cannot
-      be told from those without and are exported.
+    - Credentials that exist on the server but were omitted from RV(manifest). Supply them
+      separately to apply the manifest to another cluster.
+    - Secret keys of users and service accounts are not listed, because they can be regenerated.
+    - A setting is omitted entirely if it is a credential, or a URL with credentials before an C(@).
+      Secrets embedded in other values, such as a secret URL, cannot be detected and are exported.
   returned: success
   type: list
   elements: dict
@@ -86,7 +84,7 @@ withheld:
       description: Name of the object.
       type: str
     options:
-      description: What is missing of it.
+      description: Names of the omitted options.
       type: list
       elements: str
 observation:
@@ -94,7 +92,7 @@ observation:
   returned: success
   type: dict
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
 """

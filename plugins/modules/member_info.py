@@ -6,11 +6,11 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: member_info
-short_description: Read a host's place in its cluster
+short_description: Read a host's cluster membership record and installed components
 version_added: 1.2.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Changes nothing. Needs root, and nothing but Python's standard library on the host.
+  - Changes nothing. Requires root, and only the Python standard library on the host.
 author: The oracle1.minio maintainers (@oracle1)
 options: {}
 attributes:
@@ -23,7 +23,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Read the host's place in the cluster
+- name: Read the host's cluster membership
   oracle1.minio.member_info:
   become: true
   register: seen
@@ -31,7 +31,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 member:
-  description: What was found.
+  description: The host's membership information.
   returned: always
   type: dict
   contains:
@@ -49,8 +49,9 @@ member:
       description: Whether this collection has configured a MinIO server here.
       type: bool
     parts:
-      description: Which of V(load_balancer), V(watchdog), V(monitoring), V(exporter) and V(server)
-        the host runs.
+      description:
+        - Components that the host runs, out of V(load_balancer), V(watchdog), V(monitoring),
+          V(exporter) and V(server).
       type: list
       elements: str
 """

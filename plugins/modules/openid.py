@@ -6,19 +6,20 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: openid
-short_description: Manage the configuration of an OpenID provider
+short_description: Manage an OpenID Connect (OIDC) provider for SSO
 version_added: 1.0.0
 description:
-  - Creates, changes and removes one configuration with which users sign in by OpenID Connect. There
-    can be several, each with its own client, of which one may go by a claim; the others need
-    O(role_policy).
+  - Creates, updates and removes one OpenID Connect configuration for single sign-on (SSO). A server
+    can have several, each with its own client. Only one of them may map policies from a claim. The
+    others require O(role_policy).
 
-  - The server checks a configuration that is enabled with the provider before it stores it, and
-    rejects it when the provider is unreachable. A disabled one is stored as it is.
-  - The server reads it only when it starts. RV(restart_needed) says so. A run before the restart
-    compares with what is stored, which it finds in the history of the server's configuration. A
-    removal by another tool leaves no trace there and is only seen after the restart.
-  - What comes from the server's environment goes before what is stored, and is not changed.
+  - The server tests an enabled configuration against the provider before storing it, and rejects it
+    if the provider is unreachable. A disabled configuration is stored untested.
+  - Changes take effect after a restart, see RV(restart_needed). Until then, the module reads the
+    stored values from the server's configuration history. A removal by another tool leaves no
+    history entry, so it is detected only after the restart.
+  - Server environment variables take precedence over stored values. The module does not change
+    them.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
@@ -32,77 +33,75 @@ options:
     choices: [present, absent]
     default: present
   enabled:
-    description: Whether the configuration is used. A new one is.
+    description: Whether the configuration is enabled. A new configuration is enabled by default.
     type: bool
   config_url:
     description: Address of the provider's discovery document, which ends in
       C(/.well-known/openid-configuration). Needed when enabled.
     type: str
   client_id:
-    description: The client as which the server is known to the provider. Needed when enabled.
+    description: OIDC client ID of MinIO at the provider. Required when enabled.
     type: str
   client_secret:
     description: Secret of O(client_id). Needed to create a configuration.
     type: str
   update_secret:
     description:
-      - When the secret is sent. It can never be compared, so V(always) sends it, and reports a
-        change, in every run.
+      - When to send the secret. It cannot be compared, so V(always) sends it and reports a change
+        on every run.
     type: str
     choices: [on_create, always]
     default: on_create
   display_name:
-    description: Name for people, shown where they sign in.
+    description: Name shown on the login page.
     type: str
   scopes:
-    description: Scopes that are asked for. Those that the provider advertises when empty.
+    description: Scopes to request. If empty, the scopes that the provider advertises are used.
     type: list
     elements: str
   role_policy:
     description:
-      - Names of policies that everyone has who signs in with this provider. They must exist, or be
-        in the same manifest.
-      - Excludes O(claim_name).
+      - Policies granted to every user who logs in through this provider. They must exist or be in
+        the same manifest.
+      - Mutually exclusive with O(claim_name).
     type: list
     elements: str
   claim_name:
     description: Claim that holds the names of a user's policies. The server's default is V(policy).
     type: str
   claim_prefix:
-    description: Text before the name of the claim. Deprecated by the server in favour of
-      O(claim_name).
+    description: Prefix of the claim name. Deprecated by MinIO in favour of O(claim_name).
     type: str
   claim_userinfo:
-    description: Whether claims are asked for at the provider's endpoint for user information.
+    description: Whether to fetch claims from the provider's UserInfo endpoint.
     type: bool
   user_readable_claim:
-    description: Claim that holds a user's name for people.
+    description: Claim that contains the user's display name.
     type: str
   user_id_claim:
-    description: Claim that holds a user's identity.
+    description: Claim that contains the user's ID.
     type: str
   redirect_uri:
-    description: Where the provider sends users back to. Deprecated by the server in favour of its
-      environment.
+    description: Redirect URI after login. Deprecated by MinIO in favour of an environment variable.
     type: str
   redirect_uri_dynamic:
-    description: Whether users are sent back to the host that they came by.
+    description: Whether to build the redirect URI from the host name of the request.
     type: bool
   vendor:
-    description: Product whose own interface tells whether an account still exists.
+    description: Provider whose admin API is used to check that an account still exists.
     type: str
     choices: ['', keycloak]
   keycloak_realm:
-    description: Realm, where O(vendor=keycloak).
+    description: Keycloak realm, for O(vendor=keycloak).
     type: str
   keycloak_admin_url:
-    description: Address of the administration's interface, where O(vendor=keycloak).
+    description: URL of the Keycloak admin API, for O(vendor=keycloak).
     type: str
 extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resource]
 """
 
 EXAMPLES = r"""
-- name: Let staff sign in, with the rights to read
+- name: Enable SSO with read-only access for staff
   oracle1.minio.openid:
     name: staff
     config_url: https://login.example.com/.well-known/openid-configuration
@@ -111,12 +110,12 @@ EXAMPLES = r"""
     scopes: [openid, email]
     role_policy: [readonly]
 
-- name: Switch it off
+- name: Disable the provider
   oracle1.minio.openid:
     name: staff
     enabled: false
 
-- name: Remove it
+- name: Remove the provider
   oracle1.minio.openid:
     name: staff
     state: absent
@@ -124,8 +123,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 openid:
-  description: The configuration as it is after the run, managed fields only, in the form of the
-    options. Empty when it does not exist.
+  description:
+    - The configuration's managed fields after the run, in the same format as the options. Empty if
+      the configuration does not exist.
   returned: success
   type: dict
   sample:
@@ -135,21 +135,20 @@ openid:
     name: staff
 restart_needed:
   description:
-    - Whether the server waits for a restart, because it reads this configuration only when it
-      starts.
-    - True until then, also in runs that change nothing.
+    - Whether the server must restart, because it reads this configuration only at startup.
+    - Stays true until the restart, even in runs that change nothing.
   returned: success
   type: bool
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

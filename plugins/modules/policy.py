@@ -6,12 +6,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: policy
-short_description: Manage a canned policy of the identity store
+short_description: Manage an IAM policy
 version_added: 1.0.0
 description:
   - Creates, changes and removes one policy, which can be attached to users and groups by its name.
-  - A policy that is attached is not removed, and the message names to whom. Neither is one that is
-    built into the server, such as V(readwrite); its content can be changed.
+  - Deleting an attached policy fails, and the error lists the users and groups that have it.
+    Built-in policies such as V(readwrite) can be modified but not deleted.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
@@ -26,18 +26,19 @@ options:
     default: present
   policy:
     description:
-      - The document. Compared by meaning, so order, and one string in place of a list, make no
-        difference.
+      - The policy document. It is normalized before comparison, so order does not matter and a
+        single string equals a one-item list.
       - Needed to create a policy.
     type: dict
   guard:
     description:
-      - Whether the policy also denies two dangerous things that C(s3:*) includes.
-      - The first are keys with C(..) as a part, such as C(../other/key). On servers without
-        corrections, a bulk delete reaches other buckets by them (SN-2026-020).
-      - The second is C(s3:ReplicateObject), unless the policy allows it by its name. Other clusters
-        need it to replicate to this one, and it also allows replacing locked versions.
-      - True by default if O(policy) is given. The result does not show these denials.
+      - Whether to add Deny statements for two dangerous operations that C(s3:*) allows.
+      - The first denies keys with a C(..) segment, such as C(../other/key). On unpatched servers, a
+        bulk delete can use them to reach other buckets (SN-2026-020).
+      - The second denies C(s3:ReplicateObject), unless the policy allows that action explicitly.
+        Other clusters need it to replicate to this one, but it also allows overwriting locked
+        versions.
+      - Defaults to true if O(policy) is set. The returned policy omits these statements.
     type: bool
 extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resource]
 """
@@ -64,21 +65,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 policy:
-  description: The policy as it is after the run, managed fields only, in the form of the options.
-    Empty when it does not exist.
+  description:
+    - The policy's managed fields after the run, in the same format as the options. Empty if the
+      policy does not exist.
   returned: success
   type: dict
   sample: {name: models-read, policy: {Version: '2012-10-17', Statement: []}}
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

@@ -6,32 +6,32 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: policy_attachment
-short_description: Attach policies to a user or a group, also of LDAP
+short_description: Attach policies to a built-in or LDAP user or group
 version_added: 1.0.0
 description:
   - Attaches policies to one user or group, and detaches them, without managing the user or the
     group itself.
-  - It is for users and groups that are managed elsewhere, by another team or in LDAP. Where a
-    manifest has the user or the group anyway, the option O(oracle1.minio.user#module:policies)
-    of M(oracle1.minio.user) or of M(oracle1.minio.group) says the same in one place.
-  - What others attached stays, unless O(authoritative=true).
+  - Use it for users and groups that are managed elsewhere, by another team or in LDAP. If the
+    manifest already contains the user or group, use the option
+    O(oracle1.minio.user#module:policies) of M(oracle1.minio.user) or M(oracle1.minio.group)
+    instead.
+  - Other attached policies are kept unless O(authoritative=true).
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   entity:
     description:
-      - Who has the policies, as its type, a colon and its name - V(user:NAME), V(group:NAME),
-        V(ldap_user:DN) or V(ldap_group:DN).
-      - LDAP knows users and groups by their distinguished names. Case and spaces after commas do
-        not matter. In a value, a comma or a plus sign needs a backslash before it.
-      - The user or the group must exist. Whether a group of LDAP exists can only be found out by
-        attaching to it, so that check mode does not tell.
+      - The user or group, as V(user:NAME), V(group:NAME), V(ldap_user:DN) or V(ldap_group:DN).
+      - LDAP users and groups are identified by DN. Case and spaces after commas are ignored. Escape
+        a comma or plus sign inside a value with a backslash.
+      - The user or group must exist. Check mode cannot detect a missing LDAP group, because MinIO
+        reports it only when a policy is attached.
     type: str
     required: true
   state:
     description:
-      - V(present) has the policies attached.
-      - V(absent) detaches O(policies), or everything when they are omitted.
+      - V(present) attaches O(policies).
+      - V(absent) detaches O(policies), or all policies if that option is omitted.
     type: str
     choices: [present, absent]
     default: present
@@ -48,23 +48,23 @@ extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resourc
 """
 
 EXAMPLES = r"""
-- name: Have a user that has no policy
+- name: Create a user without policies
   oracle1.minio.user:
     name: attached
     user_secret_key: "{{ edge_secret_key }}"
 
-- name: Attach a policy, whatever else is attached
+- name: Attach a policy and keep the other attached policies
   oracle1.minio.policy_attachment:
     entity: user:attached
     policies: [readonly]
 
-- name: Let the user have this policy and no other
+- name: Attach a policy and detach all others
   oracle1.minio.policy_attachment:
     entity: user:attached
     policies: [writeonly]
     authoritative: true
 
-- name: Detach everything
+- name: Detach all policies
   oracle1.minio.policy_attachment:
     entity: user:attached
     state: absent
@@ -72,21 +72,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 policy_attachment:
-  description: The attachment as it is after the run, managed fields only, in the form of the
-    options. Empty when it does not exist.
+  description:
+    - The attachment's managed fields after the run, in the same format as the options. Empty if the
+      attachment does not exist.
   returned: success
   type: dict
   sample: {entity: 'user:edge', policies: [readonly]}
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

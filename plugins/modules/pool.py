@@ -9,25 +9,25 @@ module: pool
 short_description: Decommission and rebalance server pools
 version_added: 1.0.0
 description:
-  - Lists the pools of a cluster, takes one out of service by moving its objects to the others, and
-    evens out their use.
-  - A pool is added by starting all servers with a longer command line, and a decommissioned one is
-    removed by leaving it out, which is not this module's task.
+  - Lists the pools of a cluster, decommissions a pool by moving its objects to the other pools, or
+    rebalances data across pools.
+  - This module does not add or remove pools. That requires changing the command line of all servers
+    and restarting them.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   action:
     description:
-      - V(list) only looks.
-      - V(decommission) moves everything off O(pool). Changes nothing when that has been done or is
-        being done. Clients must not write meanwhile, and M(oracle1.minio.pool_content_info) tells
-        what the server would damage.
-      - V(cancel_decommission) ends it early. What was moved stays moved, and the pool still takes
-        no new objects, not even after a restart; only V(decommission) again gets it out of that
-        state.
-      - V(rebalance) moves objects off pools that are fuller than the cluster. Changes nothing when
-        all are within 5 % of the cluster's use, which is what the server itself takes for even.
-      - V(stop_rebalance) ends it early.
+      - V(list) returns the pools and changes nothing.
+      - V(decommission) moves all objects off O(pool). Changes nothing if the decommission is
+        running or complete. Clients must not write during it. M(oracle1.minio.pool_content_info)
+        lists the objects that MinIO would damage.
+      - V(cancel_decommission) stops a decommission. Moved objects are not moved back, and the pool
+        accepts no new objects, even after a restart. The only way out of that state is another
+        V(decommission).
+      - V(rebalance) moves objects off pools that are fuller than the cluster average. Changes
+        nothing if all pools are within 5 % of the average, which is MinIO's own threshold.
+      - V(stop_rebalance) stops a rebalance.
     type: str
     choices: [list, decommission, cancel_decommission, rebalance, stop_rebalance]
     default: list
@@ -35,8 +35,7 @@ options:
     description: The pool's index, or its argument on the servers' command line.
     type: str
   again:
-    description: Whether to decommission a pool again that was decommissioned, because something was
-      left there.
+    description: Whether to repeat a completed decommission, to move objects that were left behind.
     type: bool
     default: false
   wait:
@@ -44,22 +43,24 @@ options:
     type: bool
     default: false
   wait_timeout:
-    description: Most seconds to wait. After that, the work continues in the servers.
+    description: Maximum seconds to wait. After a timeout, the operation continues on the servers.
     type: int
     default: 3600
   progress_path:
     description:
       - >-
-        File to which a line is added every few seconds while O(wait) waits, such as
+        File to which a progress line is appended every few seconds during O(wait), such as
         C(decommission of pool 2: 812 versions moved: 43 %, 1.2 GiB of 2.8 GiB, 23.1 MiB/s,
         1 min 10 s left).
-      - Without it the lines are shown while the task runs, where the module runs on the controller.
+      - If omitted and the module runs on the controller, the lines are displayed while the task
+        runs.
     type: path
 attributes:
   check_mode:
     support: full
-    description: Says whether something would be started or ended, and sends nothing but questions.
-      Waits for nothing.
+    description:
+      - Reports whether an operation would be started or stopped. Sends only read requests and does
+        not wait.
   diff_mode:
     support: none
     description: There is nothing to compare.
@@ -71,7 +72,7 @@ EXAMPLES = r"""
   oracle1.minio.pool:
   register: result
 
-- name: Move everything off the first pool and wait for a day at most
+- name: Decommission the first pool and wait up to a day
   oracle1.minio.pool:
     action: decommission
     pool: "0"
@@ -79,7 +80,7 @@ EXAMPLES = r"""
     wait_timeout: 86400
   when: result.pool.pools | length > 1
 
-- name: Spread objects over all pools
+- name: Rebalance the pools
   oracle1.minio.pool:
     action: rebalance
   when: result.pool.pools | length > 1
@@ -92,14 +93,15 @@ pool:
   type: dict
   contains:
     uneven:
-      description: Whether objects were moved, or would be in check mode, because the pools' use
-        differed and no rebalance ran.
+      description:
+        - Whether the pools were unbalanced and no rebalance was running, so that objects were moved
+          (or would be, in check mode).
       returned: when O(action=rebalance)
       type: bool
     pools:
       description:
-        - The pools. Empty where the servers' drives are not written as V({1...n}), because the
-          server then knows none.
+        - The server pools. Empty if the drives are not specified with the V({1...n}) notation,
+          because MinIO then reports no pools.
       type: list
       elements: dict
       contains:
@@ -111,22 +113,21 @@ pool:
           type: str
         state:
           description:
-            - V(serving), or what became of a decommission, which is V(active), V(complete),
-              V(canceled) or V(failed).
-            - In every state but V(serving) the pool takes no new objects.
+            - V(serving), or the decommission status V(active), V(complete), V(canceled) or
+              V(failed).
+            - A pool accepts new objects only in the state V(serving).
           type: str
         started:
           description: When the decommission began. Empty when none is active or complete.
           type: str
         total:
-          description: Bytes without parity.
+          description: Usable capacity in bytes, excluding parity.
           type: int
         free:
-          description: Bytes free, without parity.
+          description: Usable free space in bytes, excluding parity.
           type: int
         free_before:
-          description: Bytes that were free when its decommission began, without parity. 0 before
-            one.
+          description: Usable free bytes when the decommission started. 0 if none was started.
           type: int
         moved:
           description: Versions of objects that the decommission has moved.
@@ -141,15 +142,16 @@ pool:
           description: Bytes that could not be moved.
           type: int
     rebalance:
-      description: The rebalance that runs or ran last.
+      description: The current or most recent rebalance.
       type: dict
       contains:
         state:
-          description: V(none), also when a pool has been removed since, V(active), V(complete),
-            V(stopped) or V(failed).
+          description:
+            - V(none), V(active), V(complete), V(stopped) or V(failed). Also V(none) if a pool was
+              removed after the rebalance.
           type: str
         id:
-          description: The server's id for it.
+          description: ID of the rebalance.
           type: str
         objects:
           description: Objects moved.
@@ -161,15 +163,15 @@ pool:
           description: Bytes moved, parity included.
           type: int
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

@@ -7,34 +7,35 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: pool_content_info
-short_description: Look at what a pool's drives hold, and at what would be lost by moving it
+short_description: Scan a pool's drives for objects that a decommission or rebalance would damage
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Counts the objects and the unfinished uploads on drives of this node, without the server's help.
-  - With O(endpoint), compares each object with what S3 lists, and names what the server would
-    damage when it empties or evens out the pool, because it moves what a pool has without a look at
-    what the other pools have.
+  - Counts objects and incomplete uploads by reading this node's drives directly.
+  - With O(endpoint), compares each object with the S3 listing and reports the objects that a
+    decommission or rebalance would damage. The damage occurs because MinIO moves a pool's objects
+    without checking the other pools.
   - Runs on the node, as root.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   drives:
-    description: Mount points of drives of this node, all of the pool that is looked at.
+    description: Mount points of this node's drives. All must belong to the pool to scan.
     type: list
     elements: path
     required: true
   endpoint:
-    description: Address of this node's own API, with the name that its certificate holds. Without
-      it nothing is compared.
+    description:
+      - URL of this node's own API, with a host name that matches its certificate. If omitted,
+        objects are not compared.
     type: str
   ca_path:
-    description: File on the node with the authority that signed its certificate. The system's store
-      if not given.
+    description: CA bundle on the node. Defaults to the system trust store.
     type: path
   access_key:
-    description: An administrator who asks the cluster. Root by default, with the credentials of the
-      live process.
+    description:
+      - Access key of an administrator. Defaults to the root credentials of the running MinIO
+        process.
     type: str
   secret_key:
     description: The administrator's secret key.
@@ -45,19 +46,19 @@ options:
     default: minio.service
   set_aside:
     description:
-      - Move superseded copies to C(.minio.sys/superseded) of their drives, where the server does
-        not look. Nothing is deleted.
-      - Clients must not write meanwhile.
+      - Whether to move superseded copies to C(.minio.sys/superseded) on their drives, which MinIO
+        ignores. Nothing is deleted.
+      - Clients must not write during the move.
     type: bool
     default: false
   settings:
-    description: Superseded settings to set aside as well, by their paths in RV(content.settings).
+    description: Superseded settings to move as well, by their paths in RV(content.settings).
     type: list
     elements: str
     default: []
 attributes:
   check_mode:
-    description: Sets nothing aside.
+    description: Scans without moving anything.
     support: full
   diff_mode:
     description: There is nothing to show.
@@ -76,42 +77,48 @@ EXAMPLES = r"""
 
 RETURN = r"""
 content:
-  description: What was found. Each C(count) comes with the first C(names), written as
-    C(bucket/key), once for each drive.
+  description:
+    - The scan result. Each category has a C(count) and the first C(names), as C(bucket/key), once
+      per drive.
   returned: success
   type: dict
   contains:
     objects:
-      description: Objects in buckets, with whatever versions.
+      description: Objects in buckets, regardless of their versions.
       type: dict
     nested:
-      description: Objects below the name of another object of this pool. A server without the
-        patches for DATA-7 and DATA-8 deletes them when it has moved the other.
+      description:
+        - Objects whose key is nested under another object's key in this pool. A server without the
+          patches for DATA-7 and DATA-8 deletes them after it moves the parent object.
       type: dict
     superseded:
-      description: Versions without an id that are older than the one that S3 serves. The server
-        would serve them again after it has moved them.
+      description:
+        - Null versions that are older than the version that S3 serves. After a move, MinIO would
+          serve the old data again.
       type: dict
     stuck:
-      description: Superseded ones that cannot be set aside, because other versions or objects lie
-        in the same folder.
+      description:
+        - Superseded copies that cannot be moved, because their directory also contains other
+          versions or objects.
       type: dict
     markers:
-      description: Delete markers whose object is in another pool. The server does not move them, so
-        that the object would come back.
+      description:
+        - Delete markers whose object is in another pool. MinIO does not move them, so the deleted
+          object would reappear.
       type: dict
     uploads:
       description: Multipart uploads that are neither completed nor aborted.
       type: int
     settings:
-      description: Settings of the server and of buckets, and accounts, by their path on the drive,
-        with the time of the newest copy in milliseconds.
+      description:
+        - Server settings, bucket settings and accounts, by their path on the drive, each with the
+          time of the newest copy in milliseconds.
       type: dict
     due:
-      description: Copies that are to be set aside, or were.
+      description: Number of superseded copies that were moved or need to be moved.
       type: int
     drives:
-      description: Drives that were looked at.
+      description: Number of drives scanned.
       type: int
 """
 
@@ -155,7 +162,7 @@ def main() -> None:
             given["set_aside"] and not module.check_mode,
         )
     except (OSError, ValueError, pool.Unreadable) as error:
-        module.fail_json(msg=f"What the pool holds cannot be read: {error}")
+        module.fail_json(msg=f"Cannot read the pool's content: {error}")
     module.exit_json(changed=given["set_aside"] and found["due"] > 0, content=found)
 
 

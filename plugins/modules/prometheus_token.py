@@ -6,16 +6,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: prometheus_token
-short_description: Make the token with which Prometheus scrapes a server
+short_description: Generate the bearer token that Prometheus uses to scrape MinIO
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Makes the bearer token for the metrics of a server, as C(mc admin prometheus generate) does, and
-    keeps it in a file.
-  - The account signs it with its secret key. No server is asked, so that it also works before there
-    is one.
-  - The account needs the permission C(admin:Prometheus) and no other. A token stops working when
-    its account is disabled or removed, or gets another secret key.
+  - Generates the bearer token for MinIO's metrics endpoints, like C(mc admin prometheus generate),
+    and stores it in a file.
+  - The token is signed locally with the account's secret key, so the module also works before MinIO
+    is installed.
+  - The account needs only the permission C(admin:Prometheus). The token stops working when the
+    account is disabled or removed, or its secret key is rotated.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
@@ -31,17 +31,17 @@ options:
     description:
       - File that holds the token, for C(bearer_token_file) or C(credentials_file) of Prometheus.
         Its directory must exist.
-      - It is written when the token in it is not of this account and secret, or expires soon. Its
-        mode is V(0600) unless O(mode) says otherwise.
-      - Without it nothing is written, and the token is returned. Use C(no_log) then, and for every
-        task that uses the result.
+      - The file is rewritten if its token does not match this account and secret key, or expires
+        soon. O(mode) defaults to V(0600).
+      - If omitted, the token is returned instead. In that case, set C(no_log) on this task and on
+        every task that uses the result.
     type: path
   valid_days:
-    description: How long a new token works, to the day.
+    description: Lifetime of a new token in days.
     type: int
     default: 3650
   renew_before_days:
-    description: How long before its end a token is replaced.
+    description: Days before expiry at which the token is renewed.
     type: int
     default: 30
 attributes:
@@ -50,19 +50,18 @@ attributes:
     description: Predicts what a run would change, and writes nothing.
   diff_mode:
     support: full
-    description: Shows when the token expires, before and after. Empty where there is none that
-      verifies.
+    description: Shows the token's expiry before and after. Empty if there is no valid token.
 extends_documentation_fragment: [ansible.builtin.files]
 """
 
 EXAMPLES = r"""
-- name: Keep a token for Prometheus
+- name: Write a token file for Prometheus
   oracle1.minio.prometheus_token:
     account_access_key: metrics
     account_secret_key: "{{ metrics_secret_key }}"
     path: "{{ prometheus_token_file }}"
 
-- name: Have the token in a variable
+- name: Register a token in a variable
   oracle1.minio.prometheus_token:
     account_access_key: metrics
     account_secret_key: "{{ metrics_secret_key }}"
@@ -81,7 +80,7 @@ file:
   returned: when O(path) is given
   type: str
 expires:
-  description: When the token stops working.
+  description: Expiry time of the token.
   returned: success
   type: str
   sample: "2036-11-21T00:00:00Z"

@@ -10,22 +10,22 @@ short_description: Show whether objects lack redundancy, and since when
 version_added: 1.2.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Returns the repairs that the node it runs on has to do. The cluster has its full redundancy when
-    no node has any.
+  - Returns this node's pending repairs. The cluster has full redundancy when no node has any.
   - The patched server reports its repair journal. For other releases the status of the service
     C(minio-healer) is read.
-  - Never fails because of what it finds. M(oracle1.minio.verify) judges.
+  - Pending repairs do not fail the task. M(oracle1.minio.verify) evaluates the results.
 author: The oracle1.minio maintainers (@oracle1)
 options:
   endpoint:
-    description: Address of this node's own API, with the name that its certificate holds.
+    description: URL of this node's own API, with a host name that matches its certificate.
     type: str
     required: true
   ca_path:
-    description: File on the node with the CA bundle. The system's store if not given.
+    description: CA bundle on the node. Defaults to the system trust store.
     type: path
   wait_timeout:
-    description: Most seconds to wait until no repair is pending. The progress is shown meanwhile.
+    description:
+      - Maximum seconds to wait until no repair is pending. Progress is displayed while waiting.
     type: int
     default: 0
 attributes:
@@ -38,7 +38,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Wait until this node has repaired what drives missed
+- name: Wait until this node has no pending repairs
   oracle1.minio.redundancy_info:
     endpoint: "https://{{ inventory_hostname }}:9001"
     ca_path: /etc/minio/certs/CAs/ca.crt
@@ -54,22 +54,25 @@ redundancy:
   type: dict
   contains:
     source:
-      description: Who tracks them, V(server), V(healer) or V(none).
+      description: Component that tracks the repairs, V(server), V(healer) or V(none).
       type: str
     pending:
-      description: Repairs that are not done yet. The healer cannot count them, and says 1.
+      description:
+        - Number of pending repairs. The healer cannot count them and reports 1 for any number.
       type: int
     since:
-      description: Unix time of the oldest, or 0.
+      description: Unix time of the oldest pending repair, or 0.
       type: int
     text:
-      description: What is pending, in words. Empty if nothing is.
+      description: Summary of the pending repairs. Empty if there are none.
       type: str
     failed:
       description: Objects that cannot be repaired.
       type: int
     problems:
-      description: Up to 20 of them that the healer has found. The server names its own in its log.
+      description:
+        - Up to 20 unrepairable objects found by the healer. The patched server writes such objects
+          to its log instead.
       type: list
       elements: str
 """

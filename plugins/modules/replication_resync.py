@@ -6,43 +6,45 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: replication_resync
-short_description: Send everything in buckets to their replication targets again
+short_description: Resync buckets to their replication targets
 version_added: 1.0.0
 description:
-  - Starts a resync of buckets whose rules replicate to other servers, and waits for its end. It is
-    needed after a target has lost data or was made again. What could not be sent while a target was
-    away, the servers send by themselves when it is back.
+  - Starts a resync of replicated buckets and waits for it to finish. Use it after a target has lost
+    data or was rebuilt. It is not needed after a target outage, because MinIO catches up
+    automatically.
   - The rules must replicate existing objects, as those of M(oracle1.minio.bucket) do by default.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   buckets:
-    description: Buckets whose replication is meant. All that replicate, if not given.
+    description: Buckets to resync. Defaults to all replicated buckets.
     type: list
     elements: str
     default: []
     aliases: [bucket]
   action:
     description:
-      - V(start) starts a resync to every target to which none is under way.
-      - V(complete) starts one only where none has ended well so far. Repeat it until everything was
-        sent once.
-      - V(status) only looks.
+      - V(start) starts a resync for every target that has none running.
+      - V(complete) starts a resync only for targets that have no successful one yet. Repeat it
+        until every target has been resynced once.
+      - V(status) returns the status and changes nothing.
     type: str
     choices: [start, complete, status]
     default: start
   wait:
-    description: Whether to wait for the end. The task then fails when objects could not be sent.
+    description:
+      - Whether to wait for the resync to finish. If so, the task fails when objects could not be
+        sent.
     type: bool
     default: true
   wait_timeout:
-    description: Most seconds to wait. After that, the resync continues in the servers.
+    description: Maximum seconds to wait. After a timeout, the resync continues on the servers.
     type: int
     default: 3600
 attributes:
   check_mode:
     support: full
-    description: Says whether a resync would be started, and sends nothing but questions.
+    description: Reports whether a resync would be started. Sends only read requests.
   diff_mode:
     support: none
     description: There is nothing to compare.
@@ -50,11 +52,11 @@ extends_documentation_fragment: [oracle1.minio.connection]
 """
 
 EXAMPLES = r"""
-- name: Look at the last resync
+- name: Get the status of the last resync
   oracle1.minio.replication_resync:
     action: status
 
-- name: Send everything to the other site again
+- name: Resync a bucket to the other site
   oracle1.minio.replication_resync:
     buckets: [oracle1-backups]
     wait_timeout: 86400
@@ -62,7 +64,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 replication_resync:
-  description: The targets, each with the resync that runs or ran last.
+  description: The targets, each with its current or most recent resync.
   returned: success
   type: dict
   contains:
@@ -72,47 +74,47 @@ replication_resync:
       elements: dict
       contains:
         bucket:
-          description: The bucket that replicates to it.
+          description: The source bucket.
           type: str
         target:
           description: Address and bucket of the target.
           type: str
         arn:
-          description: The server's name of the target.
+          description: ARN of the target.
           type: str
         state:
           description: V(none), V(pending), V(ongoing), V(completed), V(failed) or V(canceled).
           type: str
         replicated:
-          description: What was sent.
+          description: Data that was replicated.
           type: dict
           contains:
             objects:
-              description: How many objects.
+              description: Number of objects.
               type: int
             bytes:
-              description: How many bytes.
+              description: Number of bytes.
               type: int
         failed:
-          description: What could not be sent.
+          description: Data that failed to replicate.
           type: dict
           contains:
             objects:
-              description: How many objects.
+              description: Number of objects.
               type: int
             bytes:
-              description: How many bytes.
+              description: Number of bytes.
               type: int
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

@@ -6,20 +6,21 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: report
-short_description: Write one page about a cluster, with charts
+short_description: Write an HTML report about a cluster
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Asks Prometheus what the dashboards ask it, and writes a page of HTML that needs nothing else.
-    It can be mailed, archived and printed.
+  - Runs the dashboards' Prometheus queries and writes a self-contained HTML page that can be
+    mailed, archived or printed.
   - Shows health, topology, capacity with a forecast, requests, latency, alerts, certificates, open
     advisories and drift.
-  - Runs on the controller. The role P(oracle1.minio.minio_report#role) gathers what it needs.
+  - Runs on the controller. The role P(oracle1.minio.minio_report#role) gathers the module's inputs.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   path:
-    description: The file to write. It is replaced at once, and its owner and group can read it.
+    description:
+      - The file to write. It is replaced atomically, and is readable by its owner and group.
     type: path
     required: true
   title:
@@ -27,40 +28,42 @@ options:
     type: str
     required: true
   prometheus_url:
-    description: Where Prometheus answers. Empty if there is none. Without its answer, the page has
-      what hosts and cluster say.
+    description:
+      - URL of Prometheus, or empty if there is none. Without Prometheus, the page shows only data
+        from the hosts and the cluster.
     type: str
     required: true
   prometheus_user:
-    description: User for its basic authentication. Empty for none.
+    description: User for basic authentication to Prometheus. Empty for none.
     type: str
     default: ""
   prometheus_password:
-    description: Password for its basic authentication.
+    description: Password for basic authentication to Prometheus.
     type: str
     default: ""
   prometheus_ca:
-    description: Certificates of the authorities that signed its own, in PEM. The system's store by
-      default.
+    description:
+      - CA bundle for Prometheus's certificate, as PEM text. Defaults to the system trust store.
     type: str
   proxy_command:
-    description: Command that connects to Prometheus where no direct way leads there, as in
-      M(oracle1.minio.cluster_info).
+    description:
+      - Command that tunnels the connection if Prometheus is not directly reachable, as in
+        M(oracle1.minio.cluster_info).
     type: str
   cluster:
-    description: Value of the label C(cluster) of what is shown.
+    description: Value of the C(cluster) label that selects the metrics.
     type: str
     required: true
   hours:
-    description: How far the charts go back.
+    description: Time range of the charts in hours.
     type: float
     default: 24
   info:
-    description: What M(oracle1.minio.cluster_info) returned as C(info).
+    description: The C(info) result of M(oracle1.minio.cluster_info).
     type: dict
     default: {}
   balancers:
-    description: Names of the balancers.
+    description: Names of the load balancers.
     type: list
     elements: str
     default: []
@@ -70,26 +73,27 @@ options:
     type: dict
     default: {}
   advisories:
-    description: C(open) of the filter P(oracle1.minio.advisories#filter).
+    description: The C(open) list returned by the filter P(oracle1.minio.advisories#filter).
     type: list
     elements: dict
     default: []
   drift:
-    description: C(results) of M(oracle1.minio.apply) in check mode. Left out, the page says that
-      nobody looked.
+    description:
+      - The C(results) of M(oracle1.minio.apply) in check mode. If omitted, the page says that
+        configuration drift was not checked.
     type: list
     elements: dict
 attributes:
   check_mode:
     support: full
-    description: The page is made, and not written.
+    description: Renders the page without writing it.
   diff_mode:
     support: none
     description: The page differs every time.
 """
 
 EXAMPLES = r"""
-- name: Write a page about the last week
+- name: Write a report about the last week
   oracle1.minio.report:
     path: /var/www/html/minio.html
     title: MinIO in Graz
@@ -103,7 +107,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 file:
-  description: The file.
+  description: Path of the report.
   returned: success
   type: str
 """
@@ -154,7 +158,7 @@ def main() -> None:
             report.write(params["path"], text)
     except OSError as error:
         module.fail_json(msg=f"report {params['path']}: {error}")
-    # Under another name than path, to which Ansible would add what the file is like.
+    # Not returned as "path", because Ansible would then add the file's attributes to the result.
     module.exit_json(changed=True, file=params["path"])
 
 

@@ -6,48 +6,49 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: restore
-short_description: Put a backup into a cluster
+short_description: Restore a metadata backup to a cluster
 version_added: 1.0.0
 description:
-  - Opens a backup of the role C(minio_backup), verifies every checksum in it, and writes the
-    server's configuration, identities with their secret keys, and buckets with their settings into
-    a cluster. Objects are not part of such a backup.
-  - What was disabled when the backup was made is disabled afterwards, also when an earlier run was
-    interrupted.
-  - The archive is decrypted in memory. Nothing of it is written to a drive or returned.
-  - Remote tiers are not part of it, because the server never gives their credentials away. The
-    manifest brings them.
+  - Decrypts a backup made by the role C(minio_backup) and verifies its checksums. Then restores the
+    server configuration, the IAM identities with their secret keys, and the buckets with their
+    settings. The backup contains no objects.
+  - Identities that were disabled at backup time are disabled after the restore, even if an earlier
+    restore was interrupted.
+  - The archive is decrypted in memory. Its content is never written to disk or returned.
+  - Remote tiers are not in the backup, because MinIO never exports their credentials. Apply the
+    manifest to recreate them.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   archive:
-    description: The file C(NAME.tar.cms), where the module runs.
+    description: Path of the archive C(NAME.tar.cms) on the host that runs the module.
     type: path
     required: true
   key:
-    description: Private key of the recipient, in PEM. Of several, one below the other, the first
-      that opens the archive is used. This or O(key_path) is needed.
+    description:
+      - The recipient's private key in PEM format. If several keys are concatenated, the first one
+        that decrypts the archive is used. Either this or O(key_path) is required.
     type: str
   key_path:
-    description: File with it, where the module runs.
+    description: Path of the private key on the host that runs the module.
     type: path
   key_passphrase:
-    description: Passphrase of that key.
+    description: Passphrase of the private key.
     type: str
   cluster:
-    description: Name of the cluster, which the archive must carry.
+    description: Name of the cluster. Must match the name recorded in the archive.
     type: str
     required: true
   overwrite:
     description:
-      - Whether to write into a cluster that has buckets, users or groups already. What has the name
-        of something in the backup is overwritten, everything else stays.
+      - Whether to restore into a cluster that already has buckets, users or groups. Items with the
+        same name as in the backup are overwritten. All others are kept.
     type: bool
     default: false
 attributes:
   check_mode:
     support: full
-    description: Opens and verifies the archive and says what would be restored.
+    description: Decrypts and verifies the archive, and reports what would be restored.
   diff_mode:
     support: none
     description: There is nothing to compare.
@@ -55,7 +56,7 @@ extends_documentation_fragment: [oracle1.minio.connection]
 """
 
 EXAMPLES = r"""
-- name: Put the newest backup into an empty cluster
+- name: Restore the latest backup to an empty cluster
   oracle1.minio.restore:
     archive: "{{ backup_archive }}"
     key: "{{ lookup('ansible.builtin.file', 'recipient.key') }}"
@@ -71,12 +72,12 @@ EXAMPLES = r"""
 
 RETURN = r"""
 restore:
-  description: What the backup holds, and what could not be restored.
+  description: Summary of the backup's content, and the items that could not be restored.
   returned: success
   type: dict
   contains:
     created:
-      description: When the backup was made, in seconds since 1970.
+      description: Creation time of the backup, as a Unix timestamp.
       type: int
     buckets:
       description: Buckets in the backup.
@@ -87,11 +88,11 @@ restore:
       type: list
       elements: str
     identities:
-      description: How many of each kind there are.
+      description: Number of IAM items of each kind in the backup.
       type: dict
       contains:
         policies:
-          description: Policies, those of the server included.
+          description: Policies, including built-in ones.
           type: int
         users:
           description: Users.
@@ -103,19 +104,20 @@ restore:
           description: Service accounts.
           type: int
     problems:
-      description: What the server did not take, with its words. Always empty in check mode.
+      description:
+        - Items that the server rejected, with its error messages. Always empty in check mode.
       type: list
       elements: str
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

@@ -28,7 +28,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Takes no lock, and waits for none.
+    description: Neither takes the lock nor waits for it.
   diff_mode:
     support: none
     description: Nothing is left changed.
@@ -48,7 +48,7 @@ held:
   returned: success
   type: bool
 waited:
-  description: Whether another run held it first.
+  description: Whether this run had to wait for another run.
   returned: when the lock is held
   type: bool
 """

@@ -10,12 +10,12 @@ short_description: Find the MinIO servers that run on a host, however they were 
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Returns what each server was told, where its data lies on the host, and what keeps it running.
-    Units of systemd, containers of Docker and Podman, and servers that were started by hand all
-    look alike, because everything is read from C(/proc).
-  - C(playbooks/adopt.yml) writes an inventory from it.
-  - Needs root, and nothing but Python's standard library on the host.
-  - The answer holds root's credentials. Use C(no_log) with the task.
+  - Returns each server's arguments and environment, its data directories on the host, and its
+    process manager. Everything is read from C(/proc), so systemd units, Docker and Podman
+    containers, and manually started servers are reported alike.
+  - C(playbooks/adopt.yml) generates an inventory from the result.
+  - Requires root, and only the Python standard library on the host.
+  - The result contains the root credentials. Set C(no_log) on the task.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options: {}
@@ -29,7 +29,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: See which servers run
+- name: Find running MinIO servers
   oracle1.minio.running_servers_info:
   register: found
   no_log: true
@@ -43,14 +43,15 @@ servers:
   elements: dict
   contains:
     pid:
-      description: Its process.
+      description: Process ID.
       type: int
     kept_by:
-      description: C(kind) is V(systemd), V(docker), V(podman), V(kubernetes) or empty; C(name) that
-        of the unit or the container.
+      description:
+        - The process manager. C(kind) is V(systemd), V(docker), V(podman), V(kubernetes) or empty.
+          C(name) is the name of the unit or container.
       type: dict
     volumes:
-      description: The volumes that it was told, as they were written.
+      description: The server's volume arguments, unexpanded.
       type: list
       elements: str
       sample: ["http://minio{1...3}:9000/data"]
@@ -76,21 +77,21 @@ servers:
       description: Root's secret key.
       type: str
     environment:
-      description: Its variables that begin with C(MINIO_), secrets included.
+      description: The server's C(MINIO_) environment variables, including secrets.
       type: dict
     drives:
-      description: The drives that it uses itself.
+      description: The server's local drives.
       type: list
       elements: dict
       contains:
         path:
-          description: Path by which the server knows it.
+          description: Path as seen by the server.
           type: str
         directory:
           description: Path on the host. Empty where the data lies inside of the container.
           type: str
         mounted:
-          description: Whether that is a mount point.
+          description: Whether the path on the host is a mount point.
           type: bool
         format_json:
           description: C(deployment_id), C(backend), C(this) and C(sets) of MinIO's format.json.

@@ -7,15 +7,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: server_info
-short_description: Compare the running MinIO server with what its files want
+short_description: Check whether the running MinIO server needs a restart
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Reads what the live process of this node runs (its environment, its executable, the revision of
-    its unit) from systemd and C(/proc), compares it with the environment file, the binary and the
-    unit on disk, and says whether a restart is due and why.
-  - Because nothing depends on what a run changed, a run that was interrupted between a file and its
-    restart is finished by the next one.
+  - Reads the running process's environment, executable and unit revision from systemd and C(/proc).
+    Compares them with the environment file, binary and unit on disk, and reports whether and why a
+    restart is needed.
+  - The result does not depend on this run's changes. If a run is interrupted between writing a file
+    and restarting, the next run does the restart.
   - Returns names of variables only, never their values. Runs on the node, as root, and changes
     nothing.
 author:
@@ -26,7 +26,9 @@ options:
     type: str
     default: minio.service
   environment_file:
-    description: Environment file of the unit. Where the unit names its files, those are read.
+    description:
+      - Environment file of the unit. If the unit lists its own environment files, those are read
+        instead.
     type: path
     default: /etc/default/minio
   binary:
@@ -36,7 +38,7 @@ options:
     default: /usr/local/bin/minio
   pending:
     description:
-      - Reasons that the caller knows of and that are not on disk yet.
+      - Restart reasons for changes that are not on disk yet.
       - Meant for check mode, where the files have not been written.
     type: list
     elements: str
@@ -44,8 +46,8 @@ options:
     default: []
   environment:
     description:
-      - What O(environment_file) will hold, in place of what it holds.
-      - Meant for check mode, where it has not been written.
+      - Future content of O(environment_file), used instead of the content on disk.
+      - For check mode, in which the file has not been written.
     type: str
 attributes:
   check_mode:
@@ -93,7 +95,8 @@ main_pid:
   returned: always
   type: int
 restart_due:
-  description: Whether the process runs something else than the files want.
+  description:
+    - Whether the running process differs from the binary, unit or environment file on disk.
   returned: always
   type: bool
 reasons:
@@ -103,7 +106,7 @@ reasons:
   elements: str
   sample: ["binary", "environment:MINIO_SITE_NAME"]
 release:
-  description: Release that the binary's path selects. Null when there is no binary.
+  description: Release that the binary's path points to. Null if there is no binary.
   returned: always
   type: str
   sample: RELEASE.2026-02-12T20-18-48Z
@@ -131,7 +134,7 @@ def main() -> None:
                 "choices": ["binary", "unit"],
                 "default": [],
             },
-            # It holds the root credentials.
+            # The environment contains the root credentials.
             "environment": {"type": "str", "no_log": True},
         },
         supports_check_mode=True,
@@ -145,7 +148,7 @@ def main() -> None:
             module.params["environment"],
         )
     except OSError as error:
-        module.fail_json(msg=f"The server's state cannot be read: {error}")
+        module.fail_json(msg=f"Cannot read the MinIO server's state: {error}")
     module.exit_json(changed=False, **found)
 
 

@@ -7,46 +7,44 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: server_restart
-short_description: Start or restart the MinIO server of one node behind guards
+short_description: Start or restart MinIO on one node, with quorum checks
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Starts or restarts the server of the node it runs on, and waits until that node serves.
-  - A restart is refused unless the node itself answers that every erasure set keeps its write
-    quorum without the node's own drives. So when all nodes are restarted one after the other and
-    the first does not come back, the second is refused. The patched server also refuses while
-    objects lack redundancy.
-  - A node that does not come up ends in an error with the reason and the unit's last log lines,
-    without secrets.
+  - Starts or restarts MinIO on this node, and waits until the node serves requests.
+  - A restart proceeds only if the node confirms that every erasure set keeps write quorum without
+    the node's drives. So a rolling restart stops at the second node if the first does not come
+    back. The patched server also blocks a restart while objects lack redundancy.
+  - If the node does not come up, the task fails with the reason and the unit's last log lines, with
+    secrets redacted.
   - Runs on the node, as root.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   state:
     description:
-      - V(started) starts a server that does not run, and waits.
-      - V(restarted) restarts a server that runs, behind O(guard), starts one that does not, and
-        waits.
-      - V(spared) restarts nothing and waits until the others can do without a server that runs, as
-        O(guard) asks. With O(settle) every other node must use all drives but this node's, and with
-        O(heal_timeout) what earlier outages left is healed first.
-      - V(serving) changes nothing and waits until the node serves, every node and drive is online
-        as it sees them, and the process runs what the files want.
+      - V(started) starts the server if it is not running, and waits.
+      - V(restarted) restarts a running server after the O(guard) check, or starts a stopped one,
+        and waits.
+      - V(spared) restarts nothing. It waits until the running server is safe to stop according to
+        O(guard). With O(settle), every other node must use all drives except this node's. With
+        O(heal_timeout), damage from earlier outages is healed first.
+      - V(serving) changes nothing. It waits until the node serves requests, sees all nodes and
+        drives online, and runs the binary and configuration that are on disk.
     type: str
     choices: [started, restarted, spared, serving]
     default: started
   endpoint:
-    description: Address of this node's own API, with the name that its certificate holds.
+    description: URL of this node's own API, with a host name that matches its certificate.
     type: str
     required: true
   ca_path:
-    description: File on the node with the authority that signed its certificate. The system's store
-      if not given.
+    description: CA bundle on the node. Defaults to the system trust store.
     type: path
   certs_dir:
     description:
-      - Directory with C(public.crt) and C(private.key). Refused before anything is touched when an
-        https address lacks them. Not checked if not given.
+      - Directory with C(public.crt) and C(private.key). For an HTTPS endpoint, the task fails
+        before any change if they are missing. If omitted, they are not checked.
     type: path
   unit:
     description: Name of the systemd unit.
@@ -62,63 +60,66 @@ options:
     default: /usr/local/bin/minio
   guard:
     description:
-      - Ask for write quorum before a restart. V(false) is an outage, for clusters that do not
-        survive the loss of a node and for changes that nodes with different settings cannot bridge.
+      - Whether to check write quorum before a restart. V(false) causes downtime. Use it for
+        clusters that cannot tolerate the loss of a node, and for changes that cannot be rolled out
+        one node at a time.
     type: bool
     default: true
   trial:
     description:
-      - Number of drives of an erasure set, for each pool. With numbers here, an environment or
-        binary that the running process does not have is first tried in a throw-away server of its
-        own, on loopback, as the user of the unit, with that many temporary drives.
-      - The module fails with the server's words, before anything is touched, when that server
-        exits, is not ready within O(timeout), or ignores a setting.
-      - Settings that reach outside or write elsewhere take no effect there (etcd, notification,
-        logging, audit, identity providers and plugins, external key management, volume list,
-        addresses, log files); they are not tried.
+      - Erasure set size of each pool, for a smoke test. If set, a changed environment or binary is
+        first tested in a temporary server on loopback, as the unit's user, with that many temporary
+        drives.
+      - If the temporary server exits, is not ready within O(timeout) or ignores a setting, the task
+        fails with its output before any change.
+      - Settings with external effects are disabled and therefore not tested (etcd, notification,
+        logging, audit, identity providers and plugins, external KMS, volume list, addresses, log
+        files).
     type: list
     elements: int
     default: []
   guard_timeout:
-    description: Seconds to wait for the guard, for example for the node restarted before to be used
-      by its peers again.
+    description:
+      - Seconds to wait for the quorum check to pass, for example while peers reconnect to the
+        previously restarted node.
     type: int
     default: 120
   peers:
     description:
-      - Addresses of the other nodes. Asked about the cluster when this node cannot be asked itself.
+      - URLs of the other nodes. They are queried for the cluster's state if this node does not
+        respond.
     type: list
     elements: str
     default: []
   waiting:
     description:
-      - Names of nodes that may be waiting for peers with the same settings, as in a change of the
-        environment one node at a time. The server's health checks count such a node out although
-        its drives are in use.
-      - With names here the guard is also content when the server lists these nodes as initializing,
-        and all other nodes and their drives as online.
+      - Nodes that may be waiting for peers with the same settings, as during a rolling change of
+        the environment. MinIO's health checks count such a node as down although its drives are in
+        use.
+      - If set, the quorum check also passes when these nodes are initializing and all other nodes
+        and their drives are online.
     type: list
     elements: str
     default: []
   behind:
     description:
-      - Names of nodes that do not serve before restarts that come later. They are not waited for,
-        and each need only use the drives that it knows itself.
+      - Nodes that cannot serve requests until later restarts. The module does not wait for them,
+        and expects each to use only the drives in its own configuration.
     type: list
     elements: str
     default: []
   pools_differ:
     description:
-      - Whether other nodes run with another list of pools. Repairs cannot finish then, so O(guard)
-        asks for write quorum only.
+      - Whether other nodes run with a different list of pools. Repairs cannot finish in that state,
+        so O(guard) checks only write quorum.
     type: bool
     default: false
     version_added: 1.2.0
   wait_for:
     description:
-      - V(serving) waits until the node's cluster health is good.
-      - V(joined) is content with a process that lives and answers, because nodes whose settings
-        have changed wait for peers with the same settings while their drives are already in use.
+      - V(serving) waits until the node's cluster health check passes.
+      - V(joined) waits only until the process is up and responds. Use it when a node with changed
+        settings waits for matching peers while its drives are already in use.
     type: str
     choices: [serving, joined]
     default: serving
@@ -128,49 +129,50 @@ options:
     default: 300
   settle:
     description:
-      - A server that is ready says that it is healthy, and may still lack a peer's drive that it
-        did not reach in its first second. It then does not find objects that exist, and refuses
-        writes as soon as a node stops. It looks again every 15 seconds.
-      - With a number here the module waits until this node, and after a restart its peers too, use
-        all drives that are in order, or that any node uses. Each node is asked for that by an
-        inspection (C(mc support inspect)), as the administrator.
-      - Where that is refused, the server must have been ready for this many seconds instead, or for
-        two seconds if all nodes run the patched server.
+      - A server can report healthy while it lacks a peer's drive that it did not reach in its first
+        second. It then misses existing objects, and rejects writes as soon as another node stops.
+        It retries the drive every 15 seconds.
+      - If nonzero, the module waits until this node, and after a restart also its peers, use every
+        drive that is healthy or in use by any node. It checks this on each node with the inspect
+        API (C(mc support inspect)), as the administrator.
+      - If the inspect API is denied, the module instead waits until the server has been ready for
+        this many seconds, or for two seconds if all nodes run the patched server.
     type: int
     default: 0
   heal_timeout:
     description:
-      - With a number here V(started) and V(restarted) bring the node, within so many seconds, what
-        was written while it was away, and delete there what was deleted. Otherwise the next node
-        that is restarted leaves too few copies of the one, and brings the other back for a while.
+      - If nonzero, V(started) and V(restarted) spend up to this many seconds healing the writes and
+        deletes that the node missed while it was down. Without this, restarting the next node can
+        leave new objects with too few shards, and make deleted objects reappear temporarily.
       - If all nodes run the patched server, the module waits until their repair journals are empty.
-      - Otherwise, and after a restart from a release without a journal, the server looks at
-        everything that is stored, without reading contents (C(mc admin heal --recursive --remove)).
-        Outdated copies of bucket settings are repaired, too.
+      - Otherwise, and after a restart from a release without a journal, MinIO scans all objects
+        without reading their content (C(mc admin heal --recursive --remove)). Outdated copies of
+        bucket settings are repaired too.
     type: int
     default: 0
   access_key:
     description:
-      - An administrator who asks the cluster, needed where root has no access.
-      - Root is asked with the credentials of the live process, without this and where the cluster
-        does not know the administrator yet.
+      - Access key of an administrator, for cluster queries. Required if root access is disabled.
+      - If omitted, or if the cluster does not have this account yet, the root credentials of the
+        running process are used.
     type: str
   secret_key:
     description: The administrator's secret key.
     type: str
   allow_down:
-    description: A node that does not come up is a warning instead of an error, and O(state=serving)
-      asks for quorum only. So does O(guard) while a node or drive is missing.
+    description:
+      - Whether a node that does not come up causes a warning instead of a failure. O(state=serving)
+        then requires only quorum. So does O(guard) while a node or drive is missing.
     type: bool
     default: false
   log_lines:
-    description: How many of the unit's last log lines an error shows.
+    description: Number of the unit's last log lines to include in an error.
     type: int
     default: 20
 attributes:
   check_mode:
-    description: Says what would be started or restarted without asking the guard. Waits for
-      nothing.
+    description:
+      - Reports what would be started or restarted. Skips the quorum check and does not wait.
     support: full
   diff_mode:
     description: There is nothing to show.
@@ -185,7 +187,7 @@ EXAMPLES = r"""
     endpoint: "https://{{ inventory_hostname }}:9000"
     ca_path: /etc/minio/certs/CAs/ca.crt
 
-- name: Restart the servers one after the other
+- name: Do a rolling restart
   oracle1.minio.server_restart:
     state: restarted
     endpoint: "https://{{ inventory_hostname }}:9000"
@@ -196,17 +198,19 @@ EXAMPLES = r"""
 
 RETURN = r"""
 action:
-  description: What was done, or would be done in check mode.
+  description: The action taken, or that would be taken in check mode.
   returned: success
   type: str
   sample: restarted
 reached:
-  description: V(serving), V(joined) or V(down). Null in check mode and for O(state=spared).
+  description:
+    - The state reached, V(serving), V(joined) or V(down). Null in check mode and for
+      O(state=spared).
   returned: success
   type: str
   sample: serving
 seconds:
-  description: How long it took.
+  description: Duration in seconds.
   returned: success
   type: float
   sample: 4.2
@@ -215,7 +219,7 @@ running:
   returned: success
   type: bool
 release:
-  description: Release that the binary's path selects.
+  description: Release that the binary's path points to.
   returned: success
   type: str
   sample: RELEASE.2026-02-12T20-18-48Z
@@ -269,7 +273,7 @@ def main() -> None:
 
 
 def run(module: AnsibleModule, params: dict) -> dict:
-    """Bring the node into its state; what is returned."""
+    """Bring the node into the requested state, and return the module's result."""
     names = set(params) & set(server.Order.__dataclass_fields__)
     order = server.Order(
         joined=params["wait_for"] == "joined", **{name: params[name] for name in names}
@@ -279,7 +283,7 @@ def run(module: AnsibleModule, params: dict) -> dict:
     try:
         unit = process.show(order.unit)
         action = readiness.action(params["state"], unit.running)
-        # Who is waited for runs, and is to run after the next boot, too.
+        # A running server must also be enabled, so that it starts after a reboot.
         disabled = params["state"] == "serving" and unit.running and not unit.enabled
         if disabled and not module.check_mode:
             server.enable(unit)

@@ -7,27 +7,28 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: server_tuning
-short_description: Set kernel settings for a MinIO node, and take them back
+short_description: Apply or revert kernel settings for a MinIO node
 version_added: 1.0.0
 deprecated:
   removed_in: 2.0.0
   why: The roles of this collection no longer use it.
   alternative: Use C(ansible.posix.sysctl), or the variable C(minio_server_tuning).
 description:
-  - Sets kernel settings now and at every boot, by one file in C(sysctl.d) and one in C(tmpfiles.d).
-  - The files remember the values that were there before. A setting that is no longer wanted goes
-    back to its old value, and a file without settings is removed.
-  - A setting that this kernel does not have is left out. One that the kernel lets nobody write, as
-    in a container, is kept in the file for the next boot and reported in RV(refused).
+  - Applies kernel settings immediately, and persists them in one C(sysctl.d) file and one
+    C(tmpfiles.d) file.
+  - The files record the previous values. A setting that is no longer listed reverts to its previous
+    value, and a file with no settings left is removed.
+  - Settings that the kernel does not support are skipped. Read-only settings, as in a container,
+    are still written to the file for the next boot, and are listed in RV(refused).
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   sysctl:
-    description: Names of sysctls and their values. Empty takes all of them back.
+    description: Sysctl names and values. An empty dictionary reverts all of them.
     type: dict
     default: {}
   files:
-    description: Files under C(/sys) and their values. Empty takes all of them back.
+    description: Files under C(/sys) and their values. An empty dictionary reverts all of them.
     type: dict
     default: {}
   sysctl_file:
@@ -55,7 +56,7 @@ EXAMPLES = r"""
     files:
       /sys/kernel/mm/transparent_hugepage/enabled: madvise
 
-- name: Take the tuning back
+- name: Revert the tuning
   oracle1.minio.server_tuning:
 """
 

@@ -9,38 +9,38 @@ module: service
 short_description: Restart, freeze and unfreeze all servers of a cluster
 version_added: 1.0.0
 description:
-  - Asks the cluster to restart all its servers at once, and waits until every one that was online
-    answers again with a newer start. Clients see an interruption of a few seconds; use
-    M(oracle1.minio.server_restart) on the nodes to restart them one after the other.
-  - Freezes S3 requests, which then wait without an answer, and takes that back. The admin API
-    keeps working.
-  - Stopping is not offered, because nothing could start the servers again through their API.
+  - Restarts all servers at once, and waits until every server that was online responds with a newer
+    start time. Clients see a few seconds of downtime. For a rolling restart, use
+    M(oracle1.minio.server_restart) on the nodes.
+  - Freezes and unfreezes the S3 API. While it is frozen, S3 requests hang and the admin API keeps
+    working.
+  - There is no stop action, because stopped servers cannot be started through the API.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   action:
     description:
       - V(restart) restarts all servers, in every run.
-      - V(freeze) and V(unfreeze) change nothing when S3 requests are already frozen, or answered.
-      - The server counts freezes, so one that was frozen twice needs to be unfrozen twice.
-        V(unfreeze) repeats until requests are answered. A restart unfreezes as well.
+      - V(freeze) and V(unfreeze) are idempotent.
+      - MinIO counts freezes, so a server that was frozen twice must be unfrozen twice. V(unfreeze)
+        repeats until S3 requests succeed. A restart also unfreezes.
     type: str
     choices: [restart, freeze, unfreeze]
     required: true
   wait_timeout:
-    description: Most seconds to wait for the servers after a restart.
+    description: Maximum seconds to wait for the servers after a restart.
     type: int
     default: 300
   probe_timeout:
     description:
-      - Seconds after which an S3 request without an answer counts as frozen, provided that the
-        admin API answers. The server tells it in no other way.
+      - Seconds after which an unanswered S3 request counts as frozen, provided that the admin API
+        responds. MinIO offers no other way to detect a freeze.
     type: float
     default: 5
 attributes:
   check_mode:
     support: full
-    description: Says what would be done and sends nothing but questions.
+    description: Reports what would be done. Sends only read requests.
   diff_mode:
     support: none
     description: There is nothing to compare.
@@ -54,12 +54,12 @@ EXAMPLES = r"""
   oracle1.minio.service:
     action: restart
 
-- name: Let S3 requests wait
+- name: Freeze the S3 API
   oracle1.minio.service:
     action: freeze
     probe_timeout: 2
 
-- name: Answer S3 requests again
+- name: Unfreeze the S3 API
   oracle1.minio.service:
     action: unfreeze
     probe_timeout: 2
@@ -67,12 +67,12 @@ EXAMPLES = r"""
 
 RETURN = r"""
 service:
-  description: What was done.
+  description: The result of the action.
   returned: success
   type: dict
   contains:
     action:
-      description: The action that was asked for.
+      description: The requested action.
       type: str
     servers:
       description: The servers that were restarted.
@@ -80,7 +80,7 @@ service:
       type: list
       elements: str
     seconds:
-      description: How long it took until all servers answered again. 0 in check mode.
+      description: Seconds until all servers responded again. 0 in check mode.
       returned: when O(action=restart)
       type: float
     frozen:
@@ -89,15 +89,15 @@ service:
       type: bool
   sample: {action: restart, seconds: 1.3, servers: ["minio1:9000", "minio2:9000", "minio3:9000"]}
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

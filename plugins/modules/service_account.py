@@ -10,13 +10,13 @@ short_description: Manage a service account (access key) of a user
 version_added: 1.0.0
 description:
   - Creates, changes and removes one service account, for the caller or for another user.
-  - A service account acts on behalf of its user, with its own credential, expiry and narrowing
-    policy.
+  - A service account acts on behalf of its parent user. It has its own credentials, and can have an
+    expiry time and a policy that restricts its permissions.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   account_access_key:
-    description: Access key of the account, 3 to 20 characters. It is how the account is recognised.
+    description: Access key that identifies the account, 3 to 20 characters.
     type: str
     required: true
   state:
@@ -29,47 +29,47 @@ options:
     type: str
   update_secret:
     description:
-      - When the secret key is sent. The server never shows it. V(when_different) signs in with it
-        and sends it when the server refuses that; a disabled account cannot tell. V(always) sends
-        it, and reports a change, in every run.
+      - When to send the secret key, which the server never returns. V(when_different) tries to log
+        in with the key and sends it if the login fails. This test does not work for a disabled
+        account. V(always) sends the key and reports a change on every run.
     type: str
     choices: [on_create, when_different, always]
     default: on_create
   user:
     description:
-      - The user on whose behalf the account acts. The caller when omitted. Can only be chosen at
-        creation.
-      - This server takes a disabled user for one that does not exist.
-      - A user of LDAP goes by the short name that they sign in with.
+      - The parent user. Defaults to the caller. Can only be set at creation.
+      - MinIO treats a disabled user as nonexistent.
+      - For an LDAP user, give the login name, not the DN.
     type: str
   name:
-    description: Short name for people, up to 32 letters, digits, underscores and hyphens. This
-      server cannot make it empty again.
+    description:
+      - Display name, up to 32 letters, digits, underscores and hyphens. MinIO cannot clear it once
+        it is set.
     type: str
   description:
-    description: What the account is for, up to 256 bytes. This server cannot make it empty again.
+    description: Description of the account, up to 256 bytes. MinIO cannot clear it once it is set.
     type: str
   status:
-    description: Whether the account may sign in. New accounts are enabled.
+    description: Whether the account can log in. New accounts are enabled by default.
     type: str
     choices: [enabled, disabled]
   policy:
     description:
-      - Document that narrows the rights of O(user). An empty dictionary removes it, so that the
-        account has all of them.
-      - Compared by meaning. It survives when omitted.
+      - Policy document that restricts the permissions inherited from O(user). An empty dictionary
+        removes it, so that the account inherits all permissions.
+      - The policy is normalized before comparison. If omitted, the existing policy is kept.
     type: dict
   guard:
     description:
-      - Whether O(policy) also denies keys that lead into other buckets, and the right to replicate,
-        as in M(oracle1.minio.policy).
-      - True by default for a policy that is given and is not empty.
+      - Whether to add Deny statements for path traversal into other buckets and for replication to
+        O(policy), as M(oracle1.minio.policy) does.
+      - Defaults to true if the policy is set and not empty.
     type: bool
   expiration:
     description:
-      - When the account stops working, such as V(2030-01-31T12:00:00Z). An empty string means
-        never.
-      - This server demands a time between 15 minutes and 365 days from now.
+      - Expiry time of the account, such as V(2030-01-31T12:00:00Z). An empty string means no
+        expiry.
+      - MinIO requires a time between 15 minutes and 365 days from now.
     type: str
 extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resource]
 """
@@ -88,12 +88,12 @@ EXAMPLES = r"""
           Action: s3:GetObject
           Resource: arn:aws:s3:::oracle1-models/*
 
-- name: Disable it
+- name: Disable the service account
   oracle1.minio.service_account:
     account_access_key: models-reader
     status: disabled
 
-- name: Remove it
+- name: Remove the service account
   oracle1.minio.service_account:
     account_access_key: models-reader
     state: absent
@@ -101,21 +101,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 service_account:
-  description: The service account as it is after the run, managed fields only, in the form of the
-    options. Empty when it does not exist.
+  description:
+    - The service account's managed fields after the run, in the same format as the options. Empty
+      if the account does not exist.
   returned: success
   type: dict
   sample: {access_key: models-reader, name: reader, status: enabled}
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

@@ -6,16 +6,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: site_replication
-short_description: Link whole clusters as sites with the same content
+short_description: Manage site replication between clusters
 version_added: 1.0.0
 description:
-  - Links clusters so that buckets, objects, policies and users of each are replicated to all
-    others, adds sites to the link, takes them out, and ends it.
-  - Equal to C(mc admin replicate add), C(rm) and C(update). M(oracle1.minio.cluster_info) shows
-    how far the sites are apart.
-  - Only the cluster that the request goes to may hold buckets when a site is linked, and all must
-    have the same identity providers. Both is checked first, if the other sites can be reached from
-    here.
+  - Sets up site replication, which replicates buckets, objects, policies and users between all
+    sites. Also adds sites, removes sites and disables the replication.
+  - Equivalent to C(mc admin replicate add), C(rm) and C(update). M(oracle1.minio.cluster_info)
+    shows the replication backlog.
+  - When a site is added, only the cluster at O(endpoint) may contain buckets, and all sites must
+    use the same identity providers. The module checks both conditions first if it can reach the
+    other sites.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
@@ -24,15 +24,15 @@ options:
     type: str
     required: true
   state:
-    description: V(absent) ends the replication on all sites. What they hold stays.
+    description: V(absent) disables the replication on all sites. Their data is kept.
     type: str
     choices: [present, absent]
     default: present
   sites:
     description:
-      - The sites, the own one included, recognised by their O(sites[].name). They are merged into
-        those that are linked.
-      - Needed to link sites for the first time.
+      - The sites, including the local one, identified by O(sites[].name). They are merged with the
+        sites that already replicate.
+      - Required for the initial setup.
     type: list
     elements: dict
     suboptions:
@@ -41,44 +41,47 @@ options:
         type: str
         required: true
       state:
-        description: V(absent) takes this site out of the replication. What it holds stays.
+        description: V(absent) removes this site from the replication. Its data is kept.
         type: str
         choices: [present, absent]
         default: present
       endpoint:
-        description: Address by which the other sites reach it. Needed for a new site; changed for a
-          linked one.
+        description:
+          - URL at which the other sites reach this site. Required for a new site. For an existing
+            site, a different URL updates it.
         type: str
       access_key:
         description:
-          - Access key of an administrator of this site. The server asks for those of all sites, old
-            ones included, when one is added. The own site takes O(access_key) and O(secret_key) of
-            the connection if not given.
+          - Access key of an administrator of this site. To add a site, MinIO requires credentials
+            for all sites, including existing ones. The local site defaults to O(access_key) and
+            O(secret_key) of the connection.
         type: str
       secret_key:
-        description: Secret key that belongs to O(sites[].access_key). It is used to link the site,
-          and never compared or kept.
+        description:
+          - Secret key for O(sites[].access_key). It is only used to add sites, and is never
+            compared or stored.
         type: str
   sites_authoritative:
-    description: Whether sites that are not in O(sites) are taken out of the replication.
+    description: Whether to remove sites that are not in O(sites) from the replication.
     type: bool
     default: false
   replicate_ilm_expiry:
-    description: Whether expiry rules of buckets' lifecycles are replicated as well.
+    description: Whether to also replicate lifecycle expiry rules.
     type: bool
 attributes:
   check_mode:
     support: full
-    description: Predicts exactly what a run would change, and sends no writing request.
+    description: Predicts exactly what a run would change. Sends no write requests.
   diff_mode:
     support: full
-    description: Shows the managed fields before and after; an empty dictionary stands for a cluster
-      that is not linked.
+    description:
+      - Shows the managed fields before and after. An empty dictionary means that site replication
+        is disabled.
 extends_documentation_fragment: [oracle1.minio.connection]
 """
 
 EXAMPLES = r"""
-- name: Link two sites
+- name: Set up replication between two sites
   oracle1.minio.site_replication:
     name: berlin
     sites:
@@ -90,7 +93,7 @@ EXAMPLES = r"""
         secret_key: "{{ paris_secret_key }}"
   when: paris_secret_key is defined
 
-- name: Take a site out
+- name: Remove a site
   oracle1.minio.site_replication:
     name: berlin
     sites:
@@ -98,7 +101,7 @@ EXAMPLES = r"""
         state: absent
   when: paris_secret_key is defined
 
-- name: End the replication
+- name: Disable site replication
   oracle1.minio.site_replication:
     name: berlin
     state: absent
@@ -106,8 +109,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 site_replication:
-  description: The sites after the run, managed fields only, without credentials. Empty when the
-    cluster is not linked.
+  description:
+    - The sites' managed fields after the run, without credentials. Empty if site replication is
+      disabled.
   returned: success
   type: dict
   sample:
@@ -116,15 +120,15 @@ site_replication:
       - {name: berlin, endpoint: "https://minio.berlin.example.com:9000"}
       - {name: paris, endpoint: "https://minio.paris.example.com:9000"}
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

@@ -11,43 +11,44 @@ version_added: 1.0.0
 description:
   - Adds and removes a remote tier, to which lifecycle rules of buckets can move objects, and sets
     its credential.
-  - The server writes, reads and deletes a probe in the remote bucket before it accepts a tier or a
-    credential. So an unreachable backend, a missing bucket and a wrong credential fail the task,
-    with the server's reason.
-  - All but the credential is fixed at creation.
+  - Before it accepts a tier or new credentials, MinIO writes, reads and deletes a test object in
+    the remote bucket. An unreachable backend, a missing bucket or wrong credentials fail the task
+    with the server's error.
+  - Only the credentials can be changed after creation.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
   name:
-    description: Name of the tier, in upper case. V(STANDARD) and V(REDUCED_REDUNDANCY) are taken.
+    description:
+      - Name of the tier, in upper case. V(STANDARD) and V(REDUCED_REDUNDANCY) are reserved.
     type: str
     required: true
   state:
-    description: Whether the tier exists. The server refuses to remove one that holds objects.
+    description: Whether the tier should exist. MinIO does not remove a tier that contains objects.
     type: str
     choices: [present, absent]
     default: present
   type:
-    description: What is there. Needed to create one.
+    description: Type of the remote storage. Required to create a tier.
     type: str
     choices: [minio, s3, azure, gcs]
   tier_endpoint:
     description:
       - Address of the remote service, V(http://host:port) or V(https://host:port).
-      - Needed for V(minio). The public service by default for V(s3) and V(azure). There is none for
-        V(gcs).
+      - Required for V(minio). Defaults to the public cloud endpoint for V(s3) and V(azure). Not
+        used for V(gcs).
     type: str
   bucket:
-    description: Remote bucket or container. It must exist. Needed to create one.
+    description: Existing remote bucket or container. Required to create a tier.
     type: str
   prefix:
-    description: Where in the bucket the objects are put.
+    description: Key prefix for the objects in the remote bucket.
     type: str
   tier_region:
     description: Region of the remote bucket.
     type: str
   storage_class:
-    description: Class in which objects are stored, for V(s3), V(azure) and V(gcs).
+    description: Remote storage class, for V(s3), V(azure) and V(gcs).
     type: str
   tier_access_key:
     description: Access key, for V(minio) and V(s3). It changes only together with
@@ -57,47 +58,48 @@ options:
     description: Name of the storage account, for V(azure).
     type: str
   tenant_id:
-    description: Directory of a service principal that is used instead of the account's key, for
-      V(azure).
+    description: Tenant ID of a service principal to use instead of the account key, for V(azure).
     type: str
   client_id:
-    description: Client of that service principal, for V(azure).
+    description: Client ID of the service principal, for V(azure).
     type: str
   tier_secret_key:
     description:
-      - The credential. For V(minio) and V(s3) the secret key, for V(azure) the account's key or,
-        with O(client_id), the client's secret, for V(gcs) the text of C(credentials.json). Needed
-        to create a tier.
+      - The secret for the remote storage. Required to create a tier. For V(minio) and V(s3), this
+        is the secret key. For V(azure), it is the account key or, with O(client_id), the client
+        secret. For V(gcs), it is the content of C(credentials.json).
     type: jsonarg
     aliases: [account_key, client_secret, credentials]
   update_secret:
     description:
-      - When the credential is sent. It can never be compared, so V(always) sends it, and reports a
-        change, in every run.
+      - When to send the secret. It cannot be compared, so V(always) sends it and reports a change
+        on every run.
     type: str
     choices: [on_create, always]
     default: on_create
   force:
     description:
-      - When a tier is created, whether the remote bucket and prefix may already hold something.
-      - When it is removed, whether that is done although it holds objects or cannot be reached. Its
-        objects are then lost.
+      - On creation, whether to accept a remote bucket and prefix that already contain data.
+      - On removal, whether to remove a tier that contains objects or is unreachable. Its objects
+        are then lost.
     type: bool
     default: false
 attributes:
   check_mode:
     support: full
-    description: Predicts what a run would change, and sends no writing request. The remote service
-      is asked in a real run only.
+    description:
+      - Predicts what a run would change. Sends no write requests and does not contact the remote
+        service.
   diff_mode:
     support: full
-    description: Shows the managed fields before and after; an empty dictionary stands for an object
-      that does not exist.
+    description:
+      - Shows the managed fields before and after. An empty dictionary means that the object does
+        not exist.
 extends_documentation_fragment: [oracle1.minio.connection]
 """
 
 EXAMPLES = r"""
-- name: Have a tier on another cluster
+- name: Create a tier on another MinIO cluster
   oracle1.minio.tier:
     name: ARCHIVE
     type: minio
@@ -107,14 +109,14 @@ EXAMPLES = r"""
     tier_access_key: "{{ cold_access_key }}"
     tier_secret_key: "{{ cold_secret_key }}"
 
-- name: Give it a new credential
+- name: Rotate the tier's credentials
   oracle1.minio.tier:
     name: ARCHIVE
     tier_access_key: "{{ cold_access_key }}"
     tier_secret_key: "{{ cold_secret_key }}"
     update_secret: always
 
-- name: Remove it
+- name: Remove the tier
   oracle1.minio.tier:
     name: ARCHIVE
     state: absent
@@ -122,21 +124,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 tier:
-  description: The tier as it is after the run, managed fields only, without its credential. Empty
-    when it does not exist.
+  description:
+    - The tier's managed fields after the run, without credentials. Empty if the tier does not
+      exist.
   returned: success
   type: dict
   sample: {name: ARCHIVE, type: minio, endpoint: "https://minio.example.com:9000", bucket: cold}
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

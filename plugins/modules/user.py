@@ -6,12 +6,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: user
-short_description: Manage a user of the server's own identity store
+short_description: Manage a user in MinIO's built-in identity provider
 version_added: 1.0.0
 description:
   - Creates, changes and removes one user, its status and the policies that are attached to it.
-  - With LDAP enabled the server has no users of its own, and every user is refused. Attach policies
-    to the users of LDAP with M(oracle1.minio.policy_attachment).
+  - With LDAP enabled, the server has no built-in users and this module fails. Attach policies to
+    LDAP users with M(oracle1.minio.policy_attachment).
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
@@ -29,14 +29,14 @@ options:
     type: str
   update_secret:
     description:
-      - When the secret key is sent. The server never shows it. V(when_different) signs in with it
-        and sends it when the server refuses that; a disabled account cannot tell. V(always) sends
-        it, and reports a change, in every run.
+      - When to send the secret key, which the server never returns. V(when_different) tries to log
+        in with the key and sends it if the login fails. This test does not work for a disabled
+        account. V(always) sends the key and reports a change on every run.
     type: str
     choices: [on_create, when_different, always]
     default: on_create
   status:
-    description: Whether the user may sign in. New users are enabled.
+    description: Whether the user can log in. New users are enabled by default.
     type: str
     choices: [enabled, disabled]
   policies:
@@ -44,8 +44,8 @@ options:
       - Names of policies that are attached to the user. They must exist, or be in the same
         manifest.
       - To attach a policy to a user that is managed elsewhere, use
-        M(oracle1.minio.policy_attachment). Where both are used for one user, only one of them may
-        be authoritative.
+        M(oracle1.minio.policy_attachment). If both modules manage the same user, only one may be
+        authoritative.
     type: list
     elements: str
   policies_authoritative:
@@ -56,7 +56,7 @@ extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resourc
 """
 
 EXAMPLES = r"""
-- name: Have a user that may read and write
+- name: Create a user with read and write access
   oracle1.minio.user:
     name: edge
     user_secret_key: "{{ edge_secret_key }}"
@@ -77,21 +77,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 user:
-  description: The user as it is after the run, managed fields only, in the form of the options.
-    Empty when it does not exist.
+  description:
+    - The user's managed fields after the run, in the same format as the options. Empty if the user
+      does not exist.
   returned: success
   type: dict
   sample: {name: edge, policies: [readonly], status: disabled}
 requests:
-  description: How many requests were sent to the server.
+  description: Number of requests sent to the server.
   returned: success
   type: dict
   contains:
     reads:
-      description: Requests that only look.
+      description: Number of read requests.
       type: int
     writes:
-      description: Requests that change something. Always 0 in check mode.
+      description: Number of write requests. Always 0 in check mode.
       type: int
 """
 

@@ -9,18 +9,18 @@ module: verify
 short_description: Check that a MinIO cluster works
 version_added: 1.0.0
 description:
-  - Compares what the cluster says of its nodes, drives and releases, and what
-    M(oracle1.minio.endpoint_info) saw on every host, with what is expected.
+  - Compares the nodes, drives and releases that the cluster reports, and the results of
+    M(oracle1.minio.endpoint_info) from every host, with the expected values.
   - Writes an object of 6 MiB in two parts, reads it back, compares it and deletes it.
-  - Fails with every check that is not ok. The bucket and the object that it makes are removed
-    again.
+  - Fails with a list of all failed checks. Removes the test bucket and test object that it created.
 author: The oracle1.minio maintainers (@oracle1)
 extends_documentation_fragment:
   - oracle1.minio.connection
 options:
   bucket:
-    description: Bucket for the round trip. Made when it is not there, and removed again if this run
-      made it.
+    description:
+      - Bucket for the write and read test. If it does not exist, it is created and removed
+        afterwards.
     type: str
     default: oracle1-verify
   nodes:
@@ -33,7 +33,7 @@ options:
     type: int
     required: true
   write_quorum:
-    description: Drives of an erasure set that a write needs, as the topology has it.
+    description: Expected write quorum of an erasure set, according to the topology.
     type: int
     required: true
   release:
@@ -41,7 +41,7 @@ options:
     type: str
     required: true
   certificate_days:
-    description: A served certificate must live for at least this many days.
+    description: Minimum number of days for which each served certificate must remain valid.
     type: int
     default: 14
   probes:
@@ -58,21 +58,21 @@ options:
     type: int
     version_added: 1.2.0
   drained:
-    description: Nodes that the load balancers may leave out.
+    description: Drained nodes, which may be missing from the load balancers' upstreams.
     type: list
     elements: str
     default: []
     version_added: 1.2.0
   report:
-    description: A file for the list of checks as JSON.
+    description: File to write the check results to, as JSON.
     type: path
 attributes:
   check_mode:
     support: none
-    description: The round trip writes.
+    description: Not supported, because the module writes a test object.
   diff_mode:
     support: none
-    description: Nothing is left changed.
+    description: The module leaves no changes behind.
 """
 
 EXAMPLES = r"""
@@ -90,22 +90,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 checks:
-  description: What was looked at, in a fixed order.
+  description: The check results, in a fixed order.
   returned: always
   type: list
   elements: dict
   contains:
     name:
-      description: What was checked.
+      description: Name of the check.
       type: str
     ok:
-      description: Whether it was as expected.
+      description: Whether the check passed.
       type: bool
     detail:
-      description: What was seen, or what is wrong.
+      description: The observed value, or the reason for the failure.
       type: str
 table:
-  description: The same, as lines of text.
+  description: The check results as lines of text.
   returned: always
   type: list
   elements: str
@@ -154,8 +154,8 @@ def main() -> None:
     params = module.params
     if client_module.LIBRARY_ERROR:
         module.fail_json(
-            msg="The Python library minio is missing where this module runs: pip install -r "
-            "requirements.txt",
+            msg="The Python library minio is missing on the host that runs this module. "
+            "Run: pip install -r requirements.txt",
             exception=client_module.LIBRARY_ERROR,
         )
     wanted = Expected(

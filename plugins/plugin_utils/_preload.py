@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Loads once what the processes of all tasks need.
+"""Preloads plugins and data in Ansible's main process, so that tasks start faster.
 
-Ansible forks a process for each task and host, and keeps no compiled code of collections. What its
-main process has loaded, they all inherit. That process evaluates the names of tasks, so the first
-task of preflight has this filter in its name. Only speed depends on it.
+Ansible forks a worker for each task and host, and does not cache the bytecode of collections.
+Workers inherit everything that the main process has loaded. The main process templates task names,
+so the first preflight task calls this filter in its name. It affects only speed.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from ._tables import table
 
 T = TypeVar("T")
 
-# What several tasks of site.yml use.
+# Plugins and code that several tasks of site.yml use.
 LOOKUPS = (
     "ansible.builtin.file",
     "ansible.builtin.template",
@@ -43,14 +43,14 @@ CODE = (
 
 
 def preload(value: T) -> T:
-    """Load plugins into this process, and return the value as it is."""
+    """Load plugins into this process, and return the value unchanged."""
     _load()
     return value
 
 
 @functools.cache
 def _load() -> None:
-    # One test brings all of Ansible's.
+    # Loading one test plugin loads all of Ansible's built-in tests.
     test_loader.get("match")
     for name in LOOKUPS:
         lookup_loader.get(name, class_only=True)
@@ -59,5 +59,6 @@ def _load() -> None:
     table("releases.yml")
     options.former()
     options.specs()
-    # A forked process that looks for garbage among inherited objects copies all of their memory.
+    # Without this, garbage collection in a forked worker triggers copy-on-write of all inherited
+    # objects.
     gc.freeze()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs a module and shows how far it is: a module itself can speak only at its end."""
+"""Displays a module's progress while it runs, since a module returns output only at its end."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from typing import Any, Callable
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-# Seconds between two looks at the file.
+# Seconds between polls of the progress file.
 INTERVAL = 0.5
 
 
 class Watched(ActionBase):
-    """Lends the module a file for its progress, and shows its lines from a verbosity on.
+    """Passes the module a progress file, and displays new lines at or above `verbosity`.
 
-    It does so where the module runs on this machine.
+    This works only if the module runs on the controller.
     """
 
     verbosity = 0
@@ -52,7 +52,7 @@ class Watched(ActionBase):
         return {**result, **done}
 
     def arguments(self, task_vars: dict[str, Any]) -> dict[str, Any]:
-        """What the module is given."""
+        """Return the arguments for the module."""
         return dict(self._task.args)
 
     def _say(self, line: str) -> None:
@@ -62,7 +62,7 @@ class Watched(ActionBase):
 def _show(file: Any, over: threading.Event, say: Callable[[str], None]) -> None:
     ended = False
     while not ended:
-        # One more look after the end: the last lines came before it.
+        # Read once more after the module ends, to get its last lines.
         ended = over.wait(INTERVAL)
         for line in file.readlines():
             say(line.rstrip())
