@@ -1,139 +1,36 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The engine's data types: fields, desired state, current state, plans and outcomes."""
+"""The engine's data types. Code outside state.py and resource.py imports all of them from here."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Callable
+from typing import Any
 
 from .._api.errors import Problem
+from .resource import Resource, Wanted
+from .state import SENT, UNSEEN, Field, Observed, Plan, existing, filled, unmarked
 
-if TYPE_CHECKING:
-    from .resource import Resource
-
-# Placeholders in diffs for an existing secret and for a secret that this run sets.
-UNSEEN = "(not shown)"
-SENT = "(not shown, newly set)"
-
-
-def unmarked(value: Any) -> Any:
-    """Remove the UNSEEN and SENT placeholders recursively, for comparison with the server."""
-    if isinstance(value, Mapping):
-        return {
-            name: unmarked(content)
-            for name, content in value.items()
-            if content not in (UNSEEN, SENT)
-        }
-    return [unmarked(item) for item in value] if isinstance(value, list) else value
-
-
-def filled(values: Mapping[str, Any]) -> dict[str, Any]:
-    """Drop the entries whose value is None, zero, false or empty."""
-    return {name: value for name, value in values.items() if value not in (None, "", 0, [], {})}
-
-
-def _unchanged(value: Any) -> Any:
-    return value
-
-
-def _wanted(observed: Any, wanted: Any, options: Mapping[str, Any]) -> Any:
-    return wanted
-
-
-@dataclass(frozen=True)
-class Field:
-    """A managed property. Its name is the module option and the key in diff, result and manifest.
-
-    translate: converts other tools' formats, before argument spec validation.
-    canonical: normalizes the value for comparison.
-    merge(observed, wanted, options): returns the target value, for additive fields.
-    fixed: the field can only be set at creation.
-    needed: the field is required at creation.
-    """
-
-    name: str
-    spec: dict[str, Any]
-    canonical: Callable[[Any], Any] = _unchanged
-    merge: Callable[[Any, Any, Mapping[str, Any]], Any] = _wanted
-    fixed: bool = False
-    needed: bool = False
-    translate: Callable[[Any], Any] = _unchanged
-
-
-@dataclass(frozen=True)
-class Wanted:
-    """The desired state of one object. values holds the canonical values of the given fields.
-
-    all_fields: no change is requested, and every field should be read from the server.
-    """
-
-    resource: Resource
-    name: str
-    present: bool
-    values: Mapping[str, Any]
-    options: Mapping[str, Any]
-    secret: Any = field(default=None, repr=False)
-    all_fields: bool = False
-
-    @property
-    def subject(self) -> str:
-        """The object's name in messages, for example "bucket logs"."""
-        return f"{self.resource.kind} {self.name}"
-
-    def reads(self, name: str) -> bool:
-        """Whether this field must be read from the server."""
-        return self.all_fields or name in self.values
+__all__ = [
+    "SENT",
+    "UNSEEN",
+    "Field",
+    "Observed",
+    "Outcome",
+    "Plan",
+    "Wanted",
+    "everything_of",
+    "existing",
+    "filled",
+    "unmarked",
+]
 
 
 def everything_of(resource: Resource, name: str) -> Wanted:
     """Build a Wanted that reads all fields of an object and requests no change."""
     return Wanted(resource, name, present=True, values={}, options={}, all_fields=True)
-
-
-@dataclass(frozen=True)
-class Observed:
-    """The current state of an object: canonical field values, plus facts to validate or write it.
-
-    gone: the object does not exist, and only the facts are meaningful.
-    """
-
-    values: Mapping[str, Any]
-    facts: Mapping[str, Any] = field(default_factory=dict)
-    gone: bool = False
-
-
-def existing(observed: Observed | None) -> Observed | None:
-    """Return the current state, or None if the object does not exist."""
-    return None if observed is None or observed.gone else observed
-
-
-@dataclass(frozen=True)
-class Plan:
-    """An object's state before and after the run, as shown in the diff. {} means absent."""
-
-    before: Mapping[str, Any]
-    after: Mapping[str, Any]
-    send_secret: bool = False
-
-    @property
-    def changed(self) -> bool:
-        return self.before != self.after
-
-    def changes(self, name: str) -> bool:
-        """Whether this field must be written."""
-        return name in self.after and self.after[name] != self.before.get(name)
-
-    @property
-    def action(self) -> str:
-        """The reported action: created, updated, removed or unchanged."""
-        if not self.changed:
-            return "unchanged"
-        if not self.after:
-            return "removed"
-        return "updated" if self.before else "created"
 
 
 @dataclass

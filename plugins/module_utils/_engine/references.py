@@ -5,13 +5,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
 from typing import Callable
 
-from .._api.errors import NotPossible, Rejected, about
-from .canonical import stored_name
-from .dn import comparable
-from .model import Plan, Wanted
+from .._api.errors import NotPossible, Rejected
 from .source import Source
 
 
@@ -94,40 +90,3 @@ def demand(source: Source, kind: str, name: str, attempt: str) -> None:
     """Raise NotPossible if an object that an operation requires does not exist."""
     if not EXISTS[kind](source, name):
         raise NotPossible(f"{kind} {name} does not exist", attempt=attempt)
-
-
-def missing_reference(
-    source: Source, wanted: Wanted, planned: Plan, promised: Collection[tuple[str, str]]
-) -> NotPossible | None:
-    """Return an error if a planned write references an object that does not exist.
-
-    promised: (kind, name) of the objects that the same manifest creates.
-    """
-    if not planned.changed or not planned.after:
-        return None
-    with about(wanted.subject):
-        for kind, name in wanted.resource.references(planned.before, planned.after):
-            made = (kind, stored_name(name)) in promised
-            if not made and not wanted.resource.finds(source, kind, name):
-                reason = f"{kind.replace('_', ' ')} {name} does not exist"
-                return NotPossible(reason, subject=wanted.subject, attempt="resolve a reference")
-    return None
-
-
-def blocked_removal(
-    source: Source, wanted: Wanted, planned: Plan, released: Collection[str] = ()
-) -> NotPossible | None:
-    """Return an error if an object that is planned for removal is still in use.
-
-    released: users of the object that the same run detaches first, as kind:name in the form of
-    dn.comparable().
-    """
-    if not planned.changed or planned.after:
-        return None
-    holders = [
-        name for name in wanted.resource.holders(source, wanted) if comparable(name) not in released
-    ]
-    if not holders:
-        return None
-    reason = f"it is attached to {', '.join(holders)}: detach it first"
-    return NotPossible(reason, subject=wanted.subject, attempt="remove it")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Base class for all kinds of objects (bucket, user, policy, ...).
+"""Base class for all kinds of objects (bucket, user, policy, ...), and their desired state.
 
 See _resources/policy.py for an example. `make module NAME=...` generates a new kind.
 """
@@ -9,12 +9,38 @@ See _resources/policy.py for an example. `make module NAME=...` generates a new 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Any
 
 from .._api.client import Client
-from .model import Field, Observed, Plan, Wanted, filled
 from .references import EXISTS
 from .source import Source
+from .state import Field, Observed, Plan, filled
+
+
+@dataclass(frozen=True)
+class Wanted:
+    """The desired state of one object. values holds the canonical values of the given fields.
+
+    all_fields: no change is requested, and every field should be read from the server.
+    """
+
+    resource: Resource
+    name: str
+    present: bool
+    values: Mapping[str, Any]
+    options: Mapping[str, Any]
+    secret: Any = field(default=None, repr=False)
+    all_fields: bool = False
+
+    @property
+    def subject(self) -> str:
+        """The object's name in messages, for example "bucket logs"."""
+        return f"{self.resource.kind} {self.name}"
+
+    def reads(self, name: str) -> bool:
+        """Whether this field must be read from the server."""
+        return self.all_fields or name in self.values
 
 
 class Resource:

@@ -18,10 +18,9 @@ from .._api.errors import Problem
 from .canonical import digits, passwords
 from .model import Outcome, Wanted
 from .plan import plan, want
-from .references import blocked_removal, missing_reference
 from .resource import Resource
 from .validation import understood
-from .write import observe, settle, verify, write
+from .write import blocked_removal, missing_reference, observe, settle, verify, write
 
 Read = Callable[[Mapping[str, Any]], "tuple[dict[str, Any], list[str]]"]
 

@@ -1,22 +1,23 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Write planned changes and verify them, retrying if a concurrent writer overwrites them."""
+"""Check, write and verify planned changes, retrying if a concurrent writer overwrites them."""
 
 from __future__ import annotations
 
 import random
 import time
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from typing import Any
 
 from .._api.client import Client
-from .._api.errors import NotKept, Rejected, about
+from .._api.errors import NotKept, NotPossible, Rejected, about
+from .canonical import stored_name
+from .dn import comparable
 from .file_lock import turn
 from .model import SENT, Observed, Plan, Wanted, existing, unmarked
 from .plan import plan
-from .references import blocked_removal
 from .source import Source
 
 # Delays in seconds between the reads that verify a write. Behind a load balancer, a read may reach
@@ -34,6 +35,43 @@ def observe(source: Source, wanted: Wanted) -> Observed | None:
     """Read the object's current state. Raises Problem."""
     with about(wanted.subject):
         return wanted.resource.read(source, wanted)
+
+
+def missing_reference(
+    source: Source, wanted: Wanted, planned: Plan, promised: Collection[tuple[str, str]]
+) -> NotPossible | None:
+    """Return an error if a planned write references an object that does not exist.
+
+    promised: (kind, name) of the objects that the same manifest creates.
+    """
+    if not planned.changed or not planned.after:
+        return None
+    with about(wanted.subject):
+        for kind, name in wanted.resource.references(planned.before, planned.after):
+            made = (kind, stored_name(name)) in promised
+            if not made and not wanted.resource.finds(source, kind, name):
+                reason = f"{kind.replace('_', ' ')} {name} does not exist"
+                return NotPossible(reason, subject=wanted.subject, attempt="resolve a reference")
+    return None
+
+
+def blocked_removal(
+    source: Source, wanted: Wanted, planned: Plan, released: Collection[str] = ()
+) -> NotPossible | None:
+    """Return an error if an object that is planned for removal is still in use.
+
+    released: users of the object that the same run detaches first, as kind:name in the form of
+    dn.comparable().
+    """
+    if not planned.changed or planned.after:
+        return None
+    holders = [
+        name for name in wanted.resource.holders(source, wanted) if comparable(name) not in released
+    ]
+    if not holders:
+        return None
+    reason = f"it is attached to {', '.join(holders)}: detach it first"
+    return NotPossible(reason, subject=wanted.subject, attempt="remove it")
 
 
 def write(

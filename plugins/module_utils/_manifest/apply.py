@@ -23,11 +23,10 @@ from .._engine.dn import comparable
 from .._engine.model import Outcome, Plan, Wanted
 from .._engine.plan import plan
 from .._engine.progress import Progress
-from .._engine.references import blocked_removal, missing_reference
 from .._engine.run import Module, connect, start, warn_of_numbers
 from .._engine.source import Source
 from .._engine.validation import from_json
-from .._engine.write import observe, settle, verify, write
+from .._engine.write import blocked_removal, missing_reference, observe, settle, verify, write
 from .directory import guard_switch, postpone, translate
 from .manifest import IDENTITIES, MANIFEST, arguments, levels, read, validated, wishes_of
 from .prune import PRUNABLE, Pruning

@@ -1,0 +1,101 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Data types that do not depend on a kind of object: fields, current state and plans."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any, Callable
+
+# Placeholders in diffs for an existing secret and for a secret that this run sets.
+UNSEEN = "(not shown)"
+SENT = "(not shown, newly set)"
+
+
+def unmarked(value: Any) -> Any:
+    """Remove the UNSEEN and SENT placeholders recursively, for comparison with the server."""
+    if isinstance(value, Mapping):
+        return {
+            name: unmarked(content)
+            for name, content in value.items()
+            if content not in (UNSEEN, SENT)
+        }
+    return [unmarked(item) for item in value] if isinstance(value, list) else value
+
+
+def filled(values: Mapping[str, Any]) -> dict[str, Any]:
+    """Drop the entries whose value is None, zero, false or empty."""
+    return {name: value for name, value in values.items() if value not in (None, "", 0, [], {})}
+
+
+def _unchanged(value: Any) -> Any:
+    return value
+
+
+def _wanted(observed: Any, wanted: Any, options: Mapping[str, Any]) -> Any:
+    return wanted
+
+
+@dataclass(frozen=True)
+class Field:
+    """A managed property. Its name is the module option and the key in diff, result and manifest.
+
+    translate: converts other tools' formats, before argument spec validation.
+    canonical: normalizes the value for comparison.
+    merge(observed, wanted, options): returns the target value, for additive fields.
+    fixed: the field can only be set at creation.
+    needed: the field is required at creation.
+    """
+
+    name: str
+    spec: dict[str, Any]
+    canonical: Callable[[Any], Any] = _unchanged
+    merge: Callable[[Any, Any, Mapping[str, Any]], Any] = _wanted
+    fixed: bool = False
+    needed: bool = False
+    translate: Callable[[Any], Any] = _unchanged
+
+
+@dataclass(frozen=True)
+class Observed:
+    """The current state of an object: canonical field values, plus facts to validate or write it.
+
+    gone: the object does not exist, and only the facts are meaningful.
+    """
+
+    values: Mapping[str, Any]
+    facts: Mapping[str, Any] = field(default_factory=dict)
+    gone: bool = False
+
+
+def existing(observed: Observed | None) -> Observed | None:
+    """Return the current state, or None if the object does not exist."""
+    return None if observed is None or observed.gone else observed
+
+
+@dataclass(frozen=True)
+class Plan:
+    """An object's state before and after the run, as shown in the diff. {} means absent."""
+
+    before: Mapping[str, Any]
+    after: Mapping[str, Any]
+    send_secret: bool = False
+
+    @property
+    def changed(self) -> bool:
+        return self.before != self.after
+
+    def changes(self, name: str) -> bool:
+        """Whether this field must be written."""
+        return name in self.after and self.after[name] != self.before.get(name)
+
+    @property
+    def action(self) -> str:
+        """The reported action: created, updated, removed or unchanged."""
+        if not self.changed:
+            return "unchanged"
+        if not self.after:
+            return "removed"
+        return "updated" if self.before else "created"
