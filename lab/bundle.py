@@ -2,13 +2,13 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Everything that site.yml needs, in one file, for networks without a way out.
+"""Pack everything that site.yml needs into one file, for air-gapped networks.
 
-    bundle.py make FILE [ARCH..]   on a machine with a way out, of the hosts' distribution
-    bundle.py install              inside, in the folder that FILE was unpacked to: .venv and the binaries
+    bundle.py make FILE [ARCH..]   run on a machine with internet access and the same distribution as the hosts
+    bundle.py install              run in the unpacked directory, to create .venv and install the binaries
 
-The file holds this checkout and, in its folder bundle/: packages of the distribution with all that they need, Python packages, the binaries of
-the server and the client for each architecture (amd64, arm64), and the checksums of all.
+FILE contains this checkout and a directory bundle/. That directory holds the distribution packages with their dependencies, the
+Python packages, the server and client binaries for each architecture (amd64, arm64), and checksums.
 """
 
 from __future__ import annotations
@@ -26,25 +26,24 @@ import zipfile
 from pathlib import Path
 
 from bootstrap import INSTALLER, LOCK
-
-from lab import CACHE, ROOT, LabError, native_arch, run, step
+from containers import CACHE, ROOT, LabError, native_arch, run, step
 
 INSIDE = ROOT / "bundle"
 SUMS = "SHA256SUMS"
-# What the roles install on Debian and Ubuntu, and what Ansible itself needs there.
+# Packages that the roles install on Debian and Ubuntu, and that Ansible needs on the hosts.
 PACKAGES = (
     "python3-cryptography nftables iproute2 xfsprogs openssl nginx keepalived prometheus prometheus-alertmanager "
     "prometheus-node-exporter python3-apt python3-debian rsync wireguard-tools"
 ).split()
-# What runs playbooks, without the tools of the tests.
+# Selects the requirements for running playbooks, without the test tools.
 PLAYBOOKS = re.compile(r"^(ansible|ansible-core)==.*$", re.MULTILINE)
 
 
 def packages(to: Path, architectures: list[str]) -> None:
-    """The distribution's packages with everything they need, as a repository in one archive."""
+    """Download the distribution packages and their dependencies as an archived apt repository."""
     with step("Fetch the distribution's packages"), tempfile.TemporaryDirectory() as folder:
         place = Path(folder)
-        # As if nothing were installed, so that nothing is missing on the smallest host.
+        # An empty dpkg status makes apt download every dependency, even for a minimal host.
         (place / "status").touch()
         (place / "partial").mkdir()
         for architecture in architectures:
@@ -75,7 +74,7 @@ def packages(to: Path, architectures: list[str]) -> None:
 
 
 def wheels(to: Path) -> None:
-    """Ansible with its collections and the modules' libraries, in the versions of the lock file."""
+    """Download Ansible, its collections and the modules' libraries in the locked versions."""
     with step("Fetch the Python packages"), tempfile.TemporaryDirectory() as folder:
         locked = Path(folder) / "constraints.txt"
         locked.write_text(
@@ -115,7 +114,7 @@ def binaries(to: Path, architectures: list[str]) -> None:
                 "PYTHONPATH": str(ROOT / "collections"),
             },
         )
-        # Hidden is what builds that are under way, or were interrupted, have beside them.
+        # Skip the hidden temporary files of running or interrupted builds.
         hidden = shutil.ignore_patterns(".*")
         shutil.copytree(CACHE.parent / "artifacts", to / "artifacts", ignore=hidden)
 
@@ -142,19 +141,19 @@ def make(file: Path, architectures: list[str]) -> None:
                     archive.add(ROOT / name, f"oracle1.minio/{name}")
             archive.add(place, "oracle1.minio/bundle")
     print(
-        f"{file}: {file.stat().st_size >> 20} MiB. Unpack it inside, and run there: python3 lab/bundle.py install"
+        f"{file}: {file.stat().st_size >> 20} MiB. Unpack it in the air-gapped network and run: python3 lab/bundle.py install"
     )
 
 
 def install() -> None:
-    """.venv from the file alone, and the binaries where site.yml looks for them."""
+    """Create .venv from the bundle, and copy the binaries into the artifact cache."""
     if not (INSIDE / SUMS).exists():
         raise LabError(
             f"{INSIDE} is missing. Run this in the folder that the bundle was unpacked to."
         )
     with step("Verify the checksums"):
         run("sha256sum", "--check", "--strict", "--quiet", SUMS, cwd=INSIDE)
-    with step("Make the virtual environment .venv"):
+    with step("Create the virtual environment .venv"):
         home = ROOT / ".venv"
         venv.create(home, clear=True, symlinks=True, with_pip=False)
         [wheel] = (INSIDE / "wheels").glob("uv-*.whl")
@@ -182,7 +181,7 @@ def install() -> None:
             str(ROOT / "requirements.txt"),
             *wanted,
         )
-    with step("Bring the binaries to where site.yml looks for them"):
+    with step("Copy the binaries into the artifact cache"):
         shutil.copytree(INSIDE / "artifacts", CACHE.parent / "artifacts", dirs_exist_ok=True)
     print(
         f"Now: .venv/bin/ansible-playbook site.yml -i inventories/prod -e minio_packages={INSIDE}/packages.tar"

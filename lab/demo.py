@@ -2,10 +2,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`make demo`: the cluster of inventories/demo on three hosts of this machine, from nothing to verified.
+"""`make demo`: deploy and verify the cluster of inventories/demo in three containers on this machine.
 
-demo.py up      install what is missing, make the hosts, run site.yml, print what came of it
-demo.py down    remove the hosts, their drives, the network and the demo's master secret; caches stay
+demo.py up      install missing dependencies, create the hosts, run site.yml and print a summary
+demo.py down    remove the hosts, their drives, the network and the demo's master secret, but keep the caches
 """
 
 from __future__ import annotations
@@ -21,8 +21,7 @@ import time
 from pathlib import Path
 
 import bootstrap
-
-from lab import CACHE, ROOT, STATE, Lab, LabError, run
+from containers import CACHE, ROOT, STATE, Lab, LabError, run
 
 DEMO = ROOT / "inventories" / "demo"
 MASTER = DEMO / ".master"
@@ -38,9 +37,9 @@ def up() -> None:
     title(1, "Python environment")
     bootstrap.check_machine()
     programs = bootstrap.venv()
-    title(2, "What this machine lacks for the hosts")
+    title(2, "System packages and Docker")
     bootstrap.host([])
-    title(3, "Hosts: three, with an XFS drive each")
+    title(3, "Three hosts, each with an XFS drive")
     lab = Lab("demo", json.loads((ROOT / "lab" / "demo.json").read_text()))
     master_secret(lab)
     lab.up()
@@ -68,19 +67,19 @@ def up() -> None:
     )
     if done.returncode != 0:
         raise LabError(
-            "site.yml failed; the reason is above. `make demo` again goes on from there; `make demo-down` starts over."
+            "site.yml failed; the reason is above. Run `make demo` again to resume, or `make demo-down` to start over."
         )
     table()
 
 
 def master_secret(lab: Lab) -> None:
-    """The secret from which the demo's credentials come: made before its drives, and never again as long as they hold data."""
+    """Create the demo's master secret once. Never replace it while the drives hold data."""
     if MASTER.exists():
         return
     if any(lab.dir.glob("drives/*.img")):
         raise LabError(
-            f"The demo's drives hold data, but {MASTER.relative_to(ROOT)} is gone, from which its credentials came. "
-            f"Remove the demo and begin again: {lab.remove}"
+            f"The demo's drives hold data, but {MASTER.relative_to(ROOT)} is gone. The demo's credentials were derived from it. "
+            f"Remove the demo and start over: {lab.remove}"
         )
     part = MASTER.with_suffix(".part")
     part.touch(mode=0o600)
@@ -89,7 +88,7 @@ def master_secret(lab: Lab) -> None:
 
 
 def table() -> None:
-    """Addresses, credentials and what was checked."""
+    """Print the demo's URLs, how to get credentials, and the verification results."""
     report = json.loads(REPORT.read_text())
     AUTHORITY.write_text(
         run("docker", "exec", "demo-minio1", "cat", "/etc/minio/certs/CAs/ca.crt") + "\n"
@@ -126,12 +125,12 @@ def down() -> None:
     MASTER.unlink(missing_ok=True)
     stop_engine()
     print(
-        f"The demo is gone. Left on purpose: .venv, {CACHE.parent} (binaries and host image) and installed packages."
+        f"The demo was removed. Kept for the next run: .venv, {CACHE.parent} (binaries and host image) and installed packages."
     )
 
 
 def stop_engine() -> None:
-    """End the engine if it is the one that we started without systemd, and nobody else's container runs in it."""
+    """Stop dockerd if bootstrap.py started it without systemd and no containers are running."""
     pid_file = STATE / "dockerd.pid"
     if not pid_file.exists() or (bootstrap.answers() and bootstrap.run("docker", "ps", "-q")):
         return
@@ -139,7 +138,8 @@ def stop_engine() -> None:
     if process.exists() and (process / "comm").read_text().strip() == "dockerd":
         os.kill(int(process.name), 15)
         deadline = time.monotonic() + 30
-        # Else the next one meets its files. A process that has ended and is still listed has no command line.
+        # Wait for the exit, or the next dockerd would find this one's files. A zombie process has
+        # an empty command line.
         with contextlib.suppress(OSError):
             while (process / "cmdline").read_bytes() and time.monotonic() < deadline:
                 time.sleep(0.1)
@@ -160,7 +160,7 @@ def main(arguments: list[str]) -> int:
         return 1
     except KeyboardInterrupt:
         print(
-            "\nInterrupted. `make demo` again goes on from here; `make demo-down` removes what was made.",
+            "\nInterrupted. Run `make demo` again to resume, or `make demo-down` to remove the demo.",
             file=sys.stderr,
         )
         return 130

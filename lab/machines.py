@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Virtual machines for a lab, where a host needs a kernel, a clock and a boot of its own.
+"""A lab of virtual machines, for tests that need a host's own kernel, clock or reboot.
 
-They are emulated, because many machines have no KVM that works: everything takes five to ten times as long. LAB_ACCELERATOR=kvm uses it.
-Each is reached as the ordinary user `ops`, who may use sudo, and is set up by cloud-init, which writes /etc/hosts at each boot.
-A host with `"selinux": true` enforces it. Debian's policy keeps cloud-init from starting there.
-A machine's state is its files in build/lab/NAME/machines: disk, console, process id, and a socket for qemu's monitor.
-Standard library only; needs qemu-system, mmdebstrap and e2fsprogs.
+The VMs are emulated, because many machines lack a working KVM. That is five to ten times slower. Set LAB_ACCELERATOR=kvm to use KVM.
+Ansible logs in as the user `ops` with sudo. cloud-init sets up each VM, and rewrites /etc/hosts at each boot.
+`"selinux": true` makes a host enforce SELinux. Debian's policy prevents cloud-init from starting on such a host.
+Each VM's disk, console log, PID file and QEMU monitor socket are in build/lab/NAME/machines.
+Uses only the standard library. Requires qemu-system, mmdebstrap and e2fsprogs.
 """
 
 from __future__ import annotations
@@ -25,20 +25,21 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from lab import CACHE, Lab, LabError, mmdebstrap, run, step
+from containers import CACHE, Lab, LabError, mmdebstrap, run, step
 
-# The last line is what the roles install. An emulated machine would take a quarter of an hour for it, and containers show that it works.
+# The last line preinstalls the roles' packages, which would take 15 minutes under emulation. The
+# container labs test their installation.
 PACKAGES = (
     "systemd-sysv,dbus,udev,python3,ca-certificates,iproute2,curl,openssh-server,sudo,cloud-init,cloud-initramfs-growroot,dmsetup,"
     "linux-image-cloud-{arch},netbase,selinux-policy-default,policycoreutils-python-utils,python3-apt,"
     "keepalived,nftables,nginx,python3-cryptography,xfsprogs"
 )
 EMULATOR = {"amd64": ["qemu-system-x86_64"], "arm64": ["qemu-system-aarch64", "-machine", "virt"]}
-# The newest processor has instructions that programs choose because they are fast, and that are slow to emulate.
+# With the newest CPU model, programs choose vector instructions that are slow to emulate.
 PROCESSOR = {"amd64": "Westmere", "arm64": "max"}
 CONSOLE = {"amd64": "ttyS0", "arm64": "ttyAMA0"}
 MEMORY = "1400"
-# systemd's own network: the address is the lab's, not cloud-init's.
+# systemd-networkd sets the lab's static address, instead of cloud-init.
 NETWORK = """[Match]
 Type=ether
 [Network]
@@ -48,7 +49,8 @@ Gateway={gateway}
 CLOUD_INIT = """#cloud-config
 manage_etc_hosts: true
 """
-# Each of its other modules adds seconds to every boot. Its last two stages are masked (power_on).
+# Other cloud-init modules would add seconds to every boot. power_on masks cloud-init's last two
+# stages.
 CLOUD_INIT_SYSTEM = """network: {config: disabled}
 datasource_list: [NoCloud]
 cloud_init_modules: [set_hostname, update_hostname, update_etc_hosts]
@@ -56,7 +58,7 @@ cloud_init_modules: [set_hostname, update_hostname, update_etc_hosts]
 
 
 class Machines(Lab):
-    """A lab whose hosts are virtual machines on the bridge of a Docker network, which has the way out."""
+    """A lab of VMs, attached to a Docker network's bridge for outbound access."""
 
     def __init__(self, name: str, definition: dict[str, Any] | None = None) -> None:
         super().__init__(name, definition)
@@ -69,11 +71,11 @@ class Machines(Lab):
         super().check_room(hosts)
         if not shutil.which(EMULATOR[self.arch][0]):
             raise LabError(
-                f"{EMULATOR[self.arch][0]} is missing. `apt-get install qemu-system-x86` or `qemu-system-arm` brings it."
+                f"{EMULATOR[self.arch][0]} is missing. Install the package qemu-system-x86 or qemu-system-arm."
             )
 
     def image(self) -> str:
-        """Directory with a disk, a kernel and its initial RAM disk; made from distribution packages when it is not there (2 min)."""
+        """Return the directory with the disk, kernel and initrd. Build it if missing (2 min)."""
         suite, packages = self.definition.get("suite", "bookworm"), PACKAGES.format(arch=self.arch)
         made = (
             CACHE
@@ -85,7 +87,7 @@ class Machines(Lab):
         shutil.rmtree(part, ignore_errors=True)
         part.mkdir(parents=True)
         with step(
-            f"Make the {suite} {self.arch} machine image from distribution packages (2 min; once)"
+            f"Build the {suite} {self.arch} machine image from distribution packages (2 min; once)"
         ):
             mmdebstrap(
                 f"--include={packages}",
@@ -141,7 +143,7 @@ class Machines(Lab):
         self.power_on(host, spec, image)
 
     def power_on(self, host: str, spec: dict[str, Any], image: str) -> None:
-        """Start the machine's process; its disk and its drives are as they were."""
+        """Start the VM's QEMU process with its existing disk and drives."""
         tap = f"{self.bridge[4:]}-{spec['address'].rpartition('.')[2]}"
         run("ip", "tuntap", "add", "dev", tap, "mode", "tap", ok=(0, 1))
         run("ip", "link", "set", tap, "master", self.bridge, "up")
@@ -158,7 +160,7 @@ class Machines(Lab):
         hardware = "52:54:00:" + ":".join(
             f"{int(part):02x}" for part in spec["address"].split(".")[1:]
         )
-        # What costs a boot minutes and does nothing here.
+        # Mask units that add minutes to a boot and are not needed here.
         masked = " ".join(
             f"systemd.mask={unit}.service"
             for unit in ("e2scrub_reap", "cloud-config", "cloud-final")
@@ -182,7 +184,8 @@ class Machines(Lab):
             "-initrd",
             f"{image}/initrd",
             "-append",
-            # On a busy machine the kernel would distrust its fast clock, and take one that is slow to emulate.
+            # Without tsc=reliable, a busy machine makes the kernel fall back to a clock source that
+            # is slow to emulate.
             f"root=/dev/vda rw console={CONSOLE[self.arch]} mitigations=off tsc=reliable {masked} {security}",
             *disks,
             "-netdev",
@@ -203,7 +206,7 @@ class Machines(Lab):
         )
 
     def process(self, host: str) -> int:
-        """The machine's process; 0 when it does not run."""
+        """Return the VM's process ID, or 0 if it is not running."""
         with contextlib.suppress(OSError, ValueError):
             number = int((self.state / f"{host}.pid").read_text())
             os.kill(number, 0)
@@ -211,13 +214,13 @@ class Machines(Lab):
         return 0
 
     def power_off(self, host: str) -> None:
-        """As if somebody pulled the plug."""
+        """Kill the VM, to simulate a power failure."""
         while number := self.process(host):
             os.kill(number, signal.SIGKILL)
             time.sleep(0.1)
 
     def monitor(self, host: str, command: str, **arguments: Any) -> Any:
-        """Ask qemu, for example to `stop` the machine and to let it go on (`cont`)."""
+        """Send a QMP command to QEMU, such as `stop` to pause the VM or `cont` to resume it."""
         with socket.socket(socket.AF_UNIX) as link:
             link.connect(f"{self.state / host}.qmp")
             stream = link.makefile("rw", encoding="utf-8")
@@ -236,7 +239,7 @@ class Machines(Lab):
         return answer["return"]
 
     def wait(self, host: str) -> None:
-        """Until systemd has finished booting and the user may enter (alone 30 s, four at once 2 min)."""
+        """Wait until systemd has booted and SSH login works (30 s for one VM, 2 min for four)."""
         seconds = 120 * self.definition.get("patience", 1)
         deadline, said = time.monotonic() + seconds, ""
         enter = [
@@ -261,7 +264,7 @@ class Machines(Lab):
                 return
             time.sleep(2)
         raise LabError(
-            f"Machine {host} did not boot within {seconds} s ({said[-200:]}). {self.state / host}.console tells why."
+            f"Machine {host} did not boot within {seconds} s ({said[-200:]}). See {self.state / host}.console."
         )
 
     def down(self) -> None:
@@ -275,7 +278,7 @@ class Machines(Lab):
 
 @contextlib.contextmanager
 def mounted(disk: Path) -> Iterator[Path]:
-    """The file system of a disk that no machine uses."""
+    """Mount the disk image of a stopped VM, and yield the mount point."""
     point = disk.with_suffix(".mount")
     point.mkdir(exist_ok=True)
     run("mount", "-o", "loop", str(disk), str(point))

@@ -1,4 +1,4 @@
-"""The table of docs/resilience.md."""
+"""The summary table in docs/resilience.md."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ def run(row: str, failed: int, gap: float, mode: str = "plain", shared: bool = T
     return {"row": row, "mode": mode, "shared": shared, "unaided": True, "report": report}
 
 
-def test_each_event_shows_the_worst_of_its_rows_and_layouts():
+def test_fault_table_shows_the_worst_result_of_each_fault():
     runs = [
         run("split", 0, 9.0),
         run("partition", 1, 2.0, lost=["key"]),

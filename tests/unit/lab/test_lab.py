@@ -1,4 +1,4 @@
-"""What the lab and the demo say when a machine does not fit: the reason and the remedy, before anything is made."""
+"""The lab and the demo reject an unsuitable machine early, with the cause and the remedy."""
 
 from __future__ import annotations
 
@@ -15,16 +15,15 @@ ROOT = Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(ROOT / "lab"))
 
 import bootstrap  # noqa: E402
+import containers  # noqa: E402
 import demo  # noqa: E402
-
-import lab  # noqa: E402
 
 
 @pytest.fixture
 def machine(tmp_path, monkeypatch):
     """A lab whose state is in a scratch directory."""
-    monkeypatch.setattr(lab, "STATE", tmp_path)
-    made = lab.Lab("test", {"subnet": "198.18.9.0/24", "hosts": {}})
+    monkeypatch.setattr(containers, "STATE", tmp_path)
+    made = containers.Lab("test", {"subnet": "198.18.9.0/24", "hosts": {}})
     made.dir.mkdir()
     return made
 
@@ -39,7 +38,7 @@ def machine(tmp_path, monkeypatch):
     ],
     ids=lambda value: " ".join(value),
 )
-def test_another_user_than_root_is_told_to_use_sudo(arguments):
+def test_non_root_user_is_told_to_use_sudo(arguments):
     code = (
         "import os, sys; os.geteuid = lambda: 1000; sys.argv = sys.argv[1:]; sys.path.insert(0, 'lab'); "
         "import runpy; runpy.run_path(sys.argv[0], run_name='__main__')"
@@ -54,20 +53,20 @@ def test_another_user_than_root_is_told_to_use_sudo(arguments):
     assert done.returncode == 1 and "root" in done.stderr and "sudo" in done.stderr, done.stderr
 
 
-def test_a_taken_port_is_named_with_the_host_that_needs_it(machine, monkeypatch):
-    monkeypatch.setattr(lab, "run", lambda *argv, **more: "")
+def test_port_conflict_names_the_port_and_the_host(machine, monkeypatch):
+    monkeypatch.setattr(containers, "run", lambda *argv, **more: "")
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
         taken.listen()
         port = taken.getsockname()[1]
-        with pytest.raises(lab.LabError, match=f"Port {port} on 127.0.0.1 is taken, lb1 needs it"):
+        with pytest.raises(containers.LabError, match=f"Port {port} on 127.0.0.1 .* lb1 "):
             machine.check_room({"lb1": {"publish": {str(port): 9000}}})
 
 
-def containers(monkeypatch, **printed):
-    """Docker, with containers of the lab of which it prints this."""
+def fake_docker(monkeypatch, **printed):
+    """Fake Docker. `printed` maps a word in the inspect template to the output."""
     monkeypatch.setattr(
-        lab,
+        containers,
         "run",
         lambda *argv, **more: (
             "one two"
@@ -79,62 +78,62 @@ def containers(monkeypatch, **printed):
     )
 
 
-def test_a_port_is_not_taken_when_the_lab_itself_has_it(machine, monkeypatch):
+def test_port_published_by_the_same_lab_is_not_a_conflict(machine, monkeypatch):
     with socket.socket() as own:
         own.bind(("127.0.0.1", 0))
         own.listen()
         port = str(own.getsockname()[1])
-        containers(monkeypatch, HostPort=f"9000 {port}")
+        fake_docker(monkeypatch, HostPort=f"9000 {port}")
         machine.check_room({"minio1": {"publish": {port: 9000}}})
 
 
-def test_hosts_whose_key_is_gone_are_refused_with_what_removes_them(machine, monkeypatch):
-    containers(monkeypatch, Source=f"{machine.dir}/id_ed25519.pub")
+def test_missing_ssh_key_fails_with_the_cleanup_command(machine, monkeypatch):
+    fake_docker(monkeypatch, Source=f"{machine.dir}/id_ed25519.pub")
     with pytest.raises(
-        lab.LabError, match="nobody can reach them any more.*: python lab/lab.py down test"
+        containers.LabError, match="id_ed25519.pub is missing.*: python lab/lab.py down test"
     ):
         machine.up()
     (machine.dir / "id_ed25519.pub").touch()
     machine.check_files()
 
 
-def test_hosts_of_another_checkout_are_refused_with_its_place(machine, monkeypatch, tmp_path):
+def test_hosts_of_another_checkout_fail_with_that_checkouts_path(machine, monkeypatch, tmp_path):
     elsewhere = tmp_path / "theirs/build/lab/demo/id_ed25519.pub"
     elsewhere.parent.mkdir(parents=True)
     elsewhere.touch()
-    containers(monkeypatch, Source=str(elsewhere))
+    fake_docker(monkeypatch, Source=str(elsewhere))
     machine.name = "demo"
-    with pytest.raises(lab.LabError, match=f"another checkout: {tmp_path}/theirs.*make demo-down"):
+    with pytest.raises(
+        containers.LabError, match=f"another checkout: {tmp_path}/theirs.*make demo-down"
+    ):
         machine.up()
 
 
-def test_a_host_whose_start_was_interrupted_is_started_again(machine, monkeypatch):
+def test_container_is_restarted_after_an_interrupted_start(machine, monkeypatch):
     started = []
     monkeypatch.setattr(
-        lab,
+        containers,
         "run",
         lambda *argv, **more: (
             started.append(argv[2]) if argv[1] == "start" else "running" if started else ""
         ),
     )
     monkeypatch.setattr(
-        lab.socket, "create_connection", lambda *to, **more: contextlib.nullcontext()
+        containers.socket, "create_connection", lambda *to, **more: contextlib.nullcontext()
     )
     machine.definition["hosts"]["minio1"] = {"address": "198.18.9.11"}
     machine.wait("minio1")
     assert started == ["test-minio1"]
 
 
-def test_half_a_key_pair_is_made_again(machine):
+def test_incomplete_ssh_key_pair_is_regenerated(machine):
     (machine.dir / "id_ed25519").write_text("what an interrupted run has left")
     assert machine.key().with_suffix(".pub").read_text().startswith("ssh-ed25519 ")
     kept = machine.key().read_text()
     assert machine.key().read_text() == kept and "PRIVATE KEY" in kept
 
 
-def test_the_master_secret_is_made_once_and_never_for_drives_that_hold_data(
-    machine, monkeypatch, tmp_path
-):
+def test_master_secret_is_never_regenerated_while_drives_hold_data(machine, monkeypatch, tmp_path):
     monkeypatch.setattr(demo, "MASTER", tmp_path / ".master")
     monkeypatch.setattr(demo, "ROOT", tmp_path)
     demo.master_secret(machine)
@@ -147,16 +146,20 @@ def test_the_master_secret_is_made_once_and_never_for_drives_that_hold_data(
         and demo.MASTER.stat().st_mode & 0o777 == 0o600
     )
     demo.MASTER.unlink()
-    with pytest.raises(lab.LabError, match="hold data, but .master is gone.*lab.py down test"):
+    with pytest.raises(
+        containers.LabError, match="hold data, but .master is gone.*lab.py down test"
+    ):
         demo.master_secret(machine)
 
 
-def test_a_full_disk_is_refused(machine, monkeypatch):
-    monkeypatch.setattr(lab, "run", lambda *argv, **more: "")
+def test_lab_requires_8_gib_of_free_disk_space(machine, monkeypatch):
+    monkeypatch.setattr(containers, "run", lambda *argv, **more: "")
     monkeypatch.setattr(
-        lab.shutil, "disk_usage", lambda path: shutil._ntuple_diskusage(2**40, 2**40 - 2**30, 2**30)
+        containers.shutil,
+        "disk_usage",
+        lambda path: shutil._ntuple_diskusage(2**40, 2**40 - 2**30, 2**30),
     )
-    with pytest.raises(lab.LabError, match="Less than 8 GiB free"):
+    with pytest.raises(containers.LabError, match="Less than 8 GiB free"):
         machine.check_room({})
 
 
@@ -174,17 +177,19 @@ def test_a_full_disk_is_refused(machine, monkeypatch):
         ("ID=arch\n", "This system is not supported here"),
     ],
 )
-def test_an_unknown_system_is_refused_with_the_known_ones(tmp_path, monkeypatch, text, message):
+def test_unsupported_distribution_fails_and_lists_supported_ones(
+    tmp_path, monkeypatch, text, message
+):
     release = tmp_path / "os-release"
     release.write_text(text)
     monkeypatch.setattr(bootstrap, "OS_RELEASE", release)
-    with pytest.raises(lab.LabError, match=message):
+    with pytest.raises(containers.LabError, match=message):
         bootstrap.check_machine()
 
 
-def test_a_machine_without_loop_devices_is_refused(tmp_path, monkeypatch):
+def test_missing_loop_devices_fail_with_a_modprobe_hint(tmp_path, monkeypatch):
     monkeypatch.setattr(bootstrap, "LOOP_CONTROL", tmp_path / "absent")
-    with pytest.raises(lab.LabError, match="No loop device.*modprobe loop"):
+    with pytest.raises(containers.LabError, match="No loop device.*modprobe loop"):
         bootstrap.check_machine()
 
 
@@ -195,22 +200,22 @@ def test_a_machine_without_loop_devices_is_refused(tmp_path, monkeypatch):
         ("no settings", False),
     ],
 )
-def test_a_package_mirror_is_named_as_the_cause_only_when_it_is(
+def test_apt_error_blames_the_mirror_only_if_it_is_unreachable(
     tmp_path, monkeypatch, settings, blamed
 ):
-    """apt itself, once with a mirror where nobody listens, once with settings that it cannot read."""
+    """Runs the real apt, once with an unreachable mirror and once with an invalid configuration."""
     (tmp_path / "lists/partial").mkdir(parents=True)
     (tmp_path / "list").write_text("deb [trusted=yes] http://127.0.0.1:1/ stable main\n")
     (tmp_path / "apt.conf").write_text(
         'Dir::Etc::SourceParts "-"; Acquire::Retries "0"; ' + settings.format(tmp_path)
     )
     monkeypatch.setenv("APT_CONFIG", str(tmp_path / "apt.conf"))
-    with pytest.raises(lab.LabError) as told:
+    with pytest.raises(containers.LabError) as told:
         bootstrap.install(["oracle1-no-such-package"])
     assert ("package mirror must be reachable" in str(told.value)) is blamed
 
 
-def test_a_new_environment_still_names_the_password_of_the_vault(tmp_path, monkeypatch):
+def test_recreated_venv_keeps_the_vault_password_setting(tmp_path, monkeypatch):
     activate, named = (
         tmp_path / ".venv/bin/activate",
         "export ANSIBLE_VAULT_PASSWORD_FILE=~/.minio-vault\n",
@@ -236,7 +241,7 @@ def test_a_new_environment_still_names_the_password_of_the_vault(tmp_path, monke
     [({"promtool", "prometheus"}, "promtool"), ({"prometheus"}, "prometheus")],
     ids=["Debian 13", "Debian 12"],
 )
-def test_promtool_comes_from_the_package_that_has_it(tmp_path, monkeypatch, known, taken):
+def test_promtool_is_extracted_from_the_right_debian_package(tmp_path, monkeypatch, known, taken):
     fetched = []
 
     def apt(*argv, **more):
@@ -253,28 +258,26 @@ def test_promtool_comes_from_the_package_that_has_it(tmp_path, monkeypatch, know
     assert fetched == [taken] and (tmp_path / "promtool").is_symlink()
 
 
-def test_a_python_that_is_too_old_and_no_newer_one_are_told_with_what_to_install(
-    tmp_path, monkeypatch
-):
+def test_outdated_python_fails_with_the_package_to_install(tmp_path, monkeypatch):
     (tmp_path / "bin").mkdir()
     (tmp_path / "bin/uv").write_text("#!/bin/sh\necho 'error: No interpreter found' >&2; exit 2\n")
     (tmp_path / "bin/uv").chmod(0o755)
     with pytest.raises(
-        lab.LabError,
+        containers.LabError,
         match="No interpreter found\nAnsible needs Python 3.11 or later.*\n*.*apt-get install python3.11-venv.*PYTHON3=python3.11",
     ):
         bootstrap.newer_python(tmp_path)
 
 
-def test_a_failing_command_is_reported_with_its_last_lines():
-    with pytest.raises(lab.LabError, match="status 3:\nthe reason"):
-        lab.run("sh", "-c", "echo the reason >&2; exit 3")
+def test_failed_command_reports_its_last_output_lines():
+    with pytest.raises(containers.LabError, match="status 3:\nthe reason"):
+        containers.run("sh", "-c", "echo the reason >&2; exit 3")
 
 
 ENGINE = "import signal, sys, time; signal.signal(15, lambda *_: (time.sleep(0.7), sys.exit(7))); print(1, flush=True); time.sleep(60)"
 
 
-def test_an_engine_that_is_stopped_has_ended_before_another_may_be_started(tmp_path, monkeypatch):
+def test_stop_engine_waits_until_dockerd_has_exited(tmp_path, monkeypatch):
     (tmp_path / "dockerd").symlink_to(Path(sys.executable).resolve())
     with subprocess.Popen([tmp_path / "dockerd", "-c", ENGINE], stdout=subprocess.PIPE) as engine:
         engine.stdout.readline()
@@ -282,7 +285,7 @@ def test_an_engine_that_is_stopped_has_ended_before_another_may_be_started(tmp_p
         monkeypatch.setattr(demo, "STATE", tmp_path)
         monkeypatch.setattr(bootstrap, "answers", lambda: False)
         demo.stop_engine()
-        # A moment after this is empty the process may be waited for.
+        # The command line is empty shortly before the process can be reaped.
         assert (
             Path(f"/proc/{engine.pid}/cmdline").read_bytes() == b""
             and not (tmp_path / "dockerd.pid").exists()
@@ -297,9 +300,11 @@ def test_an_engine_that_is_stopped_has_ended_before_another_may_be_started(tmp_p
         ("E: Failed to fetch", "mirror must be reachable"),
     ],
 )
-def test_an_old_keyring_is_not_blamed_on_the_mirror(tmp_path, monkeypatch, said, remedy):
+def test_mmdebstrap_error_distinguishes_outdated_keyring_from_unreachable_mirror(
+    tmp_path, monkeypatch, said, remedy
+):
     (tmp_path / "mmdebstrap").write_text(f"#!/bin/sh\necho '{said}' >&2\nexit 25\n")
     (tmp_path / "mmdebstrap").chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path))
-    with pytest.raises(lab.LabError, match=remedy):
-        lab.mmdebstrap("bookworm")
+    with pytest.raises(containers.LabError, match=remedy):
+        containers.mmdebstrap("bookworm")

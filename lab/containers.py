@@ -1,0 +1,477 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A lab of systemd containers, and the helpers that all lab scripts share. lab.py describes the lab definition."""
+
+from __future__ import annotations
+
+import contextlib
+import fcntl
+import hashlib
+import json
+import os
+import shutil
+import socket
+import stat
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+ROOT = Path(__file__).resolve().parent.parent
+STATE = ROOT / "build" / "lab"
+CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "oracle1.minio" / "lab"
+PACKAGES = "systemd,systemd-sysv,dbus,python3,ca-certificates,iproute2,curl,openssh-server,sudo"
+# The privileges that systemd and mount need. A fully privileged container could damage any device
+# of the machine.
+SYSTEMD = [
+    "--cap-add",
+    "SYS_ADMIN",
+    "--cap-add",
+    "NET_ADMIN",
+    "--cap-add",
+    "SYS_PTRACE",
+    "--security-opt",
+    "seccomp=unconfined",
+    "--security-opt",
+    "apparmor=unconfined",
+    "--tmpfs",
+    "/run",
+    "--tmpfs",
+    "/run/lock",
+    "--tmpfs",
+    "/tmp",
+    # In the host's cgroup namespace, systemd finds its own subtree. With a private namespace on
+    # cgroup v1, all containers would share the root cgroup, and journald of systemd 257 (Debian 13)
+    # would not start.
+    "--cgroupns",
+    "host",
+    "-v",
+    "/sys/fs/cgroup:/sys/fs/cgroup:rw",
+    "--ulimit",
+    "nofile=20000:20000",
+    # For userspace WireGuard, if the machine's kernel lacks the module.
+    *(["--device", "/dev/net/tun"] if Path("/dev/net/tun").exists() else []),
+]
+
+
+class LabError(Exception):
+    """An error whose message tells the user the cause and the remedy."""
+
+
+def run(*argv: str, ok: tuple[int, ...] = (0,), **kwargs: Any) -> str:
+    """Run a command and return its stdout. On failure, raise LabError with its last lines."""
+    done = subprocess.run(
+        argv,
+        text=True,
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        check=False,
+        **kwargs,
+    )
+    if done.returncode not in ok:
+        tail = "\n".join((done.stderr or done.stdout).strip().splitlines()[-8:])
+        raise LabError(f"{' '.join(argv[:4])} failed with status {done.returncode}:\n{tail}")
+    return done.stdout.strip()
+
+
+@contextlib.contextmanager
+def step(text: str) -> Iterator[None]:
+    """Print a step's name when it starts and its duration when it ends."""
+    start = time.monotonic()
+    print(f"  - {text} ...", flush=True)
+    yield
+    print(f"    done in {time.monotonic() - start:.1f} s", flush=True)
+
+
+class Lab:
+    """One lab: its definition, its state directory and its containers."""
+
+    def __init__(self, name: str, definition: dict[str, Any] | None = None) -> None:
+        self.name = name
+        self.definition = definition or {}
+        self.dir = STATE / name
+        self.label = f"oracle1.lab={name}"
+        self.network = f"oracle1-{name}"
+        # Extra options for `docker network create`, and the SSH user for Ansible.
+        self.wiring: list[str] = []
+        self.user = "root"
+
+    @property
+    def arch(self) -> str:
+        return self.definition.get("arch") or native_arch()
+
+    @property
+    def remove(self) -> str:
+        """The command that removes this lab, for error messages."""
+        return "make demo-down" if self.name == "demo" else f"python lab/lab.py down {self.name}"
+
+    def container(self, host: str) -> str:
+        return f"{self.name}-{host}"
+
+    # -- pieces ---------------------------------------------------------------------------------
+
+    def image(self) -> str:
+        """Return the host image's tag, and build the image if it is missing (about 40 s)."""
+        suite, arch = self.definition.get("suite", "bookworm"), self.arch
+        recipe = hashlib.sha256(f"{suite} {arch} {PACKAGES}".encode()).hexdigest()[:12]
+        tag = f"oracle1-lab:{suite}-{arch}-{recipe}"
+        if arch != native_arch():
+            emulate(arch)
+        CACHE.mkdir(parents=True, exist_ok=True)
+        with open(CACHE / f"{suite}-{arch}.lock", "w") as lock:
+            # Another lab may be building the same image.
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            if not run("docker", "images", "-q", tag):
+                self.make_image(tag, CACHE / f"{suite}-{arch}-{recipe}.tar")
+        return tag
+
+    def make_image(self, tag: str, tar: Path) -> None:
+        suite, arch = self.definition.get("suite", "bookworm"), self.arch
+        if not tar.exists():
+            part = tar.with_suffix(".part.tar")
+            with step(
+                f"Build the {suite} {arch} host image from distribution packages (40 s, emulated 3 min; once)"
+            ):
+                mmdebstrap(f"--include={PACKAGES}", f"--architectures={arch}", suite, str(part))
+                part.rename(tar)
+        with step(f"Import the image {tag}"):
+            platform = ["--platform", f"linux/{arch}"] if arch != native_arch() else []
+            run(
+                "docker",
+                "import",
+                *platform,
+                "--change",
+                'CMD ["/lib/systemd/systemd"]',
+                str(tar),
+                tag,
+            )
+        # Also tag it without the recipe hash, for molecule/images.
+        run("docker", "tag", tag, f"oracle1-lab:{suite}")
+
+    def key(self) -> Path:
+        """Return the private SSH key for this lab's hosts, and generate it if needed."""
+        key = self.dir / "id_ed25519"
+        if not key.with_suffix(".pub").exists():
+            # An interrupted run may have left a private key without its public key.
+            key.unlink(missing_ok=True)
+            run(
+                "ssh-keygen",
+                "-q",
+                "-t",
+                "ed25519",
+                "-N",
+                "",
+                "-C",
+                f"lab {self.name}",
+                "-f",
+                str(key),
+            )
+        return key
+
+    def images(self, host: str, spec: dict[str, Any]) -> list[Path]:
+        """Return a host's drive image files. Existing images keep their content."""
+        images = []
+        for number, size in enumerate(spec.get("drives", []), start=1):
+            image = self.dir / "drives" / f"{host}-{number}.img"
+            image.parent.mkdir(exist_ok=True)
+            if not image.exists():
+                run("truncate", "-s", size, str(image))
+                if self.arch != native_arch():
+                    # The emulator lacks an ioctl that mkfs.xfs needs, so format the image from
+                    # outside.
+                    run("mkfs.xfs", "-q", str(image))
+            images.append(image)
+        return images
+
+    def drives(self, host: str, spec: dict[str, Any]) -> list[str]:
+        """Attach a host's drive images, and return their loop devices."""
+        devices = []
+        for image in self.images(host, spec):
+            attached = run("losetup", "-j", str(image), "-O", "NAME", "-n").split()
+            if not attached:
+                try:
+                    attached = [attach(image)]
+                except (LabError, OSError) as error:
+                    raise LabError(
+                        f"No free loop device for {image.name}: {error}\nFree one (`losetup -a` lists them, "
+                        "`losetup -d /dev/loopN` detaches) or load the loop module."
+                    ) from error
+            devices.append(attached[0])
+        return devices
+
+    # -- the commands ---------------------------------------------------------------------------
+
+    def up(self) -> None:
+        """Create the lab or its missing parts. Hosts that match their definition are kept."""
+        hosts = self.definition["hosts"]
+        self.check_files()
+        self.dir.mkdir(parents=True, exist_ok=True, mode=0o700)
+        self.check_room(hosts)
+        image, key = self.image(), self.key()
+        if not run("docker", "network", "ls", "-q", "-f", f"name=^{self.network}$"):
+            wiring = [*self.wiring, *(["--internal"] if self.definition.get("internal") else [])]
+            run(
+                "docker",
+                "network",
+                "create",
+                "--label",
+                self.label,
+                "--subnet",
+                self.definition["subnet"],
+                *wiring,
+                self.network,
+            )
+        with step(f"Start the hosts {', '.join(hosts)}"):
+            for host, spec in hosts.items():
+                self.start(host, spec, image, key)
+            for host in hosts:
+                self.wait(host)
+        self.write_inventory(hosts, key)
+
+    def inspect(self, template: str) -> list[str]:
+        """Run `docker inspect` with a template on this lab's containers, and split the output."""
+        containers = run("docker", "ps", "-aq", "-f", f"label={self.label}").split()
+        return run("docker", "inspect", "-f", template, *containers).split() if containers else []
+
+    def check_files(self) -> None:
+        """Fail if existing hosts have lost their SSH key or belong to another checkout."""
+        for path in map(
+            Path,
+            self.inspect(
+                '{{range .Mounts}}{{if eq .Destination "/root/.ssh/authorized_keys"}}{{.Source}}{{end}}{{end}}'
+            ),
+        ):
+            if path.exists() and path.parent != self.dir:
+                raise LabError(
+                    f"The hosts of {self.name} belong to another checkout: {path.parents[3]}. "
+                    f"Use them there, or remove them first: {self.remove}"
+                )
+            if not path.exists():
+                raise LabError(
+                    f"The hosts of {self.name} exist, but their SSH key {path} is missing, so they are unreachable. "
+                    f"Remove them and start over: {self.remove}"
+                )
+
+    def check_room(self, hosts: dict[str, Any]) -> None:
+        """Fail early if a port is in use or the disk is nearly full."""
+        if shutil.disk_usage(self.dir).free < 8 * 2**30:
+            raise LabError(f"Less than 8 GiB free under {self.dir}. Free some space and run again.")
+        mine = self.inspect(
+            "{{range .NetworkSettings.Ports}}{{range .}}{{.HostPort}} {{end}}{{end}}"
+        )
+        for host, spec in hosts.items():
+            for port in set(spec.get("publish", {})).difference(mine):
+                with socket.socket() as probe:
+                    probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+                    try:
+                        probe.bind(("127.0.0.1", int(port)))
+                    except OSError:
+                        raise LabError(
+                            f"Port {port} on 127.0.0.1 is in use, but {host} needs it. Find the process with "
+                            f"`ss -ltnp 'sport = :{port}'`, stop it and run again."
+                        ) from None
+
+    def start(self, host: str, spec: dict[str, Any], image: str, key: Path) -> None:
+        devices = self.drives(host, spec)
+        # Mount a persistent /etc/hosts as on a real host. Docker would rewrite its own at each
+        # start.
+        names = self.dir / f"{host}.hosts"
+        argv = [
+            "--hostname",
+            host,
+            "--network",
+            self.network,
+            "--network-alias",
+            host,
+            "--ip",
+            spec["address"],
+            "-v",
+            f"{key}.pub:/root/.ssh/authorized_keys:ro",
+            "-v",
+            f"{names}:/etc/hosts",
+            *SYSTEMD,
+        ]
+        if not self.definition.get("dns", True):
+            # Docker always resolves its container names, so make the resolver append an invalid
+            # domain.
+            argv += ["--dns-search=invalid", "--dns-option=ndots:1", "--dns-option=no-tld-query"]
+        for letter, device in zip("bcdefghijklmnop", devices):
+            argv += ["--device", f"{device}:/dev/vd{letter}"]
+        for outside, inside in spec.get("publish", {}).items():
+            argv += ["-p", f"127.0.0.1:{outside}:{inside}"]
+        want = hashlib.sha256(json.dumps([argv, image]).encode()).hexdigest()[:16]
+        have = run(
+            "docker",
+            "ps",
+            "-a",
+            "-f",
+            f"name=^{self.container(host)}$",
+            "--format",
+            '{{.Label "oracle1.config"}} {{.State}}',
+        )
+        if have == f"{want} running":
+            return
+        if have == f"{want} exited":
+            run("docker", "start", self.container(host))
+            return
+        if have:
+            run("docker", "rm", "-f", self.container(host))
+        names.write_text(
+            f"127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n{spec['address']} {host}\n"
+        )
+        run(
+            "docker",
+            "run",
+            "-d",
+            "--name",
+            self.container(host),
+            "--label",
+            self.label,
+            "--label",
+            f"oracle1.config={want}",
+            *argv,
+            image,
+        )
+
+    def wait(self, host: str) -> None:
+        """Wait until systemd has booted and sshd listens (3 s, or 60 s if emulated)."""
+        seconds = 180 * self.definition.get("patience", 1)
+        deadline = time.monotonic() + seconds
+        while time.monotonic() < deadline:
+            state = run(
+                "docker",
+                "exec",
+                self.container(host),
+                "systemctl",
+                "is-system-running",
+                ok=tuple(range(256)),
+            )
+            if state in ("running", "degraded"):
+                with (
+                    contextlib.suppress(OSError),
+                    socket.create_connection(
+                        (self.definition["hosts"][host]["address"], 22), timeout=2
+                    ),
+                ):
+                    return
+            if not state:
+                # Docker stops a container shortly after an interrupted start. Starting a running
+                # container does nothing.
+                run("docker", "start", self.container(host))
+            time.sleep(0.5)
+        raise LabError(
+            f"Host {host} did not boot within {seconds} s. See `docker logs {self.container(host)}`. "
+            "With about 25 or more systemd containers on one machine, raise fs.inotify.max_user_instances."
+        )
+
+    def write_inventory(self, hosts: dict[str, Any], key: Path) -> None:
+        """Write the hosts' connection variables to the inventory build/lab/NAME/hosts.json."""
+        known = self.dir / "known_hosts"
+        options = f"-o UserKnownHostsFile={known} -o StrictHostKeyChecking=accept-new -o ControlPersist=300s"
+        known.unlink(missing_ok=True)
+        groups = {group for spec in hosts.values() for group in spec.get("groups", [])}
+        (self.dir / "hosts.json").write_text(
+            json.dumps(
+                {
+                    "all": {
+                        "hosts": {
+                            host: {
+                                "ansible_host": spec["address"],
+                                "ansible_user": self.user,
+                                "ansible_ssh_private_key_file": str(key),
+                                "ansible_ssh_common_args": options,
+                                "ansible_python_interpreter": "/usr/bin/python3",
+                            }
+                            for host, spec in hosts.items()
+                        },
+                        "children": {
+                            group: {
+                                "hosts": {
+                                    host: {}
+                                    for host, spec in hosts.items()
+                                    if group in spec.get("groups", [])
+                                }
+                            }
+                            for group in sorted(groups)
+                        },
+                    }
+                },
+                indent=2,
+            )
+            + "\n"
+        )
+
+    def down(self) -> None:
+        """Remove the lab's containers, network, loop devices and files."""
+        containers = self.inspect("{{.Id}}")
+        if containers:
+            run("docker", "rm", "-f", "-v", *containers)
+        for network in run("docker", "network", "ls", "-q", "-f", f"label={self.label}").split():
+            run("docker", "network", "rm", network)
+        # Search all loop devices, to include those whose backing file was deleted.
+        for line in run("losetup", "-l", "-n", "-O", "NAME,BACK-FILE").splitlines():
+            device, _, file = line.partition(" ")
+            if file.strip().startswith(f"{self.dir}/drives/"):
+                detach(device)
+        shutil.rmtree(self.dir, ignore_errors=True)
+
+
+def attach(image: Path) -> str:
+    """Attach an image to a free loop device. Create the device node if udev has not."""
+    with open("/dev/loop-control", "rb") as control:
+        fcntl.flock(control, fcntl.LOCK_EX)  # Concurrent labs would get the same device.
+        number = fcntl.ioctl(control, 0x4C82)  # LOOP_CTL_GET_FREE
+        device = f"/dev/loop{number}"
+        if not os.path.exists(device):
+            os.mknod(device, 0o660 | stat.S_IFBLK, os.makedev(7, number))
+        return run("losetup", "--show", device, str(image))
+
+
+def detach(device: str) -> None:
+    """Detach a loop device. Retry, because exiting mount namespaces hold it briefly."""
+    for _attempt in range(20):
+        with contextlib.suppress(LabError):
+            run("losetup", "-d", device)
+        if not run("losetup", "-O", "BACK-FILE", "-n", device, ok=(0, 1)):
+            return
+        time.sleep(0.25)
+    print(
+        f"    {device} is still busy. The kernel detaches it when it is no longer in use.",
+        file=sys.stderr,
+    )
+
+
+def mmdebstrap(*arguments: str) -> None:
+    """Bootstrap a minimal Debian. On failure, raise LabError with the remedy."""
+    try:
+        run("mmdebstrap", "--variant=minbase", *arguments)
+    except LabError as error:
+        remedy = "The Debian mirror must be reachable for the first run."
+        if any(sign in str(error) for sign in ("NO_PUBKEY", "is not signed")):
+            remedy = (
+                "This machine lacks Debian's current signing keys, as on Ubuntu 22.04. Download the keyring package from "
+                "https://packages.debian.org/bookworm/all/debian-archive-keyring/download, and install it with `dpkg -i`."
+            )
+        raise LabError(f"{error}\n{remedy}") from error
+
+
+def native_arch() -> str:
+    return {"x86_64": "amd64", "aarch64": "arm64"}.get(os.uname().machine, os.uname().machine)
+
+
+def emulate(arch: str) -> None:
+    """Enable running another architecture's binaries through qemu-user-static."""
+    misc = Path("/proc/sys/fs/binfmt_misc")
+    name = {"arm64": "qemu-aarch64", "amd64": "qemu-x86_64"}[arch]
+    if not (misc / "register").exists():
+        run("mount", "-t", "binfmt_misc", "binfmt_misc", str(misc))
+    if not (misc / name).exists():
+        try:
+            run("update-binfmts", "--enable", name)
+        except (LabError, FileNotFoundError) as error:
+            raise LabError(
+                f"{arch} binaries cannot run here: {error}\nInstall qemu-user-static, binfmt-support, arch-test and xfsprogs."
+            ) from error
