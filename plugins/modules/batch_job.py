@@ -88,7 +88,7 @@ options:
                 description: Maximum number of objects per archive.
                 type: int
               inmemory:
-                description: Whether archives are made in memory.
+                description: Whether to build archives in memory.
                 type: bool
               compress:
                 description: Whether archives are compressed.

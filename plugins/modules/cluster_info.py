@@ -128,7 +128,7 @@ info:
           description: V(ok), or a fault such as V(offline), V(unformatted) or V(corrupt).
           type: str
         healing:
-          description: Whether it is being healed.
+          description: Whether the drive is being healed.
           type: bool
         uuid:
           description: UUID of the drive.

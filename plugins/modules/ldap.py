@@ -37,7 +37,7 @@ options:
     description: Whether the configuration is enabled. A new configuration is enabled by default.
     type: bool
   server_addr:
-    description: Address of the directory, such as V(ldap.example.com:636). Needed when enabled.
+    description: Address of the directory, such as V(ldap.example.com:636). Required when enabled.
     type: str
   srv_record_name:
     description:
@@ -46,11 +46,11 @@ options:
     type: str
     choices: ['', ldap, ldaps, 'on']
   lookup_bind_dn:
-    description: Distinguished name of the account that looks up users and groups. Needed when
+    description: Distinguished name of the account that looks up users and groups. Required when
       enabled.
     type: str
   lookup_bind_password:
-    description: Password of O(lookup_bind_dn). Needed to create the configuration.
+    description: Password of O(lookup_bind_dn). Required to create the configuration.
     type: str
   update_secret:
     description:

@@ -37,13 +37,13 @@ options:
     type: bool
   config_url:
     description: Address of the provider's discovery document, which ends in
-      C(/.well-known/openid-configuration). Needed when enabled.
+      C(/.well-known/openid-configuration). Required when enabled.
     type: str
   client_id:
     description: OIDC client ID of MinIO at the provider. Required when enabled.
     type: str
   client_secret:
-    description: Secret of O(client_id). Needed to create a configuration.
+    description: Secret of O(client_id). Required to create a configuration.
     type: str
   update_secret:
     description:

@@ -28,7 +28,7 @@ options:
     description:
       - The policy document. It is normalized before comparison, so order does not matter and a
         single string equals a one-item list.
-      - Needed to create a policy.
+      - Required to create a policy.
     type: dict
   guard:
     description:

@@ -36,7 +36,7 @@ options:
     choices: [present, absent]
     default: present
   policies:
-    description: Names of policies. They must exist, or be in the same manifest. Needed unless
+    description: Names of policies. They must exist, or be in the same manifest. Required unless
       O(state=absent).
     type: list
     elements: str

@@ -25,7 +25,7 @@ options:
     choices: [present, absent]
     default: present
   account_secret_key:
-    description: Secret key of the account, 8 to 40 characters. Needed to create one.
+    description: Secret key of the account, 8 to 40 characters. Required to create it.
     type: str
   update_secret:
     description:

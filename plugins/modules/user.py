@@ -25,7 +25,7 @@ options:
     choices: [present, absent]
     default: present
   user_secret_key:
-    description: Secret key of the user, at least 8 characters. Needed to create one.
+    description: Secret key of the user, at least 8 characters. Required to create it.
     type: str
   update_secret:
     description:

@@ -1,4 +1,4 @@
-"""The dashboards: written from their data, complete, and of the shapes that Grafana publishes."""
+"""The Grafana dashboards are up to date, complete and valid for Grafana's schema."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def loaded(path: str) -> dict[str, Any]:
     return json.loads(repository.text(path))
 
 
-def test_what_is_committed_is_what_the_generator_writes() -> None:
+def test_committed_dashboards_match_the_generator_output() -> None:
     wanted = {str(path): text for path, text in dashboards.files().items()}
     assert set(FILES) == set(wanted) and len(FILES) == 7
     agree(
@@ -39,14 +39,14 @@ def test_what_is_committed_is_what_the_generator_writes() -> None:
 
 
 @pytest.mark.parametrize("path", FILES)
-def test_a_dashboard_has_the_types_that_grafana_publishes(path: str) -> None:
+def test_dashboard_round_trips_through_the_grafana_sdk(path: str) -> None:
     register_default_plugins()
     again = json.loads(json.dumps(Dashboard.from_json(loaded(path)), cls=JSONEncoder))
-    assert again == loaded(path), "the SDK's types lose something of it"
+    assert again == loaded(path), "the dashboard has fields that the SDK's schema drops"
 
 
 @pytest.mark.parametrize("path", FILES)
-def test_a_dashboard_has_its_variables_and_leads_to_the_others(path: str) -> None:
+def test_dashboard_has_template_variables_and_links_to_other_dashboards(path: str) -> None:
     board = loaded(path)
     assert [variable["name"] for variable in board["templating"]["list"]] == [
         "datasource",
@@ -65,7 +65,7 @@ def test_a_dashboard_has_its_variables_and_leads_to_the_others(path: str) -> Non
     )
 
 
-def test_no_two_are_alike() -> None:
+def test_dashboard_and_panel_ids_and_titles_are_unique() -> None:
     boards = [loaded(path) for path in FILES]
     assert (
         len({board["uid"] for board in boards})
@@ -98,7 +98,7 @@ def test_graphs_show_negative_values_and_tables_show_their_thresholds(path: str)
             assert "color-background" in str(panel["fieldConfig"]["overrides"]), panel["title"]
 
 
-def test_every_panel_is_explained_and_has_a_unit() -> None:
+def test_every_panel_has_a_unit_a_description_and_a_query() -> None:
     agree(
         [
             f"{path}: {panel['title']}"
@@ -114,7 +114,7 @@ def test_every_panel_is_explained_and_has_a_unit() -> None:
     )
 
 
-def test_a_panel_that_turns_orange_or_red_says_what_to_do_then() -> None:
+def test_every_panel_with_thresholds_has_advice() -> None:
     agree(
         [
             f"{board.uid}: {panel.title}"
@@ -124,7 +124,7 @@ def test_a_panel_that_turns_orange_or_red_says_what_to_do_then() -> None:
     )
 
 
-def test_every_metric_is_of_one_job() -> None:
+def test_every_metric_in_a_query_has_a_scope() -> None:
     """A metric without a scope would be counted once for every job that has it."""
     bare = re.compile(
         r"\b(?:oracle1_minio|minio|node|nginx|prometheus|alertmanager)_\w+|\bup\b|\bALERTS\b"
@@ -153,7 +153,7 @@ def test_every_metric_is_of_one_job() -> None:
     )
 
 
-def test_a_query_is_expanded_for_grafana_and_for_prometheus() -> None:
+def test_query_shorthands_expand_for_grafana_and_prometheus() -> None:
     query = 'sum(rate(x_total@node{api="a"}[rate])) / y@all'
     assert panels.expand(query) == (
         'sum(rate(x_total{job="minio-node",cluster=~"$cluster",node=~"$node",api="a"}[$__rate_interval]))'

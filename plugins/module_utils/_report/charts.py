@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Charts as inline SVG, and numbers as people write them.
+"""Render charts as inline SVG, and format numbers for display.
 
-Pure functions; every text is escaped here.
+All functions are pure, and escape the text that they are given.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ _SUFFIX = {"Bps": "/s", "reqps": "/s", "ops": "/s", "cps": "/s"}
 
 
 def number(value: float, unit: str = "none") -> str:
-    """A value in its unit, one of Grafana's names, in three digits or so."""
+    """Format a value to about three significant digits. `unit` is a Grafana unit name."""
     if math.isnan(value) or math.isinf(value):
         return "–"
     if unit in ("bytes", "Bps"):
@@ -60,7 +60,7 @@ def _plain(value: float) -> str:
 
 
 def ticks(top: float, binary: bool = False, wanted: int = 4) -> list[float]:
-    """Round values from 0 to at least top."""
+    """Return round axis tick values from 0 to at least `top`."""
     if top <= 0 or math.isinf(top) or math.isnan(top):
         return [0.0, 1.0]
     rough = top / wanted
@@ -80,9 +80,9 @@ def ticks(top: float, binary: bool = False, wanted: int = 4) -> list[float]:
 
 
 def element(name: str, content: str | None = None, **attributes: str | int | float) -> str:
-    """An element of HTML or SVG. Attributes are escaped, content is taken as it is.
+    """Render an HTML or SVG element. Attributes are escaped, but the content is not.
 
-    An underscore at the end of an attribute's name is dropped (class_), one inside is a hyphen.
+    In attribute names, a trailing underscore is dropped (class_) and others become hyphens.
     """
     described = "".join(
         f' {key.rstrip("_").replace("_", "-")}="{escape(str(value))}"'
@@ -94,13 +94,13 @@ def element(name: str, content: str | None = None, **attributes: str | int | flo
 
 
 def figure(title: str, *content: str) -> str:
-    """A chart below its title."""
+    """Wrap a chart in a figure with a caption."""
     caption = element("figcaption", escape(title))
     return element("figure", caption + "".join(content), class_="chart")
 
 
 def _drawing(width: int, height: int, said: str, shapes: Sequence[str]) -> str:
-    """An SVG image, with the words that a screen reader says instead."""
+    """Render an SVG image with `said` as its label for screen readers."""
     box = f"0 0 {width} {height}"
     return element("svg", "".join(shapes), viewBox=box, role="img", aria_label=said)
 
@@ -112,9 +112,9 @@ def lines(
     start: float,
     end: float,
     dashed: Sequence[str] = (),
-    none: str = "Nothing was measured.",
+    none: str = "No data.",
 ) -> str:
-    """A line chart with its legend. dashed: names of the series that are forecasts."""
+    """Render a line chart with a legend. `dashed` names the series that are forecasts."""
     measured = [
         value for points in series.values() for moment, value in points if not math.isnan(value)
     ]
@@ -168,7 +168,7 @@ def lines(
 
 
 def _runs(points: Points) -> list[list[tuple[float, float]]]:
-    """The points, parted where a value is missing."""
+    """Split the points into segments at gaps in the data."""
     steps = sorted(later[0] - earlier[0] for earlier, later in zip(points, points[1:]))
     gap = 3 * steps[len(steps) // 2] if steps else 0
     result: list[list[tuple[float, float]]] = []
@@ -182,9 +182,9 @@ def _runs(points: Points) -> list[list[tuple[float, float]]]:
 
 
 def trend(points: Points, until: float) -> list[tuple[float, float]]:
-    """The straight line through the points, from the last of them until then.
+    """Extrapolate the linear trend of the points, from the last point to the time `until`.
 
-    Empty for fewer than three points.
+    Returns an empty list for fewer than three points.
     """
     if len(points) < 3:
         return []
@@ -206,9 +206,9 @@ def bars(
     classes: Mapping[str, str] | None = None,
     top: float | None = None,
 ) -> str:
-    """Horizontal bars in the order given. classes: name -> good, warn or bad."""
+    """Render horizontal bars in the given order. `classes` maps names to good, warn or bad."""
     if not values:
-        return figure(title, element("p", "Nothing was measured.", class_="empty"))
+        return figure(title, element("p", "No data.", class_="empty"))
     longest = top or max(*values.values(), 1e-9)
     rows = []
     for name, value in values.items():
@@ -233,9 +233,9 @@ def topology(
     servers: Sequence[Mapping[str, Any]],
     drives: Sequence[Mapping[str, Any]],
 ) -> str:
-    """Balancers above, servers with their drives below, and who sends to whom.
+    """Draw the load balancers, connected to the servers and their drives below.
 
-    servers and drives are those of the module info.
+    `servers` and `drives` come from the cluster_info module.
     """
     width = max(180 * max(len(servers), 1), 560)
     own = {
@@ -269,14 +269,14 @@ def topology(
 
 
 def _spread(count: int, width: int) -> list[float]:
-    """The middles of so many columns of equal width."""
+    """Return the x centres of `count` equally wide columns."""
     return [(index + 0.5) * width / count for index in range(count)]
 
 
 def _server(
     server: Mapping[str, Any], drives: Sequence[Mapping[str, Any]], at: float, height: int
 ) -> list[str]:
-    """A server's box around its middle, and a square for each of its drives."""
+    """Draw a server's box centred at `at`, with a square for each drive."""
     colour = "good" if server["state"] == "online" else "bad"
     left = f"{at - SERVER_WIDTH / 2:.0f}"
     name = server["endpoint"].rpartition(":")[0] or server["endpoint"]
@@ -304,7 +304,7 @@ def _server(
 def table(
     heads: Sequence[str], rows: Sequence[Sequence[str]], none: str, classes: Sequence[str] = ()
 ) -> str:
-    """A table, or a sentence when it is empty. classes: good, warn or bad for each row."""
+    """Render a table, or the text `none` if it is empty. `classes` colours each row."""
     if not rows:
         return f'<p class="empty good">{escape(none)}</p>'
     head = "".join(f'<th scope="col">{escape(text)}</th>' for text in heads)

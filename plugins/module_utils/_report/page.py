@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One page about a cluster.
+"""Render the HTML report about a cluster.
 
-What is measured comes from Prometheus, by the dashboards' own queries, the rest from the caller.
+Metrics come from Prometheus, using the dashboards' queries. The caller supplies all other data.
 """
 
 from __future__ import annotations
@@ -22,25 +22,26 @@ from .prometheus import Prometheus, PrometheusError
 from .style import STYLE
 
 POINTS = 180
-# So many series are drawn in one chart.
+# Maximum number of series per chart.
 MOST = 8
-# What is drawn, by dashboard and title.
+# Panels to draw, as (dashboard UID, panel title).
 LOAD = (
-    ("minio-overview", "Requests by call"),
+    ("minio-overview", "Requests by API"),
     ("minio-overview", "Traffic"),
     ("minio-overview", "Time to first byte"),
-    ("minio-requests", "Time to first byte by call, p99"),
-    ("minio-errors", "5xx by call"),
-    ("minio-errors", "4xx by call"),
+    ("minio-requests", "Time to first byte by API, p99"),
+    ("minio-errors", "5xx by API"),
+    ("minio-errors", "4xx by API"),
 )
-NODES = (("minio-nodes", "Processor"), ("minio-nodes", "Latency of storage calls"))
+NODES = (("minio-nodes", "CPU"), ("minio-nodes", "Latency of storage calls"))
 STATE = {"red": "bad", "orange": "warn", "green": "good"}
 
 
 class Measured:
-    """A cluster's series at a Prometheus, over the last hours.
+    """Queries a cluster's metrics for the last `hours` from Prometheus.
 
-    There are none when it does not answer: its host may be what is down. `silent` says why.
+    If Prometheus does not respond, for example because its host is down, all queries return no
+    series and `silent` contains the error.
     """
 
     silent = ""
@@ -61,14 +62,14 @@ class Measured:
             return []
 
     def now(self, query: str) -> list[tuple[dict[str, str], float]]:
-        """Labels and value of each series."""
+        """Run an instant query, and return the labels and value of each series."""
         return [
             (series["metric"], float(series["value"][1]))
             for series in self._series(self.prometheus.query, self._expanded(query))
         ]
 
     def over_time(self, panel: panels.Panel) -> dict[str, list[tuple[float, float]]]:
-        """The points of each series by its legend. Of many, the busiest that are not always 0."""
+        """Return the points of each series by legend. Of many series, keep the highest nonzero."""
         found: dict[str, list[tuple[float, float]]] = {}
         for legend, query in panel.queries.items():
             asked = (self._expanded(query), self.start, self.end, self.step)
@@ -85,13 +86,13 @@ class Measured:
 
 
 def _legend(template: str, labels: Mapping[str, str]) -> str:
-    """The legend with the series' labels in it."""
+    """Fill a legend template with the series' labels."""
     filled = re.sub(r"{{(\w+)}}", lambda label: labels.get(label[1], ""), template)
     return filled.strip() or "value"
 
 
-def judged(panel: panels.Panel, value: float) -> str:
-    """good, warn or bad by the panel's steps; nothing where it has none."""
+def severity(panel: panels.Panel, value: float) -> str:
+    """Rate a value as good, warn or bad by the panel's thresholds, or "" if it has none."""
     colour = "green" if panel.steps else ""
     for limit, name in panel.steps:
         if limit is None or value >= limit:
@@ -103,7 +104,7 @@ def judged(panel: panels.Panel, value: float) -> str:
 
 
 def tiles(measured: Measured) -> tuple[str, list[str]]:
-    """The overview's single values, and in words what is not good."""
+    """Render the overview's health tiles, and list the problems that they show."""
     shown, problems = [], []
     for panel in panels.OVERVIEW.rows["Health"]:
         ((_legend, query),) = panel.queries.items()
@@ -112,7 +113,7 @@ def tiles(measured: Measured) -> tuple[str, list[str]]:
         if values:
             number = charts.number(values[0], panel.unit)
             text = said = panel.names.get(f"{values[0]:g}", number)
-            state = judged(panel, values[0])
+            state = severity(panel, values[0])
         if state != "good":
             problems.append(f"{panel.title}: {said}. {panel.advice}")
         content = f"<span>{escape(panel.title)}</span><b>{escape(text)}</b>"
@@ -121,19 +122,19 @@ def tiles(measured: Measured) -> tuple[str, list[str]]:
 
 
 def figures(measured: Measured, names: Iterable[tuple[str, str]]) -> str:
-    """Charts of the dashboards, side by side. names: dashboard and title of each."""
+    """Render dashboard panels side by side. `names` contains (dashboard UID, title) pairs."""
     drawn = []
     for uid, title in names:
         panel = panels.find(uid, title)
         series = measured.over_time(panel)
         begin = min((points[0][0] for points in series.values()), default=measured.start)
-        none = "Has not happened." if panel.seldom else "Nothing was measured."
+        none = "None recorded." if panel.seldom else "No data."
         drawn.append(charts.lines(title, panel.unit, series, begin, measured.end, none=none))
     return element("div", "".join(drawn), class_="pair")
 
 
 def capacity(measured: Measured) -> str:
-    """What is used, with the same span ahead drawn as it goes on, and the largest buckets."""
+    """Render the used capacity with a forecast, and the largest buckets."""
     queries = {"used": f"max({panels.TOTAL} - {panels.FREE})", "usable": f"max({panels.TOTAL})"}
     series = measured.over_time(panels.Panel("", "bytes", queries, says=""))
     start, ahead = measured.start, measured.end
@@ -147,25 +148,25 @@ def capacity(measured: Measured) -> str:
     (query,) = panels.find("minio-capacity", "Largest buckets").queries.values()
     buckets = {labels.get("bucket", ""): value for labels, value in measured.now(query)}
     largest = dict(sorted(buckets.items(), key=lambda item: -item[1])[:MOST])
-    title = "Capacity, and the same span ahead"
+    title = "Capacity and forecast"
     drawn = charts.lines(title, "bytes", series, start, ahead, dashed=[forecast])
     return element("div", drawn + charts.bars("Largest buckets", "bytes", largest), class_="pair")
 
 
 def alerts(measured: Measured) -> str:
-    """The alerts that fire."""
+    """Render the table of firing alerts."""
     rows = []
     for labels, _value in measured.now('ALERTS@all{alertstate="firing",severity!~"none|info"}'):
         where = labels.get("node") or labels.get("bucket", "")
         rows.append((labels.get("severity", ""), labels.get("alertname", ""), where))
     rows.sort()
     classes = ["bad" if row[0] in ("critical", "page") else "warn" for row in rows]
-    none = "Nobody knows: nothing is measured." if measured.silent else "No alert fires."
+    none = "Unknown: no data from Prometheus." if measured.silent else "No alert fires."
     return charts.table(("Severity", "Alert", "Where"), rows, none, classes)
 
 
-def lives(probes: Mapping[str, Mapping[str, Any] | None]) -> dict[str, float]:
-    """Days that each host's certificate has left, the fewest first."""
+def days_until_expiry(probes: Mapping[str, Mapping[str, Any] | None]) -> dict[str, float]:
+    """Return the days until each host's certificate expires, soonest first."""
     left = {
         host: float(seen["certificate"]["days_left"])
         for host, seen in probes.items()
@@ -175,19 +176,19 @@ def lives(probes: Mapping[str, Mapping[str, Any] | None]) -> dict[str, float]:
 
 
 def certificates(probes: Mapping[str, Mapping[str, Any] | None]) -> str:
-    """How long the hosts' certificates last."""
-    days = lives(probes)
+    """Render the remaining validity of the hosts' certificates."""
+    days = days_until_expiry(probes)
     if not days:
         return '<p class="empty">No certificates: TLS is off, or no host answered.</p>'
     classes = {
         host: "bad" if left < 7 else "warn" if left < 30 else "good" for host, left in days.items()
     }
     longest = max([90.0, *days.values()])
-    return charts.bars("Days until certificates end", "d", days, classes, longest)
+    return charts.bars("Days until certificates expire", "d", days, classes, longest)
 
 
 def drives_table(info: Mapping[str, Any]) -> str:
-    """The drives that are not in use."""
+    """Render the table of offline and healing drives."""
     rows = [
         (
             drive["path"] or drive["endpoint"],
@@ -198,11 +199,11 @@ def drives_table(info: Mapping[str, Any]) -> str:
         if drive["state"] != "ok" or drive["healing"]
     ]
     heads = ("Drive", "Server", "State")
-    return charts.table(heads, rows, "Every drive is in use.", ["bad"] * len(rows))
+    return charts.table(heads, rows, "All drives are online.", ["bad"] * len(rows))
 
 
 def advisories_table(advisories: Sequence[Mapping[str, Any]]) -> str:
-    """The advisories that are open for the release."""
+    """Render the table of the release's open security advisories."""
     rows, classes = [], []
     for item in advisories:
         covered_by = item.get("covered_by") or ""
@@ -210,15 +211,15 @@ def advisories_table(advisories: Sequence[Mapping[str, Any]]) -> str:
             covered_by = ", ".join(covered_by)
         rows.append((item["id"], item["severity"], item["title"], covered_by))
         classes.append("bad" if item["severity"].lower() in ("high", "critical") else "warn")
-    heads = ("Advisory", "Severity", "What", "Covered by")
+    heads = ("Advisory", "Severity", "Title", "Covered by")
     return charts.table(heads, rows, "No advisory is open for this release.", classes)
 
 
 def drift_table(drift: Sequence[Mapping[str, Any]], looked: bool) -> str:
-    """The objects that differ from the manifest."""
+    """Render the table of objects that differ from the manifest."""
     heads = ("Kind", "Name", "What playbooks/configure.yml would do")
     rows = [(item["kind"], item["name"], item["action"]) for item in drift]
-    none = "The cluster is what its manifest says." if looked else "Nobody looked."
+    none = "The cluster matches its manifest." if looked else "Drift was not checked."
     return charts.table(heads, rows, none, ["warn"] * len(rows))
 
 
@@ -226,21 +227,21 @@ def drift_table(drift: Sequence[Mapping[str, Any]], looked: bool) -> str:
 
 
 def page(measured: Measured, given: Mapping[str, Any]) -> str:
-    """The whole document. given: the module's parameters."""
+    """Render the whole report. `given` contains the report module's parameters."""
     info, title, advisories = given["info"], given["title"], given["advisories"]
     drift = [item for item in given["drift"] or [] if item.get("changed")]
     shown, problems = tiles(measured)
     if measured.silent:
-        problems = [f"Monitoring: {measured.silent}. Nothing on this page is measured."]
+        problems = [f"Monitoring: {measured.silent}. This report contains no metrics."]
     probes = given["probes"].items()
     away = [host for host, seen in probes if not seen or seen.get("unreachable")]
     if away:
         problems.append(f"Hosts: {', '.join(away)} cannot be reached.")
-    ending = [host for host, left in lives(given["probes"]).items() if left < 30]
+    ending = [host for host, left in days_until_expiry(given["probes"]).items() if left < 30]
     if ending:
         problems.append(
-            f"Certificates: {', '.join(ending)} end within 30 days. Run playbooks/deploy.yml with "
-            "--tags tls."
+            f"Certificates: {', '.join(ending)} expire within 30 days. Run playbooks/deploy.yml "
+            "with --tags tls."
         )
     if advisories:
         problems.append(
@@ -249,7 +250,7 @@ def page(measured: Measured, given: Mapping[str, Any]) -> str:
         )
     if drift:
         problems.append(
-            f"Drift: {len(drift)} objects differ from the manifest. Look at "
+            f"Drift: {len(drift)} objects differ from the manifest. Run "
             "playbooks/configure.yml --check --diff."
         )
     if problems:
@@ -284,7 +285,7 @@ def page(measured: Measured, given: Mapping[str, Any]) -> str:
 def _document(
     title: str, state: str, facts: str, parts: Mapping[str, str], end: float, hours: str
 ) -> str:
-    said = {"good": "All is well", "warn": "Worth a look", "bad": "Needs action"}[state]
+    said = {"good": "Healthy", "warn": "Needs attention", "bad": "Needs action"}[state]
     when = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(end))
     sections = "".join(
         f'<section aria-labelledby="part{index}"><h2 id="part{index}">{escape(name)}</h2>{body}'
@@ -306,7 +307,7 @@ def _document(
 
 
 def write(path: str, text: str) -> None:
-    """Put the file there at once, readable for its owner and group."""
+    """Write the file atomically, readable by its owner and group."""
     handle, draft = tempfile.mkstemp(prefix=".report-", dir=os.path.dirname(os.path.abspath(path)))
     try:
         with os.fdopen(handle, "w", encoding="utf-8") as file:

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is worth seeing of a cluster, as data.
+"""Definitions of all dashboard panels.
 
-The dashboards are built from it, and the report asks for a part of it.
+The Grafana dashboards are generated from them, and the HTML report uses a subset.
 
-A query is PromQL in which `name@scope{more}` stands for a metric of one of the jobs of SCOPES, and
-`[rate]` for the range of a rate. The same metric comes from several jobs, so a query that does not
-say from which counts twice.
+Queries are PromQL with two shorthands. `name@scope{more}` selects a metric with the labels of a
+scope in SCOPES, and `[rate]` is the rate interval. Several jobs export the same metric, so a query
+without a scope would count it twice.
 """
 
 from __future__ import annotations
@@ -17,14 +17,14 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
-# Scope -> the labels that select it; $cluster, $node and $bucket are the dashboards' variables.
+# Label selectors by scope. $cluster, $node and $bucket are dashboard variables.
 SCOPES = {
     "all": 'cluster=~"$cluster"',
     "cluster": 'job="minio-cluster",cluster=~"$cluster"',
-    # What the one scrape of the cluster holds for every server, which it names by host and port.
+    # Per-server metrics from the single cluster scrape, labelled with host and port.
     "server": 'job="minio-cluster",cluster=~"$cluster",server=~"($node)(:[0-9]+)?"',
     "bucket": 'job="minio-bucket",cluster=~"$cluster",bucket=~"$bucket"',
-    # Buckets of minio_prometheus_buckets, from each node.
+    # The buckets in minio_prometheus_buckets, scraped from each node.
     "named": 'job="minio-bucket-requests",cluster=~"$cluster",bucket=~"$bucket"',
     "node": 'job="minio-node",cluster=~"$cluster",node=~"$node"',
     "resource": 'job="minio-resource",cluster=~"$cluster",node=~"$node"',
@@ -34,20 +34,20 @@ SCOPES = {
 }
 METRIC = re.compile(r"([a-zA-Z_:][a-zA-Z0-9_:]*)@([a-z]+)(?:\{([^}]*)\})?")
 
-# Metrics that a server has only once it happens; any other that is missing has a wrong name.
+# Metrics that appear only after the given event. Any other missing metric has a wrong name.
 SELDOM = {
-    "minio_s3_requests_5xx_errors_total": "the first answer of class 5xx",
-    "minio_s3_requests_canceled_total": "the first request that its client gives up",
+    "minio_s3_requests_5xx_errors_total": "the first 5xx response",
+    "minio_s3_requests_canceled_total": "the first request that a client cancels",
     "oracle1_minio_scrub_finished_timestamp_seconds": "the first deep scrub",
     "minio_heal_objects_heal_total": "the first object that is healed",
-    "minio_bucket_requests_5xx_errors_total": "the first answer of class 5xx for a bucket",
+    "minio_bucket_requests_5xx_errors_total": "the first 5xx response for a bucket",
     "minio_node_tier_requests_success": "the first request to a remote tier, on a server with an audit log",
     "minio_node_tier_requests_failure": "the first request that a remote tier fails, on a server with an audit log",
     "ALERTS": "the first alert",
 }
 
-# Where a value turns orange or red: (from this value on, colour). What is below the first is green
-# unless a step says None.
+# Colour thresholds as (lower bound, colour). Values below the first bound are green, unless a step
+# with the bound None sets another base colour.
 Steps = tuple[tuple[Optional[float], str], ...]
 UP: Steps = ((None, "red"), (1, "green"))
 NONE_IS_RED: Steps = ((None, "red"), (0, "orange"), (1, "green"))
@@ -61,10 +61,10 @@ SLOW: Steps = ((0.5, "orange"), (2, "red"))
 
 @dataclass(frozen=True)
 class Panel:
-    """One panel.
+    """One dashboard panel.
 
-    queries: legend -> query; says: what it shows; advice: what to do when it is orange or red;
-    seldom: when it has data, if not always.
+    `queries` maps legends to queries. `says` describes the panel, and `advice` is the remedy when
+    it is orange or red. For a panel that may be empty, `seldom` names the condition for data.
     """
 
     title: str
@@ -84,7 +84,7 @@ class Panel:
 
 @dataclass(frozen=True)
 class Board:
-    """One dashboard: rows of panels by their titles."""
+    """One dashboard. `rows` maps row titles to panels."""
 
     uid: str
     title: str
@@ -99,9 +99,10 @@ class Board:
 def expand(
     query: str, variables: Mapping[str, str] | None = None, rate: str = "$__rate_interval"
 ) -> str:
-    """The query as Prometheus or Grafana reads it.
+    """Expand the shorthands in a query to plain PromQL.
 
-    variables: values for $cluster, $node and $bucket; none for Grafana, which fills them in.
+    `variables` contains values for $cluster, $node and $bucket. Omit it for Grafana, which
+    substitutes them itself.
     """
 
     def selector(found: re.Match[str]) -> str:
@@ -117,7 +118,7 @@ def metrics(query: str) -> set[str]:
     return {found[1] for found in METRIC.finditer(query)}
 
 
-# 1 while every cluster takes writes, 0 without write quorum, -1 when one delivers no metrics.
+# 1 if every cluster accepts writes, 0 without write quorum, -1 if a cluster's metrics are missing.
 SERVING = (
     "min(min by (cluster) (minio_cluster_health_status@cluster) "
     "or max by (cluster) (up@cluster) * 0 - 1)"
@@ -125,10 +126,10 @@ SERVING = (
 
 
 def stat(title: str, unit: str, query: str, steps: Steps = (), **more: Any) -> Panel:
-    """A panel that shows one number.
+    """Build a panel that shows one number.
 
-    It has no value in place of a green one while the cluster does not serve: rates, the last node
-    and the hosts' collectors go on reporting good numbers in an outage.
+    While the cluster is down, the panel shows no value instead of a green one. Rates, surviving
+    nodes and host collectors keep reporting good numbers during an outage.
     """
     if steps and SERVING not in query and (steps[0][0] is not None or steps[-1][1] == "green"):
         bad = f"< {steps[-1][0]}" if steps[-1][1] == "green" else f">= {steps[0][0]}"
@@ -141,8 +142,11 @@ def quantile(part: str, by: str, query: str) -> str:
 
 
 def busiest(count: int, metric: str, named: str = "") -> str:
-    """The buckets with the highest rate. The server counts for the first hundred, and for those of
-    minio_prometheus_buckets under another name."""
+    """Build a query for the `count` buckets with the highest rate.
+
+    MinIO exports the metric for the first 100 buckets. The buckets in minio_prometheus_buckets are
+    exported under another metric name, `named`.
+    """
     by_bucket = "sum by (bucket) (rate({}[rate]))".format
     named = named or metric.replace("minio_bucket_requests", "minio_bucket_api")
     return f"topk({count}, {by_bucket(metric + '@bucket')} or {by_bucket(named + '@named')})"
@@ -157,9 +161,9 @@ FREE, TOTAL = (
     "minio_cluster_capacity_usable_free_bytes@cluster",
     "minio_cluster_capacity_usable_total_bytes@cluster",
 )
-# Forecasts follow this share, because the free bytes also drop while a node is down.
+# Forecasts use the free fraction, because the free bytes also drop while a node is down.
 LEFT = f"({FREE} / {TOTAL})"
-# Less than an hour of history foresees nothing.
+# With less than an hour of history, report 3650 days instead of a forecast.
 DAYS = (
     f"(clamp_max({LEFT} / clamp_min(-deriv({LEFT}[6h:]), 1e-15) / 86400, 3650) "
     f"and {FREE} offset 1h) or {FREE} * 0 + 3650"
@@ -172,7 +176,7 @@ ERRORS = (
 OVERVIEW = Board(
     "minio-overview",
     "MinIO: overview and health",
-    "Whether the cluster serves, how much it may still lose, and who uses it.",
+    "Availability, remaining fault tolerance and load of the cluster.",
     {
         "Health": (
             stat(
@@ -180,18 +184,18 @@ OVERVIEW = Board(
                 "none",
                 SERVING,
                 steps=UP,
-                says="Whether the cluster takes writes.",
+                says="Whether the cluster accepts writes.",
                 advice="Too many drives or nodes are missing, or Prometheus does not reach them. "
                 "See the alerts MinioWriteQuorumLost and MinioClusterMetricsMissing.",
                 names={"-1": "NO ANSWER", "0": "DOWN", "1": "serving"},
             ),
             stat(
-                "Drives that may still fail",
+                "Drive failures tolerated",
                 "none",
                 f"min({MARGIN})",
                 steps=NONE_IS_RED,
                 says="How many more drives may fail in the weakest erasure set before the cluster"
-                " refuses writes.",
+                " rejects writes.",
                 advice="Replace or reconnect the missing drives. Do no maintenance until then.",
             ),
             stat(
@@ -199,7 +203,7 @@ OVERVIEW = Board(
                 "none",
                 "max(minio_cluster_nodes_offline_total@cluster)",
                 steps=ANY_IS_RED,
-                says="Nodes that do not answer the others.",
+                says="Nodes that their peers cannot reach.",
                 advice="Start the node, or find out why its host is down. playbooks/diagnose.yml "
                 "collects its logs.",
             ),
@@ -216,7 +220,7 @@ OVERVIEW = Board(
                 "none",
                 "sum(max by (cluster, pool, set) (minio_cluster_health_erasure_set_healing_drives@cluster))",
                 steps=ANY_IS_ORANGE,
-                says="Drives that get their data back.",
+                says="Drives whose data is being rebuilt.",
                 advice="Wait until they have finished. Do no maintenance until then.",
             ),
             stat(
@@ -225,7 +229,7 @@ OVERVIEW = Board(
                 "time() - min(oracle1_minio_repair_pending_since_timestamp_seconds@hosts > 0) "
                 "or max(oracle1_minio_repair_pending@hosts) * 0",
                 steps=((1, "orange"), (300, "red")),
-                says="Age of the oldest change that a drive still lacks. 0 means full redundancy.",
+                says="Age of the oldest change that is still missing on a drive. 0 means full redundancy.",
                 advice="Do no maintenance until it is 0. See the alert MinioRedundancyReduced.",
             ),
             stat(
@@ -234,14 +238,14 @@ OVERVIEW = Board(
                 f"1 - min({FREE} / {TOTAL})",
                 steps=FULL,
                 says="How much of the usable capacity is used.",
-                advice="Delete old data, or add a pool. A full cluster refuses writes.",
+                advice="Delete old data, or add a pool. A full cluster rejects writes.",
             ),
             stat(
                 "Alerts",
                 "none",
                 'count(ALERTS@all{alertstate="firing",severity!~"none|info"}) or vector(0)',
                 steps=ANY_IS_RED,
-                says="Alerts that fire now.",
+                says="Alerts that are firing.",
                 advice='Open the dashboard "MinIO: errors and alerts". docs/alerts.md says what '
                 "to do for each alert.",
             ),
@@ -250,7 +254,7 @@ OVERVIEW = Board(
                 "none",
                 "count(up@all == 0) or vector(0)",
                 steps=ANY_IS_RED,
-                says="Services that do not deliver metrics to Prometheus.",
+                says="Targets that Prometheus cannot scrape.",
                 advice='The dashboard "MinIO: errors and alerts" names them. Run '
                 "playbooks/monitoring.yml.",
             ),
@@ -259,15 +263,15 @@ OVERVIEW = Board(
                 "none",
                 "count(count by (version) (minio_software_version_info@node))",
                 steps=((2, "red"),),
-                says="How many different releases of MinIO run.",
+                says="Number of different MinIO releases running.",
                 advice="An upgrade was interrupted. Run it again before a node restarts.",
             ),
             stat(
-                "5xx answers",
+                "5xx responses",
                 "percentunit",
                 ERRORS,
                 steps=RATIO_OF_ERRORS,
-                says="Requests that fail because of the servers.",
+                says="Share of requests that fail with a server error.",
                 advice='The dashboard "MinIO: errors and alerts" shows which requests fail, and '
                 "on which node.",
             ),
@@ -276,7 +280,7 @@ OVERVIEW = Board(
                 "s",
                 quantile("0.99", "", TTFB),
                 steps=SLOW,
-                says="One of a hundred requests waits longer than this.",
+                says="1 % of requests wait longer than this for the first byte.",
                 advice='Find the slow requests on "MinIO: requests and latency", and the slow '
                 'drive on "MinIO: nodes and drives".',
             ),
@@ -285,15 +289,14 @@ OVERVIEW = Board(
                 "d",
                 f"min({DAYS})",
                 steps=DAYS_LEFT,
-                says="If the cluster grows as it did during the last six hours. 3650 stands for "
-                "never.",
+                says="Forecast from the growth in the last six hours. 3650 means never.",
                 advice='Plan for more capacity now. "MinIO: capacity and usage" shows which '
                 "buckets grow.",
             ),
         ),
         "Load": (
             Panel(
-                "Requests by call",
+                "Requests by API",
                 "reqps",
                 {"{{api}}": "sum by (api) (rate(minio_s3_requests_total@node[rate]))"},
                 says="S3 requests per second.",
@@ -311,7 +314,7 @@ OVERVIEW = Board(
                 "Time to first byte",
                 "s",
                 {part: quantile(f"0.{part[1:]}", "", TTFB) for part in ("p50", "p90", "p99")},
-                says="How long clients wait until an answer begins.",
+                says="How long clients wait until the response starts.",
                 advice='Find the slow requests on "MinIO: requests and latency", and the slow '
                 'drive on "MinIO: nodes and drives".',
                 steps=SLOW,
@@ -323,7 +326,7 @@ OVERVIEW = Board(
                     "pool {{pool}} set {{set}}": "min by (pool, set) (minio_cluster_health_erasure_set_online_drives@cluster)",
                     "write quorum {{pool}}/{{set}}": "min by (pool, set) (minio_cluster_health_erasure_set_write_quorum@cluster)",
                 },
-                says="If the upper line meets the lower one, the cluster refuses writes.",
+                says="The cluster rejects writes when the online drives fall below the write quorum.",
             ),
             Panel(
                 "Nodes online, as each node sees it",
@@ -336,7 +339,7 @@ OVERVIEW = Board(
                 "Uptime",
                 "s",
                 {"{{server}}": "minio_node_process_uptime_seconds@server"},
-                says="Time since each server has started. If it restarts often, read its log.",
+                says="Time since each server started. If it restarts often, read its log.",
             ),
         ),
     },
@@ -345,20 +348,20 @@ OVERVIEW = Board(
 CAPACITY = Board(
     "minio-capacity",
     "MinIO: capacity and usage",
-    "How full the cluster is, when it will be full, and whose data that is.",
+    "Used capacity, growth forecast and usage by bucket.",
     {
         "Cluster": (
             stat(
                 "Usable capacity",
                 "bytes",
                 f"max({TOTAL})",
-                says="What you can store in total. If it shrinks, a drive or node is missing.",
+                says="Total capacity, excluding parity. If it shrinks, a drive or node is missing.",
             ),
             stat(
-                "Usable and free",
+                "Usable free space",
                 "bytes",
                 f"max({FREE})",
-                says="What you can still store.",
+                says="Free capacity, excluding parity.",
             ),
             stat(
                 "Capacity used",
@@ -373,8 +376,7 @@ CAPACITY = Board(
                 "d",
                 f"min({DAYS})",
                 steps=DAYS_LEFT,
-                says="If the cluster grows as it did during the last six hours. 3650 stands for "
-                "never.",
+                says="Forecast from the growth in the last six hours. 3650 means never.",
                 advice="Plan for more capacity now. The buckets that grow are below.",
             ),
             stat(
@@ -384,23 +386,22 @@ CAPACITY = Board(
                 says="Number of objects at the last scan.",
             ),
             stat(
-                "Age of the figures",
+                "Age of usage data",
                 "s",
                 "max(minio_usage_last_activity_nano_seconds@cluster) / 1e9",
                 steps=((86400, "orange"), (259200, "red")),
-                says="Time since MinIO's scanner last counted.",
+                says="Time since MinIO's scanner last updated the usage data.",
                 advice="The scanner has stopped: see the alert MinioScannerStalled.",
             ),
             Panel(
-                "Free, and free in a week",
+                "Free space and 7-day forecast",
                 "bytes",
                 {
                     "free": f"max({FREE})",
-                    "in 7 days, by the last day": f"clamp_min(max(predict_linear({LEFT}[1d:], 7 * 86400) * {TOTAL}), 0)",
+                    "forecast in 7 days": f"clamp_min(max(predict_linear({LEFT}[1d:], 7 * 86400) * {TOTAL}), 0)",
                     "usable": f"max({TOTAL})",
                 },
-                says="The second line shows what is left in a week, if the cluster grows as it "
-                "did during the last day.",
+                says="The forecast assumes that the cluster keeps growing as in the last 24 hours.",
             ),
             Panel(
                 "Objects, versions and delete markers",
@@ -413,7 +414,7 @@ CAPACITY = Board(
                 says="If versions only grow, add a lifecycle rule that removes old ones.",
             ),
             Panel(
-                "Drives, used",
+                "Drive space used",
                 "percentunit",
                 {
                     "{{node}} {{drive}}": "minio_node_drive_used_bytes@node / minio_node_drive_total_bytes@node"
@@ -423,12 +424,12 @@ CAPACITY = Board(
                 steps=FULL,
             ),
             Panel(
-                "Drives, inodes used",
+                "Drive inodes used",
                 "percentunit",
                 {
                     "{{node}} {{drive}}": "max by (node, drive) (minio_node_drive_used_inodes@resource / minio_node_drive_total_inodes@resource)"
                 },
-                says="How many of the possible files exist.",
+                says="Share of each drive's inodes that are in use.",
                 advice="There are many small objects. Pack or delete them, or add a pool.",
                 steps=FULL,
             ),
@@ -451,7 +452,7 @@ CAPACITY = Board(
                 kind="bars",
             ),
             Panel(
-                "Growth a day",
+                "Growth per day",
                 "bytes",
                 {
                     "{{bucket}}": "topk(10, max by (bucket) (deriv(minio_bucket_usage_total_bytes@bucket[6h])) * 86400)"
@@ -465,7 +466,7 @@ CAPACITY = Board(
                     "{{bucket}}": "max by (bucket) (minio_bucket_usage_total_bytes@bucket) / (max by (bucket) (minio_bucket_quota_total_bytes@bucket) > 0)"
                 },
                 says="How much of its quota each bucket uses.",
-                advice="A full bucket refuses uploads. Raise its quota, or delete data.",
+                advice="A full bucket rejects uploads. Raise its quota, or delete data.",
                 steps=FULL,
                 seldom="a bucket with a quota",
             ),
@@ -473,18 +474,18 @@ CAPACITY = Board(
                 "Objects by size",
                 "short",
                 {"{{range}}": "sum by (range) (minio_cluster_objects_size_distribution@cluster)"},
-                says="How many objects are how large. Millions of small ones need many inodes, "
-                "and scanning them takes long.",
+                says="Distribution of object sizes. Millions of small objects use many inodes "
+                "and slow down the scanner.",
                 kind="bars",
             ),
             stat(
-                "Buckets without figures",
+                "Buckets without metrics",
                 "none",
                 "max(minio_cluster_bucket_total@cluster) - count(count by (bucket) (minio_bucket_usage_total_bytes@bucket))",
                 steps=((50, "orange"),),
                 says="Buckets that the panels do not show. They are new or empty, or MinIO does "
                 "not report them.",
-                advice="MinIO reports 100 buckets. Put important ones into "
+                advice="MinIO exports metrics for at most 100 buckets. Add important ones to "
                 "minio_prometheus_buckets.",
             ),
         ),
@@ -494,11 +495,11 @@ CAPACITY = Board(
 REQUESTS = Board(
     "minio-requests",
     "MinIO: requests and latency",
-    "Who asks for what, and how long it takes.",
+    "Request rates, traffic and latency by API, node and bucket.",
     {
         "Requests": (
             Panel(
-                "Requests by call",
+                "Requests by API",
                 "reqps",
                 {"{{api}}": "sum by (api) (rate(minio_s3_requests_total@node[rate]))"},
                 says="S3 requests per second.",
@@ -517,13 +518,13 @@ REQUESTS = Board(
                 says="Requests that are being served.",
             ),
             Panel(
-                "At once",
+                "Request slots used",
                 "percentunit",
                 {
                     "{{node}}": "1 - oracle1_minio_requests_free@host / oracle1_minio_requests_limit@host"
                 },
-                says="How many of the requests that it takes at once each node has. It refuses "
-                "more.",
+                says="Share of each node's limit of concurrent requests that is in use. A node "
+                "rejects requests above the limit.",
                 advice="See the alert MinioRequestsWaiting.",
                 steps=FULL,
             ),
@@ -537,7 +538,7 @@ REQUESTS = Board(
                 says="Data that clients send and receive, by node.",
             ),
             Panel(
-                "Given up by clients",
+                "Cancelled by clients",
                 "reqps",
                 {"{{api}}": "sum by (api) (rate(minio_s3_requests_canceled_total@node[rate]))"},
                 says="Requests that clients have cancelled.",
@@ -551,17 +552,16 @@ REQUESTS = Board(
                 "Time to first byte",
                 "s",
                 {part: quantile(f"0.{part[1:]}", "", TTFB) for part in ("p50", "p90", "p99")},
-                says="How long clients wait until an answer begins. The last step is 10 s.",
+                says="How long clients wait until the response starts. Values are capped at 10 s.",
                 advice="The next panels show which requests and which node are slow.",
                 steps=SLOW,
             ),
             Panel(
-                "Time to first byte by call, p99",
+                "Time to first byte by API, p99",
                 "s",
                 {"{{api}}": quantile("0.99", ", api", TTFB)},
-                says="One of a hundred requests waits longer. Listing may take longer than "
-                "reading.",
-                advice="If only listing is slow, a folder has millions of objects. Otherwise a "
+                says="1 % of requests wait longer than this. Listings may be slower than reads.",
+                advice="If only listing is slow, a prefix has millions of objects. Otherwise a "
                 "drive is slow.",
                 steps=SLOW,
             ),
@@ -585,7 +585,7 @@ REQUESTS = Board(
                 "Traffic by bucket",
                 "Bps",
                 {
-                    # The server has confused the two names of the second kind.
+                    # MinIO swaps "sent" and "received" in the minio_bucket_api_* metrics.
                     f"{way} {{{{bucket}}}}": busiest(
                         5,
                         f"minio_bucket_traffic_{ours}_bytes",
@@ -610,7 +610,7 @@ REQUESTS = Board(
                         )
                     )
                 },
-                says="One of a hundred requests to the bucket waits longer.",
+                says="1 % of the bucket's requests wait longer than this.",
                 advice="If a single bucket is slow, it may have millions of objects or versions.",
                 steps=SLOW,
             ),
@@ -621,11 +621,11 @@ REQUESTS = Board(
 ERRORS_BOARD = Board(
     "minio-errors",
     "MinIO: errors and alerts",
-    "What fails, where, and which alert says so.",
+    "Firing alerts, failed requests and internal errors.",
     {
         "Alerts": (
             Panel(
-                "Alerts that fire",
+                "Firing alerts",
                 "none",
                 {
                     "": 'max by (alertname, severity, node, bucket) (ALERTS@all{alertstate="firing"})'
@@ -638,7 +638,7 @@ ERRORS_BOARD = Board(
                 "Targets",
                 "none",
                 {"": "min by (job, node, instance) (up@all)"},
-                says="Services that deliver metrics to Prometheus.",
+                says="Whether Prometheus can scrape each target.",
                 advice="Run playbooks/monitoring.yml. Until then, alerts about this service "
                 "cannot fire.",
                 steps=UP,
@@ -646,7 +646,7 @@ ERRORS_BOARD = Board(
                 names={"0": "DOWN", "1": "up"},
             ),
             Panel(
-                "Notifications that failed",
+                "Failed alert notifications",
                 "short",
                 {
                     "{{integration}}": 'increase(alertmanager_notifications_failed_total@all{job="alertmanager"}[1h])'
@@ -656,7 +656,7 @@ ERRORS_BOARD = Board(
                 steps=ANY_IS_RED,
             ),
             Panel(
-                "Rules that failed",
+                "Failed rule evaluations",
                 "short",
                 {
                     "{{rule_group}}": 'increase(prometheus_rule_evaluation_failures_total@all{job="prometheus"}[1h])'
@@ -669,10 +669,10 @@ ERRORS_BOARD = Board(
         ),
         "Requests": (
             Panel(
-                "5xx by call",
+                "5xx by API",
                 "reqps",
                 {"{{api}}": "sum by (api) (rate(minio_s3_requests_5xx_errors_total@node[rate]))"},
-                says="Requests that fail because of the servers.",
+                says="Requests that fail with a server error.",
                 advice='Too many drives are missing or full: see "MinIO: overview and health". '
                 "playbooks/diagnose.yml shows the errors.",
                 steps=((0.01, "orange"), (0.1, "red")),
@@ -690,10 +690,10 @@ ERRORS_BOARD = Board(
                 seldom=SELDOM["minio_s3_requests_5xx_errors_total"],
             ),
             Panel(
-                "4xx by call",
+                "4xx by API",
                 "reqps",
                 {"{{api}}": "sum by (api) (rate(minio_s3_requests_4xx_errors_total@node[rate]))"},
-                says="Requests that are refused, because an object or a permission is missing.",
+                says="Client errors, such as a missing object or a denied permission.",
             ),
             Panel(
                 "Rejected",
@@ -704,19 +704,19 @@ ERRORS_BOARD = Board(
                     "headers": "sum(rate(minio_s3_requests_rejected_header_total@node[rate]))",
                     "invalid": "sum(rate(minio_s3_requests_rejected_invalid_total@node[rate]))",
                 },
-                says="Requests with a wrong key, time or header.",
-                advice="Authentication: a client guesses keys, or has an old one. Clock: "
-                "compare the clocks.",
+                says="Requests with an invalid key, timestamp or header.",
+                advice="Authentication: a client is guessing keys or uses an old key. Clock: "
+                "check for clock skew.",
                 steps=((1, "orange"), (10, "red")),
             ),
             Panel(
                 "4xx by bucket",
                 "reqps",
                 {"{{bucket}}": busiest(10, "minio_bucket_requests_4xx_errors_total")},
-                says="The ten buckets with most refused requests. Ask their owners.",
+                says="The ten buckets with the most client errors. Contact their owners.",
             ),
         ),
-        "Inside": (
+        "Internal errors": (
             Panel(
                 "Errors between nodes",
                 "short",
@@ -735,8 +735,8 @@ ERRORS_BOARD = Board(
                     f"{kind} {{{{node}}}} {{{{drive}}}}": f"increase(minio_node_drive_errors_{name}@node[1h])"
                     for kind, name in (
                         ("I/O", "ioerror"),
-                        ("time-out", "timeout"),
-                        ("gone", "availability"),
+                        ("timeout", "timeout"),
+                        ("unavailable", "availability"),
                     )
                 },
                 says="Errors of each drive in the last hour.",
@@ -752,7 +752,7 @@ ERRORS_BOARD = Board(
                 steps=ANY_IS_RED,
             ),
             Panel(
-                "Notifications of events that failed",
+                "Failed bucket notifications",
                 "short",
                 {"{{node}}": "increase(minio_notify_events_errors_total@node[1h])"},
                 says="Bucket notifications that could not be delivered in the last hour.",
@@ -767,7 +767,7 @@ ERRORS_BOARD = Board(
 NODES = Board(
     "minio-nodes",
     "MinIO: nodes and drives",
-    "Each node and each drive: alive, fast, with room.",
+    "Availability, performance and usage of each node and drive.",
     {
         "Drives": (
             Panel(
@@ -788,7 +788,7 @@ NODES = Board(
                 "Latency of storage calls",
                 "µs",
                 {"{{node}} {{drive}}": "max by (node, drive) (minio_node_drive_latency_us@node)"},
-                says="The slowest kind of access to each drive, as a mean of the last minute.",
+                says="Latency of each drive's slowest operation, averaged over the last minute.",
                 advice="If one drive is much slower than the others, replace it.",
                 steps=((100000, "orange"), (1000000, "red")),
             ),
@@ -801,7 +801,7 @@ NODES = Board(
                 steps=((50, "orange"), (500, "red")),
             ),
             Panel(
-                "Busy",
+                "Drive utilization",
                 "percent",
                 {
                     "{{drive}} {{node}}": "max by (node, drive) (minio_node_drive_perc_util@resource)"
@@ -817,7 +817,7 @@ NODES = Board(
                     "read {{drive}} {{node}}": "max by (node, drive) (minio_node_drive_reads_await@resource)",
                     "write {{drive}} {{node}}": "max by (node, drive) (minio_node_drive_writes_await@resource)",
                 },
-                says="How long a request to the drive takes.",
+                says="Average time per I/O request, including time in the queue.",
                 advice="If one drive is much slower than the others, replace it.",
                 steps=((50, "orange"), (200, "red")),
             ),
@@ -828,10 +828,10 @@ NODES = Board(
                     "read {{drive}} {{node}}": "max by (node, drive) (minio_node_drive_reads_kb_per_sec@resource)",
                     "write {{drive}} {{node}}": "max by (node, drive) (minio_node_drive_writes_kb_per_sec@resource)",
                 },
-                says="What each drive reads and writes.",
+                says="Read and write throughput of each drive.",
             ),
             Panel(
-                "Used",
+                "Drive space used",
                 "percentunit",
                 {
                     "{{node}} {{drive}}": "minio_node_drive_used_bytes@node / minio_node_drive_total_bytes@node"
@@ -843,16 +843,16 @@ NODES = Board(
         ),
         "Servers": (
             Panel(
-                "Processor",
+                "CPU",
                 "percentunit",
                 {"{{server}}": "rate(minio_node_process_cpu_total_seconds@server[rate])"},
-                says="Processor time of each server. 100 % is one core.",
+                says="CPU usage of each MinIO process. 100 % is one core.",
             ),
             Panel(
                 "Memory",
                 "bytes",
                 {"{{server}}": "minio_node_process_resident_memory_bytes@server"},
-                says="Memory of each server. If it grows for days, run playbooks/restart.yml.",
+                says="Resident memory of each MinIO process. If it grows for days, run playbooks/restart.yml.",
             ),
             Panel(
                 "Open files",
@@ -860,7 +860,7 @@ NODES = Board(
                 {
                     "{{server}}": "minio_node_file_descriptor_open_total@server / minio_node_file_descriptor_limit_total@server"
                 },
-                says="Share of the files and connections that a server may have open.",
+                says="Open files and connections as a share of the file descriptor limit.",
                 advice="Find the client that leaves connections open.",
                 steps=FULL,
             ),
@@ -868,7 +868,7 @@ NODES = Board(
                 "Goroutines",
                 "short",
                 {"{{server}}": "minio_node_go_routine_total@server"},
-                says="Tasks that each server works on.",
+                says="Number of goroutines in each MinIO process.",
                 advice="The server waits for a drive or another node: see latency and errors "
                 "between nodes.",
                 steps=((20000, "orange"), (100000, "red")),
@@ -880,7 +880,7 @@ NODES = Board(
                     "in {{node}}": "rate(minio_inter_node_traffic_received_bytes@node[rate])",
                     "out {{node}}": "rate(minio_inter_node_traffic_sent_bytes@node[rate])",
                 },
-                says="Nodes send parts of every object to each other.",
+                says="Nodes exchange the erasure-coded shards of every object.",
             ),
             Panel(
                 "Releases",
@@ -892,12 +892,12 @@ NODES = Board(
         ),
         "Hosts": (
             Panel(
-                "Processor of the host",
+                "Host CPU",
                 "percentunit",
                 {
                     "{{node}}": '1 - avg by (node) (rate(node_cpu_seconds_total@host{mode="idle"}[rate]))'
                 },
-                says="All cores of each host.",
+                says="CPU usage of each host, averaged over all cores.",
                 advice="The host has reached its limit. Add a pool, or move other work away.",
                 steps=((0.85, "orange"), (0.95, "red")),
             ),
@@ -907,8 +907,8 @@ NODES = Board(
                 {
                     "{{node}}": "node_memory_MemAvailable_bytes@host / node_memory_MemTotal_bytes@host"
                 },
-                says="Memory that programs can still use.",
-                advice="Find the program that uses so much. A host without memory ends processes.",
+                says="Share of memory that is available to processes.",
+                advice="Find the process that uses the memory, before the OOM killer strikes.",
                 steps=((None, "red"), (0.05, "orange"), (0.1, "green")),
             ),
             Panel(
@@ -918,7 +918,7 @@ NODES = Board(
                     "in {{node}}": 'sum by (node) (rate(node_network_receive_bytes_total@host{device!="lo"}[rate]))',
                     "out {{node}}": 'sum by (node) (rate(node_network_transmit_bytes_total@host{device!="lo"}[rate]))',
                 },
-                says="All interfaces except loopback.",
+                says="Traffic on all interfaces except loopback.",
                 seldom="an interface besides loopback",
             ),
             Panel(
@@ -927,17 +927,17 @@ NODES = Board(
                 {
                     "{{node}} {{device}}": "increase(node_network_receive_errs_total@host[1h]) + increase(node_network_transmit_errs_total@host[1h])"
                 },
-                says="Errors in the last hour.",
+                says="Receive and transmit errors in the last hour.",
                 advice="Check the cable, the port and the driver.",
                 steps=ANY_IS_ORANGE,
                 seldom="an interface besides loopback",
             ),
             Panel(
-                "Clock",
+                "Clock offset",
                 "s",
                 {"{{node}}": "abs(node_timex_offset_seconds@host)"},
-                says="How far the clock is ahead of its time server, or behind it.",
-                advice="Repair the time service: see the alert MinioClockSkew.",
+                says="Absolute offset of the clock from its NTP server.",
+                advice="Fix NTP: see the alert MinioClockSkew.",
                 steps=((0.05, "orange"), (0.5, "red")),
             ),
             Panel(
@@ -951,19 +951,18 @@ NODES = Board(
                 steps=((None, "red"), (7, "orange"), (30, "green")),
             ),
             Panel(
-                "Different settings",
+                "Configuration versions",
                 "none",
                 {"": "count(count by (checksum) (oracle1_minio_environment_info@hosts))"},
-                says="How many different sets of settings the servers run with.",
+                says="Number of different environments that the servers run with. Should be 1.",
                 advice="A change was interrupted. Run site.yml before a node restarts.",
                 steps=((2, "red"),),
             ),
             Panel(
-                "Load",
+                "Load average",
                 "short",
                 {"{{node}}": "node_load5@host"},
-                says="Processes that run or wait, as a mean of five minutes. Compare it with the "
-                "number of cores.",
+                says="Five-minute load average. Compare it with the number of cores.",
             ),
         ),
     },
@@ -972,7 +971,7 @@ NODES = Board(
 BACKGROUND = Board(
     "minio-background",
     "MinIO: healing, scanner, ILM and replication",
-    "What the servers do by themselves, and whether they keep up.",
+    "MinIO's background tasks and their backlogs.",
     {
         "Healing": (
             stat(
@@ -980,18 +979,18 @@ BACKGROUND = Board(
                 "none",
                 "sum(max by (cluster, pool, set) (minio_cluster_health_erasure_set_healing_drives@cluster))",
                 steps=ANY_IS_ORANGE,
-                says="Drives that get their data back.",
+                says="Drives whose data is being rebuilt.",
                 advice="Wait until they have finished. Do no maintenance until then.",
             ),
             Panel(
                 "Healed",
                 "ops",
                 {
-                    "seen {{type}}": "sum by (type) (rate(minio_heal_objects_total@cluster[rate]))",
+                    "scanned {{type}}": "sum by (type) (rate(minio_heal_objects_total@cluster[rate]))",
                     "healed {{type}}": "sum by (type) (rate(minio_heal_objects_heal_total@cluster[rate]))",
                 },
-                says="Objects that the servers have checked and repaired. If there is much to "
-                "repair and no new drive, a drive loses data.",
+                says="Objects that the servers have checked and repaired. Many repairs without a "
+                "replaced drive mean that a drive is losing data.",
                 seldom=SELDOM["minio_heal_objects_heal_total"],
             ),
             Panel(
@@ -1012,14 +1011,14 @@ BACKGROUND = Board(
                 steps=ANY_IS_RED,
             ),
             stat(
-                "Since the last deep scrub",
+                "Time since last deep scrub",
                 "s",
                 "time() - max(oracle1_minio_scrub_finished_timestamp_seconds@hosts)",
                 says="Time since the checksums of all objects were last verified.",
                 seldom=SELDOM["oracle1_minio_scrub_finished_timestamp_seconds"],
             ),
             Panel(
-                "Since the last healing",
+                "Time since last heal",
                 "s",
                 {"{{server}}": "minio_heal_time_last_activity_nano_seconds@server / 1e9"},
                 says="Time since each server last repaired something.",
@@ -1040,11 +1039,10 @@ BACKGROUND = Board(
                     "started {{server}}": "increase(minio_node_scanner_bucket_scans_started@server[1h])",
                     "finished {{server}}": "increase(minio_node_scanner_bucket_scans_finished@server[1h])",
                 },
-                says="Scans of buckets in an hour. If they start and never finish, restart the "
-                "node.",
+                says="Bucket scans per hour. If they start and never finish, restart the node.",
             ),
             stat(
-                "Age of the figures",
+                "Age of usage data",
                 "s",
                 "max(minio_usage_last_activity_nano_seconds@cluster) / 1e9",
                 steps=((86400, "orange"), (259200, "red")),
@@ -1056,37 +1054,37 @@ BACKGROUND = Board(
                 "Versions scanned",
                 "ops",
                 {"{{server}}": "rate(minio_node_scanner_versions_scanned@server[rate])"},
-                says="Old versions are scanned, too.",
+                says="Object versions scanned per second, including noncurrent ones.",
             ),
         ),
         "Lifecycle": (
             Panel(
-                "Expiry and transition that wait",
+                "Pending expiry and transition",
                 "short",
                 {
                     "expiry {{server}}": "minio_node_ilm_expiry_pending_tasks@server",
                     "transition {{server}}": "minio_node_ilm_transition_pending_tasks@server",
                 },
-                says="Objects that should have expired or moved to a tier.",
+                says="Objects that are waiting to expire or to move to a tier.",
                 advice="See the alert MinioIlmBacklog.",
                 steps=((10000, "orange"), (100000, "red")),
             ),
             Panel(
-                "Transitions that run",
+                "Active transitions",
                 "short",
                 {"{{server}}": "minio_node_ilm_transition_active_tasks@server"},
                 says="Objects that are moving to a tier.",
             ),
             Panel(
-                "Missed",
+                "Missed lifecycle tasks",
                 "short",
                 {
                     "expiry {{server}}": "increase(minio_node_ilm_expiry_missed_tasks@server[1h])",
                     "transition {{server}}": "increase(minio_node_ilm_transition_missed_immediate_tasks@server[1h])",
                 },
-                says="Objects that found the queue full in the last hour. The next scan tries "
-                "again.",
-                advice="Set more workers: see the alert MinioIlmBacklog.",
+                says="Objects skipped in the last hour because the queue was full. The next scan "
+                "retries them.",
+                advice="Add workers: see the alert MinioIlmBacklog.",
                 steps=((1, "orange"), (1000, "red")),
             ),
             Panel(
@@ -1100,10 +1098,10 @@ BACKGROUND = Board(
                 "Requests to remote tiers",
                 "reqps",
                 {
-                    "done {{tier}}": "sum by (tier) (rate(minio_node_tier_requests_success@node[rate]))",
+                    "succeeded {{tier}}": "sum by (tier) (rate(minio_node_tier_requests_success@node[rate]))",
                     "failed {{tier}}": "sum by (tier) (rate(minio_node_tier_requests_failure@node[rate]))",
                 },
-                says="If they fail, your applications cannot read objects that have moved there.",
+                says="While these requests fail, clients cannot read transitioned objects.",
                 seldom=SELDOM["minio_node_tier_requests_success"],
             ),
         ),
@@ -1112,21 +1110,21 @@ BACKGROUND = Board(
                 "Backlog",
                 "short",
                 {"{{node}}": "minio_node_replication_recent_backlog_count@node"},
-                says="Objects of the last five minutes that wait to be replicated.",
+                says="Objects from the last five minutes that are waiting for replication.",
                 advice="The other site is slow or not available.",
                 steps=((1000, "orange"), (100000, "red")),
             ),
             Panel(
-                "Queued a minute",
+                "Queued per minute",
                 "bytes",
                 {"{{node}}": "minio_node_replication_last_minute_queued_bytes@node"},
                 says="Data that was queued for replication in the last minute.",
             ),
             Panel(
-                "Links",
+                "Replication links",
                 "none",
                 {"{{endpoint}} {{node}}": "minio_node_replication_link_online@node"},
-                says="Whether the other sites answer.",
+                says="Whether the other sites are reachable.",
                 advice="The other site or the network is down. Objects wait, and are sent later.",
                 steps=UP,
                 names={"0": "DOWN", "1": "up"},
@@ -1139,8 +1137,7 @@ BACKGROUND = Board(
                     "{{bucket}}": "sum by (bucket) (rate(minio_bucket_replication_sent_bytes@bucket[rate]))",
                     "{{endpoint}}": "sum by (endpoint) (rate(minio_cluster_replication_sent_bytes@cluster[rate]))",
                 },
-                says="Data that was sent to other sites: by bucket, or by site if the sites are "
-                "linked.",
+                says="Data sent to other sites: by bucket, or by site with site replication.",
                 seldom="a bucket that replicates",
             ),
             Panel(
@@ -1150,7 +1147,7 @@ BACKGROUND = Board(
                     "{{bucket}}": "max by (bucket) (minio_bucket_replication_last_hour_failed_count@bucket)",
                     "{{endpoint}}": "max by (endpoint) (minio_cluster_replication_last_hour_failed_count@cluster)",
                 },
-                says="Objects that the other site has refused.",
+                says="Objects that failed to replicate.",
                 advice="See the alert MinioReplicationFailing.",
                 steps=ANY_IS_RED,
                 seldom="a bucket that replicates",
@@ -1159,7 +1156,7 @@ BACKGROUND = Board(
                 "Latency of links",
                 "ms",
                 {"{{endpoint}} {{node}}": "minio_node_replication_current_link_latency_ms@node"},
-                says="How long the other site needs to answer.",
+                says="Response time of the other site.",
                 advice="The network to the other site is slow.",
                 steps=((200, "orange"), (1000, "red")),
                 seldom="a bucket that replicates",
@@ -1171,7 +1168,7 @@ BACKGROUND = Board(
 BALANCER = Board(
     "minio-balancer",
     "MinIO: load balancer",
-    "nginx before the cluster, and its host.",
+    "nginx in front of the cluster, and the hosts that run it.",
     {
         "nginx": (
             stat(
@@ -1181,7 +1178,7 @@ BALANCER = Board(
                 "min(nginx_up@lb or last_over_time(nginx_up@lb[7d]) * 0 and on (cluster, node) "
                 f"up@hosts == 0) * (1 + scalar({SERVING} == bool 1))",
                 steps=((None, "red"), (1, "orange"), (2, "green")),
-                says="Whether nginx works on every load balancer, and has a cluster to ask.",
+                says="Whether nginx is up on every load balancer, and the cluster behind it is serving.",
                 advice="DOWN: start the load balancer's host, and run site.yml. No cluster: see "
                 '"MinIO: overview and health".',
                 names={"0": "DOWN", "1": "no cluster", "2": "serving"},
@@ -1206,8 +1203,7 @@ BALANCER = Board(
                 "short",
                 "sum(increase(nginx_connections_accepted_total@lb[1h]) - increase(nginx_connections_handled_total@lb[1h]))",
                 steps=((None, "blue"), *ANY_IS_RED),
-                says="Connections that nginx has refused in the last hour, because it had too "
-                "many.",
+                says="Connections that nginx dropped in the last hour at its connection limit.",
                 advice="Raise minio_lb_worker_connections.",
             ),
             Panel(
@@ -1223,7 +1219,7 @@ BALANCER = Board(
                     f"{state} {{{{node}}}}": f"nginx_connections_{state}@lb"
                     for state in ("active", "reading", "writing", "waiting")
                 },
-                says="What the open connections do. Many that read are slow or hostile clients.",
+                says="Open connections by state. Many in the reading state indicate slow or hostile clients.",
             ),
             Panel(
                 "New connections",
@@ -1251,13 +1247,13 @@ BALANCER = Board(
         ),
         "Host": (
             Panel(
-                "Processor",
+                "CPU",
                 "percentunit",
                 {
                     "{{node}}": '1 - avg by (node) (rate(node_cpu_seconds_total@hosts{mode="idle"}[rate])) and on (node) nginx_up@lb'
                 },
-                says="All cores of the load balancer.",
-                advice="Encryption needs processors. Add cores, or another load balancer.",
+                says="CPU usage of the load balancer, averaged over all cores.",
+                advice="TLS is CPU-intensive. Add cores, or another load balancer.",
                 steps=((0.85, "orange"), (0.95, "red")),
                 seldom="node_exporter on the load balancer",
             ),
@@ -1268,7 +1264,7 @@ BALANCER = Board(
                     "in {{node}}": 'sum by (node) (rate(node_network_receive_bytes_total@hosts{device!="lo"}[rate])) and on (node) nginx_up@lb',
                     "out {{node}}": 'sum by (node) (rate(node_network_transmit_bytes_total@hosts{device!="lo"}[rate])) and on (node) nginx_up@lb',
                 },
-                says="All data passes the load balancer twice.",
+                says="Network traffic. All data crosses the load balancer twice, in and out.",
                 seldom="node_exporter on the load balancer",
             ),
             Panel(
@@ -1277,8 +1273,8 @@ BALANCER = Board(
                 {
                     "{{node}}": "node_memory_MemAvailable_bytes@hosts / node_memory_MemTotal_bytes@hosts and on (node) nginx_up@lb"
                 },
-                says="Memory that programs can still use.",
-                advice="Find the program that uses so much.",
+                says="Share of memory that is available to processes.",
+                advice="Find the process that uses the memory.",
                 steps=((None, "red"), (0.05, "orange"), (0.1, "green")),
                 seldom="node_exporter on the load balancer",
             ),

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prometheus' HTTP API, as far as it is asked here."""
+"""A minimal client for the Prometheus HTTP API."""
 
 from __future__ import annotations
 
@@ -19,15 +19,15 @@ with contextlib.suppress(ImportError):
 
 
 class PrometheusError(Exception):
-    """What was asked and what came instead of an answer."""
+    """A Prometheus request failed or returned an unexpected response."""
 
 
 @dataclass(frozen=True)
 class Prometheus:
-    """One Prometheus.
+    """Connection to one Prometheus server.
 
-    ca: file with its authorities; user and password: basic authentication; proxy_command: as in
-    _api/transport.py.
+    `ca` is the path of a CA bundle. `user` and `password` are for basic authentication. For
+    `proxy_command`, see _api/transport.py.
     """
 
     url: str
@@ -37,7 +37,7 @@ class Prometheus:
     proxy_command: str | None = None
 
     def ask(self, path: str, **parameters: Any) -> Any:
-        """The data of the answer. PrometheusError when there is none."""
+        """Send an API request, and return the response's `data` or raise PrometheusError."""
         parts = urllib.parse.urlsplit(self.url)
         trust = (
             {"ca_certs": self.ca, "cert_reqs": "CERT_REQUIRED"} if parts.scheme == "https" else {}
@@ -57,7 +57,9 @@ class Prometheus:
                     retries=False,
                 )
             if answer.status != 200:
-                raise PrometheusError(f"{self.url} answers {answer.status}: {_said(answer.data)}")
+                raise PrometheusError(
+                    f"{self.url} returned {answer.status}: {_error_text(answer.data)}"
+                )
             return json.loads(answer.data)["data"]
         except (urllib3.exceptions.HTTPError, ValueError, KeyError) as error:
             raise PrometheusError(
@@ -65,18 +67,18 @@ class Prometheus:
             ) from error
 
     def query(self, query: str) -> list[dict[str, Any]]:
-        """The series of now: {metric: labels, value: [time, text]} each."""
+        """Run an instant query. Each result is {metric: labels, value: [time, text]}."""
         return self.ask("query", query=query)["result"]
 
     def range(self, query: str, start: float, end: float, step: float) -> list[dict[str, Any]]:
-        """The series of a span in seconds since 1970.
+        """Run a range query between two Unix timestamps.
 
-        Each has metric, which is its labels, and values, a list of [time, text].
+        Each result is {metric: labels, values: [[time, text], ...]}.
         """
         return self.ask("query_range", query=query, start=start, end=end, step=step)["result"]
 
 
-def _said(body: bytes) -> str:
+def _error_text(body: bytes) -> str:
     try:
         return str(json.loads(body)["error"])
     except (ValueError, KeyError, TypeError):

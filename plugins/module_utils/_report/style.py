@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The report's style sheet: light or dark as the reader's system is, one column on a phone."""
+"""The report's style sheet. It follows the system's dark mode, and uses one column on phones."""
 
 from __future__ import annotations
 
