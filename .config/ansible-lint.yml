@@ -1,5 +1,5 @@
 ---
-# ansible-lint, from the repository root. An exception is written where it is, with its reason, not here.
+# Run ansible-lint from the repository root. Put exceptions next to the code, with a reason, and not in this file.
 profile: production
 offline: true
 strict: true
@@ -10,17 +10,17 @@ enable_list:
   - no-log-password
   - no-same-owner
 skip_list:
-  # A variable is named by what it is about, not by the role that reads it; tests/meta/test_variables.py holds the rule.
+  # Variables are named after their topic, not their role. tests/meta/test_variables.py checks the names.
   - var-naming[no-role-prefix]
 exclude_paths:
   - .demo/
   - .venv/
   - build/
   - changelogs/changelog.yaml
-  # Links to this very checkout: everything in them is already read once.
+  # Symlinks to this checkout, whose files are already linted.
   - collections/
   - playbooks/collections/
-  # The rules read every file, but of Python only one asks anything: in which folder a plugin lies.
+  # Linting Python files is wasted time: the only rule for them checks which folder a plugin is in.
   - "*.py"
 kinds:
   - vars: "**/molecule/*/vars.yml"

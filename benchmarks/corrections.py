@@ -1,17 +1,20 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the server's corrections cost, and the load balancer's rules, as Markdown: .venv/bin/python benchmarks/corrections.py
+"""Measure the cost of the server's patches and of the load balancer's blocking rules, as a Markdown table.
 
-Two servers with four drives each run on this machine, with and without corrections, and before the corrected one nginx with the load
-balancer's configuration, twice: as it is before such a server, without rules, and as it is before others. Clients with presigned URLs
-load one of a pair, then the other, in turns, so that noise hits both alike.
+    .venv/bin/python benchmarks/corrections.py
 
-with : without    how much as many requests a second, and as much processor time for one; the median of the pairs, and their middle half
+Runs a patched and an unpatched server with four drives each. The patched server gets two nginx instances with the
+load balancer's configuration, one with and one without the blocking rules. Clients with presigned URLs load the
+two sides of a pair in turns, so that noise affects both equally.
 
-tests/binaries.py builds the two servers: run it as it is, and with '{"minio_release_corrections": []}'. Needs Go, and an hour.
-`--rounds 1 --seconds 1` shows that everything works. `--serve` measures nothing, and keeps a corrected server and the load balancer
-before it until Enter is pressed, for tests of others.
+The table has the ratio with : without for requests per second and for CPU time per request, as the median and
+interquartile range of the pairs.
+
+Build the servers with tests/binaries.py: once without arguments and once with '{"minio_release_corrections":
+[]}'. Needs Go and takes an hour. `--rounds 1 --seconds 1` is a smoke test. `--serve` measures nothing: it runs a
+patched server behind the load balancer until you press Enter, for use with external tools.
 """
 
 from __future__ import annotations
@@ -40,7 +43,7 @@ SIZES = {"4 KiB": 4 << 10, "64 KiB": 64 << 10, "1 MiB": 1 << 20, "16 MiB": 16 <<
 
 @contextlib.contextmanager
 def balancer(folder: Path, server: Server, release: str) -> Iterator[Server]:
-    """The load balancer before a server, with the rules that it has before this release."""
+    """Run the load balancer in front of a server, with the blocking rules for the given release."""
     folder.mkdir()
     port = free_port()
     text = test_balancer.rendered(folder, [f"127.0.0.1:{server.port}"], port, release)
@@ -49,7 +52,7 @@ def balancer(folder: Path, server: Server, release: str) -> Iterator[Server]:
 
 
 def processor_seconds(server: Server) -> float:
-    """What a server's process has used, or nginx and its workers."""
+    """Return the CPU seconds used by a server's process, or by nginx and its workers."""
     parent = str(server.process.pid if server.process else (server.directory / "pid").read_text())
     used = 0
     for process in Path("/proc").glob("[0-9]*"):
@@ -64,7 +67,7 @@ def processor_seconds(server: Server) -> float:
 def load(
     program: Path, server: Server, method: str, size: int, seconds: float
 ) -> tuple[float, float]:
-    """Requests a second, and processor seconds for one."""
+    """Return the requests per second and the CPU seconds per request."""
     keys = [f"{size}/{number}" for number in range(WORKERS)]
     client = server.minio()
     urls = [client.get_presigned_url(method, BUCKET, key) for key in keys]
@@ -86,7 +89,7 @@ def load(
     )
     seen: dict[str, Any] = json.loads(done.stdout)
     if seen["errors"] or not seen["requests"]:
-        sys.exit(f"{method} of {size} bytes at {server.direct}: {seen}")
+        sys.exit(f"{method} of {size} bytes failed at {server.direct}: {seen}")
     used = processor_seconds(server) - before
     return seen["requests"] / seen["seconds"], used / seen["requests"]
 
@@ -98,8 +101,10 @@ def compared(values: list[float]) -> str:
 
 def main() -> int:
     parser = argparse.ArgumentParser(usage=__doc__)
-    parser.add_argument("--rounds", type=int, default=20, help="pairs for each line of the table")
-    parser.add_argument("--seconds", type=float, default=5, help="for one side of a pair")
+    parser.add_argument(
+        "--rounds", type=int, default=20, help="number of measurement pairs per table row"
+    )
+    parser.add_argument("--seconds", type=float, default=5, help="duration of each measurement")
     parser.add_argument("--serve", action="store_true")
     arguments = parser.parse_args()
     with contextlib.ExitStack() as stack:
@@ -116,7 +121,7 @@ def main() -> int:
         if arguments.serve:
             print(
                 f"server         {server.direct}\nload balancer  {without.direct}\n"
-                f"access key     {ACCESS_KEY}\nsecret key     {SECRET_KEY}\nEnter ends them.",
+                f"access key     {ACCESS_KEY}\nsecret key     {SECRET_KEY}\nPress Enter to stop both.",
                 flush=True,
             )
             sys.stdin.readline()

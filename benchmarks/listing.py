@@ -1,14 +1,16 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the patches cost a listing of 10,000 keys, as Markdown: .venv/bin/python benchmarks/listing.py
+"""Measure what the patches add to a listing of 10,000 keys, as a Markdown table.
 
-Two clusters of three nodes run on loopback, with and without patches, and are listed in turns, so that
-noise hits both alike. The figure is the CPU time of all three servers for all pages, with a warm
-page cache: the median, and for the ratio also the middle half of the pairs.
+    .venv/bin/python benchmarks/listing.py
 
-tests/binaries.py builds the two servers: run it as it is, and with '{"minio_release_corrections": []}'.
-MINIO_BINARY and MINIO_UNPATCHED_BINARY name others. TMPDIR chooses the file system.
+A patched and an unpatched three-node cluster run on loopback and are listed in turns, so that noise affects both
+equally. The figure is the median CPU time of all three servers for all pages, with a warm page cache. The ratio
+also has its interquartile range.
+
+Build the servers with tests/binaries.py: once without arguments and once with '{"minio_release_corrections":
+[]}'. MINIO_BINARY and MINIO_UNPATCHED_BINARY select other binaries. TMPDIR selects the file system.
 """
 
 from __future__ import annotations
@@ -35,7 +37,7 @@ CASES = {
 
 
 def filled(nodes: Nodes, keys: list[str]) -> str:
-    """A bucket with one object's metadata and data directory under every key: uploads take too long."""
+    """Fill a bucket by copying one object's metadata to every key on the drives, because uploads take too long."""
     bucket = nodes.bucket()
     must(nodes.put(1, f"{bucket}/sample", PROBE))
     for node in nodes.all:
@@ -68,7 +70,7 @@ def cost(nodes: Nodes, bucket: str, delimiter: str, expected: int) -> float:
         query["continuation-token"] = page.one("NextContinuationToken")
     if found != expected:
         sys.exit(f"listed {found} of {expected} keys")
-    # The servers finish the listing's cache in the background.
+    # The servers finish writing the listing cache in the background.
     time.sleep(0.2)
     return cpu_seconds(nodes) - before
 
@@ -76,7 +78,12 @@ def cost(nodes: Nodes, bucket: str, delimiter: str, expected: int) -> float:
 def main() -> None:
     parser = argparse.ArgumentParser(usage=__doc__)
     parser.add_argument("--keys", type=int, default=10_000)
-    parser.add_argument("--rounds", type=int, default=20, help="pairs for each line, at least 2")
+    parser.add_argument(
+        "--rounds",
+        type=int,
+        default=20,
+        help="number of measurement pairs per table row, at least 2",
+    )
     arguments = parser.parse_args()
     with contextlib.ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))

@@ -1,18 +1,21 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a scrape costs, by number of buckets, as Markdown: .venv/bin/python benchmarks/monitoring.py [N ...]
+"""Measure the cost of a Prometheus scrape by number of buckets, as Markdown tables.
 
-For each N (5, 100, 1000): one server with four drives, N buckets that were each written to and read once, and every endpoint that
-the role minio_prometheus scrapes. A cluster of three has the endpoints of a node three times.
+    .venv/bin/python benchmarks/monitoring.py [N ...]
 
-first   milliseconds of the first scrape; the server keeps most of what it computes for 10 to 60 s
-median  milliseconds of the ten after it
-series  what the endpoint gives, and what Prometheus keeps of it
+For each N (default: 5, 100, 1000), starts one server with four drives and N buckets, each written and read once.
+Then scrapes every endpoint that the role minio_prometheus uses. A three-node cluster has each node endpoint three
+times.
 
-Then what a client sees of it: one worker puts and gets objects of 1 KiB for 90 s while all endpoints are scraped every 15 s, as the
-role does (the two of buckets every 60 s). Milliseconds of the requests that met a scrape, and of those that did not, and the share of
-the time that a scrape was under way.
+    first   milliseconds for the first scrape; the server caches most results for 10 to 60 s
+    median  milliseconds for the next ten scrapes
+    series  series that the endpoint returns, and series that Prometheus keeps
+
+The second table shows the effect on clients. One worker puts and gets 1 KiB objects for 90 s, while the endpoints
+are scraped at the role's intervals: every 15 s, and every 60 s for the two bucket endpoints. It has the latency
+of requests during and outside a scrape, and the share of time spent in scrapes.
 """
 
 from __future__ import annotations
@@ -48,7 +51,7 @@ SELDOM = ("minio-bucket", "minio-usage")
 
 
 def scrape(url: str, token: str) -> tuple[float, list[str]]:
-    """Milliseconds, and the names of the series."""
+    """Return the scrape's duration in milliseconds, and the names of the series."""
     request = urllib.request.Request(url, headers={"Authorization": f"Bearer {token}"})
     start = time.perf_counter()
     with urllib.request.urlopen(request, timeout=120) as answer:
@@ -62,7 +65,7 @@ def scrape(url: str, token: str) -> tuple[float, list[str]]:
 
 
 def fill(there: conftest.Server, number: int, token: str) -> None:
-    """Buckets that exist, are used, and are known to the account of usage."""
+    """Create and use the buckets, and wait until the usage metrics include them all."""
     client = there.boto3()
 
     def use(item: int) -> None:
@@ -85,7 +88,7 @@ def fill(there: conftest.Server, number: int, token: str) -> None:
 
 
 def meet(there: conftest.Server, token: str, seconds: float = 90) -> str:
-    """The columns of the second table, from requests and scrapes side by side."""
+    """Run requests and scrapes concurrently, and return the columns of the second table."""
     client, requests, scrapes = there.boto3(), [], []
     over = threading.Event()
 
@@ -131,7 +134,7 @@ def meet(there: conftest.Server, token: str, seconds: float = 90) -> str:
 
 
 def table(number: int) -> tuple[list[str], str]:
-    """Rows of the first table, and one of the second."""
+    """Return the rows of the first table and one row of the second table."""
     with tempfile.TemporaryDirectory(prefix="oracle1-bench-") as directory:
         process, port = conftest.start(Path(directory), 4)
         try:

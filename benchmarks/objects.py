@@ -1,14 +1,16 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Requests a second beside another MinIO, as Markdown: .venv/bin/python benchmarks/objects.py OTHER_BINARY
+"""Compare requests per second with another MinIO binary, as a Markdown table.
 
-Two clusters of three nodes run on loopback: the default build, and the other binary with its defaults.
-Nine clients load them in turns, so that noise hits both alike. Each figure is a median, and the ratio
-also has the middle half of the pairs. CPU is the time of all three servers for one request.
+    .venv/bin/python benchmarks/objects.py OTHER_BINARY
 
-conda-forge's package minio-server has a published build. tests/binaries.py builds ours, and
-MINIO_BINARY names another. TMPDIR chooses the file system. Needs Go.
+Two three-node clusters run on loopback: our default build, and the other binary with its defaults. Nine clients
+load them in turns, so that noise affects both equally. Each figure is a median, and the ratio also has its
+interquartile range. CPU is the time of all three servers per request.
+
+conda-forge's package minio-server has a published build. tests/binaries.py builds ours, and MINIO_BINARY
+overrides it. TMPDIR selects the file system. Needs Go.
 """
 
 from __future__ import annotations
@@ -34,12 +36,12 @@ WORKERS = 9
 SIZES = {"4 KiB": 4 << 10, "64 KiB": 64 << 10, "4 MiB": 4 << 20}
 # The method, and whether each request has a new key.
 REQUESTS = {"PUT, overwrite": ("PUT", False), "GET": ("GET", False), "PUT, new key": ("PUT", True)}
-# Both store small objects inline. The scanner would run at times that the pairs do not share.
+# Both clusters store small objects inline. The scanner is off, because it would run at different times in each cluster.
 DEFAULTS = {"MINIO_STORAGE_CLASS_INLINE_BLOCK": None, "_MINIO_SCANNER": "off"}
 
 
 def prepare(nodes: Nodes) -> None:
-    """A signature holds for one key, so new keys are written anonymously."""
+    """Allow anonymous writes for new keys, because a presigned URL is valid for only one key."""
     grant = {"Effect": "Allow", "Principal": "*", "Action": "s3:PutObject"}
     policy = {"Version": "2012-10-17", "Statement": [{**grant, "Resource": "arn:aws:s3:::bench/*"}]}
     must(nodes.put(1, "/bench", b""))
@@ -49,7 +51,7 @@ def prepare(nodes: Nodes) -> None:
 def load(
     program: Path, nodes: Nodes, method: str, fresh: bool, size: int, seconds: float
 ) -> tuple[float, float]:
-    """Requests a second, and CPU milliseconds for one."""
+    """Return the requests per second and the CPU milliseconds per request."""
     keys = dict(zip(("access_key", "secret_key"), ROOT_USER))
     addresses = [nodes.address(node) for node in nodes.all]
     urls = [
@@ -68,7 +70,8 @@ def load(
         "workers": WORKERS,
         "seconds": seconds,
     }
-    # Each run cuts its last requests off, and that can destroy an object on the other server (DATA-1).
+    # Write the objects again: each run aborts its last requests, which can destroy an object on an unpatched server
+    # (DATA-1).
     for worker in range(0 if fresh else WORKERS):
         must(nodes.put(1, f"/bench/{size}/{worker}", bytes(size)))
     os.sync()
@@ -76,7 +79,7 @@ def load(
     command = [str(program), *(f"-{name}={value}" for name, value in options.items())]
     seen = json.loads(subprocess.run(command, capture_output=True, check=True).stdout)
     if seen["errors"] or not seen["requests"]:
-        sys.exit(f"{method} of {size} bytes on {nodes.executable}: {seen}")
+        sys.exit(f"{method} of {size} bytes failed on {nodes.executable}: {seen}")
     used = cpu_seconds(nodes) - before
     return seen["requests"] / seen["seconds"], 1000 * used / seen["requests"]
 
@@ -94,8 +97,13 @@ def row(name: str, ours: list[tuple[float, float]], other: list[tuple[float, flo
 def main() -> None:
     parser = argparse.ArgumentParser(usage=__doc__)
     parser.add_argument("other", help="the binary to compare with")
-    parser.add_argument("--rounds", type=int, default=7, help="pairs for each line, at least 2")
-    parser.add_argument("--seconds", type=float, default=2, help="for one side of a pair")
+    parser.add_argument(
+        "--rounds",
+        type=int,
+        default=7,
+        help="number of measurement pairs per table row, at least 2",
+    )
+    parser.add_argument("--seconds", type=float, default=2, help="duration of each measurement")
     parser.add_argument("--sizes", nargs="+", choices=SIZES, default=list(SIZES))
     arguments = parser.parse_args()
     with contextlib.ExitStack() as stack:

@@ -1,18 +1,21 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How long a manifest of many buckets takes, beside other tools, as Markdown: .venv/bin/python benchmarks/reconcile.py [N ...]
+"""Measure how long a manifest with many buckets takes to apply, compared with other tools, as Markdown tables.
 
-    --loops N          also N buckets (100) by a loop of mc, by our own module bucket and by amazon.aws + community.aws modules
+    .venv/bin/python benchmarks/reconcile.py [N ...]
 
-For each N (100, 1000, 5000): N versioned buckets with a lifecycle rule of two parts and tags, every fifth of them public, and N/10
-policies and users. One server with four drives below TMPDIR, made again for each table. Needs the binaries of tests/binaries.py.
+    --loops N  also time N buckets (such as 100) in loops of mc, our bucket module, and amazon.aws + community.aws
 
-inside   seconds in the module, from its start to its result
-task     seconds of the Ansible task
-process  seconds of the whole command, with the manifest in a variable or in a file
-memory   MiB of the module's process above the same module with an empty manifest
-waiting  share of the time inside in which the module uses no processor: it waits for the server
+For each N (default: 100, 1000, 5000), the manifest has N versioned buckets with tags and a lifecycle rule of two
+actions, and N/10 policies and users. Every fifth bucket is public. Each table uses a new server with four drives
+under TMPDIR. Needs the binaries from tests/binaries.py.
+
+    inside   seconds in the module, from its start to its result
+    task     seconds for the Ansible task
+    process  seconds for the whole command, with the manifest in a variable or in a file
+    memory   MiB that the module uses beyond a run with an empty manifest
+    waiting  share of the module's time spent waiting for the server
 """
 
 from __future__ import annotations
@@ -56,7 +59,7 @@ print(json.dumps({"inside": wall, "waiting": 1 - cpu / wall, "memory": resource.
 
 
 def manifest(number: int) -> dict[str, Any]:
-    """The state that every tool brings about, as ours takes it."""
+    """Return the desired state for all tools, as a manifest."""
     few = range(number // 10)
     return {
         "buckets": [
@@ -100,7 +103,7 @@ def manifest(number: int) -> dict[str, Any]:
 
 @contextlib.contextmanager
 def server() -> Iterator[conftest.Server]:
-    """A server of its own, its four drives below the directory for temporary files."""
+    """Start a new server with four drives in the temporary directory."""
     with tempfile.TemporaryDirectory(prefix="oracle1-bench-") as directory:
         process, port = conftest.start(Path(directory), 4)
         try:
@@ -119,7 +122,7 @@ def connection(there: conftest.Server) -> dict[str, Any]:
 
 
 def inside(there: conftest.Server, wanted: dict[str, Any]) -> dict[str, Any]:
-    """The module by itself, in a process of its own."""
+    """Run the apply module in its own process, without ansible-playbook."""
     arguments = there.directory / "arguments.json"
     arguments.write_text(json.dumps({**connection(there), "manifest": wanted}))
     done = subprocess.run(
@@ -135,7 +138,7 @@ def inside(there: conftest.Server, wanted: dict[str, Any]) -> dict[str, Any]:
 
 
 def play(there: conftest.Server, tasks: list[dict[str, Any]], **variables: Any) -> dict[str, float]:
-    """ansible-playbook as a user calls it: seconds of its longest task and of the whole process."""
+    """Run ansible-playbook, and return the seconds of its longest task and of the whole process."""
     book, data = there.directory / "play.json", there.directory / "variables.json"
     data.write_text(json.dumps({**variables, "ansible_python_interpreter": sys.executable}))
     book.write_text(
@@ -193,7 +196,7 @@ def ours(number: int) -> list[str]:
 
 
 def mc_loop(there: conftest.Server, number: int) -> float:
-    """A shell's loop of mc: what people write. The commands are the same for create and no-op."""
+    """Time a typical shell loop of mc commands. The commands are the same for create and no-op."""
     wanted = manifest(number)
     (there.directory / "life.json").write_text(
         json.dumps(
@@ -272,7 +275,7 @@ def bucket_loop(there: conftest.Server, number: int) -> float:
 
 
 def amazon_loop(there: conftest.Server, number: int) -> float:
-    """Without policies and users: those modules have no identities of MinIO."""
+    """Time the AWS modules for buckets only, because they cannot manage MinIO's policies and users."""
     common = {
         "endpoint_url": there.direct,
         "access_key": conftest.ACCESS_KEY,
@@ -307,7 +310,7 @@ def amazon_loop(there: conftest.Server, number: int) -> float:
 
 
 def beside(number: int) -> list[str]:
-    """Rows of the second table: whole processes, no-op, one after the other on a server that holds the state."""
+    """Return the rows of the second table: each tool's process time for a no-op run on the same server."""
     wanted, rows = manifest(number), []
     with server() as there:
         inside(there, wanted)
@@ -324,7 +327,7 @@ def beside(number: int) -> list[str]:
 
 
 def least() -> str:
-    """CPU seconds of one no-op call of bucket above a module that does nothing, each in a process of its own; and Ansible's own time."""
+    """Compare the CPU time of a no-op `bucket` call with an empty module, and measure Ansible's own overhead."""
     program = "import json, sys\nfrom ansible.module_utils.testing import patch_module_args\nwith patch_module_args(json.load(open(sys.argv[1]))):\n    "
     with server() as there:
         entry = manifest(1)["buckets"][0]

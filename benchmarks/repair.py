@@ -1,17 +1,19 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How long a node that was away takes to catch up, as Markdown: .venv/bin/python benchmarks/repair.py
+"""Measure how long a node takes to catch up after an outage, as a Markdown table.
 
-Three nodes with one drive each run on loopback. For each number of stored objects, node 1 is killed
-and misses 300 changes (100 new keys, 100 overwrites, 100 deletes). The clock starts when its process
-is started again. Nothing is healed or read.
+    .venv/bin/python benchmarks/repair.py
 
-serves      node 1 reports a write quorum
-repaired    every node reports X-Minio-Repair-Pending: 0; the drives are then compared
+Three nodes with one drive each run on loopback. For each number of stored objects, node 1 is killed and misses
+300 changes (100 new keys, 100 overwrites, 100 deletes). Timing starts when its process restarts. No client reads
+the objects or starts a heal.
 
-The stored objects are hard links of one real object on each drive, which takes seconds instead of an
-hour. MINIO_BINARY names another binary than the default build. `--stored 100` shows that it works.
+    serves      node 1 reports write quorum
+    repaired    every node reports X-Minio-Repair-Pending: 0; the drives are then compared
+
+The stored objects are hard links to one real object on each drive, so setup takes seconds instead of an hour.
+MINIO_BINARY overrides the default build. `--stored 100` is a smoke test.
 """
 
 from __future__ import annotations
@@ -31,7 +33,7 @@ from drives import differing  # noqa: E402
 from nodes import Nodes, must  # noqa: E402
 from test_integrity_repair import miss_changes  # noqa: E402
 
-# Objects in a folder. Each folder has a new original, since file systems limit the links to a file.
+# Objects per folder. Each folder gets a new original, because file systems limit the hard links per file.
 FOLDER = 1000
 PATIENCE = 1800
 
@@ -60,7 +62,7 @@ def seconds_until(began: float, look: Callable[[], bool]) -> float:
 
 
 def measure(nodes: Nodes, bucket: str) -> tuple[int, float, float]:
-    """The missed changes, and the seconds until node 1 serves and until they are repaired."""
+    """Return the number of missed changes, the seconds until node 1 serves, and the seconds until it is repaired."""
     held = miss_changes(nodes, bucket)
     began = time.monotonic()
     nodes.start(1, wait=False)
@@ -69,7 +71,7 @@ def measure(nodes: Nodes, bucket: str) -> tuple[int, float, float]:
     if rest := differing(nodes, f"{bucket}/prefix"):
         sys.exit(f"no repair is pending, but {len(rest)} files differ, such as {rest[0]}")
     nodes.settle()
-    # So that the next round creates the same keys again.
+    # Delete the keys, so that the next round can create them again.
     for key in held:
         must(nodes.delete(2, key))
     return len(held), serves, repaired

@@ -1,4 +1,4 @@
-"""The documentation as a site with search: `make docs`. Its pages are the Markdown files that you read on GitHub."""
+"""Sphinx configuration for `make docs`, which builds a searchable site from the repository's Markdown files."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ include_patterns = [
 ]
 exclude_patterns = [".*", "build", "collections", "playbooks/collections"]
 myst_heading_anchors = 4
-# Words such as "text" that are no language, and YAML with templates in it.
+# The highlighter fails on blocks such as "text" that are not code, and on YAML that contains Jinja.
 suppress_warnings = ["misc.highlighting_failure"]
 html_theme = "furo"
 html_title = "oracle1.minio"
@@ -35,7 +35,7 @@ html_theme_options = {"source_repository": HOSTED, "source_branch": "main", "sou
 
 
 def menu() -> str:
-    """The headings of docs/README.md and the pages below each. Sphinx refuses a page that is missing there."""
+    """Build the navigation from the headings and links in docs/README.md. Sphinx rejects a page that is not listed."""
     index = (ROOT / "docs/README.md").read_text().partition("\n## Playbooks")[0]
     parts = {"Manual": ["docs/README"]}
     for part in index.split("\n## ")[1:]:
@@ -52,7 +52,7 @@ def menu() -> str:
 
 
 def adapt(app: Sphinx, page: str, source: list[str]) -> None:
-    """Links between pages stay inside of the site, and links to code lead to GitHub."""
+    """Keep links between pages inside the site, and point links to code at GitHub."""
 
     def target(found: re.Match[str]) -> str:
         path, _, anchor = found[1].partition("#")

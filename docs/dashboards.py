@@ -1,11 +1,12 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Grafana's dashboards from plugins/module_utils/_report/panels.py, and a look whether a Prometheus has what they ask for.
+"""Build the Grafana dashboards from plugins/module_utils/_report/panels.py, and check their queries.
 
-    .venv/bin/python docs/dashboards.py http://127.0.0.1:9090    run every query there; fail if one does not parse, has no data, or names no metric
+    .venv/bin/python docs/dashboards.py http://127.0.0.1:9090
 
-docs/generate.py writes them to roles/minio_grafana/files/dashboards.
+runs every query at that Prometheus. It fails if a query does not parse, returns no data, or uses an unknown
+metric. docs/generate.py writes the dashboards to roles/minio_grafana/files/dashboards.
 """
 
 from __future__ import annotations
@@ -47,7 +48,7 @@ VARIABLES = {
     "bucket": 'label_values(minio_bucket_usage_total_bytes{cluster=~"$cluster"}, bucket)',
 }
 JOB = re.compile(r'\bjob="([^"]+)"')
-# Without this mapping Grafana paints a tile without data in the colour of its lowest values, mostly green.
+# Without this mapping, Grafana shows a stat panel without data in its lowest threshold's colour, usually green.
 NO_DATA = models.SpecialValueMap(
     models.DashboardSpecialValueMapOptions(
         models.SpecialValueMatch.NULL_AND_NAN,
@@ -157,7 +158,7 @@ def _panel(row: panels.Panel) -> Any:
             .legend_format(legend or "__auto")
             .ref_id(letter)
         )
-        # Of a range query a tile would show the last value before an outage, for hours.
+        # Use instant queries: with a range query, a stat panel would show the last value before an outage for hours.
         if row.kind != "graph":
             target.instant().format(
                 prometheus.prometheus.PromQueryFormat.TABLE
@@ -184,7 +185,9 @@ def _variable(name: str, query: str) -> Any:
 
 
 def _places(board: panels.Board) -> Iterator[models.GridPos]:
-    """Of each row's title and panels. The SDK lets a panel reach past the last column."""
+    """Yield the grid position of each row title and panel. The SDK's own layout lets panels overflow the last
+    column.
+    """
     bottom = 0
     for row in board.rows.values():
         left, top = 0, bottom
@@ -206,7 +209,7 @@ def build(board: panels.Board) -> models.Dashboard:
         .timezone("browser")
         .tooltip(models.DashboardCursorSync.CROSSHAIR)
         .readonly()
-        # The one that minio_grafana provisions; an operator's own Grafana may have another as its default.
+        # Preselect the data source that minio_grafana provisions, because an existing Grafana may have another default.
         .with_variable(
             dashboard.DatasourceVariable("datasource")
             .label("Prometheus")
@@ -239,7 +242,7 @@ def build(board: panels.Board) -> models.Dashboard:
 
 
 def written(board: models.Dashboard) -> str:
-    """A dashboard's JSON with each panel on a line that begins with its title, so that a diff names the panels."""
+    """Serialize a dashboard with one panel per line, title first, so that diffs show which panels changed."""
 
     def line(value: Any) -> str:
         return json.dumps(value, cls=JSONEncoder, ensure_ascii=False)
@@ -256,9 +259,10 @@ def files() -> dict[Path, str]:
 
 
 def problems(prometheus: Prometheus, rate: str = "1m", partial: bool = False) -> Iterator[str]:
-    """What is wrong with the dashboards' queries at this Prometheus, of a cluster that has served every kind of call for a while.
+    """Yield the problems of the dashboards' queries at this Prometheus.
 
-    partial: not every job is scraped there; what asks for another one must parse, and need not have data.
+    The cluster must have served every kind of request for a while. With `partial`, queries for jobs that this
+    Prometheus does not scrape must parse, but need no data.
     """
     known = set(prometheus.ask("label/__name__/values")) | panels.SELDOM.keys()
     jobs = set(prometheus.ask("label/job/values"))

@@ -1,4 +1,4 @@
-"""Other inventories for a scenario's hosts, hosts that die, and a client that counts failures."""
+"""Helpers to change a scenario's group membership, power hosts off and count failed client requests."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ MACHINES = Cluster(
 def inventory(
     folder: Path, renamed: dict[str, str] | None = None, **groups: Sequence[str]
 ) -> tuple[Path, Path]:
-    """The scenario's inventory with other members in these groups. It has no host without a group."""
+    """Return the scenario's inventory with new members for the given groups. Hosts in no group are dropped."""
     renamed = renamed or {}
     members = {**GROUPS, **groups}
     hosts = {renamed.get(host, host): LAB[host] for names in members.values() for host in names}
@@ -63,7 +63,7 @@ def holders() -> list[str]:
 
 
 def footprint(host: str) -> set[str]:
-    """What the host does: units that start at boot or run, ports, firewall tables and secrets."""
+    """Return the collection's traces on a host: enabled and running units, ports, nftables tables and secrets."""
     script = """
         systemctl list-unit-files --no-legend --state=enabled | cut -d' ' -f1 | grep -E 'minio|nginx|prometheus|grafana'
         systemctl list-units --no-legend --plain --state=running,waiting,listening | cut -d' ' -f1 | grep -E 'minio|nginx|prometheus|grafana'
@@ -71,14 +71,14 @@ def footprint(host: str) -> set[str]:
         nft list tables | grep minio
         ls -d /etc/minio/certs /etc/prometheus/secrets /etc/nginx/minio_lb.json /etc/oracle1-minio-members.json
     """
-    # The short runs of timers come and go.
+    # Ignore short-lived services that timers start.
     passing = {"oracle1-minio-collect.service", "minio-lb-disk.service"}
     return set(ssh(host, "sh", "-c", script).stdout.splitlines()) - passing
 
 
 @contextlib.contextmanager
 def clients() -> Iterator[None]:
-    """Clients of the VIP with the SDK's retries. None of their requests may fail."""
+    """Run clients against the VIP with SDK retries, and assert that no request fails."""
     with MACHINES.load(rate=5, retries=True) as load:
         yield
     assert load.report().problems() == []
@@ -87,7 +87,7 @@ def clients() -> Iterator[None]:
 
 def boot(host: str) -> None:
     MACHINES.docker("start", host)
-    # systemd mounts no devices of fstab in a container.
+    # In a container, systemd does not mount the devices in fstab.
     MACHINES.on(host, "mount", "-a")
     wait_until(
         f"{host} has booted",

@@ -1,4 +1,4 @@
-"""What the tests of a scenario stand on: the lab's hosts over SSH, and S3 clients that go through the balancer."""
+"""Shared fixtures of the scenarios: SSH access to the lab hosts, and S3 clients that use the load balancer."""
 
 from __future__ import annotations
 
@@ -44,24 +44,24 @@ LAB, GROUPS = (
     INVENTORY["hosts"],
     {name: list(group["hosts"]) for name, group in INVENTORY["children"].items()},
 )
-# On the first and the last node, or on hosts of their own.
+# The first load balancer and the monitoring host. Each is a MinIO node or a dedicated host.
 BALANCER, MONITOR = (
     next(iter(GROUPS.get(name, [])), "") for name in ("minio_lb", "minio_monitoring")
 )
 RESULTS = ROOT / f"build/reports/molecule-{SCENARIO}.log"
 PLAN = json.loads((ROOT / "molecule" / SCENARIO / "lab.json").read_text())
-# How many times longer than on this machine's own architecture everything may take.
+# Multiplier for timeouts. It is above 1 on an emulated architecture.
 PATIENCE = PLAN.get("patience", 1)
 NODES = GROUPS.get("minio_server", [])
-# Of each node; the balancers have 9000 and 9010.
+# Ports of each node. The load balancers use 9000 and 9010.
 API, CONSOLE = 9001, 9011
-# One connection for all commands to a host: a new one costs more than most of them.
+# Reuse one SSH connection per host, because connecting takes longer than most commands.
 SHARED = f"-o ControlMaster=auto -o ControlPath={tempfile.gettempdir()}/oracle1-%C -o ServerAliveInterval=5"
 DOMAIN = "s3.oracle1.test"
 VARIABLES = (ROOT / "molecule" / SCENARIO / "vars.yml").read_text()
-# Whether a shared test applies to this scenario. Those that are not named do.
+# Whether each shared test file applies to this scenario. Unlisted files always apply.
 APPLIES = {
-    # One scenario begins as the README says, and without corrections; the others converge by molecule.
+    # Only `default` installs by the README's steps, with an unpatched build. Molecule converges the other scenarios.
     "test_01_first_steps.py": SCENARIO == "default",
     "test_04_rules.py": SCENARIO == "default",
     "test_37_awx.py": SCENARIO == "default",
@@ -69,13 +69,13 @@ APPLIES = {
     "test_75_changes.py": SCENARIO == "default",
     "test_26_vpn.py": "minio_vpn" in VARIABLES,
     "test_36_ansible_versions.py": SCENARIO in ("default", "debian13"),
-    # What neither the distribution nor the network changes is tested on `default`.
+    # Tests that depend on neither the distribution nor the network need not run again on `debian13`.
     "test_35_operations.py": SCENARIO != "debian13",
     "test_82_power.py": SCENARIO != "debian13",
     "test_70_monitoring.py": bool(MONITOR),
     "test_71_grafana.py": bool(MONITOR),
 }
-# Emulated hosts are for what their architecture could break, not for what takes many runs; a machine of their own kind does all.
+# Emulated hosts are slow, so they run only the tests that the architecture could break. Native hosts run all tests.
 EMULATED = {"test_10_hosts.py", "test_20_s3.py", "test_40_faults.py"}
 NATIVE = {"arm64": "aarch64", "amd64": "x86_64"}.get(PLAN.get("arch")) in (None, platform.machine())
 collect_ignore = [
@@ -95,7 +95,7 @@ def pytest_sessionstart() -> None:
 
 
 def pytest_runtest_logreport(report: pytest.TestReport) -> None:
-    """Write each result at once: molecule shows what pytest prints only when all tests have ended."""
+    """Log each result immediately, because Molecule shows pytest's output only after the last test."""
     if report.when == "call" or report.outcome != "passed":
         with RESULTS.open("a") as log:
             print(
@@ -107,7 +107,7 @@ def pytest_runtest_logreport(report: pytest.TestReport) -> None:
 
 
 def node_url(node: str) -> str:
-    """The node itself, past the balancer."""
+    """Return the node's own URL, which bypasses the load balancer."""
     return f"https://{LAB[node]['ansible_host']}:{API}"
 
 
@@ -120,7 +120,7 @@ class Cluster:
         self.access_key, self.secret_key, self.ca = USER, secret("root"), authority_file()
 
     def boto3(self, endpoint: str = "", account: tuple[str, str] = ("", ""), **config):
-        # retries off: what the balancer and the cluster do is what is tested, not the client's patience.
+        # Disable retries, so that the client cannot hide failures of the load balancer or the cluster.
         settings = {
             "retries": {"max_attempts": 0},
             "signature_version": "s3v4",
@@ -139,7 +139,9 @@ class Cluster:
         )
 
     def refusals(self, access_key: str, secret_key: str) -> set[str]:
-        """What balancer and nodes say to a request for the list of buckets: a code of S3, empty for an answer."""
+        """Return the S3 error codes of ListBuckets at the load balancer and each node. An empty string means
+        success.
+        """
         said = set()
         for endpoint in [self.endpoint, *(node_url(name) for name in NODES)]:
             try:
@@ -156,14 +158,14 @@ class Cluster:
         )
 
     def mc(self, *argv: str, ok: bool = True) -> subprocess.CompletedProcess[str]:
-        """Run mc on the first node, where the role has put it with its alias `oracle1`."""
+        """Run mc on the first node, where the role has configured the alias `oracle1`."""
         done = ssh("minio1", "mc", "--json", *argv)
         assert not ok or done.returncode == 0, done.stdout + done.stderr
         return done
 
 
 def ssh(host: str, *argv: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
-    """Run a command on a host of the lab; its output is returned, whatever its status."""
+    """Run a command on a lab host and return the result, whatever the exit status."""
     spec = LAB[host]
     return subprocess.run(
         [
@@ -185,7 +187,7 @@ def ssh(host: str, *argv: str, stdin: str = "") -> subprocess.CompletedProcess[s
 
 
 def drained() -> set[str]:
-    """What the load balancers keep for the nodes that they send no requests."""
+    """Return the nodes that are marked as drained on any load balancer."""
     folders = [
         ssh(balancer, "ls", "/etc/nginx/minio_lb_drained") for balancer in GROUPS["minio_lb"]
     ]
@@ -194,7 +196,7 @@ def drained() -> set[str]:
 
 
 def journal(node: str) -> int | None:
-    """The repairs in the journal of the node's server; None if it has none, or is down."""
+    """Return the number of pending repairs in the server's journal, or None if it has no journal or is down."""
     url = f"https://{node}:{API}/minio/health/live"
     head = ssh(node, "curl", "-si", "--cacert", "/etc/minio/certs/CAs/ca.crt", url).stdout
     found = re.search(r"(?im)^x-minio-repair-pending: (\d+)", head)
@@ -202,7 +204,7 @@ def journal(node: str) -> int | None:
 
 
 def repaired() -> bool:
-    """Whether no server, or for a release without a journal no healer, has repairs to do."""
+    """Return whether no repairs are pending. Queries minio-healer on releases without a repair journal."""
     status = "/var/lib/minio-healer/status.json"
     return not any(
         json.loads(ssh(node, "cat", status).stdout)["since"] if pending is None else pending
@@ -211,7 +213,7 @@ def repaired() -> bool:
 
 
 def settled(node: str) -> bool:
-    """Whether the node's server has been ready for so long that it has looked for all of its peers' drives."""
+    """Return whether the server has been ready long enough to have connected to its peers' drives."""
     seconds = 17 if journal(node) is None else 2
     shown = ssh(
         node,
@@ -248,27 +250,30 @@ def healthy(node: str) -> bool:
 
 
 def whole() -> bool:
-    """Healthy, and every node has all drives in use: docs/contributing/internals.md says why health alone is too early."""
+    """Return whether every node is healthy and uses all drives.
+
+    The health check alone passes too early: see docs/contributing/internals.md.
+    """
     return all(healthy(node) and settled(node) for node in NODES)
 
 
 def wait_until(what: str, condition: Callable[[], bool], seconds: float = 90 * PATIENCE) -> None:
     deadline = time.monotonic() + seconds
     while not condition():
-        assert time.monotonic() < deadline, f"{what}: not within {seconds} s"
+        assert time.monotonic() < deadline, f"timed out after {seconds} s waiting until {what}"
         time.sleep(1)
 
 
 @dataclass
 class Run:
-    """One run of ansible-playbook: its status, its text and its results by host and task name."""
+    """One ansible-playbook run: exit status, output, and results by task and host."""
 
     status: int
     text: str
     tasks: list[dict]
 
     def changed(self) -> list[str]:
-        """Names of the tasks that changed something, on whatever host."""
+        """Return the names of the tasks that reported a change on any host."""
         return [
             task["task"]["name"]
             for task in self.tasks
@@ -289,7 +294,7 @@ class Run:
 def command(
     playbook: str, *arguments: str, checkout: Path = ROOT, inventories: Sequence[Path] = INVENTORIES
 ) -> list[str]:
-    """The command line of a playbook on the scenario's hosts."""
+    """Return the command line that runs a playbook on the scenario's hosts."""
     return [
         str(Path(sys.executable).with_name("ansible-playbook")),
         str(checkout / "playbooks" / f"{playbook}.yml"),
@@ -317,7 +322,7 @@ def play(
     inventories: Sequence[Path] = INVENTORIES,
     **variables: str,
 ) -> Run:
-    """Run a playbook of the collection on the scenario's hosts, with further variables of the environment."""
+    """Run a playbook of the collection on the scenario's hosts. `variables` are extra environment variables."""
     done = subprocess.run(
         command(playbook, *arguments, checkout=checkout, inventories=inventories),
         cwd=checkout,
@@ -333,7 +338,7 @@ def play(
         else {"plays": []}
     )
     tasks = [task for play in document["plays"] for task in play["tasks"]]
-    # What went wrong stands at the end, where a failed assertion shows it.
+    # Append the failures, because assertions show only the end of the output.
     wrong = [
         f"FAILED {host} | {task['task']['name']} | {result.get('msg', result)}"
         for task in tasks
@@ -344,7 +349,7 @@ def play(
 
 
 def interrupt(playbook: str, due: Callable[[list[str]], bool], *arguments: str) -> None:
-    """Run a playbook and kill it, with all its children, at the first task for which `due` holds; it gets the titles so far."""
+    """Run a playbook and kill its process group as soon as `due(task titles so far)` is true."""
     process = subprocess.Popen(
         command(playbook, *arguments),
         cwd=ROOT,
@@ -364,7 +369,7 @@ def interrupt(playbook: str, due: Callable[[list[str]], bool], *arguments: str) 
                 os.killpg(process.pid, signal.SIGKILL)
                 break
     else:
-        pytest.fail(f"{playbook} ended before it was due: {titles[-1:]}")
+        pytest.fail(f"{playbook} finished before it could be interrupted; last task: {titles[-1:]}")
     process.stdout.close()
     process.wait()
 
@@ -381,7 +386,7 @@ def s3(cluster):
 
 @contextlib.contextmanager
 def new_bucket(cluster: Cluster, name: str) -> Iterator[str]:
-    """A bucket that is removed with all that is in it."""
+    """Create a bucket, and remove it with its contents afterwards."""
     client = cluster.minio()
     client.make_bucket(name)
     yield name
@@ -414,7 +419,7 @@ def hosts():
 
 @pytest.fixture
 def names_resolve_to_the_balancer(cluster, monkeypatch):
-    """Let every name under DOMAIN resolve to the balancer, as a wildcard DNS record would."""
+    """Resolve every name under DOMAIN to the load balancer, like a wildcard DNS record."""
     real = socket.getaddrinfo
     monkeypatch.setattr(
         socket,

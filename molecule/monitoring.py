@@ -1,4 +1,4 @@
-"""What the tests of the monitoring stand on: Prometheus as its user sees it, and a receiver of Alertmanager's messages."""
+"""Fixtures for the monitoring tests: a Prometheus API client and a webhook receiver for Alertmanager."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from conftest import BALANCER, LAB, MONITOR, ROOT, authority_file, secret
 sys.path.insert(0, str(ROOT / "docs"))
 import dashboards  # noqa: E402
 
-# What other tests leave behind for a while: a drive that heals, and messages from before anybody listened here.
+# Alerts that earlier tests may leave firing: a drive still heals, or notifications failed before the webhook started.
 QUIET = {"", "MinioDriveHealing", "AlertmanagerNotDelivering"}
 
 
 class Prometheus(dashboards.Prometheus):
-    """Prometheus of the scenario, as its user sees it."""
+    """API client for the scenario's Prometheus."""
 
     def firing(self) -> set[str]:
         return {
@@ -31,25 +31,30 @@ class Prometheus(dashboards.Prometheus):
     def wait_for(
         self, expected: set[str], seconds: float, beside: frozenset[str] = frozenset()
     ) -> float:
-        """Until each of these has fired; one that is neither of them nor of those that may be beside is a failure at once. Seconds that it took."""
+        """Wait until all `expected` alerts have fired, and return the seconds that it took.
+
+        Fails immediately on an alert that is not in `expected`, `beside` or QUIET.
+        """
         start, seen = time.monotonic(), set()
         while not expected <= (seen := seen | self.firing()):
             assert time.monotonic() - start < seconds, f"only {sorted(seen)} after {seconds} s"
             time.sleep(1)
             assert seen <= expected | beside | QUIET, (
-                f"fires without a reason: {seen - expected - beside - QUIET}"
+                f"unexpected alerts: {seen - expected - beside - QUIET}"
             )
         return time.monotonic() - start
 
     def wait_until_quiet(self, seconds: float) -> None:
         start = time.monotonic()
         while seen := self.firing() - QUIET:
-            assert time.monotonic() - start < seconds, f"still fires after {seconds} s: {seen}"
+            assert time.monotonic() - start < seconds, (
+                f"alerts still firing after {seconds} s: {seen}"
+            )
             time.sleep(1)
 
 
 class Receiver:
-    """A webhook on this machine: what Alertmanager posts, and how it shows who it is."""
+    """A webhook on the controller that records Alertmanager's notifications and Authorization headers."""
 
     def __init__(self) -> None:
         self.seen: list[tuple[str, str]] = []
@@ -76,7 +81,9 @@ class Receiver:
     def wait_for(self, alerts: set[str], status: str, seconds: float = 60) -> None:
         deadline = time.monotonic() + seconds
         while missing := alerts - {name for name, state in self.seen if state == status}:
-            assert time.monotonic() < deadline, f"not delivered as {status}: {missing}"
+            assert time.monotonic() < deadline, (
+                f"no {status} notification arrived for these alerts: {missing}"
+            )
             time.sleep(1)
 
 
@@ -100,7 +107,7 @@ def receiver():
 
 @pytest.fixture(scope="module", autouse=True)
 def load(cluster):
-    """A few requests a second, so that every API has something to show."""
+    """Send a few requests per second, so that the metrics of each S3 API have data."""
     client, stop = cluster.boto3(), threading.Event()
 
     def work() -> None:

@@ -1,11 +1,12 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Archives as Prometheus' makers publish them, with the programs of the distribution's packages.
+"""Build stand-ins for the upstream Prometheus archives from the binaries of the distribution's packages.
 
     python tests/archives.py DIRECTORY
 
-makes them in DIRECTORY and prints __minio_prometheus_archives for them as JSON. Their version is 0.0.0, which nobody publishes.
+writes them to DIRECTORY and prints the matching __minio_prometheus_archives as JSON. Their version is 0.0.0,
+which no real release has.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from tests.packages import program  # noqa: E402
 
-# Archive -> part of the monitoring, and its programs with the package and the name that they have there.
+# Archive -> (monitoring component, {binary in the archive: (Debian package, binary in the package)}).
 ARCHIVES = {
     "prometheus": (
         "monitor",

@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What stands in for AWX: its API as far as the collection awx.awx uses it, with what AWX 24.6.1 refuses and hides.
+"""A fake AWX: the API that the awx.awx collection uses, with the validation and secret masking of AWX 24.6.1.
 
-It reads the repository: a project knows the playbooks of its last update, and an inventory asks ansible-inventory. Its copy of the
-inventory has the faults of AWX's. `launch` starts a playbook with that copy, as a job is started.
+It reads the repository: a project has the playbooks of its last update, and inventory imports call
+ansible-inventory. The imported inventory has the same quirks as in AWX. `launch` runs a playbook with that
+inventory, like a job.
 """
 
 from __future__ import annotations
@@ -28,9 +29,9 @@ from urllib.parse import parse_qsl, urlsplit
 ROOT = Path(__file__).resolve().parent.parent
 TOKEN = "a-token-of-awx"
 ENCRYPTED = "$encrypted$"
-# In the environment of a job.
+# Environment variables that AWX sets for a job.
 JOB = {"JOB_ID": "7", "INVENTORY_ID": "2"}
-# Collections that one list shows together. Approvals are in none: only what has them knows them.
+# List endpoints that combine several collections. Approvals are in none, and are reachable only from their node.
 UNIFIED = {
     "unified_job_templates": (
         "projects",
@@ -40,7 +41,7 @@ UNIFIED = {
     ),
     "unified_jobs": ("project_updates", "inventory_updates"),
 }
-# What may exist only once, where it is not the name within an organisation.
+# Unique keys of the collections. The default is the name within an organization.
 UNIQUE = {
     "credential_types": ("name", "kind"),
     "organizations": ("name",),
@@ -52,7 +53,7 @@ UNIQUE = {
     "workflow_job_template_nodes": ("identifier", "workflow_job_template"),
 }
 NOTICES = {f"notification_templates_{event}" for event in ("started", "success", "error")}
-# The links that an object has. Everything else is not found.
+# The related endpoints of each collection. All others return 404.
 LINKS = {
     "job_templates": {"credentials", "labels", "instance_groups", *NOTICES},
     "workflow_job_templates": {"labels", "notification_templates_approvals", *NOTICES},
@@ -74,7 +75,7 @@ LINKS = {
     "inventory_sources": NOTICES,
     "inventories": {"instance_groups"},
 }
-# Fields of a notification: those that it must be given, those with a default, those that are secret.
+# By notification type: the required fields, the defaults, and the secret field.
 NOTIFICATIONS = {
     "webhook": (
         ("url", "headers"),
@@ -86,13 +87,15 @@ NOTIFICATIONS = {
 
 
 class Refused(Exception):
-    """The status and the reason."""
+    """An API error with the HTTP status and the reason as arguments."""
 
 
 class Awx(http.server.ThreadingHTTPServer):
-    """`items` holds what was made, by collection and id; `requests` the methods and paths of all that wrote; `updates` those that fetched.
+    """The fake AWX server.
 
-    `repository` is what Git answers with, None when it does not; `imported` the groups and variables that each inventory has from it.
+    `items` has the created objects by collection and id. `requests` has the method and path of each write, and
+    `updates` the paths of project and inventory updates. `repository` is the Git checkout, or None if Git is
+    unreachable. `imported` has the groups and variables that each inventory has imported.
     """
 
     def __init__(self, folder: Path) -> None:
@@ -124,14 +127,14 @@ class Awx(http.server.ThreadingHTTPServer):
         context.load_cert_chain(self.authority, folder / "awx.key")
         self.socket = context.wrap_socket(self.socket, server_side=True)
         self.repository: Path | None = ROOT
-        # Whether it reaches Ansible Galaxy. Organisations have a credential for it unless somebody removes it.
+        # Whether AWX can reach Ansible Galaxy. Organizations have a Galaxy credential by default.
         self.galaxy = True
         self.items: dict[str, dict[int, dict[str, Any]]] = defaultdict(dict)
         self.links: dict[str, list[int]] = defaultdict(list)
         self.playbooks: dict[int, set[str]] = {}
         self.imported: dict[int, dict[str, Any]] = {}
         self.settings: dict[str, Any] = {"DEFAULT_EXECUTION_ENVIRONMENT": None}
-        # Ansible Automation Platform 2.5 has /api/controller/v2/.
+        # Ansible Automation Platform 2.5 uses /api/controller/v2/ instead.
         self.api = "/api/v2/"
         self.requests: list[tuple[str, str]] = []
         self.updates: list[str] = []
@@ -196,7 +199,7 @@ class Awx(http.server.ThreadingHTTPServer):
         return {item["name"]: item for item in self.items[collection].values()}
 
     def linked(self, collection: str, name: str, link: str) -> set[str]:
-        """The names of what an object is linked to."""
+        """Return the names of the objects that are linked to the named object."""
         key = "identifier" if collection == "workflow_job_template_nodes" else "name"
         [number] = [number for number, item in self.items[collection].items() if item[key] == name]
         return {
@@ -224,7 +227,7 @@ class Awx(http.server.ThreadingHTTPServer):
         return made
 
     def shown(self, collection: str, item: dict[str, Any]) -> dict[str, Any]:
-        """As a reader gets it: with the names of what it belongs to, and without secrets."""
+        """Return an object as the API shows it: with summary fields, and with secrets masked."""
         summary = {
             field: {"id": item[field], "name": self.item(item[field])["name"]}
             for field in ("organization", "inventory", "project")
@@ -253,7 +256,9 @@ class Awx(http.server.ThreadingHTTPServer):
         }
 
     def found(self, collection: str, query: dict[str, str]) -> list[dict[str, Any]]:
-        """The newest first, if asked so; by `name=...`, `name__in=...`, `name__startswith=...`, `id__gt=...` or `organization__name=...`."""
+        """Filter by `name`, `name__in`, `name__startswith`, `id__gt`, `organization__name` etc. Supports
+        `order_by=-id`.
+        """
         newest, size = query.pop("order_by", "") == "-id", int(query.pop("page_size", 25))
 
         def fits(item: dict[str, Any], name: str, wanted: str) -> bool:
@@ -279,7 +284,7 @@ class Awx(http.server.ThreadingHTTPServer):
         return sorted(found, key=lambda item: item["id"], reverse=newest)[:size]
 
     def judge(self, collection: str, item: dict[str, Any], before: dict[str, Any] | None) -> None:
-        """What AWX refuses."""
+        """Raise Refused if AWX would reject the object."""
         unique = UNIQUE.get(collection, ("name", "organization"))
         if any(
             other is not before and all(other.get(name) == item.get(name) for name in unique)
@@ -336,7 +341,7 @@ class Awx(http.server.ThreadingHTTPServer):
                 raise Refused(400, "rrule")
 
     def change(self, collection: str, item: dict[str, Any], data: dict[str, Any]) -> None:
-        """Replaces whole fields. A secret that is given as AWX shows it stays."""
+        """Replace whole fields. A secret that is sent as $encrypted$ keeps its value."""
         for field in (
             {"inputs", "notification_configuration"} & set(data)
             if collection in ("credentials", "notification_templates")
@@ -366,7 +371,7 @@ class Awx(http.server.ThreadingHTTPServer):
         item["survey"] = spec
 
     def update(self, collection: str, item: dict[str, Any]) -> dict[str, Any]:
-        """Begin to fetch the project from Git, or the inventory from its project."""
+        """Start a project update from Git, or an inventory update from the project."""
         work, kind = {
             "projects": (self.fetch, "project_updates"),
             "inventory_sources": (self.list_hosts, "inventory_updates"),
@@ -386,7 +391,7 @@ class Awx(http.server.ThreadingHTTPServer):
         def finish() -> None:
             said = work(item)
             if collection == "inventory_sources":
-                # The project's sync for an import gets the higher id.
+                # As in AWX, the project sync that an import triggers gets a higher id than the import.
                 project = self.item(item["source_project"])
                 self.add(
                     "project_updates",
@@ -435,7 +440,7 @@ class Awx(http.server.ThreadingHTTPServer):
         if done.returncode:
             return done.stderr
         listed, inventory = json.loads(done.stdout), source["inventory"]
-        # The variables of all are merged, in spite of overwrite_vars.
+        # AWX merges the variables of the group `all`, even with overwrite_vars.
         before = self.imported.get(inventory, {}).get("all", {}).get("vars", {})
         listed["all"]["vars"] = {**before, **listed["all"].get("vars", {})}
         hosts = {
@@ -445,7 +450,7 @@ class Awx(http.server.ThreadingHTTPServer):
         }
         for group in listed.values():
             if "hosts" in group:
-                # Sorted by the import, and read back without ORDER BY.
+                # AWX loses the host order: the import sorts the hosts, and reads them back without ORDER BY.
                 *first, last = sorted(group["hosts"])
                 group["hosts"] = [last, *first]
         self.imported[inventory] = {**listed, "_meta": {"hostvars": hosts}}
@@ -492,7 +497,7 @@ class Awx(http.server.ThreadingHTTPServer):
 
 
 def write_script(runner: Path, inventory: dict[str, Any]) -> Path:
-    """The inventory of a job: a script that prints AWX's copy, outside of the project."""
+    """Write a job's inventory as AWX does: a script outside the project that prints the imported inventory."""
     script = runner / "inventory/hosts"
     script.parent.mkdir()
     script.write_text(f"#!/usr/bin/env python3\nprint({json.dumps(inventory)!r})\n")
@@ -592,7 +597,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         made = server.add(collection, data)
         if collection != "projects":
             return 201, server.shown(collection, made)
-        # A new project is fetched at once.
+        # AWX updates a new project immediately.
         return 201, {
             **server.shown(collection, made),
             "summary_fields": {"current_update": {"id": server.update(collection, made)["id"]}},

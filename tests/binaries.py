@@ -1,9 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bring the catalogue's default server and client into the controller's cache, with the role that a deploy uses.
+"""Build the default server and client into the controller's cache, with the same role as a deployment.
 
-binaries.py [ARCH..] [VARIABLE=VALUE..] ['{"VARIABLE": VALUE}'..]     amd64, arm64; this machine's own by default
+    binaries.py [ARCH..] [VARIABLE=VALUE..] ['{"VARIABLE": VALUE}'..]
+
+ARCH is amd64 or arm64. The default is this machine's architecture.
 """
 
 from __future__ import annotations

@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Try a release of the catalogue and write down what was tried: `make certify RELEASE=RELEASE.2026-02-12T20-18-48Z`.
+"""Test a release from the catalogue and record the result: `make certify RELEASE=RELEASE.2026-02-12T20-18-48Z`.
 
-The modules' tests run against it. Then three hosts are upgraded to it under load, and one of them loses its server and its power. preflight.yml reads
-the result from roles/minio_cluster/files/certified.yml. PARTS=modules or PARTS=faults runs one half again, and keeps the result of the other.
+Runs the module tests against the release. Then upgrades three hosts to it under load, kills one server and powers
+off one host. preflight.yml reads the result from roles/minio_cluster/files/certified.yml. PARTS=modules or
+PARTS=faults repeats one part and keeps the result of the other.
 """
 
 from __future__ import annotations
@@ -34,12 +35,12 @@ CACHE = Path.home() / ".cache/oracle1.minio/artifacts/server"
 ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()]
 WORK = ROOT / "build/certify"
 LAB = "certify"
-# They ask no server.
+# These tests do not use a MinIO server.
 OTHERS = [f"--ignore=tests/integration/test_{name}.py" for name in ("awx", "dashboards")]
 
 
 def tested(release: str, *tests: str) -> dict[str, bool]:
-    """Run modules' tests against the release: which of them passed."""
+    """Run module tests against the release, and return whether each test passed."""
     report = WORK / "modules.xml"
     report.unlink(missing_ok=True)
     subprocess.run(
@@ -55,7 +56,7 @@ def tested(release: str, *tests: str) -> dict[str, bool]:
 
 
 def passed(report: Path) -> dict[str, bool]:
-    """The tests of a report. One that was skipped shows nothing."""
+    """Return whether each test in a JUnit report passed. A skipped test counts as failed."""
     return {
         f"{case.get('classname').replace('.', '/')}.py::{case.get('name')}": not any(
             part.tag in ("failure", "error", "skipped") for part in case
@@ -65,7 +66,7 @@ def passed(report: Path) -> dict[str, bool]:
 
 
 def modules(release: str) -> str:
-    """How many of the modules' tests passed. One that others may have kept from its processor gets a second try alone."""
+    """Count the passed and failed module tests. Failed tests are retried serially, in case they were starved of CPU."""
     found = tested(release, "-n", "auto", "--dist", "loadfile", "tests/integration", *OTHERS)
     late = [name for name, good in found.items() if not good]
     found |= tested(release, *late) if late else {}
@@ -74,7 +75,9 @@ def modules(release: str) -> str:
 
 
 def faults(release: str, previous: str) -> dict[str, str]:
-    """What clients noticed of an upgrade from the previous release (none: of a new cluster), of a killed server and of a power-off."""
+    """Measure the client impact of an upgrade, a killed server and a power-off. Without `previous`, skip the
+    upgrade.
+    """
     results = WORK / "faults.json"
     results.unlink(missing_ok=True)
     rows = [*(["upgrade"] if previous else []), "kill", "off"]
@@ -134,11 +137,11 @@ def main() -> int:
     release, *parts = sys.argv[1:] or [""]
     if release not in servers:
         print(
-            f"RELEASE is {release!r}. Use one of the catalogue: {', '.join(servers)}",
+            f"RELEASE is {release!r}, which is not in the catalogue. Use one of: {', '.join(servers)}",
             file=sys.stderr,
         )
         return 2
-    # An upgrade comes from another release of the same distribution.
+    # Upgrade from another release of the same MinIO distribution.
     previous = next(
         (
             name

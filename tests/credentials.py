@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Credentials and CA of the labs' clusters, derived from the master secret in molecule/inventory as every controller does."""
+"""Credentials and CA of the lab clusters, derived from the master secret in molecule/inventory."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def authority(generation: int = 1) -> str:
 
 
 def authority_file() -> str:
-    """Path of a file with it."""
+    """Return the path of a file with the CA certificate."""
     path = ROOT / "build/lab/ca.crt"
     path.parent.mkdir(parents=True, exist_ok=True)
     if not path.exists() or path.read_text() != authority():
@@ -41,5 +41,5 @@ def authority_file() -> str:
 
 
 def recipient_key() -> str:
-    """The private key that opens the backups."""
+    """Return the private key that decrypts the backups."""
     return _authority.key_pair(MASTER, CLUSTER, "backup", f"{CLUSTER} MinIO backups", 1).key

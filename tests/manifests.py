@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Manifests of any shape: a sound one whose parts are gone, doubled, of another type, or elsewhere.
+"""Fuzzing of manifests: a valid manifest with parts removed, duplicated, retyped or moved.
 
-A case is made again from its seed and its number, which a failing test shows.
+A case is reproducible from its seed and number, which a failing test prints.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ STATEMENT = {
 }
 POLICY = {"Version": "2012-10-17", "Statement": [STATEMENT]}
 SECRET = "a-secret-nobody-may-see"
-# What is written to a server for real, and what is only read in check mode.
+# OBJECTS are really applied to a server. SETTINGS are used only in check mode.
 OBJECTS = {
     "buckets": [
         {
@@ -89,7 +89,7 @@ OBJECTS = {
         }
     ],
 }
-# Nobody listens at these addresses, wherever they are moved to.
+# Nothing listens at these addresses, so they are harmless wherever the fuzzer moves them.
 SETTINGS = {
     "config": [
         {"name": "api", "settings": {"requests_max": 5}},
@@ -155,14 +155,14 @@ VALUES = (
     {"a": None},
     {"a": {"b": 1}},
 )
-# Words of Python in a message.
+# Matches Python internals that must not leak into an error message.
 PYTHON = re.compile(
     r"Traceback|\w+Error\b|NoneType|<class|object has no|not iterable|unhashable|must be str"
 )
 
 
 def places(value: Any) -> list[tuple[Any, Any]]:
-    """Every container in it, with each of its keys."""
+    """Return every (container, key) pair in a nested value."""
     keys = (
         list(value)
         if isinstance(value, dict)
@@ -174,7 +174,7 @@ def places(value: Any) -> list[tuple[Any, Any]]:
 
 
 def changed(chance: random.Random, sound: dict[str, Any]) -> dict[str, Any]:
-    """The manifest with some parts gone, doubled, of another type, or somewhere else."""
+    """Return a copy of the manifest with some parts removed, duplicated, retyped, renamed or moved."""
     manifest = copy.deepcopy(sound)
     for _time in range(chance.choice((1, 1, 2, 3))):
         if not places(manifest):
@@ -203,7 +203,7 @@ TODAY = datetime.date.today().toordinal()
 
 
 def manifests(count: int, seed: int, sound: dict[str, Any]) -> Iterator[tuple[int, dict[str, Any]]]:
-    """So many cases with their numbers. The first is the sound manifest itself."""
+    """Yield `count` numbered cases. The first is the valid manifest itself."""
     yield 0, copy.deepcopy(sound)
     for number in range(1, count):
         yield number, changed(random.Random(f"{seed} {number}"), sound)

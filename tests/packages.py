@@ -1,7 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Programs of the distribution's packages, without installing them: an installed Prometheus would start itself."""
+"""Unpack binaries from Debian packages without installing them, because installing Prometheus would start its
+service.
+"""
 
 from __future__ import annotations
 
@@ -14,15 +16,15 @@ CACHE = Path("~/.cache/oracle1.minio/packages").expanduser()
 
 
 def program(package: str, name: str, *libraries: str) -> str:
-    """Path of a program: an installed one, or the package's, unpacked into the cache. RuntimeError when there is neither.
+    """Return the path of a binary: the installed one, or one unpacked from its package into the cache.
 
-    libraries: packages that a bare system lacks, unpacked beside it.
+    `libraries` are extra packages to unpack beside it. Raises RuntimeError if the download fails.
     """
     target = CACHE / package
     places = f"{target}/usr/bin:{target}/usr/sbin"
     CACHE.mkdir(parents=True, exist_ok=True)
     with open(CACHE / f"{package}.lock", "w") as lock:
-        # Several tests may want it at the same time.
+        # Parallel tests may need the same package.
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not shutil.which(name) and not shutil.which(name, path=places):
             _unpack(target, name, [package, *libraries])
@@ -40,5 +42,5 @@ def _unpack(target: Path, name: str, packages: list[str]) -> None:
         if done.returncode != 0:
             shutil.rmtree(target)
             raise RuntimeError(
-                f"{name} is missing, and the package {packages[0]} cannot be had:\n{done.stdout}{done.stderr}"
+                f"{name} is not installed, and the package {packages[0]} could not be downloaded:\n{done.stdout}{done.stderr}"
             )

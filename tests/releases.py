@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The releases that tests install, of MinIO and of this collection."""
+"""The releases of MinIO and of this collection that the tests install."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ CLIENT: str = DEFAULTS["minio_release_client"]
 
 
 def builds(release: str = DEFAULT, corrections: Sequence[str] = ("all",)) -> dict[str, Any]:
-    """The name of what is installed for a release, and the catalogue with its entry."""
+    """Return the name of the build that is installed for a release, and a catalogue that includes it."""
     return _releases.builds(
         yaml.safe_load((ROLE / "files/releases.yml").read_text(encoding="utf-8"))["catalogue"],
         release,
@@ -38,6 +38,6 @@ def installed(release: str = DEFAULT, corrections: Sequence[str] = ("all",)) -> 
 
 
 def check_out(commit: str, folder: Path) -> None:
-    """Write the collection as it was at a commit into a folder that exists."""
+    """Extract the collection at a commit into an existing folder."""
     archive = subprocess.run(["git", "archive", commit], cwd=ROOT, check=True, capture_output=True)
     subprocess.run(["tar", "-x", "-C", str(folder)], input=archive.stdout, check=True)

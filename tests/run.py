@@ -1,14 +1,13 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run test suites and end with one plain line, `N passed, N failed`.
+"""Run test suites and end with the line `N passed, N failed`.
 
     python tests/run.py lint+unit integration
 
-They run in their order, those that a plus joins and all commands of one at the same time.
-
-A pytest suite counts its tests, any other command counts as one. Every suite runs, whatever the ones before it did.
-The names of failed tests stand at the end, those of a molecule scenario too.
+Suites run in the given order. Suites joined by a plus run in parallel, and so do the commands of one suite. A
+pytest suite counts its tests, and any other command counts as one. A failure does not stop later suites. The
+summary lists the failed tests, including those of Molecule scenarios.
 """
 
 from __future__ import annotations
@@ -25,13 +24,13 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 REPORTS = ROOT / "build" / "reports"
 PYTEST = ["pytest", "-q", "--durations=5", "-p", "no:cacheprovider", "--rootdir", str(ROOT)]
-# Files on all cores; a file's tests stay together with what they share.
+# Distribute by file, so that the tests of one file share their fixtures.
 PARALLEL = [*PYTEST, "-n", "auto", "--dist", "loadfile"]
 
-# Ansible finds the collection through links to itself in the two folders.
+# Exclude the two `collections` folders, which hold symlinks to this checkout for Ansible.
 RUFF = ["--config", ".config/ruff.toml", "--exclude", "collections", "."]
 
-# What people read: guides, and the names and messages of tasks.
+# Prose for proselint: the guides, and the YAML files with task names and messages.
 PROSE = [
     "README.md",
     "CONTRIBUTING.md",
@@ -44,7 +43,7 @@ PROSE = [
     ),
 ]
 
-# suite -> commands; a command that starts with PYTEST is counted by its tests.
+# Suite -> commands. A pytest command is counted by its tests.
 SUITES: dict[str, list[list[str]]] = {
     "lint": [
         ["ansible-lint", "--offline", "-c", ".config/ansible-lint.yml"],
@@ -59,7 +58,8 @@ SUITES: dict[str, list[list[str]]] = {
         "sphinx-build --quiet --fail-on-warning --jobs auto --conf-dir docs . build/site".split()
     ],
     "sanity": [["python", "tests/sanity/run.py"]],
-    # The first two take most of the time. `lint` does the other two, but for the YAML style of the plugins' documentation.
+    # `import` and `pylint` take most of the time. `lint` covers the other two, except for the YAML style of plugin
+    # documentation.
     "sanity-short": [
         [
             "python",
@@ -67,10 +67,10 @@ SUITES: dict[str, list[list[str]]] = {
             *(f"--skip-test={test}" for test in ("import", "pylint", "changelog", "yamllint")),
         ]
     ],
-    # Fails, too, when the tests reach less of the engine than the file demands. `make test` does not measure that.
+    # Also fails if coverage is below the limit in .config/coverage.ini. `make test` does not measure coverage.
     "unit": [[*PARALLEL, "tests/unit", "--cov", "--cov-config=.config/coverage.ini"]],
     "meta": [[*PARALLEL, "tests/meta"]],
-    # The server with and without corrections. Side by side, two builds would compile everything twice.
+    # Build the patched and the unpatched server in sequence. In parallel, they would compile everything twice.
     "binaries": [
         [
             "sh",
@@ -92,7 +92,7 @@ SUITES: dict[str, list[list[str]]] = {
 
 
 def failures(report: Path) -> list[str]:
-    """One line for each failed, broken or skipped test of a report: its name and the end of what it said."""
+    """Return one line per failed or skipped test of a JUnit report, with its name and shortened message."""
     lines = []
     for case in ET.parse(report).iter("testcase") if report.exists() else []:
         for kind in ("failure", "error", "skipped"):
@@ -104,9 +104,9 @@ def failures(report: Path) -> list[str]:
 
 
 def run(suite: str, number: int, command: list[str]) -> tuple[int, int, list[str]]:
-    """Passed and failed of one command, and a line for each failure."""
+    """Run one command. Return the passed and failed counts, and a line for each failure."""
     counted = command[0] == "pytest"
-    # The tests of a scenario run inside of molecule, which writes their reports (molecule/shared/prepare.yml and verify.yml).
+    # Molecule runs a scenario's tests and writes their reports (molecule/shared/prepare.yml and verify.yml).
     report = REPORTS / f"{suite}-{number}.xml"
     reports = [report] if counted else [REPORTS / f"{suite}{part}.xml" for part in ("-bare", "")]
     for path in reports:
@@ -121,12 +121,12 @@ def run(suite: str, number: int, command: list[str]) -> tuple[int, int, list[str
     totals = ET.parse(report).getroot().find("testsuite")
     tests, bad = int(totals.get("tests")), int(totals.get("failures")) + int(totals.get("errors"))
     skipped = int(totals.get("skipped"))
-    # A skipped test proves nothing here: it is counted as failed.
+    # A skipped test proves nothing, so it counts as failed.
     return tests - bad - skipped, max(bad + skipped, int(done.returncode != 0)), lines
 
 
 def run_suite(suite: str) -> tuple[int, int, list[str], str]:
-    """Passed and failed of a suite, a line for each failure, and its row of the summary."""
+    """Run a suite. Return the passed and failed counts, a line for each failure, and its summary row."""
     start = time.monotonic()
     commands = SUITES[suite]
     with ThreadPoolExecutor(len(commands)) as pool:
@@ -143,7 +143,7 @@ def main(suites: list[str]) -> int:
         print(f"unknown suite {unknown}; known: {' '.join(SUITES)}", file=sys.stderr)
         return 2
     REPORTS.mkdir(parents=True, exist_ok=True)
-    # The key to each answer of the admin API takes 64 MB (Argon2id), which Python gets faster in huge pages.
+    # Decrypting each admin API response needs 64 MB for Argon2id, which is faster to allocate with huge pages.
     os.environ.setdefault("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")
     done = []
     for group in groups:

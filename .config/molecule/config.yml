@@ -1,5 +1,5 @@
 ---
-# Shared by every scenario; a scenario is its variables (molecule/NAME/lab.json and vars.yml).
+# Shared by all scenarios. A scenario differs by its hosts and variables (molecule/NAME/lab.json and vars.yml).
 prerun: false
 dependency:
   name: galaxy

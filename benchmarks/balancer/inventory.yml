@@ -1,7 +1,7 @@
 ---
 all:
   vars:
-    # The clients on this machine ask the nodes, too.
+    # The benchmark clients also connect directly to the nodes.
     minio_firewall: none
   children:
     minio_server:

@@ -2,8 +2,9 @@
 // GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// load keeps a number of connections busy with GETs or PUTs of one size, anonymous or presigned, and prints what it saw as JSON.
-// Every worker has a key of its own, so that no request waits for another one's lock.
+// load keeps several connections busy with GETs or PUTs of one size, anonymous or presigned, and
+// prints the results as JSON. Each worker has its own key, so that requests do not wait for each
+// other's locks.
 package main
 
 import (
@@ -32,7 +33,8 @@ type worker struct {
 	problem          string
 }
 
-// counted knows how much of a body was sent, because the clock cuts off the last request of every worker.
+// counted tracks how much of a body was sent, because the deadline aborts each worker's last
+// request.
 type counted struct {
 	*bytes.Reader
 	sent atomic.Int64
@@ -47,7 +49,7 @@ func (c *counted) Read(p []byte) (int, error) {
 func (w *worker) fail(what string) {
 	w.errors++
 	w.problem = what
-	time.Sleep(10 * time.Millisecond) // an answer that fails at once must not become a busy loop
+	time.Sleep(10 * time.Millisecond) // avoid a busy loop when requests fail immediately
 }
 
 func (w *worker) run(ctx context.Context, client *http.Client, method string, url func() string, body []byte) {
@@ -122,7 +124,7 @@ func main() {
 	}
 	client := &http.Client{Transport: &http.Transport{
 		TLSClientConfig:     &tls.Config{RootCAs: pool},
-		TLSNextProto:        map[string]func(string, *tls.Conn) http.RoundTripper{}, // HTTP/1.1, as S3 clients speak it
+		TLSNextProto:        map[string]func(string, *tls.Conn) http.RoundTripper{}, // HTTP/1.1 only, like S3 clients
 		MaxIdleConnsPerHost: *workers,
 		DisableCompression:  true,
 		ReadBufferSize:      64 << 10,

@@ -1,5 +1,5 @@
 ---
-# Certificates for everybody, and what the rivals and the nodes need. run.py starts the processes.
+# Issue certificates, and prepare the nodes and the competing load balancers. run.py starts the processes.
 - name: Issue certificates
   hosts: minio_server:minio_lb
   gather_subset: ["!all", min, network]
@@ -10,11 +10,11 @@
   hosts: minio_server
   gather_facts: false
   tasks:
-    - name: Install what formats the drive
+    - name: Install xfsprogs
       ansible.builtin.package:
         name: xfsprogs
 
-    - name: Make the user of the server
+    - name: Create the MinIO user
       ansible.builtin.user:
         name: minio-user
         groups: minio-tls
@@ -33,7 +33,7 @@
         fstype: xfs
         state: mounted
 
-    - name: Give the drive to the server
+    - name: Make the MinIO user the owner of the drive
       ansible.builtin.file:
         path: /mnt/bench
         state: directory
@@ -41,13 +41,13 @@
         group: minio-user
         mode: "0750"
 
-    - name: Copy the server
+    - name: Copy the MinIO binary
       ansible.builtin.copy:
         src: "{{ bench_server_binary }}"
         dest: /usr/local/bin/minio
         mode: "0755"
 
-- name: Prepare the balancer
+- name: Prepare the load balancer
   hosts: minio_lb
   gather_facts: false
   roles:
@@ -57,7 +57,7 @@
       ansible.builtin.package:
         name: haproxy
 
-    - name: Make the directory of the rivals' configurations
+    - name: Create the directory for the candidates' configurations
       ansible.builtin.file:
         path: /etc/bench
         state: directory

@@ -2,12 +2,14 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Throughput through the balancer: the nodes directly, ours, nginx with the vendor's settings, HAProxy.
+"""Compare the throughput of direct access, our load balancer, nginx with MinIO's recommended settings, and HAProxy.
 
-Makes three nodes and a balancer on this machine, runs all candidates side by side and loads them in turns, so that noise
-hits all alike. Prints a Markdown table. Root, Docker and Go; `--quick` shows in three minutes that everything works, its
-figures mean nothing. `--own-core` gives the balancer one processor and everything else the others, as a host of its own
-would have it; without it every cycle of the balancer is taken from the nodes. More of our own configurations:
+Creates three nodes and a load balancer on this machine, and prints a Markdown table. The candidates run side by
+side and are loaded in turns, so that noise affects all equally. Needs root, Docker and Go.
+
+`--quick` is a three-minute smoke test whose figures mean nothing. `--own-core` gives the load balancer a
+dedicated CPU, like a separate host. Without it, the load balancer competes with the nodes for CPU. To add a
+variant of our configuration:
 
     run.py --server PATH --candidate big:__minio_lb_buffer_kib=512,__minio_lb_body_buffer_kib=512
 """
@@ -40,7 +42,7 @@ NODES = {name: spec["address"] for name, spec in DEFINITION["hosts"].items() if 
 BALANCER = DEFINITION["hosts"]["lb1"]["address"]
 SIZES = {"16 KiB": 16 << 10, "1 MiB": 1 << 20, "4 MiB": 4 << 20, "64 MiB": 64 << 20}
 USER, PASSWORD, BUCKET = "benchmark", "benchmark-only-here", "bench"
-# Ours with one rule that never holds, instead of those that close the server's holes (docs/security.md).
+# Our configuration with one rule that never matches, in place of the rules that block exploits (docs/security.md).
 WITHOUT_RULES = {
     "bare": {
         "__minio_lb_rules": [
@@ -81,7 +83,7 @@ def play(playbook: str, **variables: Any) -> None:
     )
     if not ansible:
         sys.exit(
-            "ansible-playbook is not there: run this with the Python of the project's virtual environment."
+            "ansible-playbook was not found. Run this script with the Python of the project's virtual environment."
         )
     run(
         ansible,
@@ -90,7 +92,7 @@ def play(playbook: str, **variables: Any) -> None:
         "-i",
         str(HERE / "inventory.yml"),
         str(HERE / playbook),
-        # The nodes are this program's own, without the balancer that hosts of three have beside them.
+        # This script starts the nodes itself. No load balancer shares their hosts, so they use port 9000.
         "-e",
         json.dumps(
             {
@@ -107,7 +109,7 @@ def play(playbook: str, **variables: Any) -> None:
 
 
 def start_nodes(scheme: str) -> None:
-    """All nodes in one scheme, empty bucket open to everybody: what is measured is not signing."""
+    """Start all nodes with HTTP or with HTTPS."""
     certs = "/etc/minio/certs" if scheme == "https" else "/nonexistent"
     unit = UNIT.format(user=USER, password=PASSWORD, scheme=scheme, certs=certs)
     for node in NODES:
@@ -147,12 +149,12 @@ def wait(what: str, ready: Callable[[], bool], seconds: float = 90) -> None:
     deadline = time.monotonic() + seconds
     while not ready():
         if time.monotonic() > deadline:
-            sys.exit(f"Waited {seconds:.0f} s in vain for {what}.")
+            sys.exit(f"Timed out after {seconds:.0f} s waiting for {what}.")
         time.sleep(0.5)
 
 
 def fill(scheme: str, workers: int) -> None:
-    """The bucket, its anonymous policy, and one object per size and worker."""
+    """Create the bucket and one object per size and worker. Access is anonymous, to exclude the cost of signing."""
     import urllib3
     from minio import Minio
 
@@ -186,7 +188,7 @@ def fill(scheme: str, workers: int) -> None:
     )
 
     def known_everywhere() -> bool:
-        # Right after a start a node may miss what its peers tell it, and then it learns only when it is told again.
+        # A node that has just started may miss a policy update from its peers, so set the policy on every attempt.
         client.set_bucket_policy(BUCKET, policy)
         return all(
             answers(f"{scheme}://{address}:9000/{BUCKET}/{SIZES['16 KiB']}/0")
@@ -197,7 +199,7 @@ def fill(scheme: str, workers: int) -> None:
 
 
 def rival(name: str, scheme: str) -> str:
-    """A rival's configuration file, filled in for one scheme."""
+    """Render the configuration file of a competing load balancer for HTTP or HTTPS."""
     tls = scheme == "https"
     if name == "vendor.conf":
         servers = "\n".join(f"        server {address}:9000;" for address in NODES.values())
@@ -225,7 +227,7 @@ def rival(name: str, scheme: str) -> str:
 
 
 def start_balancers(scheme: str, candidates: dict[str, dict[str, Any]]) -> dict[str, str]:
-    """Every balancer in a process of its own on the same host; name -> base URL."""
+    """Start each load balancer as its own process on the same host, and return their base URLs by name."""
     inside(
         "lb1",
         "systemctl stop haproxy; for pid in /run/bench-*.pid; do [ -s $pid ] && kill $(cat $pid) || true; done;"
@@ -268,7 +270,7 @@ def start_balancers(scheme: str, candidates: dict[str, dict[str, Any]]) -> dict[
 
 
 def balancer_cpu() -> float:
-    """CPU seconds that the balancer's host has used, of its control group (version 1 or 2)."""
+    """Return the CPU seconds that the load balancer's container has used, from cgroup v1 or v2."""
     container = run("docker", "inspect", "-f", "{{.Id}}", f"{LAB}-lb1").strip()
     for path, parse in (
         (f"/sys/fs/cgroup/cpuacct/docker/{container}/cpuacct.usage", lambda text: int(text) / 1e9),
@@ -284,7 +286,7 @@ def balancer_cpu() -> float:
 
 
 def separate() -> list[str]:
-    """Give the balancer the last processor and the nodes the others; the command that does so for the client."""
+    """Pin the load balancer to the last CPU and the nodes to the others. Return the taskset prefix for the client."""
     others = f"0-{os.cpu_count() - 2}"
     for host in DEFINITION["hosts"]:
         run(
@@ -329,7 +331,7 @@ def load(
 def measure(
     arguments: argparse.Namespace, command: list[str], scheme: str, paths: dict[str, str]
 ) -> list[dict[str, Any]]:
-    """Rounds over all cells; the order of the paths turns with every round."""
+    """Measure every cell in each round. The order of the candidates rotates between rounds."""
     rows = []
     names = list(paths)
     for number in range(arguments.rounds):
@@ -441,7 +443,7 @@ def candidate(text: str) -> tuple[str, dict[str, str]]:
     name, _, settings = text.partition(":")
     if not name.isalnum() or not all("=" in item for item in settings.split(",")):
         raise argparse.ArgumentTypeError(
-            "NAME:VARIABLE=VALUE[,VARIABLE=VALUE...], the name of letters and digits"
+            "expected NAME:VARIABLE=VALUE[,VARIABLE=VALUE...] with an alphanumeric NAME"
         )
     return name, dict(item.split("=", 1) for item in settings.split(","))
 
@@ -456,12 +458,12 @@ def main() -> int:
         type=candidate,
         action="append",
         default=[],
-        help="another configuration of ours, NAME:VARIABLE=VALUE,...",
+        help="add a variant of our configuration: NAME:VARIABLE=VALUE,...",
     )
     parser.add_argument(
         "--without-rules",
         action="store_true",
-        help="measure ours without its rules, too, as `bare`",
+        help="also measure our configuration without its blocking rules, as `bare`",
     )
     parser.add_argument(
         "--schemes", nargs="+", choices=["http", "https"], default=["http", "https"]
@@ -473,7 +475,7 @@ def main() -> int:
     parser.add_argument(
         "--own-core",
         action="store_true",
-        help="one processor for the balancer, the others for everything else",
+        help="give the load balancer a dedicated CPU",
     )
     parser.add_argument("--quick", action="store_true", help="one round of one second per cell")
     parser.add_argument("--keep", action="store_true", help="leave the hosts running")
@@ -481,10 +483,10 @@ def main() -> int:
     if arguments.quick:
         arguments.rounds, arguments.seconds = 1, 1.0
     if arguments.own_core and (os.cpu_count() or 1) < 2:
-        sys.exit("--own-core needs two processors.")
+        sys.exit("--own-core needs at least two CPUs.")
     if not arguments.server.is_file() or not shutil.which("go"):
         sys.exit(
-            f"A server binary ({arguments.server}) and Go in PATH are needed; `make demo` brings both."
+            f"This benchmark needs a server binary ({arguments.server}) and Go in PATH. `make demo` provides both."
         )
 
     STATE.mkdir(parents=True, exist_ok=True)

@@ -1,5 +1,5 @@
 #!/bin/sh
-# A drive and a unit, as the vendor's page had them, but without its user.
+# Set up a drive and a systemd unit as in MinIO's own installation guide, but run the server as root.
 set -e
 apt-get update -q && apt-get install -qy --no-install-recommends xfsprogs
 mkfs.xfs -q -L DISK1 /dev/vdb && mkdir -p /mnt/disk1

@@ -1,5 +1,6 @@
 #!/bin/sh
-# A cluster as the most used role for MinIO leaves it (ricsanfre/ansible-role-minio): its own account, ports, file of settings and region.
+# Install a cluster as the popular role ricsanfre/ansible-role-minio does, with its own user, ports, environment file
+# and region.
 set -e
 apt-get update -q && apt-get install -qy --no-install-recommends xfsprogs
 mkfs.xfs -q -L DATA /dev/vdb && mkdir -p /var/lib/minio

@@ -1,9 +1,9 @@
 ---
-# A cluster of three containers on one machine, as people have them, and three new hosts to which it moves. Everything else is in
-# .config/molecule/config.yml.
+# Adopt existing clusters. One of them, three containers on one machine, migrates to three new hosts. Shared settings
+# are in .config/molecule/config.yml.
 ansible:
   playbooks:
     prepare: prepare.yml
 scenario:
-  # The test adopts the cluster and moves it.
+  # No converge step: the tests adopt and migrate the clusters.
   test_sequence: [destroy, create, prepare, verify, destroy]

@@ -1,12 +1,13 @@
 ---
-# Both clusters run the last release that was published as a binary, as most people do.
-# What somebody made with a compose file: three servers with a volume each, nginx before them, plain HTTP, simple passwords.
-- name: Have the binary of the server
+# The existing clusters run the last release that upstream published as a binary.
+# The container cluster imitates a typical compose file: three servers with one volume each, behind nginx, with plain
+# HTTP and weak passwords.
+- name: Provide the MinIO server binary
   hosts: localhost
   connection: local
   gather_facts: true
   tasks:
-    - name: Build it, if no scenario has done so
+    - name: Build the binary unless it is cached
       ansible.builtin.include_role:
         name: oracle1.minio.minio_server
         tasks_from: release
@@ -15,7 +16,7 @@
         __minio_release_components: [server]
         minio_release: RELEASE.2025-09-07T16-13-09Z
 
-- name: Have a cluster of containers
+- name: Create a MinIO cluster of containers
   hosts: old
   gather_facts: false
   tasks:
@@ -25,20 +26,20 @@
         update_cache: true
         install_recommends: false
 
-    - name: Make a drive for the volumes and for Podman
+    - name: Format and mount a drive for the volumes and Podman's storage
       ansible.builtin.shell: # noqa: command-instead-of-module that module knows no remount of a container's /proc/sys
         cmd: >-
           mount -o remount,rw /proc/sys && mkfs.xfs -q /dev/vdb && mount /dev/vdb /srv && mkdir -p /srv/image/usr/bin &&
           printf '[storage]\ndriver="overlay"\ngraphroot="/srv/containers"\nrunroot="/run/containers"\n' > /etc/containers/storage.conf
         creates: /srv/containers
 
-    - name: Copy the binary
+    - name: Copy the MinIO binary
       ansible.builtin.copy:
         src: "{{ (hostvars.localhost.__minio_release_found.artifacts.server.values() | first).path }}"
         dest: /srv/image/usr/bin/minio
         mode: "0755"
 
-    - name: Start the servers
+    - name: Start the MinIO containers
       ansible.builtin.shell:
         cmd: |
           set -e -o pipefail
@@ -54,35 +55,35 @@
         creates: /srv/data
         executable: /bin/bash
 
-    - name: Balance them
+    - name: Configure nginx as the load balancer
       ansible.builtin.copy:
         src: balancer.conf
         dest: /etc/nginx/sites-enabled/default
         mode: "0644"
 
-    - name: Start the balancer
+    - name: Restart nginx
       ansible.builtin.service:
         name: nginx
         state: restarted
 
-    - name: Have a user who may become root
+    - name: Create a user with passwordless sudo
       ansible.builtin.shell:
         cmd: >-
           useradd -m -s /bin/bash ops && install -d -m 700 -o ops -g ops ~ops/.ssh && install -m 600 -o ops -g ops ~/.ssh/authorized_keys ~ops/.ssh/
           && echo 'ops ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/ops
         creates: /home/ops
 
-- name: Have a cluster that somebody installed by hand, and one that was made with a role
+- name: Create one manually installed cluster and one that imitates another role
   hosts: hand1:hand2:hand3:role1:role2:role3
   gather_facts: false
   tasks:
-    - name: Copy the binary
+    - name: Copy the MinIO binary
       ansible.builtin.copy:
         src: "{{ (hostvars.localhost.__minio_release_found.artifacts.server.values() | first).path }}"
         dest: /usr/local/bin/minio
         mode: "0755"
 
-    - name: Make a drive, a user and a unit
+    - name: Set up the drive, user and systemd unit
       ansible.builtin.script:
         cmd: "{{ 'by_hand.sh' if inventory_hostname is match('hand') else 'by_role.sh' }}"
         creates: /etc/systemd/system/minio.service

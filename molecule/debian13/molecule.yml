@@ -1,6 +1,6 @@
 ---
-# Debian 13, three hosts that carry everything, and all that other distributions and networks have: firewalld, monitoring from its makers'
-# archives, IPv6 between the hosts. Everything else is in .config/molecule/config.yml.
+# Three all-in-one Debian 13 hosts with features of other distributions and networks: firewalld, monitoring installed
+# from upstream archives, and IPv6 between hosts. Shared settings are in .config/molecule/config.yml.
 ansible:
   playbooks:
     prepare: prepare.yml

@@ -1,48 +1,48 @@
 ---
-- name: Be like hosts of other distributions
+- name: Add features of other distributions to the hosts
   hosts: all
   gather_facts: false
   tasks:
-    - name: Have an address of IPv6
+    - name: Add an IPv6 address
       ansible.builtin.shell: # noqa: command-instead-of-module that module knows no remount of a container's /proc/sys
         cmd: >-
           mount -o remount,rw /proc/sys && sysctl -w net.ipv6.conf.all.disable_ipv6=0 net.ipv6.conf.default.disable_ipv6=0 net.ipv6.conf.eth0.disable_ipv6=0
           && ip address replace {{ minio_address }}/64 dev eth0 nodad
       changed_when: true
 
-    - name: Have a firewall that lets nobody in but SSH
+    - name: Install firewalld, which allows only SSH
       ansible.builtin.apt:
-        # The machine's kernel may lack WireGuard; wg-quick then uses this.
+        # wg-quick falls back to wireguard-go if the kernel lacks WireGuard.
         name: [firewalld, netbase, wireguard-go]
         update_cache: true
         install_recommends: false
 
-- name: Have archives that stand in for those of Prometheus
+- name: Provide stand-ins for the upstream Prometheus archives
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Make them
+    - name: Build the archives
       ansible.builtin.command:
         argv: ["{{ ansible_playbook_python }}", "{{ playbook_dir }}/../../tests/archives.py", "{{ minio_release_cache_dir }}"]
       register: __molecule_archives
       changed_when: true
 
-    - name: Write down their checksums
+    - name: Record the checksums of the archives
       ansible.builtin.copy:
         content: "{{ __molecule_archives.stdout }}"
         dest: "{{ __molecule_state }}/archives.json"
         mode: "0644"
 
-- name: Let Debian's Alertmanager find the templates that the publisher's has inside
+- name: Give Debian's Alertmanager the templates that the upstream binary embeds
   hosts: minio_monitoring
   gather_facts: false
   tasks:
-    - name: Copy them
+    - name: Copy the Alertmanager templates
       ansible.builtin.copy:
         src: "{{ minio_release_cache_dir }}/packages/prometheus-alertmanager/usr/share/prometheus"
         dest: /usr/share/
         mode: preserve
 
-- name: Go on as the other scenarios do
+- name: Run the shared preparation
   ansible.builtin.import_playbook: ../shared/prepare.yml

@@ -1,8 +1,8 @@
 ---
-# Debian 12, three hosts that carry everything, with a floating address. The rest is in .config/molecule/config.yml.
+# Three all-in-one Debian 12 hosts with a VIP. Shared settings are in .config/molecule/config.yml.
 ansible:
   playbooks:
     converge: converge.yml
 scenario:
-  # The tests converge, as the README tells people to (molecule/shared/tests/test_01_first_steps.py).
+  # No converge step: molecule/shared/tests/test_01_first_steps.py installs the cluster by the README's steps.
   test_sequence: [destroy, create, prepare, verify, destroy]

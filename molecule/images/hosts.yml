@@ -2,18 +2,18 @@
 all:
   vars:
     ansible_connection: community.docker.docker
-    # Else Ansible calls sudo, which the AppArmor of an Ubuntu machine breaks in Red Hat's containers.
+    # Avoids sudo, which AppArmor on an Ubuntu host breaks in Red Hat containers.
     ansible_user: root
     minio_master_secret: a-master-secret-that-only-protects-hosts-of-tests-7Qx2vT9s
     minio_server_drives: [{path: /mnt/minio/drive1}]
     minio_preflight_resources: warn
     minio_lb_address: 198.18.20.10
-    # Who can pull a public image reaches Grafana's repository, too.
+    # A machine that can pull a public image can also reach Grafana's package repository.
     minio_grafana_required: "{{ lookup('ansible.builtin.env', 'MOLECULE_IMAGE') | length > 0 }}"
   children:
     minio_server:
       hosts:
-        # The controller is outside of the hosts' network and knows no names in it.
+        # The controller is outside the hosts' network and cannot resolve their names.
         minio1: {minio_address: 198.18.20.11}
         minio2: {minio_address: 198.18.20.12}
         minio3: {minio_address: 198.18.20.13}

@@ -1,5 +1,6 @@
 ---
-# Three hosts on any systemd image, made by Molecule's docker driver; here on the lab's image, elsewhere on one that is public:
+# Three hosts from any systemd image, created by Molecule's docker driver. The default is the lab image. For a public
+# image:
 #   MOLECULE_IMAGE=geerlingguy/docker-rockylinux9-ansible make molecule SCENARIO=images
 dependency:
   name: shell
@@ -17,7 +18,7 @@ platforms:
     capabilities: [SYS_ADMIN, NET_ADMIN, SYS_PTRACE]
     security_opts: [seccomp=unconfined, apparmor=unconfined]
     tmpfs: [/run, /run/lock, /tmp]
-    # A volume is a file system of its own, as a drive must be.
+    # A drive must be a separate file system, so use a Docker volume.
     volumes: ["/sys/fs/cgroup:/sys/fs/cgroup:rw", /mnt/minio/drive1]
     docker_networks:
       - name: oracle1-images
@@ -35,10 +36,10 @@ ansible:
       ansible_playbook:
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/hosts.yml
   playbooks:
-    # There are no such files here, so the driver takes its own.
+    # These files do not exist, so the docker driver uses its built-in playbooks.
     create: create.yml
     destroy: destroy.yml
 scenario:
-  # site.yml ends with a verification of everything that serves.
+  # No verify step: site.yml ends by verifying all services.
   create_sequence: [dependency, create]
   test_sequence: [dependency, destroy, create, converge, idempotence, destroy]

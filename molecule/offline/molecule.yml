@@ -1,5 +1,6 @@
 ---
-# Three hosts and a controller that reach nothing but each other. Everything comes from the file that `make bundle` writes.
+# Air-gapped installation: three hosts and a controller that reach only each other. They install from the archive that
+# `make bundle` writes.
 scenario:
-  # The test unpacks the file and runs site.yml.
+  # No converge step: the test unpacks the bundle and runs site.yml.
   test_sequence: [destroy, create, verify, destroy]

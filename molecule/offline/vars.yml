@@ -1,3 +1,3 @@
 ---
-# The test gives its own variables to the controller inside.
+# The test passes its own variables to the air-gapped controller.
 {}

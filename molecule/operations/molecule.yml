@@ -1,5 +1,6 @@
 ---
-# Maintenance under load, backups and drift on Debian 12: three nodes of one drive, TLS, one balancer. Takes three quarters of an hour.
+# Maintenance under load, backups and drift detection on Debian 12: three nodes with one drive each, TLS and one load
+# balancer. Takes about 45 minutes.
 scenario:
-  # Check mode and a second run are proved by the other scenarios.
+  # The other scenarios cover check mode and idempotence.
   test_sequence: [destroy, create, converge, verify, destroy]

@@ -1,11 +1,11 @@
 ---
-# How people describe their hosts. The lab's own description has root and a Python for each.
+# A typical inventory with sudo and Python discovery. The lab's inventory uses root and a fixed interpreter instead.
 all:
   vars:
     ansible_become: true
     ansible_become_password: "{{ __molecule_password }}"
     __molecule_password: correct horse
-    # On the third host, and written there whom it was asked for.
+    # The HTTP proxy runs on the third host and logs every request.
     __molecule_proxy: http://198.18.23.13:3128
   hosts:
     minio1: &host {ansible_user: ops, ansible_python_interpreter: auto}

@@ -1,6 +1,6 @@
 ---
-# Three hosts as people have them: with firewalls, websites, Docker, a proxy, another language and a newer Python, and a user who needs a password
-# to become root. Everything else is in .config/molecule/config.yml.
+# Three hosts that are already in use: firewalls, websites, Docker, an HTTP proxy, a German locale, a second Python, and
+# sudo with a password. Shared settings are in .config/molecule/config.yml.
 ansible:
   playbooks:
     prepare: prepare.yml
@@ -12,5 +12,5 @@ ansible:
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/hosts.yml
         - --extra-vars=@${MOLECULE_SCENARIO_DIRECTORY}/vars.yml
 scenario:
-  # The tests converge.
+  # No converge step: the tests run site.yml.
   test_sequence: [destroy, create, prepare, verify, destroy]

@@ -1,7 +1,7 @@
 #!/bin/sh
-# A server as people have it. ordinary.sh PASSWORD PROXY PACKAGE...
-# It speaks German, and asks a proxy that refuses everything but the distribution's mirrors. A user may become root with a password. A newer
-# Python lies beside the system's, which has no lists of packages. Docker has made a network.
+# Make a host look like a server that is already in use. Usage: ordinary.sh PASSWORD PROXY PACKAGE...
+# It gets a German locale, an HTTP proxy that rejects everything (the distribution's mirrors bypass it), sudo with a
+# password, a newer Python beside the system's, empty apt lists and a Docker bridge.
 set -eu
 password=$1 proxy=$2
 shift 2

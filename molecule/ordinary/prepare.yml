@@ -1,5 +1,5 @@
 ---
-- name: Be like servers that people have
+- name: Make the hosts look like servers that are already in use
   hosts: all
   gather_facts: false
   vars:
@@ -11,13 +11,13 @@
       minio2: [firewalld, netbase]
       minio3: [cockpit-ws]
   tasks:
-    - name: Have a proxy that refuses everything
+    - name: Start an HTTP proxy that rejects all requests
       ansible.builtin.command:
         argv: [systemd-run, --unit=proxy, python3, -m, http.server, "3128", --directory, /srv]
         creates: /run/systemd/transient/proxy.service
       when: inventory_hostname == 'minio3'
 
-    - name: Have a language, a user, a newer Python, and a network of Docker's
+    - name: Add a locale, a sudo user, a newer Python and a Docker bridge
       ansible.builtin.script:
         cmd: "ordinary.sh {{ [__molecule_password, __molecule_proxy] | map('quote') | join(' ') }} {{ __molecule_packages[inventory_hostname] | join(' ') }}"
         creates: /home/ops

@@ -1,5 +1,6 @@
 ---
-# Clusters that earlier releases of this collection installed get today's. Everything else is in .config/molecule/config.yml.
+# Upgrade clusters that earlier releases of this collection installed. Shared settings are in
+# .config/molecule/config.yml.
 scenario:
-  # The test installs them.
+  # No converge step: the tests install the clusters.
   test_sequence: [destroy, create, verify, destroy]

@@ -1,5 +1,5 @@
 ---
-# What the lab's hosts are. All else is in the inventory that each release came with.
+# Only the properties of the lab hosts. All other variables come from each release's sample inventory.
 minio_server_drives:
   - path: /mnt/minio/drive1
     device: /dev/vdb

@@ -4,7 +4,7 @@
   connection: local
   gather_facts: false
   tasks:
-    - name: Make the scenario's hosts, as the demo does
+    - name: Create the scenario's hosts with lab.py
       ansible.builtin.command:
         argv:
           - "{{ ansible_playbook_python }}"

@@ -1,5 +1,5 @@
 ---
-# Two clusters that replicate everything to each other, each of one host.
+# Site replication between two single-host clusters.
 scenario:
-  # The test installs both.
+  # No converge step: the tests install both clusters.
   test_sequence: [destroy, create, verify, destroy]

@@ -1,3 +1,3 @@
 ---
-# The test gives each site its own.
+# The tests set the variables of each site.
 {}

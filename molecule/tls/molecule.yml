@@ -1,5 +1,6 @@
 ---
-# The change of the CA under load, and alerts provoked one by one, on Debian 12: three nodes of one drive, TLS, one balancer, monitoring.
+# CA rotation under load, and alerts triggered one by one, on Debian 12: three nodes with one drive each, TLS, one load
+# balancer and monitoring.
 scenario:
-  # A second run is proved by the other scenarios.
+  # The other scenarios cover idempotence.
   test_sequence: [destroy, create, prepare, converge, verify, destroy]

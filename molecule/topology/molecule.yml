@@ -1,5 +1,6 @@
 ---
-# Three nodes, of which one has a spare drive, three more for a second pool, one balancer: what replaces, adds and removes them.
+# Adding, removing and replacing pools, nodes and drives: three nodes (one with a spare drive), three more for a second
+# pool, and one load balancer.
 scenario:
-  # Check mode and a second run are proved by the other scenarios.
+  # The other scenarios cover check mode and idempotence.
   test_sequence: [destroy, create, converge, verify, destroy]

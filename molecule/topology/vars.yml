@@ -1,4 +1,4 @@
 ---
 minio_tls_source: private_ca
-# Drives and hosts that are replaced need the same key.
+# With encryption, the tests also show that replaced drives and hosts get the same key.
 minio_server_encryption: all

@@ -1,5 +1,6 @@
 ---
-# Three virtual machines that carry everything: a kernel, a clock and a boot of their own, an ordinary user with sudo, cloud-init. Takes hours.
+# Three all-in-one virtual machines with their own kernel, clock and boot process, a sudo user and cloud-init. Takes
+# hours.
 scenario:
-  # Check mode and a second run are proved by the other scenarios.
+  # The other scenarios cover check mode and idempotence.
   test_sequence: [destroy, create, converge, verify, destroy]

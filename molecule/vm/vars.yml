@@ -1,7 +1,7 @@
 ---
 minio_lb_address: 198.18.30.10
 minio_server_manage_hosts_file: true
-# Seconds that an emulated machine may take for what a real one does in a tenth of them.
+# In seconds. An emulated machine is about ten times slower than a real one.
 minio_server_serve_timeout: 1800
-# Three emulated machines on two cores have none to spare for it; the other scenarios prove it.
+# Three emulated machines on two cores have no CPU to spare for the watchdog. Other scenarios test it.
 minio_watchdog_enabled: false

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The arm64 server that the role hands out, run on this machine: under emulation, or natively where this is arm64."""
+"""Run the arm64 server that the role builds: under emulation, or natively on an arm64 machine."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ START_SECONDS = 120
 
 @pytest.fixture(scope="module")
 def artifact() -> dict:
-    """The module's answer for the default server release; the first run cross-builds for some minutes."""
+    """Return the release module's result for the default server. The first run cross-compiles for some minutes."""
     build = builds()
     arguments = {
         "wanted": [
@@ -73,13 +73,13 @@ def command(artifact) -> list[str]:
     if controller_architecture() == "arm64":
         return [artifact["path"]]
     emulator = shutil.which("qemu-aarch64-static") or shutil.which("qemu-aarch64")
-    assert emulator, "an emulator for arm64 is needed; install the package qemu-user-static"
+    assert emulator, "no arm64 emulator found; install the package qemu-user-static"
     return [emulator, artifact["path"]]
 
 
 @pytest.fixture
 def server(command, tmp_path):
-    """A server with four directories as drives, its address and a client's credentials."""
+    """Start a server with four directories as drives, and yield its URL and credentials."""
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         address = f"127.0.0.1:{free.getsockname()[1]}"
@@ -115,7 +115,7 @@ def server(command, tmp_path):
 def wait_until_it_serves(address: str, running: subprocess.Popen, log: Path) -> None:
     end = time.monotonic() + START_SECONDS
     while True:
-        assert running.poll() is None, f"the server ended: {log.read_text()}"
+        assert running.poll() is None, f"the server exited: {log.read_text()}"
         try:
             with urllib.request.urlopen(
                 f"http://{address}/minio/health/cluster", timeout=15
@@ -128,7 +128,7 @@ def wait_until_it_serves(address: str, running: subprocess.Popen, log: Path) -> 
         time.sleep(1)
 
 
-def test_it_reports_its_release(artifact, command):
+def test_arm64_server_reports_its_release(artifact, command):
     said = subprocess.run(
         [*command, "--version"], text=True, capture_output=True, check=True, timeout=120
     ).stdout
@@ -136,7 +136,7 @@ def test_it_reports_its_release(artifact, command):
     assert "linux/arm64" in said
 
 
-def test_what_is_written_is_read_back(server):
+def test_arm64_server_stores_and_returns_an_object(server):
     endpoint, user, password = server
     client = boto3.client(
         "s3",

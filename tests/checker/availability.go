@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// checkFinalReads demands an answer to each final read of a key that has an acknowledged write.
+// checkFinalReads requires a response to each final read of a key that has an acknowledged write.
 func checkFinalReads(_ *History, r *Register) *Violation {
 	if !slices.ContainsFunc(r.Ops, func(op Op) bool { return op.writes() && op.Outcome == Done }) {
 		return nil
@@ -23,7 +23,7 @@ func checkFinalReads(_ *History, r *Register) *Violation {
 	return nil
 }
 
-// checkAvailable demands an answer to each request during the outage of one node.
+// checkAvailable requires a response to each request while a single node is down.
 func checkAvailable(h *History, r *Register) *Violation {
 	for _, outage := range h.Outages {
 		// The node may have been committing this key when it died.
@@ -34,8 +34,8 @@ func checkAvailable(h *History, r *Register) *Violation {
 			if interrupted || !outage.contains(op.Call) || op.Node == outage.Node || op.HangUp != 0 {
 				continue
 			}
-			// A dead node's locks last for minutes. Only a key that is newer than the outage cannot have one.
-			// Buckets, settings and users share their locks.
+			// A dead node's locks last for minutes, so only a key created during the outage is surely
+			// unlocked. Buckets, settings and users share their locks.
 			unlocked := r.Class == "object" && r.Created >= outage.From
 			failed := op.Outcome == Failed || op.Outcome == NotSent
 			if failed && (unlocked || op.Return <= outage.To) || op.Outcome == TimedOut && unlocked {

@@ -15,7 +15,8 @@ type bucketSetting struct {
 	bucket, parameter string
 	absent            string // the error code while it is not set
 	document          func(value int) string
-	// A setting that objects depend on keeps the value 1, for which its document has this text.
+	// Objects depend on some settings. Those always keep the value 1, whose document contains this
+	// text.
 	constant string
 }
 

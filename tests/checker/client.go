@@ -29,7 +29,7 @@ import (
 
 const requestTimeout = 20 * time.Second
 
-// The client signs requests itself, because an SDK retries them and sends others of its own.
+// The client signs requests itself, because an SDK would add retries and extra requests.
 type client struct{ http *http.Client }
 
 type request struct {
@@ -41,7 +41,7 @@ type request struct {
 }
 
 type response struct {
-	status int // 0 without a complete answer
+	status int // 0 if no complete response arrived
 	header http.Header
 	body   []byte
 	err    error
@@ -53,7 +53,7 @@ func newClient(trust *tls.Config) *client {
 	}}}
 }
 
-// query takes names and values in turn.
+// query takes alternating names and values.
 func query(pairs ...string) url.Values {
 	values := url.Values{}
 	for pair := range slices.Chunk(pairs, 2) {
@@ -80,13 +80,14 @@ func (c *client) send(n *node, r request) response {
 	return response{status: incoming.StatusCode, header: incoming.Header, body: body}
 }
 
-// sign adds the request's headers and an AWS signature, version 4.
+// sign adds the request's headers and an AWS Signature Version 4.
 func sign(outgoing *http.Request, r request) {
 	stamp := time.Now().UTC().Format("20060102T150405Z")
 	header := map[string]string{"host": outgoing.Host, "x-amz-date": stamp, "x-amz-content-sha256": "UNSIGNED-PAYLOAD"}
 	maps.Copy(header, r.header)
 	if len(r.body) < 1<<16 {
-		// The admin API demands the first, and calls such as PutBucketLifecycle the second.
+		// The admin API requires the SHA-256 of the body, and calls such as PutBucketLifecycle require its
+		// MD5.
 		header["x-amz-content-sha256"] = fmt.Sprintf("%x", sha256.Sum256(r.body))
 		if sum := md5.Sum(r.body); len(r.body) > 0 {
 			header["content-md5"] = base64.StdEncoding.EncodeToString(sum[:])
@@ -132,7 +133,7 @@ func (r response) is(codes ...string) bool {
 	return slices.Contains(codes, code)
 }
 
-// complaint is empty for a success.
+// complaint describes a failed response. It is empty on success.
 func (r response) complaint() string {
 	if r.ok() {
 		return ""

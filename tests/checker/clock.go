@@ -46,7 +46,7 @@ func clockAddress(path string) int64 {
 	return int64(function.Entry) + int64(bytes.Index(code, constant))
 }
 
-// setClock puts the wall clock of a running server ahead or behind, by whole seconds.
+// setClock shifts the wall clock of a running server by whole seconds.
 func setClock(pid int, path string, skew time.Duration) {
 	address := clockAddress(path)
 	memory, err := os.OpenFile(fmt.Sprintf("/proc/%d/mem", pid), os.O_WRONLY, 0)

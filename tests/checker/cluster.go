@@ -22,7 +22,7 @@ const (
 	stopTimeout            = time.Minute
 )
 
-// Each node has this many drives in each pool. A pool is one erasure set.
+// In a layout, drives is the number of drives per node and pool. Each pool is one erasure set.
 type layout struct{ nodes, drives, pools, parity int }
 
 var layouts = map[string]layout{
@@ -54,10 +54,11 @@ type cluster struct {
 	directory   string
 	arguments   []string
 	environment []string
-	degraded    bool // redundancy did not come back, so more faults would prove nothing
+	degraded    bool // redundancy was not restored, so more faults would prove nothing
 }
 
-// newCluster prepares hosts and drives, with the settings of the collection. It starts no server.
+// newCluster prepares hosts and drives with the collection's settings. It does not start the
+// servers.
 func newCluster(o options, directory string, history *History) *cluster {
 	c := &cluster{directory: directory, history: history}
 	scheme := "http"
@@ -116,7 +117,7 @@ func newCluster(o options, directory string, history *History) *cluster {
 	return c
 }
 
-// start does not wait until the servers serve.
+// start starts the servers without waiting until they are ready.
 func (c *cluster) start(nodes ...*node) {
 	for _, n := range nodes {
 		log, err := os.OpenFile(fmt.Sprintf("%s/node%d.log", c.directory, n.id), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
@@ -150,7 +151,7 @@ func (c *cluster) signal(signal syscall.Signal, nodes ...*node) {
 	}
 }
 
-// stop ends servers by a signal, and kills those that take too long, as systemd does.
+// stop signals the servers, and kills any that do not exit in time, as systemd does.
 func (c *cluster) stop(signal syscall.Signal, nodes ...*node) {
 	for _, n := range nodes {
 		if n.process != nil {
@@ -173,7 +174,7 @@ func (c *cluster) stop(signal syscall.Signal, nodes ...*node) {
 }
 
 func (c *cluster) cutPower(nodes ...*node) {
-	// Frozen first, so that no server sees its drive fail.
+	// Freeze the servers first, so that none of them sees its drive fail.
 	c.signal(syscall.SIGSTOP, nodes...)
 	for _, n := range nodes {
 		for _, d := range n.drives {

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The checker's binary, and the servers that it checks."""
+"""Fixtures that build the consistency checker and the servers under test."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def cached_server(name: str) -> Path:
 
 @pytest.fixture(scope="session")
 def go(tmp_path_factory: pytest.TempPathFactory) -> Callable[..., None]:
-    """Runs the Go that builds the default release, in the checker's module."""
+    """Return a function that runs Go in the checker's module, with the Go version of the default release."""
     entries = catalogue.parse(releases.builds()["entries"])
     version = catalogue.resolve(entries, "server", releases.installed()).build.go
     toolchain = golang.find(None, version, CACHE, print)
@@ -70,7 +70,7 @@ def server() -> Path:
 
 @pytest.fixture(scope="session")
 def server_1_1_0(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The default server of release 1.1.0, built by that release."""
+    """The default server binary of collection 1.1.0, built from that release's checkout."""
     folder = tmp_path_factory.mktemp("1.1.0")
     releases.check_out(COMMIT_1_1_0, folder)
     environment = {**os.environ, "PYTHONPATH": str(folder / "collections")}

@@ -32,7 +32,7 @@ func (d drive) format() {
 func (d drive) mount()   { run("mount", "-o", "loop,noatime", d.image(), string(d)) }
 func (d drive) unmount() { run("umount", string(d)) }
 
-// cutPower stops the file system without writing its log: what was not synced is lost.
+// cutPower shuts the file system down without flushing its log, so unsynced data is lost.
 func (d drive) cutPower() {
 	root, err := os.Open(string(d))
 	must(err)

@@ -76,7 +76,7 @@ func number(value int) string {
 	return fmt.Sprintf("#%d", value)
 }
 
-// explain says what a correct server would have answered. legal tries another answer.
+// explain describes what a correct server would have returned. legal tests an alternative response.
 func explain(r *Register, culprit Op, legal func(Op) bool) *Violation {
 	if culprit.writes() {
 		why := fmt.Sprintf("%q was answered %q, which no order of the earlier operations allows", culprit.request(), culprit.answer())
@@ -109,7 +109,8 @@ func explain(r *Register, culprit Op, legal func(Op) bool) *Violation {
 	return violation(wrongRead, why, r, culprit)
 }
 
-// recent returns the last writes that can have affected the culprit, and the last read of the same kind.
+// recent returns the last writes that may have affected the failing operation, and the last read of
+// the same kind.
 func recent(r *Register, culprit Op, count int) (ops []Op) {
 	haveRead := false
 	for _, op := range slices.Backward(r.Ops) {
@@ -137,7 +138,7 @@ func violation(rule, why string, r *Register, culprit Op) *Violation {
 	ops := append(recent(r, culprit, 6), culprit)
 	span := Span{min(ops[0].Call, culprit.Call), culprit.Return}
 	if culprit.NodeDown != 0 {
-		// Of the many faults before a final read, those around the writes matter.
+		// Many faults precede a final read. Show only the faults around the writes.
 		span.To = span.From
 		for _, op := range ops {
 			if op.writes() {

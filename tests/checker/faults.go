@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// Only single-outage, empty-drive, lost-host and update wait for redundancy first.
+// Only the faults single-outage, empty-drive, lost-host and update wait for full redundancy first.
 var faultsByName = map[string]func(*nemesis){
 	"none":           func(m *nemesis) { m.pause(1, 1) },
 	"disconnect":     (*nemesis).disconnect,
@@ -39,7 +39,7 @@ func defaultFaults() []string {
 
 var stopped = map[syscall.Signal]string{syscall.SIGKILL: "killed", syscall.SIGTERM: "stopped"}
 
-// disconnect lasts until the end of the next fault.
+// disconnect makes clients hang up during their writes, until the next fault ends.
 func (m *nemesis) disconnect() {
 	if !m.load.hangUps.Swap(true) {
 		end := m.begin(nil, "clients disconnect during their writes")
@@ -48,7 +48,8 @@ func (m *nemesis) disconnect() {
 	m.pause(3, 5)
 }
 
-// clockSkew lasts until the end of the next fault. From 10 s the watchdog would stop the node.
+// clockSkew shifts a node's clock until the next fault ends. It stays below 10 s, where the watchdog
+// would stop the node.
 func (m *nemesis) clockSkew() {
 	n, skew := m.anyNode(), time.Duration(pick(m.random, []int{-8, -5, -2, 3, 8}))*time.Second
 	if n.skew == 0 {
@@ -76,7 +77,7 @@ func (m *nemesis) outage(n *node, signal syscall.Signal) {
 	m.revive(n)
 }
 
-// outages takes two nodes away, the second as soon as the first serves again.
+// outages stops two nodes in turn: the second as soon as the first is serving again.
 func (m *nemesis) outages() {
 	first := m.anyNode()
 	for _, n := range []*node{first, pick(m.random, m.cluster.except(first))} {
@@ -84,7 +85,8 @@ func (m *nemesis) outages() {
 	}
 }
 
-// singleOutage takes one node from a cluster with full redundancy. The others must serve: see checkAvailable.
+// singleOutage stops one node of a fully redundant cluster. The others must keep serving: see
+// checkAvailable.
 func (m *nemesis) singleOutage() {
 	if !m.awaitRedundancy() {
 		return
@@ -102,7 +104,7 @@ func (m *nemesis) singleOutage() {
 	m.revive(n)
 }
 
-// partition cuts a node off from all others, or from one. Clients still reach every node.
+// partition cuts a node off from one peer or from all peers. Clients still reach every node.
 func (m *nemesis) partition() {
 	n, reset := m.anyNode(), m.coin()
 	peers, affected := m.cluster.except(n), []*node{n}
@@ -123,7 +125,7 @@ func (m *nemesis) partition() {
 	}
 }
 
-// freeze ends by itself, or after 5 s as the watchdog would end it.
+// freeze pauses a server. It either resumes, or is killed after 5 s as the watchdog would do.
 func (m *nemesis) freeze() {
 	n, watchdog := m.anyNode(), m.coin()
 	defer m.begin([]*node{n}, "node %d is frozen, then %s", n.id, map[bool]string{true: "killed and started", false: "continues"}[watchdog])()
@@ -139,7 +141,8 @@ func (m *nemesis) freeze() {
 }
 
 func (m *nemesis) powerLoss(nodes ...*node) {
-	// Under load each sync also saves the writes before it. Only the last writes before a quiet moment depend on their own.
+	// Sometimes pause the load first: under load, later syncs also flush earlier writes and so hide a
+	// missing sync.
 	if m.coin() {
 		m.load.route()
 		m.load.drain(time.Second)

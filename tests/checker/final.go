@@ -12,14 +12,15 @@ import (
 
 const (
 	finalReaders = 8
-	// Bounds a round in which the servers hang. The reads that timed out are violations.
+	// Limits a round of final reads if the servers hang. Reads that time out are violations.
 	finalTimeout = 10 * time.Minute
 )
 
-// readWithEachNodeDown reads every write once for each node, without that node.
+// readWithEachNodeDown stops each node in turn and reads back every write.
 //
-// Each round starts from stopped servers. So answers come from the drives and not from caches, no
-// stale lock is left, and no read ever sees all nodes, which would repair what it finds.
+// Each round starts from stopped servers. Responses therefore come from the drives and not from
+// caches, and no stale lock remains. No read sees all nodes, because such a read would repair the
+// object.
 func readWithEachNodeDown(c *cluster, l *load) {
 	c.awaitRedundancy(c.nodes...)
 	c.stop(syscall.SIGKILL, c.nodes...)

@@ -12,12 +12,13 @@ import (
 const (
 	// Longer than the two minutes for which the locks of a killed node can last.
 	healthTimeout = 4 * time.Minute
-	// A server without repair headers cannot say when redundancy is back. It reconnects drives every 15 s.
+	// Fixed wait for a server that has no repair headers to report redundancy. It reconnects drives
+	// every 15 s.
 	blindWait = 17 * time.Second
 	logEvery  = 30 * time.Second
 )
 
-// await polls until no node has a complaint. A timeout is a violation.
+// await polls until complaint returns "" for every node. A timeout is a violation.
 func (c *cluster) await(rule, what string, nodes []*node, complaint func(*node) string) bool {
 	deadline, nextLog := now()+healthTimeout, now()+logEvery
 	for {
@@ -59,7 +60,7 @@ func (c *cluster) awaitServing(nodes ...*node) {
 	})
 }
 
-// awaitRedundancy waits until these nodes say that any node may stop. It reads no object.
+// awaitRedundancy waits until these nodes report that any node is safe to stop. It reads no object.
 func (c *cluster) awaitRedundancy(nodes ...*node) bool {
 	if c.degraded {
 		return false
@@ -78,7 +79,8 @@ func (c *cluster) awaitRedundancy(nodes ...*node) bool {
 		if count := live.header.Get("X-Minio-Repair-Failed"); count != "" && count != "0" {
 			failed = fmt.Sprintf("node %d cannot repair %s objects", n.id, count)
 		}
-		// The maintenance check counts the drives of a node that waits for its peers' update as offline.
+		// Skip the maintenance check: it counts a node's drives as offline while that node waits for its
+		// peers' update.
 		if len(nodes) < len(c.nodes) {
 			return ""
 		}

@@ -12,7 +12,7 @@ import (
 
 var began = time.Now()
 
-// now is the time of the history.
+// now is the time since the run began. All timestamps in the history use it.
 func now() time.Duration { return time.Since(began) }
 
 type Verb int
@@ -37,28 +37,29 @@ type Outcome int
 
 const (
 	Done     Outcome = iota
-	Refused          // by a precondition or by object lock
+	Refused          // rejected by a precondition or by object lock
 	Missing          // the object or version does not exist
 	Failed           // 5xx or a broken connection: a write may take effect at any later time, or never
-	TimedOut         // as Failed
-	NotSent          // had no effect
-	Invalid          // an answer that is wrong in every state, such as corrupt content
+	TimedOut         // same meaning as Failed
+	NotSent          // never reached a server, so it had no effect
+	Invalid          // a response that is wrong in every state, such as corrupt content
 )
 
 // IfAbsent is the condition If-None-Match: *.
 const IfAbsent = -1
 
-// An Op is one request on one key. Values are numbers: 0 is "none", and a version is named by the value of its Put.
+// An Op is one request on one key. Values are numbers: 0 means "none", and a version is identified
+// by the value of its Put.
 type Op struct {
 	Verb         Verb
-	Value        int // written, or read
+	Value        int // the value written or read
 	Version      int // 0 is the current version
 	If           int // 0, IfAbsent, or the value whose ETag must match
 	Versions     []int
 	Outcome      Outcome
 	Node         int
 	Call, Return time.Duration
-	NodeDown     int           // of a final read
+	NodeDown     int           // for a final read, the node that was down
 	HangUp       time.Duration // the client disconnects after this time
 	Detail       string
 }
@@ -72,11 +73,11 @@ func (op Op) indeterminate() bool { return op.writes() && !op.answered() && op.O
 // Semantics selects the variant of the model for a key.
 type Semantics struct {
 	Versioned        bool
-	DefaultRetention bool // a new version has the retention 1
-	Cached           bool // nodes answer from memory: see allowCachedReads
+	DefaultRetention bool // new versions get the retention 1
+	Cached           bool // nodes respond from an in-memory cache: see allowCachedReads
 }
 
-// A Register is everything that is judged as one key: an object, a bucket, a setting, a user or a policy.
+// A Register is the history of one key, which is an object, a bucket, a setting, a user or a policy.
 type Register struct {
 	Class   string // "object", "user", ...
 	Name    string
@@ -92,14 +93,14 @@ func (s Span) contains(t time.Duration) bool { return s.From <= t && t <= s.To }
 type Fault struct {
 	Name, Text string
 	Span
-	Nodes []int // that may have missed a change
+	Nodes []int // the nodes that may have missed a change
 }
 
-// An Outage is a time in which one node was down and no repair was pending before it.
+// An Outage is a period in which one node was down, with no repair pending when it began.
 type Outage struct {
 	Node     int
 	Stopping time.Duration // when the node got its signal
-	Span                   // in which the other nodes must serve
+	Span                   // the period in which the other nodes must serve
 }
 
 type History struct {
@@ -107,7 +108,7 @@ type History struct {
 	Registers  []*Register
 	Faults     []Fault
 	Outages    []Outage
-	Requests   map[string]int // by name; a LIST counts once, although it reads many keys
+	Requests   map[string]int // counts by request type; a LIST counts once, although it reads many keys
 	violations []Violation
 }
 
@@ -120,7 +121,7 @@ func (h *History) count(name string) {
 	h.Requests[name]++
 }
 
-// violate records a violation that belongs to no key.
+// violate records a violation that is not tied to a key.
 func (h *History) violate(rule, format string, values ...any) {
 	text := fmt.Sprintf(format, values...)
 	logf("VIOLATION: %s", text)

@@ -56,7 +56,8 @@ func (user) perform(l *load, k *key, n *node, op Op) {
 	l.finish(k, op)
 }
 
-// expectAbsent records "does not exist" as a read, because the node's cache gave that answer and nothing was written.
+// expectAbsent records a "does not exist" response as a read, because it came from the node's cache
+// and nothing was written.
 func (op *Op) expectAbsent(answer response, code string) {
 	op.expect(answer, Missing, code)
 	if op.Outcome == Missing && op.writes() {

@@ -37,11 +37,11 @@ const (
 type Violation struct {
 	Rule, Why string
 	Register  *Register // nil if it concerns the cluster
-	Ops       []Op      // those that show it; the last one is at fault
-	Span                // in which faults may have caused it
+	Ops       []Op      // the operations that show the violation; the last one is the wrong one
+	Span                // the period in which faults may have caused the violation
 }
 
-// judge reports at most one violation of each kind for a key.
+// judge checks the history and reports at most one violation of each kind per key.
 func judge(h *History) []Violation {
 	violations := slices.Clone(h.violations)
 	for _, r := range h.Registers {
@@ -77,7 +77,7 @@ func checkLinearizable(h *History, r *Register) *Violation {
 	case porcupine.Unknown:
 		return violation(undecided, "too many concurrent or indeterminate writes", r, ops[len(ops)-1])
 	}
-	// The first answer that no order of the operations explains.
+	// Find the first response that no order of the operations explains.
 	first := sort.Search(len(ops)-1, func(i int) bool { return check(ops, i+1) == porcupine.Illegal })
 	return explain(r, ops[first], func(other Op) bool {
 		changed := slices.Clone(ops)
@@ -86,7 +86,8 @@ func checkLinearizable(h *History, r *Register) *Violation {
 	})
 }
 
-// operations is the history as it was known after the first answers. The ops are ordered by their return.
+// operations returns the history as it was known after the given number of responses. ops is sorted
+// by return time.
 func operations(h *History, r *Register, ops []Op, answers int) (history []porcupine.Operation) {
 	for i, op := range ops {
 		if i >= answers {
@@ -109,8 +110,8 @@ func operations(h *History, r *Register, ops []Op, answers int) (history []porcu
 	return history
 }
 
-// unobserved is true for an indeterminate Put that no answer can depend on. Each one that stays in
-// the history doubles Porcupine's search, and a setting collects hundreds.
+// unobserved is true for an indeterminate Put that no response can depend on. Such Puts are dropped,
+// because each one doubles Porcupine's search and a setting collects hundreds of them.
 func unobserved(r *Register, put Op, ops []Op) bool {
 	return put.Verb == Put && !r.Versioned && !slices.ContainsFunc(ops, func(op Op) bool {
 		plain := op.If == 0 && (op.Verb == Put || op.Verb == Delete || op.Verb == Get || op.Verb == List)
@@ -118,9 +119,9 @@ func unobserved(r *Register, put Op, ops []Op) bool {
 	})
 }
 
-// allowCachedReads returns the earliest time whose state a read from a node's cache may show.
-// A write reaches the caches one after the other, and a node that a fault has cut off gets it late.
-// Final reads follow a restart, so they come from the drives.
+// allowCachedReads returns the earliest time whose state a read from a node's cache may show. A
+// write reaches the caches one by one, and reaches a node late if a fault has cut it off. Final
+// reads follow a restart, so they come from the drives.
 func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 	earliest := read.Call
 	if read.NodeDown != 0 {
@@ -133,11 +134,12 @@ func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 	}
 	since := earliest
 	for _, write := range r.Ops {
-		// An interrupted write may stay in some caches only, until the next write.
+		// An interrupted write may be in only some of the caches until the next write.
 		replaced := func(next Op) bool {
 			return next.Verb == write.Verb && next.Outcome == Done && next.Call > write.Return && next.Return < since
 		}
-		// A node that fails while it announces a write leaves the others to reload it.
+		// If a node fails while it announces a write, its peers see the write only when they reload their
+		// caches.
 		unannounced := read.Call <= write.Return+cacheGrace && slices.ContainsFunc(h.Faults, func(fault Fault) bool {
 			return slices.Contains(fault.Nodes, write.Node) && write.Call <= fault.From && fault.From <= write.Return
 		})

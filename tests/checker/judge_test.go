@@ -31,7 +31,8 @@ func (op Op) during(from, to time.Duration) Op {
 	return op
 }
 
-// sequence lets operation i run on node 1 from second 10*(i+1), for one second, unless it has its own node or times.
+// sequence builds a history in which operation i runs on node 1 for one second, from second
+// 10*(i+1). An operation may set its own node or times.
 func sequence(semantics Semantics, ops ...Op) *History {
 	for i := range ops {
 		if ops[i].Return == 0 {
@@ -47,7 +48,7 @@ func partitioned(h *History, node int, from, to time.Duration) *History {
 	return h
 }
 
-// withOutage has node 2 down from second 15 to 35.
+// withOutage adds an outage of node 2 from second 15 to 35.
 func withOutage(h *History, keyCreated time.Duration) *History {
 	h.Outages = []Outage{{Node: 2, Stopping: 15 * time.Second, Span: Span{16 * time.Second, 35 * time.Second}}}
 	h.Registers[0].Created = keyCreated * time.Second

@@ -15,20 +15,21 @@ import (
 
 // A resource translates operations into the requests of one API.
 type resource interface {
-	// choose picks the next operation. The key is locked.
+	// choose picks the next operation. The caller holds the key's lock.
 	choose(k *key, random *rand.Rand) Op
-	// perform sends it, and records it with the key.
+	// perform sends the operation and records it in the key's history.
 	perform(l *load, k *key, n *node, op Op)
-	// finalReads together read every write. The load has ended.
+	// finalReads returns the reads that together cover every write. It is called after the load has
+	// ended.
 	finalReads(k *key) []Op
 }
 
-// A key is a register with what the clients know about it.
+// A key is a Register plus the clients' bookkeeping for it.
 type key struct {
 	Register
 	resource
 	mutex         sync.Mutex
-	values        int // the last value that a write was given
+	values        int // the last value assigned to a write
 	latest        int // the last value that was written or read
 	started       int
 	indeterminate int
@@ -57,7 +58,8 @@ func (k *key) record(op Op) {
 	}
 }
 
-// blocked is true while the key seems to be locked: more requests would only queue up.
+// blocked is true while the server seems to hold a lock on the key, so more requests would only
+// queue up.
 func (k *key) blocked() bool {
 	return k.running >= 4 || k.running > 0 && now()-k.lastStart > patience ||
 		k.lastTimeout != 0 && now()-k.lastTimeout < requestTimeout
@@ -82,7 +84,7 @@ func weighted(random *rand.Rand, weights ...int) int {
 
 func pick[T any](random *rand.Rand, choices []T) T { return choices[random.IntN(len(choices))] }
 
-// Values travel inside documents as "value-7-".
+// Values are embedded in documents as, for example, "value-7-".
 var marked = regexp.MustCompile(`value-(\d+)-`)
 
 func mark(value int) string { return "value-" + strconv.Itoa(value) + "-" }

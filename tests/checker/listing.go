@@ -11,11 +11,11 @@ import (
 
 const keysPerFolder = 8
 
-// A folder is a prefix that is listed as a whole. Each listing is a read of each of its keys.
+// A folder is a prefix that is listed as a whole. A listing counts as a read of every key in it.
 type folder struct {
 	bucket *dataBucket
 	prefix string
-	keys   []*key // guarded by the load
+	keys   []*key // guarded by the load's mutex
 }
 
 type listedVersion struct {

@@ -16,9 +16,10 @@ import (
 )
 
 const (
-	// A client leaves a slow request behind after this time, so that locked keys do not stop the load.
+	// A client stops waiting for a slow request after this time, so that locked keys do not stall the
+	// load.
 	patience = 500 * time.Millisecond
-	// So many requests of a client may be open. More would only slow a busy cluster down.
+	// Maximum of open requests per client. More would only slow down a busy cluster.
 	maxOpen   = 6
 	thinkTime = 25 * time.Millisecond
 	// Porcupine's search is exponential in the indeterminate writes of a key.
@@ -40,17 +41,17 @@ type load struct {
 	history *History
 
 	hangUps atomic.Bool  // writers disconnect near the commit
-	latency atomic.Int64 // of recent writes
-	open    atomic.Int64 // requests
+	latency atomic.Int64 // the latency of recent writes
+	open    atomic.Int64 // the number of open requests
 	stopped atomic.Bool
 	clients sync.WaitGroup
 
 	mutex     sync.Mutex
-	targets   []*node // none: the clients wait
+	targets   []*node // if empty, the clients wait
 	cautious  bool    // see nemesis.update
 	slots     []*slot
-	permanent []*key // settings
-	revisited []*key // the other keys are not touched again before the final reads
+	permanent []*key // keys of settings, which last for the whole run
+	revisited []*key // retired keys that are used again; all others rest until the final reads
 	keys      []*key
 	folders   []*folder
 }
@@ -59,7 +60,7 @@ func newLoad(o options, c *cluster, history *History) *load {
 	return &load{options: o, cluster: c, history: history, targets: c.nodes}
 }
 
-// add registers a key. The load is locked, or not started.
+// add registers a key. The caller holds the load's mutex, or the load has not started.
 func (l *load) add(class, name string, semantics Semantics, r resource) *key {
 	k := &key{Register: Register{Class: class, Name: name, Created: now(), Semantics: semantics}, resource: r}
 	l.keys = append(l.keys, k)
@@ -131,7 +132,7 @@ func (l *load) next(random *rand.Rand) (*key, *node, Op) {
 	}
 	op := k.choose(k, random)
 	if l.cautious && op.Verb == Delete && op.If != 0 {
-		op = Op{Verb: Get} // Also for a bucket, whose Delete has a condition.
+		op = Op{Verb: Get} // Also applies to buckets, whose Delete is conditional.
 	}
 	if op.writes() && l.hangUps.Load() && random.IntN(2) == 0 {
 		op.HangUp = time.Duration(float64(l.latency.Load())*(0.3+random.Float64())) + 1
@@ -157,7 +158,7 @@ func (l *load) nextKey(random *rand.Rand) (k *key, permanent bool) {
 	if index == 0 {
 		return pick(random, l.permanent), true
 	} else if index == 1 {
-		// The last outages are the most interesting ones.
+		// Prefer recent keys, which were written during the latest outages.
 		return pick(random, l.revisited[max(0, len(l.revisited)-200):]), false
 	}
 	s := l.slots[index-2]
@@ -178,7 +179,8 @@ func (l *load) nextKey(random *rand.Rand) (k *key, permanent bool) {
 	return s.key, false
 }
 
-// races is true if a request on this locked key could overlap with another one that changes the same file.
+// races is true if a request on this key could overlap with another that changes the same file. The
+// key is locked.
 func (l *load) races(k *key) bool {
 	return k.running > 0 || slices.Contains(l.permanent, k) &&
 		slices.ContainsFunc(l.permanent, func(other *key) bool { return other != k && other.busy() })
@@ -197,12 +199,13 @@ func (l *load) route(nodes ...*node) {
 	l.targets = nodes
 }
 
-// drain waits for the running requests. It gives up on those that wait for a lock.
+// drain waits for in-flight requests, until the timeout for requests that are stuck on a lock.
 func (l *load) drain(timeout time.Duration) {
 	l.awaitKeys(timeout, func(*key) bool { return true })
 }
 
-// awaitObjectsSince waits for the running requests on new objects, so that no later fault is the cause of their failure.
+// awaitObjectsSince waits for in-flight requests on new objects, so that a later fault cannot make
+// them fail.
 func (l *load) awaitObjectsSince(t time.Duration) {
 	l.awaitKeys(requestTimeout, func(k *key) bool { return k.Class == "object" && k.Created >= t })
 }
@@ -219,8 +222,8 @@ func (l *load) awaitKeys(timeout time.Duration, selected func(*key) bool) {
 	}
 }
 
-// send times a request, and sets the outcome as far as it is the same for all APIs.
-// The caller corrects Invalid for the errors that it expects.
+// send times a request and sets the outcomes that all APIs have in common. Other errors become
+// Invalid, which the caller overrides for the errors that it expects.
 func (l *load) send(n *node, op *Op, r request) response {
 	r.hangUp = op.HangUp
 	op.Node, op.Call = n.id, now()
@@ -249,7 +252,7 @@ func (l *load) send(n *node, op *Op, r request) response {
 	return answer
 }
 
-// expect gives an operation an outcome if the answer has one of these error codes.
+// expect sets the operation's outcome if the response has one of these error codes.
 func (op *Op) expect(answer response, outcome Outcome, codes ...string) {
 	if op.Outcome == Invalid && answer.is(codes...) {
 		op.Outcome, op.Detail = outcome, ""

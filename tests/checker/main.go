@@ -3,9 +3,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 // The checker runs concurrent clients against a real MinIO cluster, injects faults, and checks the
-// recorded history for lost writes, wrong answers and refused requests. It never heals.
+// recorded history for lost writes, wrong responses and rejected requests. It never starts a heal.
 //
-// Exit status: 0 no violation, 1 violations, 2 the experiment itself failed.
+// Exit status: 0 no violation, 1 violations, 2 the test setup itself failed.
 package main
 
 import (
@@ -95,7 +95,7 @@ func logf(format string, values ...any) {
 	fmt.Printf("%7.1f s  %s\n", now().Seconds(), fmt.Sprintf(format, values...))
 }
 
-// abort ends an experiment that did not work. The servers and mounts end with the sandbox.
+// abort exits because the test setup failed. The servers and mounts disappear with the sandbox.
 func abort(format string, values ...any) {
 	fmt.Fprintf(os.Stderr, "checker: "+format+"\n", values...)
 	os.Exit(2)

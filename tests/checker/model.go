@@ -26,14 +26,14 @@ func (s Semantics) model() porcupine.Model {
 				return before.(state).explains(op), before
 			}
 			outcome, after := s.write(before.(state), op)
-			// S3 has no fixed answer to a conditional DELETE of an absent key.
+			// S3 does not define the response to a conditional DELETE of an absent key.
 			either := op.Verb == Delete && op.If != 0 && before.(state).find(0) < 0
 			return outcome == op.Outcome || op.indeterminate() || either, after
 		},
 	}
 }
 
-// find returns the index of a version (0: of the current one), or -1.
+// find returns the index of a version, or -1. The value 0 selects the current version.
 func (s state) find(value int) int {
 	if value != 0 {
 		return slices.IndexFunc(s, func(v version) bool { return v.value == value })
@@ -51,7 +51,7 @@ func (s state) current() int {
 	return s[len(s)-1].value
 }
 
-// write returns the answer of a correct server, and the next state.
+// write returns a correct server's response and the next state.
 func (s Semantics) write(before state, op Op) (Outcome, state) {
 	if op.If != 0 && before.current() != max(op.If, 0) {
 		return Refused, before
@@ -93,7 +93,7 @@ func (s Semantics) write(before state, op Op) (Outcome, state) {
 	return Done, after
 }
 
-// explains tells whether a correct server gives this answer to a read.
+// explains reports whether a correct server in this state would give the read's response.
 func (s state) explains(op Op) bool {
 	if op.Verb == ListVersions {
 		var values []int

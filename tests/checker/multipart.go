@@ -17,8 +17,9 @@ const partSize = 5 << 20
 
 var uploadID = regexp.MustCompile(`<UploadId>(.*?)</UploadId>`)
 
-// prepareMultipart uploads the parts through any nodes, and turns the request into the completion.
-// Only the completion changes the object. If a step before it fails, the result is false.
+// prepareMultipart uploads the parts through arbitrary nodes, and turns the request into
+// CompleteMultipartUpload. Only that request changes the object. It returns false if an earlier step
+// fails.
 func prepareMultipart(l *load, k *key, op *Op, completion *request, size int, random *rand.Rand) bool {
 	step := func(r request) (response, bool) {
 		l.mutex.Lock()
@@ -50,7 +51,7 @@ func prepareMultipart(l *load, k *key, op *Op, completion *request, size int, ra
 	for index, part := range parts {
 		upload := request{method: "PUT", query: query("uploadId", id, "partNumber", strconv.Itoa(index+1))}
 		if random.IntN(3) == 0 && len(part) < partSize {
-			// A part that is replaced, perhaps after a node has gone or returned.
+			// Upload a part that is then replaced, possibly after a node has stopped or returned.
 			upload.body = content("replaced", len(part))
 			if _, ok := step(upload); !ok {
 				return false

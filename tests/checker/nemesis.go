@@ -20,7 +20,7 @@ type nemesis struct {
 	load    *load
 	history *History
 	random  *rand.Rand
-	name    string   // of the current fault
+	name    string   // the name of the current fault
 	cleanup []func() // ends the faults that overlap with the next one
 }
 
@@ -31,7 +31,8 @@ func newNemesis(o options, c *cluster, l *load, h *History) *nemesis {
 	return &nemesis{options: o, cluster: c, load: l, history: h, random: rand.New(rand.NewPCG(o.seed, 0))}
 }
 
-// run starts the cluster and the load, and deals the faults from a shuffled deck. It ends with all nodes up.
+// run starts the cluster and the load, and injects the faults in shuffled order. It ends with all
+// nodes up.
 func (m *nemesis) run() {
 	if m.oldBinary != "" {
 		for _, n := range m.cluster.nodes {
@@ -57,7 +58,7 @@ func (m *nemesis) run() {
 		earlier := m.cleanup
 		m.cleanup = nil
 		if m.name == "update" {
-			endAll(earlier) // The old build does not survive them.
+			endAll(earlier) // The old build does not survive overlapping faults.
 			earlier = nil
 		}
 		faultsByName[m.name](m)
@@ -93,7 +94,8 @@ func (m *nemesis) pause(minSeconds, maxSeconds float64) {
 func (m *nemesis) anyNode() *node { return pick(m.random, m.cluster.nodes) }
 func (m *nemesis) coin() bool     { return m.random.IntN(2) == 0 }
 
-// awaitRedundancy pauses the clients if it takes long: on a busy machine they write as fast as a new drive heals.
+// awaitRedundancy pauses the clients if the wait is long: on a busy machine they write as fast as a
+// new drive heals.
 func (m *nemesis) awaitRedundancy() bool {
 	back := make(chan bool)
 	go func() { back <- m.cluster.awaitRedundancy(m.cluster.nodes...) }()

@@ -20,7 +20,7 @@ type host struct {
 
 func createBridge() {
 	run("ip", "link", "add", "name", bridge, "type", "bridge")
-	// A bridge without an address of its own changes it with each new port.
+	// Fix the bridge's MAC address, which would otherwise change with each new port.
 	run("ip", "link", "set", bridge, "address", "02:00:00:00:00:01", "up")
 	run("ip", "address", "add", "192.0.2.254/24", "dev", bridge)
 }
@@ -52,7 +52,8 @@ func (h *host) inside(call func()) {
 
 func (h *host) run(words ...string) { h.inside(func() { run(words...) }) }
 
-// block drops a peer's packets. With reset the connections break at once, as when the watchdog cuts them.
+// block drops a peer's packets. With reset, connections break immediately, as when the watchdog cuts
+// them.
 func (h *host) block(peer *host, reset bool) {
 	rule := []string{"iptables", "--wait", "-A", "INPUT", "-s", peer.address}
 	if reset {

@@ -15,10 +15,11 @@ import (
 	"time"
 )
 
-// A value is the last three digits of an object's size, so a listing shows it, also with encryption.
+// A value is encoded in the last three digits of an object's size, so listings show it even with
+// encryption.
 const valueLimit = 1000
 
-// A retention of 1 is the bucket's default. Any other counts years from here.
+// The retention 1 is the bucket's default. Other retentions are years after this one.
 const retentionEpoch = 3000
 
 var retainedUntil = regexp.MustCompile(`<RetainUntilDate>(\d+)-`)
@@ -27,7 +28,7 @@ type object struct {
 	bucket     *dataBucket
 	folder     *folder
 	name       string
-	etags      map[int]string // by value, guarded by the key
+	etags      map[int]string // by value; guarded by the key's mutex
 	versionIDs map[int]string
 }
 
@@ -40,7 +41,7 @@ func (l *load) objectsIn(b *dataBucket) func(*rand.Rand) *key {
 			l.folders = append(l.folders, f)
 		}
 		o := &object{bucket: b, folder: f, name: f.prefix + l.newName("key"), etags: map[int]string{}, versionIDs: map[int]string{}}
-		// A key below another key. The drives of old builds hide it.
+		// Sometimes nest a key under another key. Not with an old build, which hides such keys.
 		if len(f.keys) > 0 && random.IntN(16) == 0 && l.oldBinary == "" {
 			o.name = pick(random, f.keys).resource.(*object).name + "/" + l.newName("child")
 		}
@@ -50,7 +51,7 @@ func (l *load) objectsIn(b *dataBucket) func(*rand.Rand) *key {
 	}
 }
 
-// content is the same for the same name and size, and different for any other.
+// content returns deterministic bytes that are unique to the name and size.
 func content(name string, size int) []byte {
 	body := make([]byte, size)
 	rand.NewChaCha8(sha256.Sum256(fmt.Appendf(nil, "%s %d", name, size))).Read(body)
@@ -100,7 +101,7 @@ func (o *object) choose(k *key, random *rand.Rand) Op {
 	return op
 }
 
-// finalReads leaves the listings to the folder.
+// finalReads omits listings, which the folder performs.
 func (o *object) finalReads(k *key) []Op {
 	reads := []Op{{Verb: Get}}
 	versions := []int{0}
@@ -131,7 +132,7 @@ func (o *object) perform(l *load, k *key, n *node, op Op) {
 	}
 	r := o.request(k, op)
 	if op.Verb == Put {
-		// The other choices about an upload follow from the seed, too.
+		// Derive the upload's other random choices from the seed, too.
 		random := rand.New(rand.NewChaCha8(sha256.Sum256(fmt.Append(nil, l.seed, k.Name, op.Value))))
 		size := []int{valueLimit, 300 * valueLimit}[weighted(random, 9, 1)] + op.Value
 		if random.IntN(10) != 0 {
@@ -192,7 +193,7 @@ func (o *object) interpret(k *key, op *Op, answer response) {
 	case op.If == IfAbsent:
 		op.expect(answer, Refused, "PreconditionFailed")
 	case op.Verb != Put && op.Verb != Delete && op.Verb != DeleteVersion:
-		// MethodNotAllowed is the answer for a delete marker.
+		// A request for a delete marker returns MethodNotAllowed.
 		op.expect(answer, Missing, "NoSuchKey", "NoSuchVersion", "MethodNotAllowed")
 		op.expect(answer, Done, "NoSuchObjectLockConfiguration")
 	}

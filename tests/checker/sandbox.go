@@ -14,8 +14,8 @@ import (
 // The main thread stays in the clients' network namespace, and outlives the sandbox that it starts.
 func init() { runtime.LockOSThread() }
 
-// enterSandbox runs this program again as process 1 of new PID, mount and network namespaces.
-// No request can leave them, and the kernel removes servers and mounts however the run ends.
+// enterSandbox runs this binary again as process 1 of new PID, mount and network namespaces. No
+// request can leave them, and the kernel removes the servers and mounts however the run ends.
 func enterSandbox() {
 	const marker = "CHECKER_SANDBOX"
 	if os.Getenv(marker) != "" && os.Getpid() == 1 {

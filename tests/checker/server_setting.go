@@ -10,10 +10,10 @@ import (
 	"regexp"
 )
 
-// A serverSetting is a key of `mc admin config` that applies at once and does not affect the load.
+// A serverSetting is a dynamic key of `mc admin config` that does not affect the load.
 type serverSetting struct{ subsystem, name, unit string }
 
-// Values are added to this, which is more than any of the defaults.
+// Values are offset by this base, which is larger than every default.
 const settingBase = 1_000_000
 
 func (l *load) addServerSettings() {
@@ -27,7 +27,7 @@ func (l *load) addServerSettings() {
 }
 
 func (serverSetting) choose(k *key, random *rand.Rand) Op {
-	// Reads are rare because each costs both sides an Argon2id hash.
+	// Reads are rare because each costs the client and the server an Argon2id hash.
 	if random.IntN(4) == 0 {
 		return Op{Verb: Get}
 	}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The default build keeps what it acknowledged under all faults, and the build of 1.1.0 does not."""
+"""The default build keeps all acknowledged writes under injected faults. The build of 1.1.0 does not."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ import pytest
 
 REPORTS = Path(__file__).resolve().parents[2] / "build/reports"
 NO_VIOLATION, VIOLATIONS = 0, 1
-# Violations in which the server says that it cannot answer. Nothing is lost, and no answer is wrong.
+# Violations in which the server returns 503 with one node down. No data is lost and no response is wrong.
 REFUSAL = re.compile(r"^VIOLATION: .*one node.* down\n.*: 503\b", re.MULTILINE)
 
 
@@ -25,7 +25,7 @@ def counted(output: str) -> int:
 
 @pytest.fixture
 def check(checker: Path, request: pytest.FixtureRequest) -> Callable[..., str]:
-    """Runs the checker, demands an exit status, and returns the output, which build/reports keeps."""
+    """Run the checker, assert its exit status and return its output. The log is kept in build/reports."""
     log = REPORTS / f"checker-{re.sub(r'[^a-z0-9]+', '-', request.node.name).strip('-')}.log"
 
     def run(binary: Path, *options: str, status: int = NO_VIOLATION, refusals: int = 0) -> str:
@@ -43,7 +43,7 @@ def check(checker: Path, request: pytest.FixtureRequest) -> Callable[..., str]:
         if 0 < len(REFUSAL.findall(output)) == counted(output) <= refusals:
             status = VIOLATIONS
         assert done.returncode == status, f"see {log}: {output[-500:]}"
-        # A cluster that refuses everything gives no wrong answer either.
+        # Require real traffic, because a cluster that rejects every request also has no violations.
         assert int(re.search(r"(\d+) acknowledged writes", output)[1]) > 200
         return output
 
@@ -57,7 +57,7 @@ def test_models_reject_bad_histories(go: Callable[..., None]) -> None:
 
 
 def test_default_build_survives_two_minutes_of_faults(check, server: Path) -> None:
-    # The nightly tests draw new seeds, and allow no refusal. docs/resilience.md has the known ones.
+    # The nightly tests use random seeds and allow no 503. docs/resilience.md lists the known cases.
     check(server, "-duration=2m", "-seed=807009", refusals=2)
 
 

@@ -11,10 +11,10 @@ import (
 
 // update rolls the cluster back to the old build, and forward again.
 //
-// This checks that both builds work together on the same drives, so the clients avoid the old build's
-// known faults. They are cautious: no concurrent requests on a key, no conditional DELETE, and no
-// DeleteBucket, which an old node undoes as it starts. And while a node is away they use only nodes
-// with the new build, or wait: the old one never repairs a missed write.
+// It checks that both builds work together on the same drives, so the clients avoid the old build's
+// known bugs. In this cautious mode they send no concurrent requests on a key, no conditional
+// DELETE, and no DeleteBucket, which an old node undoes when it starts. While a node is down, they
+// use only nodes with the new build, or wait, because the old build never repairs a missed write.
 func (m *nemesis) update() {
 	m.load.setCautious(true)
 	m.load.drain(2 * requestTimeout)
@@ -41,7 +41,8 @@ func (m *nemesis) roll(binary, direction string) {
 		n.binary = binary
 		m.cluster.start(n)
 		m.cluster.awaitListening(n)
-		// A node lends its drives at once, but serves only when half of its peers run the same binary.
+		// A node's drives are available immediately, but it serves only once half of its peers run the
+		// same binary.
 		if index >= (len(nodes)-1)/2 {
 			serving = nodes
 		}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Three nodes behind the role's nginx, all with TLS, and the folders that credentials.yml writes."""
+"""Three nodes behind the role's nginx configuration, all with TLS, and the credential folders from credentials.yml."""
 
 from __future__ import annotations
 
@@ -34,15 +34,15 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils import _authority, _
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged  # noqa: E402
 
 MASTER = "a master secret of the client tests alone"
-# Not the default of any client, so each must get it from the folder or from the server.
+# No client uses this region by default, so each must read it from the credential folder or the server.
 REGION = "eu-central-1"
-# As after a rotation: the bundle has two CAs, and the second one signs.
+# Imitate a CA rotation: the bundle has two CAs, and the second one signs.
 CA_GENERATION = 2
 GUIDE = (integration.ROOT / "docs/applications.md").read_text()
 
 
 def example(heading: str, language: str) -> str:
-    """The first code block of this language below a heading of the guide."""
+    """Return the first code block in this language under a heading of docs/applications.md."""
     section = re.split(r"\n#+ ", f"\n{GUIDE}".partition(f"# {heading}\n")[2])[0]
     return re.findall(rf"^```{language}\n(.*?)^```", section, re.M | re.S)[0]
 
@@ -52,7 +52,7 @@ MANIFEST = {
     **yaml.safe_load(example("Immutable backups and object lock", "yaml")),
     "minio_configure_manifest_tests": {
         "users": [
-            # Its key has what a shell, an INI file or a URL could take for syntax.
+            # This secret key has characters that are special in shells, INI files and URLs.
             {
                 "name": "prefix",
                 "secret_key": """a$b'c"d#e;f%g\\h/i+j=k@l:m`n""",
@@ -66,7 +66,7 @@ MANIFEST = {
 
 
 def issue_certificate(folder: Path) -> None:
-    """MinIO's --certs-dir, with one certificate of the cluster's CA for all nodes and nginx."""
+    """Fill MinIO's --certs-dir with one certificate for all nodes and nginx, signed by the cluster's CA."""
     authority = _authority.authority(MASTER, "oracle1", CA_GENERATION)
     issuer = x509.load_pem_x509_certificate(authority.certificate.encode())
     key, now = ec.generate_private_key(ec.SECP256R1()), dt.datetime.now(dt.timezone.utc)
@@ -98,7 +98,7 @@ def issue_certificate(folder: Path) -> None:
 
 @dataclass
 class Site:
-    """The cluster as its administrator sees it."""
+    """The test cluster, with root access."""
 
     directory: Path
     port: int
@@ -132,7 +132,7 @@ class Site:
         return self.module("apply", manifest=with_secrets(merged(parts), secrets))
 
     def write_folder(self, account: str, folder: Path, **variables: str) -> Path:
-        """Run credentials.yml."""
+        """Write an account's credential folder with credentials.yml."""
         settings = {
             "minio_master_secret": MASTER,
             "minio_tls_ca_generation": CA_GENERATION,
@@ -165,7 +165,7 @@ class Site:
 
 
 def output(command: list[Any], cwd: Path, **options: Any) -> str:
-    """What a command prints. It must succeed."""
+    """Run a command, assert that it succeeds, and return its stdout."""
     done = subprocess.run(
         command,
         cwd=cwd,
@@ -182,13 +182,13 @@ def output(command: list[Any], cwd: Path, **options: Any) -> str:
 
 @dataclass
 class Shell:
-    """An application's shell: an empty environment and home, and the folder's env."""
+    """An application's shell: an empty home and environment, plus the `env` file of the credential folder."""
 
     folder: Path
     home: Path
 
     def command(self, script: str, *programs: str | Path) -> list[str]:
-        """programs: paths of what the script calls by name."""
+        """Return the command line for a script. The directories of `programs` are added to PATH."""
         places = [*(str(Path(program).parent) for program in programs), os.environ["PATH"]]
         return [
             *("env", "-i", f"PATH={':'.join(places)}", f"HOME={self.home}"),
@@ -224,7 +224,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
 
 @pytest.fixture
 def report(tmp_path: Path) -> bytes:
-    """The file of the examples: large enough for multipart uploads, and above one 16 MiB chunk."""
+    """Create the file that the examples upload. It needs multipart uploads and is larger than one 16 MiB chunk."""
     content = os.urandom(20 << 20)
     (tmp_path / "files").mkdir()
     (tmp_path / "files/report.pdf").write_bytes(content)
@@ -239,5 +239,5 @@ def empty_bucket(site: Site) -> None:
 
 @pytest.fixture(params=[pytest.param("app", marks=pytest.mark.nightly), "prefix"])
 def shell(request: pytest.FixtureRequest, site: Site, tmp_path: Path) -> Shell:
-    """With read-write on the bucket, and on the prefix alone."""
+    """A shell for an account with read-write access to the whole bucket, or to one prefix."""
     return Shell(site.folder(request.param), tmp_path)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The examples of docs/applications.md, run as they are printed, each with its real client."""
+"""Run the examples of docs/applications.md unchanged, each with its real client."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ nightly = pytest.mark.nightly
 
 
 def installed(name: str, *packages: str) -> str:
-    """The path of a program, from Debian's packages if the machine lacks it."""
+    """Return the path of a binary. Installs its Debian packages if it is missing."""
     if not shutil.which(name):
         script = "import sys, bootstrap; bootstrap.install(sys.argv[1:])"
         output([sys.executable, "-c", script, *packages], ROOT / "lab")
@@ -60,7 +60,7 @@ def pypi() -> Path:
 
 @contextlib.contextmanager
 def background(command: list[str], cwd: Path) -> Iterator[Path]:
-    """Run a program while the context lasts. Yields its log."""
+    """Run a command in the background for the duration of the context, and yield the path of its log."""
     with open(cwd / "background.log", "wb") as log:
         process = subprocess.Popen(
             command, cwd=cwd, stdin=subprocess.DEVNULL, stdout=log, stderr=log
@@ -146,7 +146,7 @@ def test_restic_backs_up_and_restores_but_cannot_delete_a_snapshot(site, report,
     stored = site.listing("backups")
     assert any(key.startswith("snapshots/") for key in stored)
     assert not any(key.startswith("locks/") for key in stored)
-    # With mc, because restic retries a denied delete for a minute.
+    # Use mc here, because restic retries a denied delete for a minute.
     said = shell.run("! mc rm -r --force minio/backups 2>&1", binary("MC_BINARY", "mc"))
     assert "Access Denied" in said and site.listing("backups") == stored
 
@@ -260,7 +260,7 @@ psql -Atc 'select text from kept'
 
 
 @nightly
-def test_pgbackrest_restores_a_database_with_a_folder_that_was_copied(site, tmp_path):
+def test_pgbackrest_restores_a_database_with_a_copied_credential_folder(site, tmp_path):
     installed("pgbackrest", "pgbackrest")
     if not any(Path("/usr/lib/postgresql").glob("*/bin/initdb")):
         installed("initdb", "postgresql")
@@ -283,7 +283,7 @@ def test_pgbackrest_restores_a_database_with_a_folder_that_was_copied(site, tmp_
 
 
 def write_image(folder: Path, content: bytes) -> str:
-    """An image with one file, in skopeo's format dir. Returns the file name of its layer."""
+    """Write a one-file image in skopeo's `dir` format, and return the file name of its layer."""
 
     def blob(kind: str, data: bytes) -> dict[str, object]:
         digest = hashlib.sha256(data).hexdigest()
@@ -367,7 +367,7 @@ def test_browser_uploads_to_a_presigned_url_from_another_origin(site, shell):
 
 
 def test_webhook_receives_events_after_one_run_of_the_manifest(site, report, tmp_path):
-    """By the steps of the role minio_configure: apply, restart, apply."""
+    """Follows the steps of the role minio_configure: apply, restart, apply."""
     webhook = Receiver()
     text = example("Bucket notifications", "yaml").replace(
         "https://app.example.com/events", webhook.url

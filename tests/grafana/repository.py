@@ -2,10 +2,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Make a signed repository of one Debian package `grafana`, which holds server.py: repository.py ARCHIVE.tar
+"""Build a signed apt repository with a stand-in `grafana` package that runs server.py: repository.py ARCHIVE.tar
 
-Names, owners, modes and unit are the real package's, and so is what its installation does. Needs dpkg-deb and gpg.
-The key is made again each time and worth nothing elsewhere.
+File names, owners, modes, the unit and the install scripts match the real package. Needs dpkg-deb and gpg. The
+signing key is a throwaway key, generated on each run.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ UMask=0027
 [Install]
 WantedBy=multi-user.target
 """
-# As the real one: it does not start the service, and gives all files below /etc/grafana these owners and modes.
+# Like the real package, this does not start the service, and resets the owners and modes under /etc/grafana.
 POSTINST = """\
 #!/bin/sh
 set -e
@@ -57,7 +57,7 @@ PRERM = """\
 
 
 def package(tree: Path, target: Path) -> None:
-    """Build the package below `tree`."""
+    """Build the Debian package, with `tree` as the staging directory."""
     server = Path(__file__).with_name("server.py").read_text()
     for name, text, mode in (
         ("DEBIAN/control", CONTROL, 0o644),
@@ -79,7 +79,7 @@ def package(tree: Path, target: Path) -> None:
 
 
 def sign(home: Path, release: Path, key: Path) -> None:
-    """InRelease beside the release, and the key that verifies it."""
+    """Sign the Release file as InRelease, and export the public key."""
     gpg = ["gpg", "--homedir", str(home), "--batch", "--quiet", "--armor"]
     home.mkdir(mode=0o700)
     try:

@@ -2,14 +2,15 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Stands in for Grafana, whose packages cannot be had everywhere: reads the same files as the same user, and draws nothing.
+"""A stand-in for Grafana, whose packages are not available everywhere. It reads the same files as the same user.
 
     grafana server
     grafana cli admin reset-admin-password --password-from-stdin
 
-As the real one it ends when it cannot read its settings, its certificate or a data source, or finds two default data sources.
-GET /api/health is open. With the administrator's password: /api/search, /api/dashboards/home and
-/api/datasources/uid/UID/health, which asks the data source and answers 400 if that fails.
+Like Grafana, it exits if it cannot read its settings, its certificate or a data source, or if there are two
+default data sources. GET /api/health needs no login. /api/search, /api/dashboards/home and
+/api/datasources/uid/UID/health need the admin password. The last one queries the data source and returns 400 on
+failure.
 """
 
 from __future__ import annotations
@@ -30,12 +31,12 @@ from typing import Any
 import yaml
 
 CONFIG, PROVISIONING = Path("/etc/grafana/grafana.ini"), Path("/etc/grafana/provisioning")
-# The real one has a database here. What counts is that the password in it outlives the one in the settings.
+# Grafana stores the password in its database, where it overrides later changes in grafana.ini. This file does the same.
 PASSWORD = Path("/var/lib/grafana/password")
 
 
 def settings() -> configparser.ConfigParser:
-    """grafana.ini, with what it takes from files."""
+    """Read grafana.ini and expand its $__file{...} references."""
     text = re.sub(
         r"\$__file\{(.*)\}", lambda match: Path(match[1]).read_text().strip(), CONFIG.read_text()
     )
@@ -49,7 +50,7 @@ def digest(password: str) -> str:
 
 
 def provisioned(kind: str, key: str) -> list[dict[str, Any]]:
-    """The entries of all files of a kind; two dollars stand for one."""
+    """Return the entries of all provisioning files of one kind. `$$` is an escaped dollar sign."""
     files = sorted((PROVISIONING / kind).glob("*.y*ml"))
     return [
         entry
@@ -59,7 +60,7 @@ def provisioned(kind: str, key: str) -> list[dict[str, Any]]:
 
 
 def dashboards() -> list[dict[str, Any]]:
-    """Those that it can read, with their folders; the others are missing without an error."""
+    """Return the readable dashboards with their folders. Unreadable files are logged and skipped."""
     found = []
     for provider in provisioned("dashboards", "providers"):
         for path in Path(provider["options"]["path"]).glob("*.json"):
@@ -79,7 +80,7 @@ def dashboards() -> list[dict[str, Any]]:
 
 
 def ask(source: dict[str, Any]) -> dict[str, str]:
-    """What the button `Save & test` does: a query with the data source's own password and CA."""
+    """Query the data source with its own password and CA, like Grafana's `Save & test` button."""
     secrets = source["secureJsonData"]
     given = base64.b64encode(
         f"{source['basicAuthUser']}:{secrets['basicAuthPassword']}".encode()
@@ -90,7 +91,7 @@ def ask(source: dict[str, Any]) -> dict[str, str]:
         {"Authorization": f"Basic {given}"},
     )
     context = ssl.create_default_context(cadata=secrets.get("tlsCACert"))
-    # Python 3.13 checks more than Go does.
+    # Python 3.13 verifies certificates more strictly than Go, which Grafana uses.
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     try:
         with urllib.request.urlopen(request, timeout=10, context=context) as answer:

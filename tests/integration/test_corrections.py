@@ -1,8 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What roles/minio_cluster/files/corrections closes: a misuse that the corrected server refuses and the publisher's own does not,
-and beside it what honest clients do, which works on both."""
+"""Tests of the security patches in roles/minio_cluster/files/corrections.
+
+Each exploit must fail on the patched server and succeed on the upstream server. Legitimate requests must still
+work on the patched server.
+"""
 
 from __future__ import annotations
 
@@ -63,7 +66,7 @@ UNSIGNED = "STREAMING-UNSIGNED-PAYLOAD-TRAILER"
 KEY, WRONG = ({"SSECustomerAlgorithm": "AES256", "SSECustomerKey": letter * 32} for letter in "kw")
 BYPASS = {"X-Amz-Bypass-Governance-Retention": "true"}
 CHOSEN = "00000000-0000-0000-0000-000000000001"
-# What makes an object unreadable, if somebody else than another cluster may say it.
+# Replication headers that make an object unreadable if an ordinary client may set them.
 SEALED = {
     f"X-Minio-Replication-Server-Side-Encryption-{name}": value
     for name, value in {
@@ -109,7 +112,7 @@ UNPACK = {"X-Amz-Meta-Snowball-Auto-Extract": "true"}
 
 
 class Site:
-    """A running server with TLS, a KMS and a console, and what people send to it."""
+    """A running server with TLS, a KMS and a console, and helpers to send requests to it."""
 
     def __init__(self, folder: Path, corrections: list[str], directory: Directory) -> None:
         self.folder, self.directory = folder, directory
@@ -155,7 +158,7 @@ class Site:
             f"https://localhost:{console}",
             f"localhost:{port}",
         )
-        # As the console knows it.
+        # The server's URL as the console uses it.
         self.inside = f"https://127.0.0.1:{port}"
         self.ca, self.numbers = str(certs / "public.crt"), itertools.count(1)
         self.root = self.s3()
@@ -201,7 +204,7 @@ class Site:
         return name, f"{name}-secret"
 
     def owner(self, bucket: str, *more: dict[str, Any]) -> Who:
-        """May do everything in one bucket, but speak for another cluster."""
+        """Create a user with all permissions on one bucket except s3:ReplicateObject."""
         return self.user(
             may("*", on=(bucket, f"{bucket}/*")),
             may("ReplicateObject", on=(f"{bucket}/*",), effect="Deny"),
@@ -217,7 +220,7 @@ class Site:
         body: bytes = b"",
         unsigned: dict[str, str] | None = None,
     ) -> requests.Response:
-        """A request whose headers are signed, but for those that are said to be `unsigned`."""
+        """Send a signed request. The headers in `unsigned` are added after signing."""
         asked = AWSRequest(
             method,
             self.url + path,
@@ -236,13 +239,15 @@ class Site:
         )
 
     def scope(self) -> str:
-        """What anybody knows who has seen a presigned URL."""
+        """Return the credential scope, which is visible in any presigned URL."""
         return f"{ACCESS_KEY}/{later():%Y%m%d}/us-east-1/s3/aws4_request"
 
     def read(self, bucket: str, key: str, who: Who = ROOT_USER, **more: Any) -> bytes | None:
         try:
             return self.s3(who).get_object(Bucket=bucket, Key=key, **more)["Body"].read()
-        except Exception:  # What is left of an object can end the connection in the middle, for which SDKs have many words.
+        except (
+            Exception
+        ):  # A damaged object can break the connection, which raises many kinds of errors.
             return None
 
     def locked(self, bucket: str, key: str, mode: str = "GOVERNANCE") -> str:
@@ -255,13 +260,13 @@ class Site:
         ).get("VersionId", "")
 
     def another(self) -> Path:
-        """The folder of a server beside this one."""
+        """Create a folder for an additional server."""
         folder = self.folder / f"another-{next(self.numbers)}"
         folder.mkdir()
         return folder
 
     def key_of(self, who: Who, **options: Any) -> Who:
-        """A service account."""
+        """Create a service account and return its credentials."""
         made = json.loads(self.admin(who).add_service_account(**options))["credentials"]
         return made["accessKey"], made["secretKey"]
 
@@ -280,7 +285,7 @@ def upstream(tmp_path_factory: pytest.TempPathFactory, directory: Directory) -> 
     site.process.kill()
 
 
-# Each says whether the flaw could be used, or raises what the server answers to an honest request.
+# An exploit returns whether it succeeded. A legitimate request raises an exception if it fails.
 MISUSES: dict[str, Callable[[Site], bool]] = {}
 HONEST: dict[str, Callable[[Site], None]] = {}
 
@@ -293,7 +298,7 @@ def honest(name: str) -> Callable[[Callable[[Site], None]], None]:
     return lambda function: HONEST.__setitem__(name, function)
 
 
-# -- who signed what ------------------------------------------------------------------------------
+# -- signatures -----------------------------------------------------------------------------------
 
 
 @misuse("CVE-2026-41145 an upload that names a signer and has no signature")
@@ -404,7 +409,7 @@ def _(site: Site) -> bool:
 def delete_by_url(
     site: Site, bucket: str, hashed: str, sent: str, space: bytes = b""
 ) -> requests.Response:
-    """A presigned bulk delete whose URL has the hash of a list of keys."""
+    """Send a presigned bulk delete that is signed for the key `hashed`, but whose body names the key `sent`."""
     bodies = [
         space + f"<Delete><Object><Key>{key}</Key></Object></Delete>".encode()
         for key in (hashed, sent)
@@ -520,7 +525,7 @@ def _(site: Site) -> None:
     assert site.read(bucket, "2") == b"1"
 
 
-# -- objects of others ----------------------------------------------------------------------------
+# -- access to other users' objects ---------------------------------------------------------------
 
 
 @misuse("SN-2026-020 a bulk delete reaches another bucket")
@@ -561,7 +566,7 @@ def _(site: Site) -> None:
 
 
 def secret(site: Site) -> tuple[str, Who]:
-    """A bucket with objects that their tags deny, and somebody who may read all others."""
+    """Create a bucket with tagged objects, and a user who may read every object except the tagged ones."""
     bucket, packed = site.bucket(), io.BytesIO()
     with zipfile.ZipFile(packed, "w") as zipped:
         zipped.writestr("member.txt", "secret")
@@ -590,7 +595,7 @@ def select(site: Site, who: Who, bucket: str, key: str, **more: Any) -> bytes:
 
 
 def four_ways(site: Site, who: Who, bucket: str, start: str = "") -> list[bool]:
-    """Attributes, a member of a ZIP file, S3 Select and a copy: whether each was given."""
+    """Return which of these reads succeed: GetObjectAttributes, a ZIP member, S3 Select and CopyObject."""
     client, extract = site.s3(who), {"X-Minio-Extract": "true"}
     found = [
         site.signed(
@@ -855,7 +860,7 @@ def _(site: Site) -> None:
     )["DeleteMarker"]
 
 
-# -- what only other clusters have to say ---------------------------------------------------------
+# -- replication headers --------------------------------------------------------------------------
 
 
 def unreadable(site: Site, bucket: str) -> bool:
@@ -938,7 +943,7 @@ def _(site: Site) -> None:
 
 
 def conditional(site: Site) -> tuple[str, Who]:
-    """Somebody who may read from one address, list one prefix, and read what has a tag."""
+    """Create a user whose policy has conditions on the source IP, the list prefix and an object tag."""
     bucket = site.bucket()
     for key in ("by-address", "by-tag", "mine/1"):
         site.root.put_object(Bucket=bucket, Key=key, Body=b"1")
@@ -1169,7 +1174,7 @@ def _(site: Site) -> None:
     assert answer.content == b"1", answer.text
 
 
-# -- who signs on ---------------------------------------------------------------------------------
+# -- OIDC and LDAP login --------------------------------------------------------------------------
 
 
 def encoded(part: bytes) -> str:
@@ -1185,7 +1190,7 @@ def token(algorithm: str, sign: Callable[[bytes], bytes], key: str = "", **claim
 
 
 def signs_on(url: str, how: str, **what: str) -> str:
-    """What the server answers: a credential, or why there is none."""
+    """Log in through STS. Return "AccessKeyId" on success, and otherwise the error message."""
     form = {"Action": f"AssumeRoleWith{how}Identity", "Version": "2011-06-15", **what}
     for _attempt in range(60):
         answer = requests.post(url, data=form, timeout=60)
@@ -1199,7 +1204,7 @@ def signs_on(url: str, how: str, **what: str) -> str:
 
 @contextlib.contextmanager
 def with_provider(site: Site) -> Iterator[Callable[..., str]]:
-    """sign_on(algorithm, sign, key) with a token, at a server with a provider of OpenID, which has one key."""
+    """Start a server and an OIDC provider with one key. Yield sign_on(algorithm, sign, key), which tries a token."""
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Provider) as provider:
         threading.Thread(target=provider.serve_forever, daemon=True).start()
         url = f"http://127.0.0.1:{provider.server_port}"
@@ -1290,12 +1295,12 @@ def _(site: Site) -> None:
     assert answer == "AccessKeyId"
 
 
-# -- what nodes ask of each other, and settings ----------------------------------------------------
+# -- internode API and settings -------------------------------------------------------------------
 
 
 @contextlib.contextmanager
 def as_a_node(site: Site) -> Iterator[tuple[Path, Callable[..., bytes], Any]]:
-    """The first drive of a cluster, ask(method, body, parameters) as another node asks for it, and a client of the cluster."""
+    """Start a cluster. Yield its first drive, a function that calls the internode storage API, and an S3 client."""
     folder = site.another()
 
     def ask(what: str, body: bytes, **parameters: str) -> bytes:
@@ -1319,7 +1324,7 @@ def as_a_node(site: Site) -> Iterator[tuple[Path, Callable[..., bytes], Any]]:
 
 
 def files(bucket: str, name: str) -> bytes:
-    """The question for the content of a file, in MessagePack: {"bk": bucket, "fl": [name]}."""
+    """Encode a request for a file's content in MessagePack: {"bk": bucket, "fl": [name]}."""
     texts = [bytes([0xA0 + len(text)]) + text.encode() for text in ("bk", bucket, "fl", name)]
     return b"\x82" + b"".join(texts[:3]) + b"\x91" + texts[3]
 
@@ -1342,10 +1347,10 @@ def _(site: Site) -> None:
 
 
 def checked(site: Site, size: int) -> bytes:
-    """What a node answers when another one asks whether an object is whole that has blocks of this size."""
+    """Ask a node over the internode API to verify an object with the given block size, and return the response."""
     with as_a_node(site) as (drive, ask, client):
         client.create_bucket(Bucket="bucket")
-        # Each node is a pool, and the server chooses one for an object.
+        # Each node is its own pool, so write enough objects that one lands on the first node.
         for number in range(16):
             client.put_object(Bucket="bucket", Key=f"{number}", Body=b"x" * 2**20)
         where = {"vol": "bucket", "fp": next((drive / "bucket").iterdir()).name}
@@ -1361,12 +1366,12 @@ def _(site: Site) -> bool:
 
 @honest("CVE-2026-42600 a node checks an object for another one")
 def _(site: Site) -> None:
-    # No error, and one part that is whole.
+    # The response has no error and one intact part.
     assert checked(site, 2**20) == b"\x00\x81\xa1r\x91\x01"
 
 
 def logged(site: Site) -> str:
-    """The error of a server that finds the settings of an older one, whose events went to a database."""
+    """Return the error that a server logs for an obsolete PostgreSQL notification setting."""
     folder = site.another()
     database = {
         "enable": True,
@@ -1397,22 +1402,22 @@ def _(site: Site) -> None:
 
 
 @pytest.mark.parametrize("name", MISUSES)
-def test_the_corrected_server_refuses_a_misuse(corrected: Site, name: str) -> None:
+def test_patched_server_blocks_the_exploit(corrected: Site, name: str) -> None:
     assert not MISUSES[name](corrected)
 
 
 @pytest.mark.parametrize("name", MISUSES)
-def test_the_misuse_is_one(upstream: Site, name: str) -> None:
-    """Else the test before would prove nothing."""
+def test_exploit_works_on_the_upstream_server(upstream: Site, name: str) -> None:
+    """Otherwise the previous test would prove nothing."""
     assert MISUSES[name](upstream)
 
 
 @pytest.mark.parametrize("name", HONEST)
-def test_honest_requests_succeed(corrected: Site, name: str) -> None:
+def test_legitimate_request_succeeds_on_the_patched_server(corrected: Site, name: str) -> None:
     HONEST[name](corrected)
 
 
-def test_every_correction_has_a_test() -> None:
+def test_every_security_patch_has_an_exploit_test() -> None:
     names = {path.stem for path in (ROOT / "roles/minio_cluster/files/corrections").glob("*/*.txt")}
     # tests/meta/test_patches.py covers the patches that close no vulnerability.
     names = {name for name in names if name.startswith(("CVE-", "SN-"))}

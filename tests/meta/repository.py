@@ -1,4 +1,4 @@
-"""What is in this repository, read once: files, roles, tasks, plugins."""
+"""Cached access to the repository's files, roles, tasks and plugins."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ Loader.add_multi_constructor("!", _plain)
 
 @cache
 def files() -> tuple[str, ...]:
-    """Paths that git knows or would accept, without links."""
+    """Return the tracked and the untracked but not ignored files, without symlinks."""
     listed = subprocess.run(
         ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"],
         cwd=ROOT,
@@ -95,7 +95,7 @@ def variables(role: str, kind: str) -> dict[str, Any]:
 
 @dataclass(frozen=True)
 class Task:
-    """One task, handler or block, and the file it stands in."""
+    """One task, handler or block, and the path of its file."""
 
     path: str
     data: dict[str, Any]
@@ -152,7 +152,7 @@ def plugins(kind: str) -> list[str]:
 
 
 def faults(paths: Iterable[str], rule: Callable[[str], list[str]]) -> list[str]:
-    """What a rule objects to in these texts, each with its file, and its line where one line alone shows it."""
+    """Apply a rule to each file and return its violations, with the line number if one line reproduces it."""
     found = []
     for path in paths:
         for fault in rule(text(path)):
@@ -166,5 +166,5 @@ def faults(paths: Iterable[str], rule: Callable[[str], list[str]]) -> list[str]:
 
 
 def agree(problems: list[str]) -> None:
-    """Fail with every problem on a line of its own."""
+    """Assert that there are no problems, and print one per line otherwise."""
     assert not problems, "\n" + "\n".join(problems)

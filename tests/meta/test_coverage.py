@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The table of what is covered tells the truth about the modules, and leaves none of them out."""
+"""docs/coverage.yml matches the modules and lists all of them."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import yaml
 from repository import agree
 
 ROWS = [row for group in repository.load("docs/coverage.yml") for row in group["rows"]]
-# Modules that have no counterpart in an API of the server.
+# Modules that do not correspond to a MinIO API.
 OF_HOSTS = {
     "diagnosis_info",
     "diagnosis_archive",
@@ -52,7 +52,7 @@ def named() -> set[str]:
     return {name for row in ROWS for name in row.get("ours") or []}
 
 
-def test_every_module_and_option_that_is_named_exists() -> None:
+def test_coverage_table_names_only_existing_modules_and_options() -> None:
     known = options()
     agree(
         [
@@ -64,17 +64,17 @@ def test_every_module_and_option_that_is_named_exists() -> None:
     )
 
 
-def test_every_module_of_the_servers_api_is_named() -> None:
+def test_coverage_table_lists_every_api_module() -> None:
     assert set(options()) - OF_HOSTS == {name.split(".")[0] for name in named()}
 
 
-def test_every_facet_of_a_bucket_is_named() -> None:
+def test_coverage_table_lists_every_bucket_option() -> None:
     assert {f"bucket.{option}" for option in options()["bucket"]} == {
         name for name in named() if name.startswith("bucket.")
     }
 
 
-def test_what_is_not_covered_has_a_reason_and_no_resource_stands_twice() -> None:
+def test_uncovered_features_have_a_reason_and_no_terraform_resource_is_listed_twice() -> None:
     agree([row["feature"] for row in ROWS if not row.get("ours") and not row.get("note")])
     resources = [name for row in ROWS for name in row.get("terraform") or []]
     assert len(resources) == len(set(resources)) == 68

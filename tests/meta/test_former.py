@@ -1,4 +1,4 @@
-"""Every variable of release 0.1.0 counts, or a table says what became of it (roles/minio_cluster/files/former.yml)."""
+"""Every variable of release 0.1.0 still works, or is explained in roles/minio_cluster/files/former.yml."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def trust(value: Any) -> Any:
     return trust_as_template(value) if isinstance(value, str) else value
 
 
-def test_every_variable_of_the_release_is_read_or_in_the_table() -> None:
+def test_every_removed_variable_is_listed_in_former_yml() -> None:
     refused = [name for entry in TABLE["refused"] for name in entry["names"]]
     table = [*TABLE["renamed"], *TABLE["kept"], *TABLE["fixed"], *refused]
     released = {
@@ -51,12 +51,12 @@ def test_every_variable_of_the_release_is_read_or_in_the_table() -> None:
 
 
 @pytest.mark.parametrize("old", sorted(set(TABLE["renamed"]) - set(LIMITS)))
-def test_the_value_of_a_renamed_variable_counts(old: str) -> None:
+def test_old_name_of_a_renamed_variable_still_works(old: str) -> None:
     found = template(DEFAULTS[TABLE["renamed"][old]], **{old: "a value"})
     assert found in ("a value", ["a value"])
 
 
-def test_a_limit_of_alerts_counts() -> None:
+def test_old_alert_threshold_variables_still_work() -> None:
     told = repository.role_file("minio_prometheus", "vars/main.yml")
     usual = told["__minio_prometheus_usual_limits"]
     assert {f"minio_prometheus_{name}" for name in usual} >= set(LIMITS)
@@ -71,7 +71,7 @@ def test_a_limit_of_alerts_counts() -> None:
     assert found == {**usual, "error_percent": 7, "heal_hours": 9}
 
 
-def test_its_roles_lead_to_parts_that_exist(tmp_path: Path) -> None:
+def test_old_role_names_import_existing_task_files(tmp_path: Path) -> None:
     old = [
         path.split("/")
         for path in repository.under("roles/", suffix=".yml")

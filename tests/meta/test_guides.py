@@ -1,6 +1,6 @@
-"""What the guides tell people to type and to set.
+"""The commands and variables in the guides.
 
-After the README's third step each command runs as it is printed, and each name exists.
+Each command must work as printed after the README's third step, and each variable must exist.
 """
 
 from __future__ import annotations
@@ -27,20 +27,20 @@ GUIDES = [
     for path in repository.under("README.md", "CONTRIBUTING.md", "docs/")
     if path.endswith(".md") and path.count("/") < 2
 ]
-# adopt.yml writes the second one, and docs/getting_started.md makes the third of the first.
+# adopt.yml writes inventories/adopted. docs/getting_started.md copies inventories/prod to inventories/paris.
 INVENTORIES = ("inventories/prod", "inventories/adopted", "inventories/paris")
-# Beside those that roles take: what a playbook or the tasks of users get.
+# Variables that are in no role's argument spec: inputs of a playbook, or values passed to users' hook tasks.
 FURTHER = {"minio_destroy_confirm", "minio_move_step"}
 GROUPS = {"minio_decommissioned", "minio_leaving", "minio_old"}
 PART = "minio_configure_manifest_"
-# Not in a path, a template of nginx, a metric (`name@job`) or a longer name.
+# Ansible's commands and their argument parsers.
 ANSIBLE = {
     "ansible": AdHocCLI,
     "ansible-playbook": PlaybookCLI,
     "ansible-vault": VaultCLI,
     "ansible-galaxy": GalaxyCLI,
 }
-# All that people type. A real server takes the commands of mc (tests/integration/test_guide.py); a shell parses the others.
+# All commands that the guides may use. tests/integration/test_guide.py runs the mc commands, and bash parses the rest.
 PROGRAMS = {
     *ANSIBLE,
     *"make python python3 pip mc systemctl journalctl systemd-analyze".split(),
@@ -60,14 +60,14 @@ def options() -> frozenset[str]:
 
 @cache
 def names() -> frozenset[str]:
-    """What else is called minio_something: roles, files and tags."""
+    """Return all valid names that start with minio_: variables, roles, files, tags and groups."""
     files = {PurePosixPath(path).name.partition(".")[0] for path in repository.files()}
     tags = {tag for task in repository.tasks() for tag in task.data.get("tags") or []}
     return (
         options()
         | set(repository.roles())
         | files
-        # Of an earlier release.
+        # Variables of earlier releases.
         | set(re.findall(r"minio_\w+", repository.text("roles/minio_cluster/files/former.yml")))
         | tags
         | GROUPS
@@ -76,9 +76,9 @@ def names() -> frozenset[str]:
 
 
 def code(text: str) -> list[str]:
-    """The lines that people are to type, from blocks and from the middle of sentences; `\\` ends a line that goes on.
+    """Return the shell lines from code blocks and inline code, with `\\` continuations joined.
 
-    A block with a language of its own, such as yaml or text, is nothing to type, and neither is a variable.
+    Skips blocks in other languages, such as yaml or text, and lines that set a YAML variable.
     """
     fence = re.compile(r"^ *```(\w*)\n(.*?)^ *```$", re.MULTILINE | re.DOTALL)
     blocks = [body for language, body in fence.findall(text) if language in ("", "sh")]
@@ -95,7 +95,7 @@ def code(text: str) -> list[str]:
 
 
 def commands(text: str) -> list[list[str]]:
-    """The words of each command in these lines, without redirections and settings of its environment."""
+    """Split the text's shell lines into commands, without leading environment variables."""
     found = []
     for line in code(text):
         lexer = shlex.shlex(line, posix=True, punctuation_chars="();|&<>")
@@ -114,7 +114,7 @@ def commands(text: str) -> list[list[str]]:
 
 @cache
 def units() -> frozenset[str]:
-    """Words of the roles, where the names of units stand, and the programs that they install."""
+    """Return all words in the roles' files, which include the names of their units and scripts."""
     texts = [
         repository.text(path)
         for path in repository.under("roles/")
@@ -126,14 +126,14 @@ def units() -> frozenset[str]:
 
 
 def given(extra: str) -> set[str]:
-    """The names in what follows -e."""
+    """Return the variable names in the argument of -e."""
     if extra.startswith("@"):
         return set()
     return set(json.loads(extra) if extra.startswith("{") else parse_kv(extra))
 
 
 def judge(words: list[str]) -> list[str]:
-    """What is wrong with a command, typed in a clone of this repository."""
+    """Return the problems that a command would have in a clone of this repository."""
     program, *arguments = words
     program = program.rpartition("/")[2]
     if program not in PROGRAMS:
@@ -169,7 +169,7 @@ def judge(words: list[str]) -> list[str]:
         return []
     cli = ANSIBLE[program](words)
     cli.init_parser()
-    # The parser ends the process when it does not understand an option.
+    # The parser exits on an unknown option.
     typed = cli.parser.parse_args(arguments)
     if program == "ansible-galaxy":
         return []
@@ -203,12 +203,12 @@ def judge(words: list[str]) -> list[str]:
     ]
 
 
-def test_there_are_commands() -> None:
+def test_command_extraction_finds_the_commands_in_the_guides() -> None:
     assert sum(len(commands(repository.text(path))) for path in GUIDES) > 50
 
 
 @pytest.mark.parametrize("path", GUIDES)
-def test_commands_run_as_they_are_printed(path: str) -> None:
+def test_commands_in_the_guides_are_valid(path: str) -> None:
     agree(
         [
             f"{shlex.join(words)}: {fault}"
@@ -218,7 +218,7 @@ def test_commands_run_as_they_are_printed(path: str) -> None:
     )
 
 
-def test_a_shell_understands_every_line() -> None:
+def test_commands_in_the_guides_are_valid_shell_syntax() -> None:
     lines = [
         re.sub(r"<[^<>|&]+>", "X", line) for path in GUIDES for line in code(repository.text(path))
     ]
@@ -228,8 +228,8 @@ def test_a_shell_understands_every_line() -> None:
     assert done.returncode == 0 and not done.stderr, done.stderr
 
 
-def test_the_vault_gets_another_password(tmp_path: Path) -> None:
-    """By the lines of docs/credentials.md, where the environment names the old password."""
+def test_documented_vault_password_change_works(tmp_path: Path) -> None:
+    """Runs the commands of docs/credentials.md, with the old password file set in the environment."""
     guide = repository.text("docs/credentials.md").partition("This changes it:")[2]
     password, vault = (
         tmp_path / ".minio-vault",
@@ -267,8 +267,8 @@ def unknown(text: str) -> list[str]:
     ]
 
 
-def test_a_variable_that_a_text_names_exists() -> None:
-    """In guides, comments and messages."""
+def test_every_mentioned_variable_exists() -> None:
+    """Covers guides, comments and messages."""
     texts = [
         path
         for path in repository.under(
@@ -283,7 +283,7 @@ def test_a_variable_that_a_text_names_exists() -> None:
 
 
 def test_internal_names_in_guides_exist() -> None:
-    """What contributors look for by its name in the code: a module, a function, a file."""
+    """Covers the modules, functions and files that docs/contributing mentions."""
     code = "\n".join(
         repository.text(path)
         for path in repository.files()
@@ -323,6 +323,6 @@ def test_internal_names_in_guides_exist() -> None:
         ("make absent ARCH=arm64", "make has no target absent"),
     ],
 )
-def test_a_wrong_command_is_found(line: str, fault: str) -> None:
+def test_invalid_command_is_detected(line: str, fault: str) -> None:
     (words,) = commands(f"    {line}\n")
     assert judge(words) == [fault]

@@ -1,4 +1,4 @@
-"""`make module` writes files that work as soon as somebody has filled them in."""
+"""`make module` generates a working skeleton for a new module."""
 
 from __future__ import annotations
 
@@ -59,6 +59,6 @@ def test_a_new_module_is_documented_formatted_and_part_of_the_manifest(checkout)
 
 
 @pytest.mark.parametrize("name", ["", "Quota", "policy", "a-b"])
-def test_a_name_that_cannot_be_used_is_refused(checkout, name) -> None:
+def test_invalid_or_existing_module_name_is_rejected(checkout, name) -> None:
     done = run(checkout, "python", "docs/contributing/new_module.py", name)
     assert done.returncode != 0 and "make module NAME=quota" in done.stdout

@@ -24,7 +24,7 @@ def named(proving: bool) -> set[str]:
 
 
 def test_every_integrity_patch_has_a_test_that_fails_without_it() -> None:
-    # test_corrections.py demands the same of the security patches; test_sign_on.py has the last.
+    # test_corrections.py checks the security patches, and test_sign_on.py covers console-sign-on.
     others = {name for name in PATCHES if name.startswith(("CVE-", "SN-"))} | {"console-sign-on"}
     assert PATCHES - others - named(proving=True) == set()
 

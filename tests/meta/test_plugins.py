@@ -1,4 +1,4 @@
-"""Modules state facts, the engine does the work, and what runs on nodes needs nothing there."""
+"""Structure of the plugins: modules only declare, the engine does the work, and code for nodes has no dependencies."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from repository import agree
 
 ENGINE = ("plugins/module_utils/_engine/run.py", "plugins/module_utils/_engine/action.py")
 
-# Modules that manage no resource of the cluster, so that the engine has nothing to do for them.
+# Modules that do not use the engine, because they manage no single MinIO resource.
 OWN_EXITS = {
     "apply": "reports one result for each object of the manifest",
     "manifest_info": "reads a whole cluster",
@@ -39,10 +39,10 @@ OWN_EXITS = {
     "verify": "judges a whole cluster",
 }
 
-# What the module host is made of.
+# The files that implement the `host` module.
 OF_HOST = {"converge", "files", "sysctl"}
 
-# Modules that run on nodes: Python 3.9 and its standard library are all they may count on.
+# Modules that run on nodes. They may use only Python 3.9's standard library.
 ON_NODES = {
     "diagnosis_info",
     "heal_bucket_settings",
@@ -75,13 +75,13 @@ def stem(path: str) -> str:
 
 
 def source_of(name: str) -> str | None:
-    """The file of ours that an imported name is, if it is one."""
+    """Return the collection's file for an imported name, or None if the name is external."""
     path = name.removeprefix(PREFIX).replace(".", "/") + ".py"
     return path if name.startswith(PREFIX) and path in repository.files() else None
 
 
 def reached(path: str) -> set[str]:
-    """A file and all files of ours that it imports, however far."""
+    """Return a file and all collection files that it imports, transitively."""
     seen, waiting = set(), [path]
     while waiting:
         current = waiting.pop()
@@ -95,7 +95,7 @@ def reached(path: str) -> set[str]:
     return seen
 
 
-# The rooms of plugins/module_utils: each may import itself and what is named here.
+# The packages in plugins/module_utils, and the other packages that each may import.
 ROOMS = {
     "_common": set(),
     "_api": {"_common"},
@@ -111,7 +111,7 @@ ROOMS = {
 }
 
 
-def test_the_rooms_of_module_utils_import_in_one_direction() -> None:
+def test_module_utils_packages_import_only_lower_layers() -> None:
     for path in repository.files():
         if path.startswith("plugins/module_utils/") and path.endswith(".py"):
             room = path.split("/")[2]
@@ -124,11 +124,11 @@ def test_the_rooms_of_module_utils_import_in_one_direction() -> None:
                 source for source in sources if source.split("/")[2] not in ROOMS[room] | {room}
             }
             assert not wrong, (
-                f"{path} imports {', '.join(sorted(wrong))}; {room} may import {', '.join(sorted(ROOMS[room])) or 'no other room'}"
+                f"{path} imports {', '.join(sorted(wrong))}; {room} may import {', '.join(sorted(ROOMS[room])) or 'no other package'}"
             )
 
 
-def test_a_module_is_documented() -> None:
+def test_every_module_has_documentation_examples_and_return_values() -> None:
     for path in MODULES:
         blocks = rules.documentation_blocks(repository.text(path))
         doc = yaml.safe_load(blocks.get("DOCUMENTATION", "{}"))
@@ -142,7 +142,7 @@ def test_a_module_is_documented() -> None:
         assert yaml.safe_load(blocks.get("RETURN", "")), f"{path}: RETURN is empty"
 
 
-def test_check_mode_diff_and_exits_are_the_engines() -> None:
+def test_only_the_engine_handles_check_mode_diff_and_exit() -> None:
     others = [
         path
         for path in MODULES + repository.plugins("module_utils")
@@ -158,18 +158,18 @@ def test_check_mode_diff_and_exits_are_the_engines() -> None:
     assert all(rules.does_the_engines_work(repository.text(path)) for path in ENGINE)
 
 
-def test_an_exception_names_a_module() -> None:
+def test_exception_lists_name_only_existing_modules() -> None:
     assert OWN_EXITS.keys() | ON_NODES <= {stem(path) for path in MODULES}
 
 
 @pytest.mark.parametrize("name", sorted(ON_NODES))
-def test_what_runs_on_nodes_needs_only_the_standard_library_of_python_3_9(name: str) -> None:
+def test_node_modules_need_only_the_python_3_9_standard_library(name: str) -> None:
     for path in sorted(reached(f"plugins/modules/{name}.py")):
         source = repository.text(path)
         assert rules.foreign_imports(rules.imports(source, path)) == set(), path
 
 
-def test_a_plugin_carries_the_licence() -> None:
+def test_every_plugin_has_the_licence_header() -> None:
     agree(
         [
             f"{path} does not begin with the licence"
@@ -189,20 +189,20 @@ def test_every_filter_is_documented_under_its_name() -> None:
     assert documented == set(ast.literal_eval(table))
 
 
-def test_a_plugin_without_a_page_says_that_it_is_internal() -> None:
-    """ansible-doc lists it beside the public ones."""
+def test_plugin_without_a_reference_page_is_marked_internal() -> None:
+    """ansible-doc lists internal plugins beside the public ones."""
     for path in repository.under("plugins/modules/", "plugins/lookup/", "plugins/filter/"):
         kind = path.split("/")[1].removesuffix("s")
         public = f"docs/reference/{kind}s/{stem(path)}.md" in repository.files()
         text = repository.text(path)
         if "DOCUMENTATION" in text and "removed_in:" not in text:
             assert ("For the roles of this collection" in text) != public, (
-                f"{path}: the description of an internal plugin, and of no other, begins with "
+                f"{path}: internal plugins, and only those, must begin their description with "
                 "'Internal. For the roles of this collection, not for your playbooks.'"
             )
 
 
-def test_modules_that_talk_to_the_cluster_share_their_connection_by_group() -> None:
+def test_api_modules_are_in_the_minio_action_group() -> None:
     """`module_defaults: group/oracle1.minio.minio` sets endpoint and credentials once for all of them."""
     docs = {
         stem(path): yaml.safe_load(
@@ -216,6 +216,6 @@ def test_modules_that_talk_to_the_cluster_share_their_connection_by_group() -> N
         if f"{repository.COLLECTION}.connection"
         in (doc.get("extends_documentation_fragment") or [])
     )
-    assert talking, "no module uses the documentation fragment of the connection"
+    assert talking, "no module uses the `connection` documentation fragment"
     groups = repository.load("meta/runtime.yml").get("action_groups") or {}
     assert sorted(groups.get("minio", [])) == talking

@@ -1,4 +1,4 @@
-"""The tarball holds the collection and nothing else, and runs where no checkout is in reach."""
+"""The release tarball contains only the collection, and works without a checkout."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ PLAYBOOKS = [
 def run(
     cwd: Path, tool: str, *arguments: str, **variables: str
 ) -> subprocess.CompletedProcess[str]:
-    """Run a tool of Ansible's as somebody would who has no configuration at all."""
+    """Run an Ansible command without any Ansible configuration."""
     env = {
         name: value
         for name, value in os.environ.items()
@@ -79,7 +79,7 @@ def tarball(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module")
 def elsewhere(tarball: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """An empty directory with the collection installed beside it, and its example inventory copied, as docs/getting_started.md says."""
+    """Install the collection into an empty directory and copy its sample inventory, as in docs/getting_started.md."""
     place = tmp_path_factory.mktemp("elsewhere")
     done = run(
         place,
@@ -127,8 +127,9 @@ def test_the_tarball_holds_the_collection_and_nothing_else(tarball: Path) -> Non
     assert present == wanted
 
 
-def test_the_importer_of_galaxy_accepts_the_tarball(tarball: Path, tmp_path: Path) -> None:
-    # It needs an older attrs than our other tools, so it gets an environment of its own. uv does not read pip's variables.
+def test_galaxy_importer_accepts_the_tarball(tarball: Path, tmp_path: Path) -> None:
+    # galaxy-importer needs an older attrs than our other tools, so it gets its own environment. uv ignores pip's
+    # variables.
     mirror = {
         new: os.environ[old]
         for old, new in (("PIP_INDEX_URL", "UV_DEFAULT_INDEX"), ("PIP_CERT", "SSL_CERT_FILE"))
@@ -141,15 +142,15 @@ def test_the_importer_of_galaxy_accepts_the_tarball(tarball: Path, tmp_path: Pat
         "--from=galaxy-importer==0.4.44",
         f"--with=ansible-core=={metadata.version('ansible-core')}",
         *("python", "-m", "galaxy_importer.main", str(tarball)),
-        # `make lint` does that.
+        # `make lint` already runs ansible-lint.
         GALAXY_IMPORTER_RUN_ANSIBLE_LINT="false",
         **mirror,
     )
     assert done.returncode == 0 and "ERROR" not in done.stdout, done.stdout[-3000:] + done.stderr
 
 
-def test_it_can_be_installed_from_git(elsewhere: Path, tmp_path: Path) -> None:
-    """The last commit, as docs/getting_started.md says."""
+def test_collection_installs_from_git(elsewhere: Path, tmp_path: Path) -> None:
+    """Installs the last commit, as docs/getting_started.md describes."""
     source, target = f"git+file://{repository.ROOT}", tmp_path / "git"
     done = run(
         tmp_path, "ansible-galaxy", "collection", "install", source, "-p", str(target), "--no-deps"
@@ -168,7 +169,7 @@ def test_it_can_be_installed_from_git(elsewhere: Path, tmp_path: Path) -> None:
 
 
 @pytest.mark.nightly
-def test_every_playbook_is_understood_by_its_full_name(elsewhere: Path) -> None:
+def test_every_playbook_passes_the_syntax_check_by_its_fqcn(elsewhere: Path) -> None:
     done = playbook(elsewhere, "--syntax-check", *PLAYBOOKS)
     assert done.returncode == 0, done.stderr
     assert str(repository.ROOT) not in done.stdout + done.stderr
@@ -187,11 +188,11 @@ def test_site_lists_its_tasks(elsewhere: Path) -> None:
         "minio_report",
     ):
         assert f"oracle1.minio.{role} : " in done.stdout or f"{role} : " in done.stdout, (
-            f"{role} has no part in site"
+            f"site.yml has no task of {role}"
         )
 
 
-def test_ports_and_certificates_come_first_whatever_is_left_out(elsewhere: Path) -> None:
+def test_host_and_tls_roles_run_before_the_load_balancer_despite_tags(elsewhere: Path) -> None:
     part = "--tags=lb", "--skip-tags=server,watchdog,monitoring,grafana"
     done = playbook(elsewhere, "--list-tasks", *part, "oracle1.minio.site")
     first = [done.stdout.index(f"minio_{role} : ") for role in ("host", "tls", "lb")]
@@ -199,8 +200,8 @@ def test_ports_and_certificates_come_first_whatever_is_left_out(elsewhere: Path)
 
 
 @pytest.mark.parametrize("name", ["oracle1.minio.preflight", "oracle1.minio.site"])
-def test_placeholders_are_refused_before_a_host_is_touched(elsewhere: Path, name: str) -> None:
-    """The shipped inventory names no real host: an attempt to reach one would be reported as unreachable."""
+def test_placeholders_are_rejected_before_any_host_is_contacted(elsewhere: Path, name: str) -> None:
+    """The sample inventory has no real hosts, so any connection attempt would be reported as unreachable."""
     done = playbook(elsewhere, name)
     output = done.stdout + done.stderr
     assert done.returncode == 2, output

@@ -1,4 +1,4 @@
-"""Each rule objects to what it forbids, and to nothing else."""
+"""Each style rule in rules.py flags the forbidden examples and accepts the allowed ones."""
 
 from __future__ import annotations
 
@@ -155,13 +155,13 @@ def case(pair: tuple[Callable[[Any], list[str]], Any]) -> str:
 
 
 @pytest.mark.parametrize("pair", FORBIDDEN, ids=case)
-def test_what_is_forbidden_is_objected_to(pair: tuple[Callable[[Any], list[str]], Any]) -> None:
+def test_rule_flags_a_forbidden_example(pair: tuple[Callable[[Any], list[str]], Any]) -> None:
     rule, what = pair
     assert rule(what)
 
 
 @pytest.mark.parametrize("pair", ALLOWED, ids=case)
-def test_what_is_allowed_passes(pair: tuple[Callable[[Any], list[str]], Any]) -> None:
+def test_rule_accepts_an_allowed_example(pair: tuple[Callable[[Any], list[str]], Any]) -> None:
     rule, what = pair
     assert not rule(what)
 
@@ -180,7 +180,7 @@ DISAGREEMENTS = [
 
 
 @pytest.mark.parametrize(("defaults", "options", "message"), DISAGREEMENTS)
-def test_a_default_that_differs_from_its_spec_is_found(
+def test_default_that_differs_from_its_argument_spec_is_flagged(
     defaults: dict[str, Any], options: dict[str, Any], message: str
 ) -> None:
     assert rules.defaults_unlike_specs(defaults, options)[0].startswith(message)
@@ -196,13 +196,13 @@ def test_a_default_that_differs_from_its_spec_is_found(
         ({"a": "{{ b }}\n"}, {"a": {"default": "What b says."}}),
     ],
 )
-def test_a_default_that_equals_its_spec_passes(
+def test_default_that_matches_its_argument_spec_passes(
     defaults: dict[str, Any], options: dict[str, Any]
 ) -> None:
     assert rules.defaults_unlike_specs(defaults, options) == []
 
 
-def test_imports_are_seen_where_they_stand() -> None:
+def test_imports_inside_functions_are_found() -> None:
     assert rules.imports("import a.b\ndef f():\n    from c import d\n") == {"a.b", "c", "c.d"}
 
 
@@ -210,6 +210,6 @@ def test_imports_are_seen_where_they_stand() -> None:
     ("line", "module"),
     [("from .c import d", "a.b.c"), ("from ..c import d", "a.c"), ("from . import d", "a.b")],
 )
-def test_an_import_that_starts_with_a_dot_is_resolved(line: str, module: str) -> None:
+def test_relative_import_is_resolved(line: str, module: str) -> None:
     prefix = "ansible_collections.oracle1.minio."
     assert rules.imports(line, "a/b/file.py") == {prefix + module, f"{prefix}{module}.d"}

@@ -1,4 +1,4 @@
-"""What people read: no address of somebody, no dead link, nothing left unfinished."""
+"""Checks of the repository's texts: no real IP addresses, no dead links and no unfinished notes."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from packaging.requirements import Requirement
 from repository import agree, faults
 
 READ = (".md", ".yml", ".yaml", ".py", ".j2", ".txt", ".json", ".toml", ".cfg", ".sh", ".go")
-# The tests of the rules have to name what is forbidden.
+# tests/meta is exempt, because the tests of the rules contain the forbidden words.
 TEXTS = [
     path
     for path in repository.files()
@@ -34,11 +34,11 @@ def test_examples_use_documentation_addresses() -> None:
     agree(faults(EXAMPLES, rules.real_addresses))
 
 
-def test_nothing_unfinished_or_private_is_left() -> None:
+def test_no_unfinished_notes_or_private_paths_remain() -> None:
     agree(faults(TEXTS, rules.forbidden_words))
 
 
-def test_words_are_plain() -> None:
+def test_texts_avoid_the_banned_words() -> None:
     agree(
         faults(
             [path for path in TEXTS if path != "LICENSE" and not path.endswith(".json")],
@@ -47,12 +47,12 @@ def test_words_are_plain() -> None:
     )
 
 
-def test_the_manual_does_not_read_like_a_translation() -> None:
+def test_manual_avoids_the_banned_phrases() -> None:
     pages = [path for path in TEXTS if path.endswith(".md") or path.startswith("inventories/")]
     agree(faults(pages, partial(rules.stiff_words, plainer=rules.PLAINER_IN_THE_MANUAL)))
 
 
-def test_links_lead_somewhere() -> None:
+def test_markdown_links_are_not_broken() -> None:
     known = repository.files()
     agree(
         [
@@ -65,7 +65,7 @@ def test_links_lead_somewhere() -> None:
 
 
 def headings(path: str) -> dict[str, str]:
-    """Headings of a page by the anchor that GitHub gives them."""
+    """Return a page's headings by their GitHub anchor."""
     text = re.sub(r"```.*?```", "", repository.text(path), flags=re.DOTALL)
     return {
         re.sub(r"[^\w -]", "", title.lower()).replace(" ", "-"): title
@@ -73,8 +73,8 @@ def headings(path: str) -> dict[str, str]:
     }
 
 
-def test_headings_that_are_mentioned_exist() -> None:
-    """In links, and in messages and comments such as: docs/releases.md, "Add a release"."""
+def test_referenced_headings_exist() -> None:
+    """Covers links, and references in messages and comments such as: docs/releases.md, "Add a release"."""
     found = []
     for path in TEXTS:
         text = repository.text(path)
@@ -95,12 +95,12 @@ def test_headings_that_are_mentioned_exist() -> None:
     agree(found)
 
 
-def test_documents_that_are_mentioned_exist() -> None:
+def test_referenced_documents_exist() -> None:
     agree(faults(TEXTS, partial(rules.absent_documents, known=repository.files())))
 
 
-def test_git_ignores_what_playbooks_write_on_the_controller() -> None:
-    """Keys and secrets are among it, and a checkout is where people commit."""
+def test_git_ignores_files_that_playbooks_write_on_the_controller() -> None:
+    """These files include keys and secrets, which must not be committed by accident."""
     texts = [repository.text(path) for path in repository.under("roles/", suffix=".yml")]
     written = {
         name
@@ -124,7 +124,7 @@ def test_git_ignores_what_playbooks_write_on_the_controller() -> None:
     agree(sorted(set(paths) - set(ignored)))
 
 
-def test_every_setting_of_ansible_stands_in_the_section_where_it_is_read() -> None:
+def test_ansible_cfg_has_no_unknown_or_misplaced_settings() -> None:
     done = subprocess.run(
         ["ansible-config", "validate", "-t", "all"],
         cwd=repository.ROOT,
@@ -136,14 +136,14 @@ def test_every_setting_of_ansible_stands_in_the_section_where_it_is_read() -> No
     assert done.returncode == 0
 
 
-def test_galaxy_requirements_and_documents_name_the_same_collections() -> None:
+def test_requirements_yml_matches_the_dependencies_in_galaxy_yml() -> None:
     required = {
         item["name"]: item["version"] for item in repository.load("requirements.yml")["collections"]
     }
     assert required == repository.load("galaxy.yml")["dependencies"]
 
 
-def test_the_pinned_libraries_are_within_what_the_modules_need() -> None:
+def test_pinned_libraries_satisfy_the_module_requirements() -> None:
     def requirements(path: str) -> list[Requirement]:
         return [
             Requirement(line)
@@ -163,7 +163,7 @@ def test_the_pinned_libraries_are_within_what_the_modules_need() -> None:
             if pinned.get(item.name) not in item.specifier
         ]
     )
-    # Otherwise: make lock.
+    # If this fails, run `make lock`.
     locked = {
         line.split()[0]
         for line in repository.text(".config/requirements.lock").splitlines()
@@ -187,8 +187,8 @@ def test_files_on_hosts_link_to_this_repository() -> None:
     assert named == {repository.COLLECTION}
 
 
-def test_the_execution_environment_finds_its_files() -> None:
-    """ansible-builder reads Python and system packages from a collection, and passes over anything else in silence."""
+def test_execution_environment_dependency_files_exist() -> None:
+    """ansible-builder reads only a collection's `python` and `system` dependencies, and silently ignores other keys."""
     dependencies = repository.load("meta/execution-environment.yml")["dependencies"]
     assert set(dependencies) <= {"python", "system"}
     assert set(dependencies.values()) <= set(repository.files())

@@ -1,3 +1,3 @@
-"""What clients notice of faults and maintenance: a load that remembers what was promised to it, and a table of what is done meanwhile."""
+"""Measure how faults and maintenance affect clients, with a load generator that verifies every response."""
 
 from __future__ import annotations

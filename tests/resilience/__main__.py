@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run rows of the table on a lab and write docs/resilience.md.
+"""Run rows of the fault table on a lab, and update docs/resilience.md.
 
     python -m tests.resilience --lab NAME [--rows control,kill] [--modes plain,retries] [--repeat 5]
 
-Each run's result is kept in docs/resilience.json as soon as it is there; `--resume` leaves out what that has already, `--render` only
-writes the page again. Fails when a row lost something, is worse than its aim, or could not be done.
+Each result is saved to docs/resilience.json immediately. `--resume` skips the runs that are already there, and
+`--render` only rewrites the pages. Fails if a row loses data, misses its aim or cannot be measured.
 """
 
 from __future__ import annotations
@@ -26,21 +26,21 @@ def main() -> int:
     parser = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
     )
-    parser.add_argument("--lab", required=True, help="name of a lab that is up and converged")
+    parser.add_argument("--lab", required=True, help="name of a running, converged lab")
     parser.add_argument(
         "--inventory",
         action="append",
-        help="inventories beside the lab's own; molecule's by default",
+        help="inventory in addition to the lab's hosts (default: molecule/inventory)",
     )
     parser.add_argument(
         "--extra-vars",
         action="append",
-        help="as ansible-playbook's -e; tests/resilience/vars.yml by default",
+        help="passed to ansible-playbook -e (default: tests/resilience/vars.yml)",
     )
     parser.add_argument(
         "--state",
         type=Path,
-        help="directory for what playbooks leave; build/lab/NAME/state by default",
+        help="directory for files that the playbooks write (default: build/lab/NAME/state)",
     )
     parser.add_argument(
         "--rows",
@@ -48,17 +48,23 @@ def main() -> int:
         help=f"all, or some of {','.join(row.name for row in ROWS if row.act)}",
     )
     parser.add_argument(
-        "--modes", default="plain,retries", help="without and with the SDK's retries"
+        "--modes", default="plain,retries", help="plain (no SDK retries), retries, or both"
     )
     parser.add_argument(
-        "--converge", action="store_true", help="run deploy.yml first, without counting it"
+        "--converge", action="store_true", help="run deploy.yml first, without measuring it"
     )
     parser.add_argument("--repeat", type=int, default=1)
-    parser.add_argument("--resume", action="store_true", help="count the runs that are in the file")
     parser.add_argument(
-        "--fresh", action="store_true", help="first forget the runs of these rows in all layouts"
+        "--resume", action="store_true", help="skip runs that are already in the output file"
     )
-    parser.add_argument("--render", action="store_true", help="run nothing")
+    parser.add_argument(
+        "--fresh",
+        action="store_true",
+        help="first delete the saved runs of these rows, for all layouts",
+    )
+    parser.add_argument(
+        "--render", action="store_true", help="only rewrite the pages from the saved results"
+    )
     parser.add_argument("--output", type=Path, default=ROOT / "docs/resilience.json")
     arguments = parser.parse_args()
 
@@ -98,7 +104,7 @@ def main() -> int:
                 try:
                     result = run(cluster, row, retries=mode == "retries")
                 except (RuntimeError, TimeoutError) as error:
-                    # The other rows may be worth their time all the same; --resume makes this one again.
+                    # Continue with the other rows. --resume repeats this one.
                     print(f"  NOT MEASURED: {error}", flush=True)
                     bad += 1
                     continue

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A server whose clock can be moved: hosts in containers share the machine's clock, so the program must read another one.
+"""Build a MinIO server whose clock can be shifted, because containers share the machine's clock.
 
-It is the catalogue's release, built from the same source, with the same stamps, and with a Go standard library whose
-`time.Now` adds the whole seconds that it finds in MOVED. Monotonic time goes on, as when a real clock is set.
+It has the same source and version stamps as the catalogue's release. Its Go standard library is patched, so that
+`time.Now` adds the seconds in the file MOVED. Monotonic time is unaffected, as when a real clock is set.
 """
 
 from __future__ import annotations
@@ -24,10 +24,10 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release import cata
 from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang  # noqa: E402
 from tests.releases import ROOT, builds
 
-# The host's file with the seconds by which its server is ahead (or behind, with a sign). It is read every tenth of a second.
+# File on the host with the clock offset in seconds, which may be negative. The server reads it every 0.1 s.
 MOVED = "/run/clock_moved"
 READ = "	sec, nsec, mono := runtimeNow()\n"
-# Timers ask for the time on the scheduler's own small stack, where only raw system calls may be made.
+# Use raw system calls only, because timers call time.Now on the Go scheduler's small stack.
 GO = """package time
 
 import (
@@ -67,7 +67,7 @@ func moved(mono int64) int64 {{
 
 
 def server(release: str) -> Path:
-    """The binary, built once for each Go and release (some minutes) and kept in the cache of releases."""
+    """Return the binary's path. It is built once per Go version and release, which takes minutes, and then cached."""
     roles = ROOT / "roles"
     entry = catalogue.resolve(catalogue.parse(builds()["entries"]), "server", release)
     cache = Path(
@@ -91,7 +91,7 @@ def server(release: str) -> Path:
 
 def build(entry: catalogue.Entry, arch: str, go: golang.Go, cache: Path, work: Path) -> Path:
     environment = golang.build_environment(go, arch, cache, work / "gopath", True)
-    # Go allows no overlay inside its module cache, where a fetched toolchain is.
+    # Copy the toolchain: Go allows no overlay in its module cache, where a downloaded toolchain lives.
     root = work / "goroot"
     real = subprocess.check_output([go.executable, "env", "GOROOT"], env=environment, text=True)
     shutil.copytree(real.strip(), root, copy_function=shutil.copy)
@@ -102,7 +102,7 @@ def build(entry: catalogue.Entry, arch: str, go: golang.Go, cache: Path, work: P
     head, _, tail = source.partition("\nfunc Now() Time {\n")
     if not tail.startswith(READ):
         raise RuntimeError(
-            f"{go.version}: time.Now does not begin as this was written for; see {library}/time.go and READ"
+            f"{go.version}: time.Now has changed and cannot be patched; compare {library}/time.go with READ"
         )
     (work / "time.go").write_text(
         f"{head}\nfunc Now() Time {{\n{READ}	sec += moved(mono)\n{tail[len(READ) :]}",

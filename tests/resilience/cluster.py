@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A lab's cluster as the faults see it: its hosts from outside and inside, its health, its drives and the playbooks."""
+"""A lab cluster for the fault tests: control of its hosts, health checks, access to drives, and playbook runs."""
 
 from __future__ import annotations
 
@@ -27,16 +27,16 @@ from tests.resilience.settings import Settings
 
 ROOT = Path(__file__).resolve().parents[2]
 DRIVE = "/mnt/minio/drive1"
-# A node serves everything again this long after its server was ready, and the patched server (docs/contributing/internals.md).
+# Seconds after readiness until a node serves all requests: unpatched and patched (docs/contributing/internals.md).
 SETTLE, PATCHED_SETTLE = 17, 2
 HEALER = "/var/lib/minio-healer"
 
 
 @dataclass(frozen=True)
 class Cluster:
-    """A lab by its name, what its playbooks are run with, and a directory for what they leave.
+    """A lab: its name, the inventories and variables for its playbooks, and a directory for their output.
 
-    `rate` is requests per second of the clients. `checkout` has the playbooks.
+    `rate` is the clients' requests per second. `checkout` is the collection whose playbooks run.
     """
 
     lab: str
@@ -65,12 +65,12 @@ class Cluster:
 
     @property
     def shared(self) -> bool:
-        """Whether the nodes are their own load balancers."""
+        """Whether the load balancers run on the MinIO nodes."""
         return set(self.balancers) <= set(self.nodes)
 
     @property
     def entrance(self) -> str:
-        """The address that clients use: the floating one, else that of the first balancer."""
+        """The address that clients use: the VIP if there is one, otherwise the first load balancer."""
         told = [
             yaml.safe_load(Path(name[1:]).read_text()) or {}
             for name in self.variables
@@ -83,7 +83,7 @@ class Cluster:
 
     @property
     def balancer(self) -> str:
-        """The one that clients meet at the moment."""
+        """The load balancer that currently holds the clients' address."""
         return next(
             host
             for host in self.balancers
@@ -94,9 +94,9 @@ class Cluster:
         return self.hosts[host]["ansible_host"]
 
     def docker(self, verb: str, host: str) -> None:
-        """pause, unpause, kill, wait for the end of, or start a host."""
+        """Run `docker VERB` on a host: pause, unpause, kill, wait or start."""
         command = ["docker", verb, f"{self.lab}-{host}"]
-        # Docker gives up when a process of the host starts others all the while it tries to freeze them.
+        # Retry `docker pause`, which fails if a process keeps forking while Docker freezes the container.
         for _attempt in range(10 if verb == "pause" else 0):
             with contextlib.suppress(RuntimeError):
                 run(*command)
@@ -108,7 +108,7 @@ class Cluster:
         return run("docker", "exec", f"{self.lab}-{host}", *argv, ok=ok)
 
     def packets(self, host: str, *rule: str) -> None:
-        """An iptables rule of a host, made from outside with this machine's program."""
+        """Run this machine's iptables in the host's network namespace."""
         pid = run("docker", "inspect", "-f", "{{.State.Pid}}", f"{self.lab}-{host}").strip()
         run("nsenter", "-t", pid, "-n", "iptables", *rule)
 
@@ -125,7 +125,7 @@ class Cluster:
     # -- health ---------------------------------------------------------------------------------
 
     def health(self, node: str, check: str) -> Mapping[str, str] | None:
-        """The headers of a health check of the node; None unless it answers 200."""
+        """Return the response headers of a health check, or None unless the status is 200."""
         try:
             with urllib.request.urlopen(
                 f"https://{self.address(node)}:9001/minio/health/{check}",
@@ -137,23 +137,23 @@ class Cluster:
             return None
 
     def healthy(self, node: str) -> bool:
-        """Whether the node itself says that every erasure set has its write quorum."""
+        """Whether the node reports write quorum for every erasure set."""
         return self.health(node, "cluster") is not None
 
     def journal(self, node: str) -> int | None:
-        """The repairs in the journal of the node's server; None if it has none, or is down."""
+        """Return the number of pending repairs in the server's journal, or None if it has no journal or is down."""
         pending = (self.health(node, "live") or {}).get("X-Minio-Repair-Pending")
         return None if pending is None else int(pending)
 
     def repairing(self, node: str) -> bool:
-        """Whether the node's server, or else its healer, has repairs to do."""
+        """Whether the node has pending repairs. Queries minio-healer if the server has no repair journal."""
         pending = self.journal(node)
         if pending is None:
             return bool(json.loads(self.on(node, "cat", f"{HEALER}/status.json"))["since"])
         return pending > 0
 
     def settled(self, node: str) -> bool:
-        """Whether the node's server has been ready for so long that it has looked for all of its peers' drives."""
+        """Whether the server has been ready long enough to have connected to its peers' drives."""
         shown = self.on(
             node,
             "sh",
@@ -166,11 +166,11 @@ class Cluster:
         ) / 1e6 >= (SETTLE if self.journal(node) is None else PATCHED_SETTLE)
 
     def fenced(self, host: str) -> bool:
-        """Whether the host's watchdog keeps it from a node."""
+        """Whether the host's watchdog has fenced a node."""
         return "minio_watchdog" in self.on(host, "nft", "list", "tables", ok=False)
 
     def left_out(self) -> bool:
-        """Whether a balancer keeps requests from a node that came back."""
+        """Whether a load balancer still withholds requests from a node that has just returned."""
         return any(
             self.on(host, "ls", "/run/nginx_minio_returning", ok=False).split()
             for host in self.balancers
@@ -186,10 +186,10 @@ class Cluster:
     def wait_whole(self, seconds: float = 180) -> None:
         wait_until("every node is healthy, settled, spoken with and asked", self.whole, seconds)
 
-    # -- what it runs ---------------------------------------------------------------------------
+    # -- releases and settings ------------------------------------------------------------------
 
     def release(self, node: str = "") -> str:
-        """Release of a node's live process, the first one's by default."""
+        """Return the release that a node is running (default: the first node)."""
         return self.on(
             node or self.nodes[0],
             "sh",
@@ -198,7 +198,7 @@ class Cluster:
         ).split("/")[3]
 
     def move(self, release: str) -> None:
-        """Bring the cluster to a release by upgrade.yml, unless it runs it."""
+        """Upgrade or downgrade the cluster with upgrade.yml, unless it already runs the release."""
         if self.release() != release:
             self.play(
                 "upgrade",
@@ -210,7 +210,7 @@ class Cluster:
 
     @contextlib.contextmanager
     def fencing(self) -> Iterator[None]:
-        """The watchdog's fence is on: each one starts again when its settings change."""
+        """Enable fencing temporarily. Each watchdog restarts by itself when its settings change."""
 
         def write(fence: str) -> None:
             for host in {*self.nodes, *self.balancers}:
@@ -230,7 +230,10 @@ class Cluster:
 
     @contextlib.contextmanager
     def movable_clock(self) -> Iterator[None]:
-        """Every node runs the same release with a clock that its file `clock.MOVED` moves: a server waits for peers with its own program."""
+        """Temporarily run the build from clock.py on every node.
+
+        All nodes need it, because a server waits for peers that run the same binary.
+        """
         program = self.on(
             self.nodes[0],
             "sh",
@@ -271,7 +274,7 @@ class Cluster:
         )
 
     def settings(self) -> Settings:
-        """Settings of a new bucket and of the cluster, to be looked at on every node after a fault."""
+        """Create bucket and cluster settings that can be checked on every node after a fault."""
         clients = {
             node: Load(
                 f"https://{self.address(node)}:9001", USER, secret("root"), ca=authority_file()
@@ -283,12 +286,12 @@ class Cluster:
         return Settings(clients, self.mc, bucket)
 
     def service_account(self) -> tuple[str, str]:
-        """A new service account of root: access key and secret key."""
+        """Create a service account for root, and return its access key and secret key."""
         made = json.loads(self.mc("admin", "accesskey", "create", "oracle1/"))
         return made["accessKey"], made["secretKey"]
 
     def mc(self, *argv: str, ok: bool = True) -> str:
-        """Run mc on the first node, where it knows the cluster as `oracle1`."""
+        """Run mc on the first node, where the cluster has the alias `oracle1`."""
         return self.on(self.nodes[0], "mc", "--json", *argv, ok=ok)
 
     def copies(self, node: str, bucket: str) -> set[str]:
@@ -298,7 +301,7 @@ class Cluster:
         )
 
     def wait_repaired(self, seconds: float = 180) -> float | None:
-        """Seconds until no node has repairs to do, without any help; None when that takes too long."""
+        """Return the seconds until all repairs have finished by themselves, or None on timeout."""
         begin = time.monotonic()
         while any(self.repairing(node) for node in self.nodes):
             if time.monotonic() - begin > seconds:
@@ -308,7 +311,7 @@ class Cluster:
 
     @contextlib.contextmanager
     def without(self, node: str) -> Iterator[None]:
-        """The node's server is stopped, so reads depend on all other drives."""
+        """Stop the node's server temporarily, so that reads depend on all other drives."""
         self.on(node, "systemctl", "stop", "minio")
         try:
             yield
@@ -317,7 +320,7 @@ class Cluster:
             self.wait_whole()
 
     def make_scrub_due(self) -> None:
-        """Let the healer believe that its last scrub began in 1970."""
+        """Make a scrub due now, by dating minio-healer's last scrub to 1970."""
         edit = f"""sed -i 's/"scrub_began": [0-9.]*/"scrub_began": 0/' {HEALER}/state.json"""
         script = f"systemctl stop minio-healer && {edit} && systemctl start minio-healer"
         self.on(self.nodes[0], "sh", "-c", script)
@@ -352,7 +355,7 @@ class Cluster:
         }
 
     def play(self, playbook: str, *arguments: str) -> None:
-        """Run a playbook of the collection to its green end."""
+        """Run a playbook of the collection. Raises RuntimeError if it fails."""
         done = subprocess.run(
             self.command(playbook, *arguments),
             cwd=self.checkout,
@@ -365,7 +368,7 @@ class Cluster:
         )
         if done.returncode != 0:
             raise RuntimeError(
-                f"{playbook} {' '.join(arguments)} ended with {done.returncode}:\n{done.stdout[-3000:]}"
+                f"{playbook} {' '.join(arguments)} exited with status {done.returncode}:\n{done.stdout[-3000:]}"
             )
 
 
@@ -386,5 +389,5 @@ def wait_until(what: str, condition: Callable[[], bool], seconds: float) -> None
     deadline = time.monotonic() + seconds
     while not condition():
         if time.monotonic() > deadline:
-            raise TimeoutError(f"{what}: not within {seconds} s")
+            raise TimeoutError(f"timed out after {seconds} s waiting until {what}")
         time.sleep(1)

@@ -1,16 +1,16 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Clients that remember what they were promised: small mixed S3 requests, and a check of every answer.
+"""A load generator that sends small mixed S3 requests and checks every response against the acknowledged writes.
 
     with Load("https://198.51.100.21:9000", access_key, secret_key, ca="ca.crt") as load:
-        ...                                  # the fault, the procedure
+        ...                                  # inject the fault or run the playbook
     report = load.report()                   # audits every object
     assert report.problems() == []
 
-Each worker has keys of its own, so it knows what each must hold. A write that failed may have happened all the same: such a
-key is never written again, and what it held before and what was sent both count as right. A deleted key is never written again
-either, so whatever is read there has come back.
+Each worker owns its keys, so it knows their expected content. A failed write may still have taken effect, so its
+key is never written again, and both the old and the new content are accepted. A deleted key is never written
+again either, so any object found there has been resurrected.
 """
 
 from __future__ import annotations
@@ -34,25 +34,25 @@ from botocore.exceptions import BotoCoreError, ClientError
 from urllib3.exceptions import HTTPError
 
 KIB = 1024
-# How often each operation is chosen, in parts.
+# Relative frequency of each operation.
 MIX = {"PUT": 30, "GET": 35, "HEAD": 14, "DELETE": 15, "LIST": 5, "MULTIPART": 1}
 READING = {"GET": 70, "HEAD": 25, "LIST": 5}
-PART = 5 * 1024 * KIB  # the smallest part that S3 allows before the last one
-LIVE = 150  # objects a worker keeps before it deletes instead of writing
-KEPT = 10  # objects a worker writes before the clock starts, and never overwrites or deletes
-# Within xl.meta, and in files of their own.
+PART = 5 * 1024 * KIB  # S3's minimum size for every part but the last
+LIVE = 150  # a worker with this many objects deletes instead of writing
+KEPT = 10  # objects that a worker writes before the measurement, and never overwrites or deletes
+# Sizes that cover both inline data in xl.meta and separate part files.
 KEPT_SIZES = [KIB, 40 * KIB, 600 * KIB]
-# botocore lets a TLS stream that is cut within an answer through as urllib3's error.
+# botocore raises urllib3's HTTPError if a TLS stream breaks in the middle of a response.
 ERRORS = (BotoCoreError, ClientError, HTTPError)
-ATTEMPTS = 3  # of a client with retries, as by default
-ABSENT = ""  # stands for "no object" among what a key may hold
-# A listing that lacks an object which the next one has: a flaw of the server, see docs/resilience.md.
+ATTEMPTS = 3  # with retries enabled; the SDK's default
+ABSENT = ""  # the digest that means "no object"
+# A listing omits an object that the next listing has. This is a known server bug: see docs/resilience.md.
 OMITTED = "missing once"
 
 
 @dataclass
 class Failure:
-    """A request that was refused or answered wrongly, `at` seconds after the start."""
+    """A request that failed or got a wrong response, `at` seconds after the start."""
 
     at: float
     operation: str
@@ -63,7 +63,9 @@ class Failure:
 
 @dataclass
 class Report:
-    """What the clients saw. Times in seconds; `wrong`, `lost` and `returned` are about acknowledged writes and deletes."""
+    """The clients' results. Times are in seconds. `wrong`, `lost` and `returned` refer to acknowledged writes and
+    deletes.
+    """
 
     seconds: float = 0.0
     requests: int = 0
@@ -85,7 +87,10 @@ class Report:
         return sum(self.failed.values())
 
     def problems(self, failed: int | None = 0, gap: float | None = None) -> list[str]:
-        """What is worse than the aim, in words. Lost objects and wrong answers always are, but for OMITTED; None sets no limit."""
+        """Describe each way in which the run missed its aim. A limit of None means no limit.
+
+        Lost objects and wrong responses always count, except for OMITTED.
+        """
         found = []
         if self.lost:
             found.append(f"{len(self.lost)} acknowledged objects lost: {self.lost[:5]}")
@@ -96,7 +101,7 @@ class Report:
             first = [failure for failure in self.failures if failure.kind.startswith("wrong")][:5]
             found.append(f"wrong answers: {wrong}, such as {first}")
         if failed is not None and self.failures_counted > failed:
-            # Whether they failed at once or had waited, and together or apart, tells most about the reason.
+            # Show when the requests failed and how long they waited, which is the best hint at the cause.
             first = [failure for failure in self.failures if not failure.kind.startswith("wrong")][
                 :5
             ]
@@ -125,7 +130,7 @@ class Report:
 
 @dataclass
 class Worker:
-    """One client's keys: what each may hold now, as digests (ABSENT: nothing), and what it held before."""
+    """One client's keys, with the digests that each key may have now (`may`) and had earlier (`past`)."""
 
     number: int
     random: random.Random
@@ -144,7 +149,7 @@ class Worker:
 
     def new_key(self) -> str:
         self.count += 1
-        # Names with what clients must encode, in directories of some fifty objects.
+        # Key names need URL encoding, and are grouped in prefixes of about 50 objects.
         return f"w{self.number}/{self.count // 50}/object {self.count}+é"
 
     def acknowledge(self, key: str, digest: str) -> None:
@@ -156,7 +161,7 @@ class Worker:
         self.doubtful.add(key)
 
     def judge(self, key: str, digest: str) -> str:
-        """What is wrong with reading this content (ABSENT: 404) from the key; empty when it is right."""
+        """Classify a read that returned this digest (ABSENT for 404). Returns an empty string if it is correct."""
         may = self.may[key]
         if digest in may:
             return ""
@@ -168,15 +173,15 @@ class Worker:
 
 
 class Missing(Exception):
-    """404 for a key: right or wrong is for the worker to say."""
+    """A 404 for a key. The worker decides whether that is correct."""
 
 
 class Load:
-    """Workers that run from `with` until its end. `rate` is requests per second of all workers together, None as fast as they can.
-    More than the default takes a processor from playbooks on the same machine.
+    """Workers that send requests for the duration of the `with` block.
 
-    `mix` says how often each operation is chosen.
-    With `retries` the client repeats failed requests as the SDKs do by default (mode standard).
+    `rate` is the total requests per second, or None for no limit. A rate above the default takes CPU from
+    playbooks on the same machine. `mix` has the relative frequency of each operation. With `retries`, the client
+    retries failed requests in the SDK's standard mode.
     """
 
     def __init__(
@@ -231,14 +236,15 @@ class Load:
                 s3={"addressing_style": "path"},
                 connect_timeout=self.read_timeout,
                 read_timeout=self.read_timeout,
-                # What is read is compared anyway, and botocore cannot read a refusal that comes with the object's checksum.
+                # The load checks the content itself, and botocore cannot parse an error that carries the object's
+                # checksum.
                 response_checksum_validation="when_required",
                 max_pool_connections=self.connections,
             ),
         )
 
     def use(self, access_key: str, secret_key: str) -> None:
-        """Go on with other credentials, as an application does that was told of new ones."""
+        """Switch to other credentials, like an application after a key rotation."""
         self.patient = self._client(access_key, secret_key, True)
         self.client = self._client(access_key, secret_key, self.retries)
 
@@ -266,7 +272,7 @@ class Load:
         self.stopping.set()
         for thread in self.threads:
             thread.join()
-        # A request that was under way when the time was up still counts: it had been made.
+        # The threads were joined first, so requests that were in flight at the end still count.
         if self.errors:
             raise RuntimeError(
                 f"the load generator itself failed: {self.errors[0]!r}"
@@ -277,7 +283,7 @@ class Load:
         due = time.monotonic() + pause * worker.number / len(self.workers)
         try:
             while not self.stopping.wait(max(0.0, due - time.monotonic())):
-                # What a hanging request held up is not made up for: clients wait too.
+                # After a stalled request, do not send a burst to catch up: real clients would not either.
                 due = max(due + pause, time.monotonic() - pause)
                 self._step(worker)
         except BaseException as error:  # noqa: B036 - a thread's error would be printed and forgotten
@@ -292,7 +298,7 @@ class Load:
 
     @contextlib.contextmanager
     def _request(self, operation: str, key: str) -> Iterator[None]:
-        """Count a request; an error is noted by its kind and raised on."""
+        """Count a request. On an error, record its kind and re-raise it."""
         begin = time.monotonic()
         self.requests[operation] += 1
         try:
@@ -320,10 +326,10 @@ class Load:
             Failure(round(begin - self.started, 2), operation, kind, key, round(now - begin, 2))
         )
 
-    # -- one request each -----------------------------------------------------------------------
+    # -- single operations ----------------------------------------------------------------------
 
     def _put(self, worker: Worker, free: list[str]) -> None:
-        # One write of four replaces an object.
+        # One in four writes overwrites an existing object.
         key = (
             worker.random.choice(free)
             if free and worker.random.random() < 0.25
@@ -381,7 +387,7 @@ class Load:
         )
 
     def _download(self, key: str) -> bytes:
-        """With retries, also a download that is cut begins again, as in the SDKs' functions for files."""
+        """With retries, also restart a broken download, as the SDKs' file transfer functions do."""
         for attempt in range(1, ATTEMPTS + 1):
             body = self.client.get_object(Bucket=self.bucket, Key=key)["Body"]
             try:
@@ -445,10 +451,10 @@ class Load:
                 "LIST", "wrong: missing" if key in still else f"wrong: {OMITTED}", key, begin
             )
 
-    # -- judging --------------------------------------------------------------------------------
+    # -- checking -------------------------------------------------------------------------------
 
     def report(self, patience: float = 60) -> Report:
-        """Audit every object and every deleted key, then say what happened. What cannot be read is tried again for `patience` seconds."""
+        """Audit every object and deleted key, and return the report. Retries bad reads for `patience` seconds."""
         report = Report(
             seconds=self.ended - self.started,
             requests=sum(self.requests.values()),
@@ -483,7 +489,7 @@ class Load:
         return report
 
     def _audit(self, report: Report, patience: float) -> None:
-        """Objects that are missing, other than written, or not readable at all, and deleted keys that can be read."""
+        """Record objects that are missing, altered or unreadable, and deleted keys that are readable again."""
         todo = [(worker, key) for worker in self.workers for key in worker.may]
         report.objects = sum(len(worker.live()) for worker in self.workers)
         report.deleted = len(todo) - report.objects
@@ -520,7 +526,7 @@ class Load:
         return worker.judge(key, digest)
 
     def remove(self) -> None:
-        """Delete the bucket with all that is in it, old versions too."""
+        """Delete the bucket and its contents, including old versions."""
         for upload in self.patient.list_multipart_uploads(Bucket=self.bucket).get("Uploads", []):
             self.patient.abort_multipart_upload(
                 Bucket=self.bucket, Key=upload["Key"], UploadId=upload["UploadId"]
@@ -547,7 +553,7 @@ def code_of(error: ClientError) -> str:
 
 
 def kind_of(error: Exception) -> str:
-    """Short name of what went wrong: status and code of an answer, else the class of the exception."""
+    """Return a short name for an error: the HTTP status and S3 code, or the exception's class."""
     if isinstance(error, ClientError):
         status = error.response.get("ResponseMetadata", {}).get("HTTPStatusCode", "")
         return f"{status} {code_of(error)}"

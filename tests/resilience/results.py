@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Results of runs: a JSON file that grows run by run, and the tables that are made of it."""
+"""Store the results of fault runs in a JSON file, and render the documentation's tables from it."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ from typing import Any
 from tests.resilience.load import Load, Report
 from tests.resilience.rows import ROWS, Row
 
-# Table by whether the nodes are their own load balancers.
+# Table headings, by whether the load balancers run on the MinIO nodes.
 HEADINGS = {
     True: "### Load balancers on the nodes, with a shared address\n\nAs in the sample inventory. A host that fails takes a node and a load balancer with it.",
     False: "### The load balancer on a host of its own",
 }
-# What is written into a page stands between two comments.
+# The generated part of a page is between two HTML comments.
 WRITTEN = re.compile(
     r"(<!-- `make resilience` writes .*? -->\n).*?(<!-- End of the table. -->)", re.DOTALL
 )
@@ -38,9 +38,9 @@ def result(
     healed: float | None = None,
     shared: bool = False,
 ) -> dict[str, Any]:
-    """A run of a row for the file. Times in seconds; `load` is the machine's before the run, over a minute.
+    """Return the record of one run. Times are in seconds, and "load" is the one-minute load average before the run.
 
-    shared: whether the nodes are their own load balancers.
+    `shared` is whether the load balancers run on the MinIO nodes.
     """
     return {
         "row": row.name,
@@ -63,7 +63,7 @@ def read(path: Path) -> dict[str, Any]:
 
 
 def write(path: Path, document: dict[str, Any]) -> None:
-    """Each run on a line of its own, so that a diff shows which ones are new."""
+    """Write one run per line, so that diffs show which runs are new."""
     part = path.with_suffix(".part")
     runs = ",\n".join(json.dumps(run, ensure_ascii=False) for run in document["runs"])
     part.write_text(f'{{"machine": {json.dumps(machine())}, "runs": [\n{runs}\n]}}\n')
@@ -71,7 +71,7 @@ def write(path: Path, document: dict[str, Any]) -> None:
 
 
 def kind(run: dict[str, Any]) -> tuple[str, str, bool]:
-    """What runs have in common that are counted together: row, mode, and `shared` of `result`."""
+    """Return the key by which runs are grouped: row, mode and load balancer layout."""
     return run["row"], run["mode"], run.get("shared", False)
 
 
@@ -102,12 +102,12 @@ def count_failed(runs: list[dict[str, Any]]) -> str:
 
 
 def marked(title: str, runs: list[dict[str, Any]]) -> str:
-    """The title, with a mark if the test healed the cluster in one of the runs."""
+    """Return the title, with a dagger if the test itself healed the cluster in any of the runs."""
     return title if all(run.get("unaided") for run in runs) else f"{title} †"
 
 
 def line(row: Row, plain: list[dict[str, Any]], retried: list[dict[str, Any]]) -> str:
-    """A row of the table: counts summed, times of the worst run."""
+    """Return a table row with the summed counts and the worst times."""
     runs = plain + retried
     reports = [run["report"] for run in runs]
     whole, healed = (
@@ -127,7 +127,7 @@ def line(row: Row, plain: list[dict[str, Any]], retried: list[dict[str, Any]]) -
 
 
 def when(runs: list[dict[str, Any]]) -> str:
-    """How many runs there are, when they were made, and how busy the machine was with other things."""
+    """Describe the number of runs, their dates and the machine's load average."""
     if not runs:
         return "no runs"
     dates, busy = sorted(run["date"] for run in runs), [run["load"] for run in runs]
@@ -135,7 +135,7 @@ def when(runs: list[dict[str, Any]]) -> str:
 
 
 def render(path: Path) -> None:
-    """Write the tables into the two pages beside the file: some cases for users, all for contributors."""
+    """Update the two pages beside the results file: a summary for users, and all rows for contributors."""
     document = read(path)
     parts = [
         f"{heading}\n\n{tables(runs)}"
@@ -148,7 +148,7 @@ def render(path: Path) -> None:
         "contributing/performance.md": "\n".join(parts),
     }.items():
         page = path.parent / name
-        # A file elsewhere has no pages.
+        # A results file outside docs/ has no pages beside it.
         if page.exists():
             page.write_text(
                 WRITTEN.sub(lambda found: f"{found[1]}\n{text}\n{found[2]}", page.read_text())
@@ -156,7 +156,7 @@ def render(path: Path) -> None:
 
 
 def summary(measured: list[dict[str, Any]]) -> str:
-    """What users should expect: for each event the worst figures of all its rows and layouts."""
+    """Return the users' table: for each event, the worst figures of all its rows and layouts."""
     table = [
         "| event | failed requests | with retries | longest pause | wrong answers | lost objects |",
         "|---|---|---|---|---|---|",
@@ -179,7 +179,7 @@ def summary(measured: list[dict[str, Any]]) -> str:
 
 
 def worst(runs: list[dict[str, Any]], mode: str) -> list[dict[str, Any]]:
-    """The runs of the row and layout in which the largest share of the requests failed."""
+    """Return the runs of the row and layout with the highest share of failed requests."""
 
     def share(group: list[dict[str, Any]]) -> float:
         failed = sum(sum(run["report"]["failed"].values()) for run in group)
@@ -190,7 +190,7 @@ def worst(runs: list[dict[str, Any]], mode: str) -> list[dict[str, Any]]:
 
 
 def tables(measured: list[dict[str, Any]]) -> str:
-    """A line for each row, and below them what failed."""
+    """Return the full table, followed by a list of the failures by kind."""
     table = [
         "| what | failed | with retries | gap | wrong | lost | whole | healed | aim |",
         "|---|---|---|---|---|---|---|---|---|",

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The table: what is done to a cluster under load, and what clients may notice of it.
+"""The fault table: each row has a fault or procedure, and the client impact that is acceptable.
 
-What a row does is a generator. Up to its `yield` clients are at work; it ends when the fault has ended and the operator has done
-what he would. After the yield, when everything is healed, it may look whether that is true.
+A row's action is a generator. Up to its `yield`, it runs under load, and ends the fault or finishes the
+operator's steps. The code after the `yield` runs once the cluster has healed, and may add checks.
 """
 
 from __future__ import annotations
@@ -27,11 +27,11 @@ from tests.resilience.cluster import DRIVE, ROOT, Cluster, wait_until
 from tests.resilience.load import Load
 
 Act = Callable[[Cluster, Load], Iterator[None]]
-# The node that suffers; the first one runs mc.
+# The node that faults hit. It is not the first node, which runs mc.
 VICTIM = "minio3"
-# How long a fault lasts that ends by itself: longer than the watchdog needs, shorter than a client's patience (60 s).
+# Seconds that a temporary fault lasts: longer than the watchdog needs to react, shorter than the clients' 60 s timeout.
 HELD = 25
-# The releases of the rows; `make certify` tries others.
+# The releases that the rows use. `make certify` overrides them.
 OLD, NEW = (
     installed(os.environ.get("RESILIENCE_PREVIOUS", "RELEASE.2025-09-07T16-13-09Z")),
     installed(os.environ.get("RESILIENCE_RELEASE", DEFAULT)),
@@ -40,12 +40,17 @@ OLD, NEW = (
 
 @dataclass(frozen=True)
 class Row:
-    """`failed` and `gap` (seconds) are the aims without client retries, None where quorum, room or the only
-    balancer is gone, or all wait. `act` is None where the scenario `topology` does it, on more hosts than the lab has.
+    """One row of the fault table.
 
-    `known` is how many failures a run may have all the same: what the server or the balancer cannot do better.
-    `told` is what docs/resilience.md calls the event; it shows the worst of the rows with the same text.
-    `fenced` is whether the watchdog fences, `release` what the cluster runs before, `clock` whether its clocks can be moved.
+    `failed` and `gap` (seconds) are the aims without client retries. They are None where quorum, free space or
+    the only load balancer is lost, or where all requests wait. `known` is the number of failures that a test
+    tolerates because the server or the load balancer cannot avoid them.
+
+    `act` is None for rows that the `topology` scenario measures, because they need more hosts. `told` is the
+    event's name in docs/resilience.md, which shows the worst of the rows with that name.
+
+    `fenced` enables the watchdog's fencing. `release` is the release that runs before the fault. `clock` selects
+    the build whose clock can be shifted.
     """
 
     name: str
@@ -61,7 +66,7 @@ class Row:
     release: str = NEW
 
 
-# -- nothing, and nodes that go away --------------------------------------------------------------
+# -- control run and node failures ----------------------------------------------------------------
 
 
 def nothing(_cluster: Cluster, _load: Load) -> Iterator[None]:
@@ -75,9 +80,9 @@ def kill(cluster: Cluster, _load: Load) -> Iterator[None]:
 
 
 def power_off(cluster: Cluster, _load: Load, host: str = VICTIM) -> Iterator[None]:
-    # What the drive has not been told to keep is gone: XFS is shut down without a flush of its log.
+    # Lose unsynced data: shut XFS down without flushing its log.
     cluster.on(host, "xfs_io", "-x", "-c", "shutdown", DRIVE)
-    # A host without power refuses nothing; the kernel of a container would, for its last moment.
+    # Take the link down first: a dying container would reset connections, but a host without power stays silent.
     cluster.on(host, "ip", "link", "set", "eth0", "down")
     cluster.docker("kill", host)
     time.sleep(HELD)
@@ -90,7 +95,7 @@ def power_off_entrance(cluster: Cluster, load: Load) -> Iterator[None]:
 
 
 def reboots(cluster: Cluster, _load: Load) -> Iterator[None]:
-    """Somebody reboots one host a minute after the other, as automatic updates do."""
+    """Reboot the hosts one minute apart without a playbook, as unattended upgrades do."""
     for host in cluster.nodes:
         cluster.on(host, "systemctl", "poweroff", ok=False)
         cluster.docker("wait", host)
@@ -101,7 +106,7 @@ def reboots(cluster: Cluster, _load: Load) -> Iterator[None]:
 
 def start(cluster: Cluster, host: str) -> None:
     cluster.docker("start", host)
-    # systemd mounts no devices of fstab in a container, and takes no orders in its first second.
+    # In a container, systemd does not mount the devices in fstab. It also rejects commands in its first second.
     cluster.on(host, "mount", "-a")
     cluster.on(
         host, "sh", "-c", "until systemctl start --no-block minio 2> /dev/null; do sleep 0.1; done"
@@ -187,7 +192,7 @@ def wipe(cluster: Cluster, _load: Load) -> Iterator[None]:
         120,
     )
     yield
-    # What the nodes still know from memory is on the drives, too.
+    # Restart all nodes, so that the settings must come from the drives and not from memory.
     for node in cluster.nodes:
         cluster.on(node, "systemctl", "restart", "--no-block", "minio")
     cluster.wait_whole()
@@ -228,7 +233,7 @@ def fill(cluster: Cluster, _load: Load) -> Iterator[None]:
 
 
 def rot(cluster: Cluster, load: Load) -> Iterator[None]:
-    """One part file of an object that is never overwritten changes under the server, and the monthly scrub runs."""
+    """Corrupt a part file of an object that is never overwritten, and trigger the monthly scrub."""
     kept = [
         f"{DRIVE}/{load.bucket}/{key}" for worker in load.workers for key in sorted(worker.kept)
     ]
@@ -269,7 +274,7 @@ def dynamic(cluster: Cluster, _load: Load) -> Iterator[None]:
 
 
 def certificates(cluster: Cluster, _load: Load) -> Iterator[None]:
-    # Each run asks for other days, so that each one renews.
+    # Use a different validity on each run, so that the certificates are always renewed.
     days = 400 + random.randrange(1000)
     cluster.play(
         "deploy",
@@ -290,7 +295,7 @@ def environment(cluster: Cluster, _load: Load) -> Iterator[None]:
 
 
 def interrupted(cluster: Cluster, _load: Load) -> Iterator[None]:
-    """A change of the environment is killed at a random moment, and run again."""
+    """Kill a deployment that changes MinIO's environment at a random moment, and run it again."""
     wanted = ["--tags", "server", "-e", settings(f"site{random.randrange(10**6)}")]
     process = subprocess.Popen(
         cluster.command("deploy", *wanted),
@@ -326,7 +331,7 @@ def rollback(cluster: Cluster, _load: Load) -> Iterator[None]:
 
 
 def rotation(cluster: Cluster, load: Load) -> Iterator[None]:
-    """A new root password; clients use a service account, as applications do."""
+    """Rotate the root password while the clients use a service account, as applications do."""
     load.use(*cluster.service_account())
     cluster.play("rotate_credentials", "-e", json.dumps({"minio_secret_generations": {"root": 2}}))
     yield
@@ -334,7 +339,7 @@ def rotation(cluster: Cluster, load: Load) -> Iterator[None]:
 
 
 def restore(cluster: Cluster, _load: Load) -> Iterator[None]:
-    """A user who was removed is brought back by a backup, put over what the cluster has."""
+    """Bring back a deleted user by restoring a backup over the running cluster."""
     cluster.mc("admin", "user", "add", "oracle1", "removed", "secret-of-the-removed")
     cluster.play("backup")
     cluster.mc("admin", "user", "remove", "oracle1", "removed")
@@ -363,7 +368,7 @@ def settings(site: str) -> str:
 
 @contextlib.contextmanager
 def undone(undo: Callable[[], object]) -> Iterator[None]:
-    """A fault that ends whatever happens."""
+    """Always undo the fault at the end, even after an exception."""
     try:
         yield
     finally:
@@ -372,7 +377,7 @@ def undone(undo: Callable[[], object]) -> Iterator[None]:
 
 @contextlib.contextmanager
 def dropped(cluster: Cluster, host: str, *rules: list[str]) -> Iterator[None]:
-    """Packets that match are dropped in silence."""
+    """Silently drop the matching packets."""
     with contextlib.ExitStack() as stack:
         for rule in rules:
             cluster.packets(host, "-I", *rule, "-j", "DROP")

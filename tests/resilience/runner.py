@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One run of one row: load, the fault, until the cluster has repaired itself, and the verdict.
+"""Run one row of the fault table: start the load, inject the fault, wait for the repair, and check the result.
 
-The test never heals, and reads nothing before it has compared the drives: a read can start a repair.
+The runner never heals. It compares the drives before it audits the objects, because a read can trigger a repair.
 """
 
 from __future__ import annotations
@@ -16,17 +16,17 @@ from tests.resilience import results
 from tests.resilience.cluster import DRIVE, Cluster
 from tests.resilience.rows import Row
 
-# Clients are at work this long before and after.
+# Seconds of load before and after the fault.
 LEAD, TAIL = 3, 3
 
 
 def run(
     cluster: Cluster, row: Row, retries: bool = False, audit_patience: float = 60
 ) -> dict[str, Any]:
-    """What clients saw, as a dict for the results' file; `problems` are in words. Times in seconds.
+    """Run a row and return its record for the results file. Times are in seconds.
 
-    `whole` is from the fault's end until every node is healthy and settled, `healed` from there until no node has repairs
-    to do.
+    `whole` is the time from the end of the fault until every node is healthy and settled. `healed` is the time
+    from then until no repairs are pending. `problems` describes each missed aim.
     """
     cluster.move(row.release)
     with (

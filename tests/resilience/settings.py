@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a user has set on a bucket and on the cluster: no fault and no maintenance may lose it, on any node."""
+"""Bucket and cluster settings that must survive every fault and maintenance procedure on every node."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ import json
 from collections.abc import Callable
 from typing import Any
 
-# A value of the cluster's configuration that nothing else in the tests sets.
+# A server setting that no other test uses.
 SUBSYSTEM, KEY, VALUE = "scanner", "delay", "11"
 
 
 class Settings:
-    """Sets all that it looks at when it is made. `clients` are boto3's for S3 by node; `mc` knows the cluster as `oracle1`."""
+    """Creates the settings on construction. `clients` maps nodes to boto3 clients, and `mc` has the alias `oracle1`."""
 
     def __init__(self, clients: dict[str, Any], mc: Callable[..., Any], bucket: str) -> None:
         self.clients, self.mc, self.bucket = clients, mc, bucket
@@ -46,7 +46,7 @@ class Settings:
         assert self.lost() == []
 
     def lost(self) -> list[str]:
-        """What any node tells differently now, in words."""
+        """Describe each setting that now differs on any node."""
         found = [
             f"{node}: {name} of {self.bucket} is {now!r}, was {self.before[name]!r}"
             for node, client in self.clients.items()
@@ -61,7 +61,7 @@ class Settings:
         )
 
     def _read(self, client: Any) -> dict[str, Any]:
-        """The bucket's settings as one node tells them, or the code of the error that it answers instead."""
+        """Return the bucket's settings from one node, with the error code in place of any that fails."""
         found = {}
         for name in ("versioning", "policy", "lifecycle_configuration", "tagging"):
             try:

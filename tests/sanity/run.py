@@ -1,10 +1,10 @@
-"""Run ansible-test sanity and the documentation's linter on a copy of the collection.
+"""Run `ansible-test sanity` and the documentation linter on a copy of the collection.
 
-ansible-test insists on a path that ends in ansible_collections/<namespace>/<name>, which a checkout does not have. The
-copy holds what a release would hold. The virtual environments that ansible-test makes for its tests stay in build/, so
-that only the first run needs a package index.
+ansible-test requires a path that ends in ansible_collections/<namespace>/<name>, which a checkout does not have.
+The copy has the same files as a release. ansible-test's virtual environments are kept in build/, so only the
+first run needs a package index.
 
-    .venv/bin/python tests/sanity/run.py                         every test
+    .venv/bin/python tests/sanity/run.py                         # all tests
     .venv/bin/python tests/sanity/run.py --test validate-modules --test compile --test import
 """
 
@@ -28,12 +28,12 @@ WORK = ROOT / "build" / "sanity"
 HOME = WORK / "home"
 TOOLS = Path(sys.prefix) / "bin"
 
-# Left out of a release, yet read by ansible-test.
+# Files that ansible-test reads, although a release omits them.
 SETTINGS = ("tests/config.yml", "tests/sanity/ignore-*.txt")
 
 
 def is_released(path: str, build_ignore: list[str]) -> bool:
-    """Judge a path as `ansible-galaxy collection build` does: an ignored directory takes its content with it."""
+    """Apply build_ignore as `ansible-galaxy collection build` does: ignoring a directory ignores its contents."""
     parts = path.split("/")
     prefixes = ("/".join(parts[: depth + 1]) for depth in range(len(parts)))
     return not any(
@@ -42,7 +42,7 @@ def is_released(path: str, build_ignore: list[str]) -> bool:
 
 
 def make_copy() -> Path:
-    """Put a fresh copy of the collection where its name says it must be, and return that directory."""
+    """Copy the collection to ansible_collections/<namespace>/<name>, and return that directory."""
     galaxy = yaml.safe_load((ROOT / "galaxy.yml").read_text(encoding="utf-8"))
     copy = WORK / "ansible_collections" / galaxy["namespace"] / galaxy["name"]
     shutil.rmtree(WORK / "ansible_collections", ignore_errors=True)
@@ -60,16 +60,17 @@ def make_copy() -> Path:
         if wanted and (ROOT / path).is_file():
             (copy / path).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy2(ROOT / path, copy / path)
-    # Without a repository of its own the copy would be looked up in the checkout's, found ignored, and skipped in silence.
+    # Give the copy its own Git repository. In the checkout's repository it is ignored, so ansible-test would silently
+    # skip it.
     subprocess.run(["git", "init", "--quiet", str(copy)], check=True)
     return copy
 
 
 def make_home() -> None:
-    """Prepare the home in which ansible-test keeps its virtual environments.
+    """Prepare the home directory in which ansible-test keeps its virtual environments.
 
-    Two things would need more network than a package index or get lost: ansible-test downloads pip from a host of its own
-    (the interpreter's ensurepip serves as well), and it hides pip's settings in the environment from pip.
+    ansible-test downloads pip from its own host, so substitute ensurepip: a package index is then enough. It also
+    hides pip's environment variables from pip, so copy pip's settings to pip.conf.
     """
     source = importlib.util.find_spec("ansible_test._internal.python_requirements")
     if source is None or source.origin is None:
@@ -77,7 +78,7 @@ def make_home() -> None:
     version = re.search(r"\bpip='([\d.]+)'", Path(source.origin).read_text(encoding="utf-8"))
     if version is None:
         raise SystemExit(
-            "this ansible-test names no pip release: adapt make_home() in tests/sanity/run.py"
+            "cannot find the pip version in this ansible-test: adapt make_home() in tests/sanity/run.py"
         )
     cache = HOME / ".ansible" / "test" / "cache"
     cache.mkdir(parents=True, exist_ok=True)
@@ -101,7 +102,7 @@ def make_home() -> None:
 
 
 def run(title: str, command: list[str], cwd: Path) -> bool:
-    """Run one tool, let it speak for itself, and tell whether it was content."""
+    """Run one tool with its output on the console, and return whether it succeeded."""
     started = time.monotonic()
     env = {**os.environ, "HOME": str(HOME), "PATH": f"{TOOLS}{os.pathsep}{os.environ['PATH']}"}
     content = subprocess.run(command, cwd=cwd, env=env, check=False).returncode == 0
@@ -120,12 +121,12 @@ def main() -> int:
         "--test", action="append", default=[], help="run this test only (repeatable)"
     )
     parser.add_argument(
-        "--skip-test", action="append", default=[], help="leave this test out (repeatable)"
+        "--skip-test", action="append", default=[], help="skip this test (repeatable)"
     )
     parser.add_argument(
         "--python",
         default=f"{sys.version_info.major}.{sys.version_info.minor}",
-        help="default: the running interpreter's",
+        help="Python version to test with (default: the running interpreter's)",
     )
     options = parser.parse_args()
 

@@ -29,7 +29,7 @@ PASSWORD, CLIENT_SECRET = "One-password-nobody-may-see-1", "one-client-secret-no
 
 
 def output(*command: Any, **options: Any) -> str:
-    """What a command prints. It must succeed."""
+    """Run a command, assert that it succeeds, and return its stdout."""
     done = subprocess.run(command, capture_output=True, text=True, check=False, **options)
     assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
     return done.stdout
@@ -37,7 +37,7 @@ def output(*command: Any, **options: Any) -> str:
 
 @contextlib.contextmanager
 def serving(command: list[Any], log: Path, address: tuple[str, int], **more: Any) -> Iterator[None]:
-    """Run a server for as long as the context lasts, which begins when the server listens."""
+    """Run a server for the duration of the context. Waits until it listens."""
     with open(log, "wb") as file:
         process = subprocess.Popen(
             command, stdin=subprocess.DEVNULL, stdout=file, stderr=subprocess.STDOUT, **more
@@ -58,7 +58,7 @@ def serving(command: list[Any], log: Path, address: tuple[str, int], **more: Any
 # -- Active Directory ------------------------------------------------------------------------------
 
 PEOPLE, GROUPS = "OU=People,DC=example,DC=com", "OU=Groups,DC=example,DC=com"
-# Account names, and the common names that differ from them.
+# Account names. COMMON_NAMES has the CN of each account whose CN differs from its name.
 ACCOUNTS = ("alice", "reader", "nested", "primary", "jdoe", "zoe", "pat", "disabled", "deleted")
 COMMON_NAMES = {"jdoe": r"Doe\, Jane", "zoe": "Zoë Müller", "pat": "Pat Lee (extern)"}
 MEMBERS = {
@@ -69,8 +69,8 @@ MEMBERS = {
     "Büro": ["zoe"],
     r"R&D \+ QA/Test": ["pat"],
 }
-# Samba finds its modules below /usr. Only its own mount namespace sees the unpacked packages there,
-# so the machine gets no service, no account and no file.
+# Samba loads its modules from /usr. Overlay the unpacked packages there in a private mount namespace, so that no
+# service, account or file is installed on the machine.
 PRIVATE = """[ "$0" = / ] || mount -t overlay -o "lowerdir=$0/usr:/usr" overlay /usr
 for place in /run /var/cache /var/lib /var/log; do mount -t tmpfs tmpfs $place; done
 mkdir /run/samba /var/cache/samba /var/lib/samba /var/log/samba
@@ -84,7 +84,7 @@ def dn(name: str) -> str:
 
 
 def domain_entries() -> str:
-    """The company as LDIF."""
+    """Return the domain's users and groups as LDIF."""
     user = [
         ("objectClass", "user"),
         ("userAccountControl", "512"),
@@ -110,7 +110,7 @@ def domain_entries() -> str:
 
 @dataclass
 class Samba:
-    """The domain controller of EXAMPLE.COM. Its ports are fixed, so it has an address of its own."""
+    """The domain controller of EXAMPLE.COM. Its ports are fixed, so it gets its own loopback address."""
 
     folder: Path
     host: str = "127.0.57.1"
@@ -177,7 +177,7 @@ GROUPS_OF = {
 
 
 def realm(console: str) -> dict[str, Any]:
-    """What docs/sign_on.md says to do in Keycloak. The claim `groups` is for its warning."""
+    """Return the realm that docs/sign_on.md describes. The `groups` claim is there to test the guide's warning."""
     readers = {"clientRoles": {"minio": ["storage-readers"]}}
     mappers = {
         "oidc-usermodel-client-role-mapper": {
@@ -236,7 +236,7 @@ def realm(console: str) -> dict[str, Any]:
 
 @dataclass
 class Keycloak:
-    """Keycloak from Maven Central, with the realm `company`. console: the address of MinIO's."""
+    """Keycloak from Maven Central, with the realm `company`. `console` is the URL of the MinIO console."""
 
     folder: Path
     port: int

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The recipes of docs/sign_on.md, as printed but for hosts and passwords, with Samba and Keycloak."""
+"""Run the recipes of docs/sign_on.md against Samba and Keycloak, with only hosts and passwords replaced."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ LEAVERS = ("disabled", "deleted")
 
 
 def recipe(heading: str, printed_host: str, host: str) -> dict[str, Any]:
-    """The manifest of a section of the guide, with an application beside the people."""
+    """Return the manifest from a section of the guide, plus a local user for an application."""
     text = "".join(
         re.findall(r"```yaml\n(.*?)```", GUIDE.partition(f"## {title}\n")[2], re.S)[0]
         for title in ("A policy for readers", heading)
@@ -129,7 +129,7 @@ def test_ad_logins_fail_as_the_guide_says(with_samba, name, words):
     assert words in by_password(with_samba, name) and words in GUIDE
 
 
-def test_dns_of_ad_survive_export_and_prune_in_any_case(with_samba):
+def test_ad_distinguished_names_survive_export_and_prune_regardless_of_case(with_samba):
     entities = [f"ldap_user:{dn(name)}" for name in ("jdoe", "zoe", "pat")]
     groups = ("Team", r"Sales\, Europe", "Büro", r"R&D \+ QA/Test")
     entities += [f"ldap_group:{dn(name)}" for name in groups]
@@ -177,7 +177,7 @@ def test_group_paths_in_the_claim_are_as_unsafe_as_the_guide_says(tmp_path, keyc
             assert "None of the given policies" in by_token(server, keycloak, name)
 
 
-def test_people_of_keycloak_use_the_console(with_keycloak, keycloak):
+def test_keycloak_users_can_log_in_to_the_console(with_keycloak, keycloak):
     browser, options = (
         requests.Session(),
         {"verify": str(keycloak.folder / "ca.crt"), "timeout": 120},
@@ -192,11 +192,11 @@ def test_people_of_keycloak_use_the_console(with_keycloak, keycloak):
     assert [item["name"] for item in listed.json()["objects"]] == ["a"]
 
 
-# -- leaving ---------------------------------------------------------------------------------------
+# -- disabled and deleted users --------------------------------------------------------------------
 
 
 def create_key(server: Server, session: Any, name: str) -> None:
-    """Somebody who has logged in creates an access key, which has the person's name."""
+    """Create an access key as the logged-in user, named after that user."""
     own = session._request_signer._credentials
     keys = {"access_key": own.access_key, "secret_key": own.secret_key, "session_token": own.token}
     key = {"accessKey": name, "secretKey": PASSWORD}
@@ -205,10 +205,10 @@ def create_key(server: Server, session: Any, name: str) -> None:
     assert reads_reports_alone(server.boto3(name, PASSWORD))
 
 
-def test_disabled_and_deleted_people_lose_their_access_keys(
+def test_disabled_and_deleted_users_lose_their_access_keys(
     with_samba, samba, with_keycloak, keycloak
 ):
-    """Both in one test: the servers look for them only 5 to 15 minutes after their start."""
+    """Covers both providers in one test, because MinIO purges such users only 5 to 15 minutes after it starts."""
     servers = (with_samba, with_keycloak)
     for name in ("reader", *LEAVERS):
         create_key(with_samba, by_password(with_samba, name), name)

@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Upstream's own tests of the patched Go packages: none fails only with the patches, but for INTENDED.
+"""Run upstream's tests of the patched Go packages. Only the INTENDED tests may fail because of the patches.
 
-Each Go test runs in a process of its own, because many change global state, and in a network namespace
-with nothing but loopback. Those that need more fail alike in both builds. UPSTREAM_TESTS, a regular
-expression, selects Go tests; pytest's -k selects packages.
+Each Go test runs in its own process, because many change global state, and in a network namespace with only
+loopback. Tests that need more network fail in both builds. The regular expression UPSTREAM_TESTS selects Go
+tests, and pytest's -k selects packages.
 """
 
 from __future__ import annotations
@@ -45,19 +45,19 @@ ISOLATED = [
     "-",
 ]
 SECONDS_PER_TEST = 900
-# A test that fails only with the patches is repeated, since some fail at random.
+# Retry a test that fails only with the patches, because some tests are flaky.
 REPEATS = 1
-# Tests that demand the behaviour which a patch removes, and that patch.
+# Upstream tests that expect a behaviour which a patch removes, with the name of that patch.
 INTENDED = {
     "Test_decodeMinIOStringURL": "SN-2026-014",
     "TestJWTHMACType": "CVE-2026-33322",
     "TestListMultipartUploadsHandler": "list-uploads-by-prefix",
-    # These add x-amz-copy-source to a request that is signed already.
+    # These tests add x-amz-copy-source to a request after signing it.
     "TestAPICopyObjectHandler": "SN-2026-011",
     "TestAPICopyObjectPartHandler": "SN-2026-011",
     "TestAPICopyObjectPartHandlerSanity": "SN-2026-011",
 }
-# In both builds these wait for a network until their time is up.
+# These tests time out in both builds, because they wait for a network.
 NEED_NETWORK = {"TestCreateServerEndpoints", "TestGetLocalPeer", "TestGetRemotePeers"}
 
 
@@ -79,7 +79,7 @@ def patched_packages() -> list[str]:
 
 
 class Source:
-    """The default release with these patches, prepared as for a build."""
+    """The source tree of the default release with the given patches, ready to build."""
 
     def __init__(self, work: Path, patches: Sequence[str]) -> None:
         build = build_of(patches)
@@ -102,13 +102,13 @@ class Source:
         return done.stdout.strip()
 
     def compile(self, package: str) -> list[str]:
-        """Compile the package's tests for `run`, and return the names of those that are selected."""
+        """Compile the package's tests for `run`, and return the names of the selected tests."""
         self.binary, copy = self.work / "package.test", self.work / "module"
         self.binary.unlink(missing_ok=True)
         self._go("test", "-c", "-vet=off", "-trimpath", "-o", str(self.binary), package)
         if not self.binary.exists():
             return []
-        # Tests read and write beside their source, and Go's cache is read-only.
+        # Copy the module, because tests write next to their source and Go's module cache is read-only.
         module, folder = self._go("list", "-f", "{{.Module.Dir}}\n{{.Dir}}", package).splitlines()
         remove(copy)
         shutil.copytree(module, copy)
@@ -140,14 +140,14 @@ class Source:
         )
 
     def run(self, test: str) -> tuple[bool, str]:
-        """Whether the test passes, and the end of its output."""
+        """Return whether the test passes, and the end of its output."""
         done = self._run(f"-test.run=^{test}$")
         return done.returncode == 0, done.stdout[-1500:]
 
 
 @pytest.fixture(scope="module")
 def sources(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[Source, Source]]:
-    """Without and with the patches."""
+    """The unpatched and the patched source tree."""
     unpatched, patched = (tmp_path_factory.mktemp(name) for name in ("unpatched", "patched"))
     yield Source(unpatched, []), Source(patched, ["all"])
     remove(unpatched)
@@ -155,14 +155,14 @@ def sources(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[Source, 
 
 
 @pytest.mark.parametrize("package", patched_packages())
-def test_patches_change_no_result_of_upstreams_tests(
+def test_patches_break_no_upstream_test_unintentionally(
     sources: tuple[Source, Source], package: str
 ) -> None:
     names, patched_names = (source.compile(package) for source in sources)
     assert set(names) <= set(patched_names)
 
     def compare(name: str) -> tuple[bool, str]:
-        """Whether the test passes with the patches; if it passes only without them, its output."""
+        """Return whether the test passes with the patches, and its output if it passes only without them."""
         for _attempt in range(1 + REPEATS):
             passes, output = sources[1].run(name)
             if passes or not sources[0].run(name)[0]:
@@ -177,4 +177,4 @@ def test_patches_change_no_result_of_upstreams_tests(
     broken = {name for name, (_passes, output) in results.items() if output}
     print(f"{package}: {len(names)} tests, {passed} pass, {len(broken)} fail only with the patches")
     assert broken == INTENDED.keys() & results.keys()
-    assert passed or not names, "no test passes in either build, so the comparison says nothing"
+    assert passed or not names, "no test passes in either build, so the comparison proves nothing"

@@ -1,5 +1,6 @@
 ---
-# The old balancer during playbooks/move.yml (minio_move_tasks). It learns where the new cluster is, and lets clients wait until that serves.
+# Hook for playbooks/move.yml (minio_move_tasks). Points the old load balancer at the new cluster, and holds client
+# requests until the new cluster is ready.
 - name: switch | Send clients to the new cluster, and let them wait
   delegate_to: "{{ groups.minio_old[0] }}"
   when: minio_move_step == 'pause'
@@ -28,7 +29,7 @@
         mode: "0644"
 
     - name: switch | Freeze nginx as soon as it knows them
-      # What is under way with the old cluster ends there, and its answers wait, too.
+      # In-flight requests finish on the old cluster, but their responses are held, too.
       ansible.builtin.shell:
         cmd: nginx -s reload && sleep 0.5 && systemctl kill --signal=STOP nginx
       changed_when: true

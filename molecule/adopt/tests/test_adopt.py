@@ -1,4 +1,6 @@
-"""Clusters that somebody else has made: one of containers on one machine moves to three new hosts, one that was installed by hand stays where it is."""
+"""Adoption of existing clusters: a container cluster migrates to three new hosts, and clusters that were installed
+manually or by another role stay on their hosts.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +27,7 @@ OCR = ("ocr", "a-secret-of-the-application")
 
 @dataclass
 class Existing:
-    """A cluster as it is found: where clients reach it, its root, and the folder for its inventory."""
+    """An existing cluster: its endpoint, its root credentials and the folder for its generated inventory."""
 
     endpoint: str
     root: tuple[str, str]
@@ -41,11 +43,11 @@ class Existing:
 
     @property
     def new_root(self) -> tuple[str, str]:
-        """Root of the same cluster when the collection has taken it over."""
+        """The root credentials after adoption."""
         return USER, _derive.secret(self.master, CLUSTER, "root", 1)
 
     def with_tls(self, host: str) -> Existing:
-        """The cluster that the collection has made of it, at a node or a load balancer."""
+        """Return the adopted cluster, reached over TLS at the given node or load balancer."""
         ca = self.folder / "ca.crt"
         ca.write_text(_authority.authority(self.master, CLUSTER, 1).certificate)
         port = self.endpoint.rpartition(":")[2]
@@ -63,7 +65,7 @@ class Existing:
         )
 
     def module(self, name: str, root: tuple[str, str], **arguments: Any) -> dict[str, Any]:
-        """Run a module of the collection on this machine."""
+        """Run one of the collection's modules on the controller."""
         given = {
             "endpoint": self.endpoint,
             "access_key": root[0],
@@ -99,7 +101,7 @@ class Existing:
         return result
 
     def fill(self) -> dict[str, Any]:
-        """Buckets, accounts, settings and objects as people have them; everything that is there then."""
+        """Create typical buckets, accounts, settings and objects, and return a snapshot of them."""
         self.module(
             "apply",
             self.root,
@@ -153,7 +155,9 @@ class Existing:
         return self.everything(self.root)
 
     def everything(self, root: tuple[str, str]) -> dict[str, Any]:
-        """All that somebody has set, and every version of every object. The old root is a user afterwards."""
+        """Return the configuration and all object versions. Omits the old root account, which adoption turns into a
+        user.
+        """
         manifest = self.module("manifest_info", root)["manifest"]
         manifest["users"] = [user for user in manifest["users"] if user["name"] != self.root[0]]
         manifest["buckets"] = [
@@ -189,7 +193,9 @@ class Existing:
 
 
 def give_account(host: str) -> None:
-    """Let a server run as an ordinary user, by the guide's commands; only its editor needs a terminal."""
+    """Switch the server to an unprivileged user with the commands in docs/migrate.md. sed replaces the interactive
+    editor.
+    """
     guide = (ROOT / "docs/migrate.md").read_text().partition("If your servers run as root")[2]
     commands = re.findall(r"^ {4}(\S.*)$", guide.partition("\n\nNames, paths")[0], re.M)
     assert [line.split()[0] for line in commands] == [
@@ -217,7 +223,7 @@ def containers() -> Existing:
 
 
 def installed(kind: str) -> Existing:
-    """A cluster that stays on its hosts."""
+    """Return a cluster that is adopted in place."""
     port, root, region = {
         "hand": (9000, ("minioadmin", "minio-secret-key-CHANGE-ME"), "us-east-1"),
         "role": (9091, ("theirs", "the-password-of-others"), "eu-west-1"),
@@ -225,7 +231,7 @@ def installed(kind: str) -> Existing:
     return Existing(f"http://{LAB[f'{kind}1']['ansible_host']}:{port}", root, region, STATE / kind)
 
 
-def test_a_cluster_of_containers_becomes_an_inventory(containers):
+def test_adopt_generates_an_inventory_from_a_container_cluster(containers):
     containers.fill()
     user = STATE / "old.json"
     user.write_text(json.dumps({"all": {"hosts": {"old": {"ansible_user": "ops"}}}}))
@@ -235,10 +241,10 @@ def test_a_cluster_of_containers_becomes_an_inventory(containers):
     assert containers.root[1] not in run.text
     assert (containers.folder / "group_vars/all/vault.yml").stat().st_mode & 0o777 == 0o600
     assert containers.adopt("old", "-i", str(user), "-e", hosts).changed() == []
-    # The new hosts have empty devices, which the author of the inventory says.
+    # The new hosts have blank devices, so the operator must allow formatting in the inventory.
     main = containers.folder / "group_vars/all/main.yml"
     main.write_text(main.read_text().replace("label: MINIO1", "device: /dev/vdb, format: true"))
-    # Applied to the old cluster, whose root is still root, the manifest changes nothing.
+    # The generated manifest reports no changes against the old cluster, with the old root credentials.
     run = play(
         "configure",
         "--check",
@@ -257,10 +263,10 @@ def test_a_cluster_of_containers_becomes_an_inventory(containers):
     assert run.status == 0 and run.changed() == [], run.text[-3000:]
 
 
-def test_containers_are_replicated_to_new_hosts_while_clients_use_both(containers):
+def test_live_migration_replicates_containers_while_clients_use_both_clusters(containers):
     before = containers.everything(containers.root)
     inventory = ["-i", str(containers.folder)]
-    # The old balancer's port 9100 goes on leading to the old cluster.
+    # Port 9100 of the old load balancer always reaches the old cluster.
     live = [
         *inventory,
         "-e",
@@ -285,7 +291,7 @@ def test_containers_are_replicated_to_new_hosts_while_clients_use_both(container
         assert report.problems() == [], str(report)
     load.remove()
     moved.remove()
-    # Replication needs versions.
+    # Replication requires versioning.
     for bucket in before["manifest"]["buckets"]:
         bucket["versioning"] = "enabled"
     assert new.everything(new.new_root) == containers.everything(containers.root) == before
@@ -303,7 +309,7 @@ def test_containers_are_replicated_to_new_hosts_while_clients_use_both(container
     assert run.status == 0, run.text[-3000:]
 
 
-def test_containers_move_to_new_hosts_while_clients_write(containers):
+def test_containers_migrate_to_new_hosts_while_clients_write(containers):
     before = containers.everything(containers.root)
     inventory = ["-i", str(containers.folder)]
     with Load(
@@ -332,7 +338,7 @@ def test_containers_move_to_new_hosts_while_clients_write(containers):
         assert run.status == 0, run.text[-3000:]
     report = load.report()
     print(report)
-    # One or two for each client when the old balancer changes sides, and again when it goes on.
+    # Each client may see one or two failures when the old load balancer switches, and again when it resumes.
     assert report.problems(failed=12, gap=100) == [], str(report)
     load.remove()
     assert containers.everything(containers.new_root) == before
@@ -344,7 +350,7 @@ def test_containers_move_to_new_hosts_while_clients_write(containers):
 
 
 @pytest.mark.parametrize("kind", ["hand", "role"])
-def test_a_cluster_that_others_installed_stays_on_its_hosts(kind):
+def test_existing_cluster_is_adopted_in_place(kind):
     cluster, hosts = installed(kind), [f"{kind}{number}" for number in (1, 2, 3)]
     before = cluster.fill()
     run = cluster.adopt(",".join(hosts))
@@ -355,7 +361,7 @@ def test_a_cluster_that_others_installed_stays_on_its_hosts(kind):
         run = cluster.adopt(",".join(hosts))
         assert run.status != 0 and "is a folder and no mount point" in run.text
         for host in hosts:
-            # As the message says.
+            # Apply the fix that the error message gives.
             ssh(
                 host,
                 "sh",
@@ -380,14 +386,14 @@ def test_a_cluster_that_others_installed_stays_on_its_hosts(kind):
     assert play("site", inventories=inventories).changed() == []
 
     if kind == "role":
-        # As main.yml says.
+        # Enable TLS as the comment in the generated main.yml describes.
         main = cluster.folder / "group_vars/all/main.yml"
         main.write_text(main.read_text().replace("minio_tls_source: none", ""))
         run = play("site", inventories=inventories)
         assert run.status == 0, run.text[-3000:]
         secure = cluster.with_tls(hosts[0])
         assert secure.everything(secure.new_root) == before
-        # Their role had closed this directory, and Prometheus has its certificate below it.
+        # The other role set /etc/minio to mode 750, but Prometheus must reach its certificate there.
         assert (
             ssh(hosts[0], "runuser", "-u", "nobody", "--", "test", "-x", "/etc/minio").returncode
             == 0

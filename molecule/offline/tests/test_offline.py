@@ -1,4 +1,4 @@
-"""Three hosts and a controller that reach nothing but each other, and the one file that `make bundle` writes."""
+"""Air-gapped installation from the archive that `make bundle` writes."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def inside(*argv: str, ok: bool = True) -> str:
     return done.stdout if ok else str(done.returncode)
 
 
-def test_the_packages_are_for_the_hosts_processors(tmp_path):
+def test_bundle_has_packages_for_each_requested_architecture(tmp_path):
     sys.path.insert(0, str(ROOT / "lab"))
     import bundle
 
@@ -49,9 +49,9 @@ def test_the_packages_are_for_the_hosts_processors(tmp_path):
     assert sorted(name[2] for name in names) == ["amd64.deb", "arm64.deb"]
 
 
-def test_a_cluster_is_made_from_one_file(tmp_path):
+def test_air_gapped_cluster_installs_from_the_bundle(tmp_path):
     subprocess.run([sys.executable, str(ROOT / "lab/bundle.py"), "make", str(FILE)], check=True)
-    # Docker gives such hosts a default route, too, but it leads nowhere.
+    # Confirm the air gap: Docker gives internal networks a default route, but it leads nowhere.
     assert inside("apt-get", "update", "--error-on=any", ok=False) != "0"
 
     inventory = {

@@ -1,11 +1,11 @@
-"""The next run finishes a killed one: all nodes then serve with the wanted settings, and get requests."""
+"""After a run is killed, the next run finishes its work: all nodes have the desired settings and none stays drained."""
 
 from __future__ import annotations
 
 import pytest
 from conftest import NODES, drained, interrupt, play, ssh
 
-# What the killed run was about to do: the end of a task's title, and which of the tasks with this title it is.
+# Where to kill the run: the end of a task title, and which occurrence of that title.
 POINTS = {
     "the settings are written and no node has them": (
         "service | Compare the running servers with the inventory",
@@ -18,7 +18,7 @@ POINTS = {
 
 
 def setting(value: str) -> list[str]:
-    # Nothing is waited for between two nodes: no client is watched here.
+    # Skip the waits between nodes, because this test runs no clients.
     return [
         "-e",
         "__minio_server_settle_seconds=0",
@@ -41,7 +41,7 @@ def served(node: str) -> str:
 
 
 @pytest.mark.parametrize("point", POINTS)
-def test_a_killed_run_is_finished_by_the_next(point):
+def test_next_run_finishes_a_killed_run(point):
     (title, times), wanted = POINTS[point], f"site{list(POINTS).index(point)}"
     interrupt(
         "deploy",

@@ -1,4 +1,4 @@
-"""Maintenance while clients write: nobody notices it, and what is interrupted is finished by the next run."""
+"""Rolling restarts and upgrades while clients write: no request fails and no data is lost."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ OLD, NEW = "RELEASE.2025-09-07T16-13-09Z", installed()
 
 
 def drain(*nodes: str) -> None:
-    """Drain as a playbook or an operator does, on all balancers."""
+    """Drain the given nodes on all load balancers, as a playbook or an operator would."""
     subprocess.run(
         [
             str(Path(sys.executable).with_name("ansible")),
@@ -61,8 +61,8 @@ def drain(*nodes: str) -> None:
 
 
 def served_by() -> set[str]:
-    """Addresses of the nodes that the balancer's log names for the next seconds."""
-    time.sleep(2.5)  # nginx writes its log every two seconds
+    """Return the addresses of the nodes that receive requests in the next seconds, from nginx's access log."""
+    time.sleep(2.5)  # nginx flushes its log every two seconds
     ssh(BALANCER, "truncate", "-s0", LOG)
     time.sleep(5)
     rows = [json.loads(line) for line in ssh(BALANCER, "cat", LOG).stdout.splitlines()]
@@ -76,7 +76,7 @@ def started(node: str) -> str:
 
 
 def running(node: str) -> str:
-    """Release of the live process."""
+    """Return the release of the running MinIO process."""
     return ssh(
         node, "sh", "-c", "readlink /proc/$(systemctl show minio -p MainPID --value)/exe"
     ).stdout.split("/")[3]
@@ -84,7 +84,7 @@ def running(node: str) -> str:
 
 @contextlib.contextmanager
 def refusing(node: str, condition: str) -> Iterator[None]:
-    """The node's server does not start where this condition of the shell holds."""
+    """Prevent MinIO from starting on the node while the shell condition is true."""
     folder = "/run/systemd/system/minio.service.d"
     try:
         ssh(node, "mkdir", "-p", folder)
@@ -102,19 +102,19 @@ def refusing(node: str, condition: str) -> Iterator[None]:
 
 
 def clients(cluster) -> Load:
-    """Clients that write, read and delete through the balancer and remember what they were promised."""
+    """Return clients that write, read and delete through the load balancer and record acknowledged writes."""
     return Load(cluster.endpoint, cluster.access_key, cluster.secret_key, ca=cluster.ca)
 
 
 def unnoticed(load: Load) -> None:
-    """No request failed, nothing was answered wrongly, nothing is lost. Then what the clients left is removed."""
+    """Assert that there were no failed requests, wrong responses or lost objects. Then delete the test objects."""
     problems = load.report().problems()
     assert problems == [], "\n".join(problems)
-    # Every heal would look at it.
+    # Leftover objects would slow down every later heal.
     load.remove()
 
 
-def test_a_drained_node_gets_no_request_and_no_client_notices(cluster):
+def test_drained_node_gets_no_requests_and_no_request_fails(cluster):
     addresses = {node: LAB[node]["ansible_host"] for node in NODES}
     with clients(cluster) as load:
         try:
@@ -127,7 +127,7 @@ def test_a_drained_node_gets_no_request_and_no_client_notices(cluster):
     unnoticed(load)
 
 
-def test_every_node_is_restarted_and_no_client_notices(cluster):
+def test_rolling_restart_restarts_every_node_without_failed_requests(cluster):
     before = {node: started(node) for node in NODES}
     with clients(cluster) as load:
         run = play("restart")
@@ -137,7 +137,7 @@ def test_every_node_is_restarted_and_no_client_notices(cluster):
     assert not drained()
 
 
-def test_check_mode_says_what_would_be_restarted_and_touches_nothing():
+def test_check_mode_lists_the_restarts_and_changes_nothing():
     before = {node: started(node) for node in NODES}
     run = play("restart", "--check")
     assert run.status == 0, run.text[-3000:]
@@ -147,7 +147,7 @@ def test_check_mode_says_what_would_be_restarted_and_touches_nothing():
     assert {node: started(node) for node in NODES} == before and not drained()
 
 
-def test_a_restart_is_refused_while_a_node_is_down_and_changes_nothing():
+def test_restart_is_rejected_while_a_node_is_down():
     before = [started(node) for node in NODES[:2]]
     try:
         with refusing("minio3", "true"):
@@ -163,11 +163,11 @@ def test_a_restart_is_refused_while_a_node_is_down_and_changes_nothing():
         assert [started(node) for node in NODES[:2]] == before and not drained()
     finally:
         ssh("minio3", "systemctl", "restart", "minio")
-    # What a node does in its first seconds is not what the next test is about.
+    # Keep the node's startup phase out of the next test.
     wait_until("minio3 uses all drives", lambda: settled("minio3"))
 
 
-def test_an_upgrade_and_the_way_back_are_not_noticed(cluster):
+def test_downgrade_and_upgrade_cause_no_failed_requests(cluster):
     for release, more in ((OLD, ["-e", "minio_upgrade_allow_downgrade=true"]), (NEW, [])):
         with clients(cluster) as load:
             run = play("upgrade", "-e", f"minio_release={release}", *more)
@@ -176,13 +176,13 @@ def test_an_upgrade_and_the_way_back_are_not_noticed(cluster):
         unnoticed(load)
 
 
-def test_a_downgrade_is_refused_before_anything_is_touched():
+def test_downgrade_is_rejected_before_any_change():
     run = play("upgrade", "-e", f"minio_release={OLD}")
     assert run.status != 0 and "minio_upgrade_allow_downgrade" in run.text
     assert {running(node) for node in NODES} == {NEW}
 
 
-def test_a_release_that_does_not_start_on_a_node_is_taken_back_and_no_client_notices(cluster):
+def test_release_that_fails_to_start_is_rolled_back_without_failed_requests(cluster):
     with (
         refusing("minio2", f"readlink /usr/local/bin/minio | grep -q {OLD}"),
         clients(cluster) as load,
@@ -195,8 +195,8 @@ def test_a_release_that_does_not_start_on_a_node_is_taken_back_and_no_client_not
     unnoticed(load)
 
 
-def test_a_change_of_all_nodes_at_once_and_the_way_back_lose_nothing(cluster):
-    """What a move to another distribution does, here between two builds of the same one."""
+def test_switching_all_nodes_at_once_and_back_loses_no_data(cluster):
+    """Runs the migration to another MinIO distribution, but between two builds of the same distribution."""
     for release in (OLD, NEW):
         with clients(cluster) as load:
             run = play("migrate_to_silo", "-e", f"minio_release={release}")

@@ -1,4 +1,4 @@
-"""Backups by their timer's unit and what brings a lost cluster back, a drift report, and the heal of a damaged part, as an operator runs them."""
+"""Backup and restore, the drift report and the healing of damaged objects, run as an operator would."""
 
 from __future__ import annotations
 
@@ -33,14 +33,14 @@ BACKUPS = "/var/backups/minio"
 
 
 def newest() -> str:
-    """Name of the newest backup."""
+    """Return the file name of the newest backup."""
     return max(
         ssh("minio1", "ls", BACKUPS).stdout.split(),
         key=lambda name: name if name.endswith(".tar.cms") else "",
     )
 
 
-def test_a_backup_is_made_and_opens_with_the_recipients_key_only(cluster):
+def test_backup_is_encrypted_for_the_recipient_key(cluster):
     ssh("minio1", "mkdir", "-p", METRICS)
     run = play("backup")
     assert run.status == 0, run.text[-3000:]
@@ -75,7 +75,7 @@ def test_a_backup_is_made_and_opens_with_the_recipients_key_only(cluster):
         'oracle1_minio_backup_failed{cluster="oracle1",backup="cluster"} 0'
         in ssh("minio1", "cat", f"{METRICS}/oracle1_minio_backup.prom").stdout
     )
-    # Neither a cluster that is in use nor a wrong name is written to.
+    # Restore rejects a cluster that is not empty, and a wrong cluster name.
     for confirm, words in (
         ("oracle1", "the cluster is not empty"),
         ("other", "Nothing was touched"),
@@ -108,15 +108,15 @@ def report(tmp_path):
     return look
 
 
-def test_drift_made_by_hand_is_reported_by_host_and_object(cluster, report, tmp_path):
-    # Tests before this one have other settings.
+def test_drift_is_reported_by_host_and_object(cluster, report, tmp_path):
+    # Earlier tests leave different settings, so converge first.
     assert play("deploy").status == 0
     cluster.mc("version", "suspend", "oracle1/oracle1-backups")
     ssh("minio2", "chmod", "600", "/etc/minio/certs/CAs/ca.crt")
     try:
         status, found, output = report()
     finally:
-        # A server that starts now would trust nobody.
+        # Undo the drift: a server that started now could not read its CA certificate.
         cluster.mc("version", "enable", "oracle1/oracle1-backups")
         ssh("minio2", "chmod", "644", "/etc/minio/certs/CAs/ca.crt")
     assert status == 2, output[-3000:]
@@ -136,7 +136,7 @@ def test_drift_made_by_hand_is_reported_by_host_and_object(cluster, report, tmp_
     assert (status, found["status"], found["drift"]) == (0, "none", []), output[-3000:]
 
 
-def test_a_changed_byte_is_found_and_healed_by_a_deep_scan(s3, bucket):
+def test_deep_scan_finds_and_heals_a_corrupted_part(s3, bucket):
     body = os.urandom(300_000)
     s3.put_object(Bucket=bucket, Key="whole", Body=body)
     part = ssh("minio2", "sh", "-c", f"ls /mnt/minio/drive1/{bucket}/whole/*/part.1").stdout.strip()
@@ -164,7 +164,7 @@ def test_a_changed_byte_is_found_and_healed_by_a_deep_scan(s3, bucket):
     assert s3.get_object(Bucket=bucket, Key="whole")["Body"].read() == body
 
 
-def test_what_grew_while_a_node_was_away_is_read_from_its_healed_copy(cluster, bucket):
+def test_object_that_grew_during_an_outage_is_readable_from_the_healed_node(cluster, bucket):
     client = cluster.boto3(node_url("minio1"), response_checksum_validation="when_required")
     keys, body = [f"grown{number}" for number in range(8)], os.urandom(300_000)
     for key in keys:
@@ -176,7 +176,7 @@ def test_what_grew_while_a_node_was_away_is_read_from_its_healed_copy(cluster, b
                 for key in keys:
                     client.put_object(Bucket=bucket, Key=key, Body=body)
             else:
-                # Two copies are needed, and one of these two was healed.
+                # A read needs two drives, and one of the remaining two is the healed one.
                 assert all(
                     client.get_object(Bucket=bucket, Key=key)["Body"].read() == body for key in keys
                 )
@@ -186,9 +186,9 @@ def test_what_grew_while_a_node_was_away_is_read_from_its_healed_copy(cluster, b
         wait_until("no repair is pending", repaired)
 
 
-def test_a_cluster_that_has_lost_everything_is_what_it_was_after_a_restore(cluster):
+def test_restore_recovers_the_configuration_after_total_data_loss(cluster):
     def exported() -> str:
-        """Everything that the cluster can say of itself, without secrets."""
+        """Return the users, policies, groups and settings that the cluster reports, without secrets."""
         document = (
             cluster.mc("admin", "cluster", "bucket", "export", "oracle1").returncode,
             [
@@ -204,7 +204,7 @@ def test_a_cluster_that_has_lost_everything_is_what_it_was_after_a_restore(clust
             ]
         )
 
-    # What no inventory knows: only the backup can bring it back.
+    # Create objects that are not in the inventory, so that only the backup can restore them.
     cluster.mc("admin", "user", "add", "oracle1", "by-hand", "by-hand-secret")
     cluster.mc("admin", "group", "add", "oracle1", "hands", "by-hand")
     cluster.mc("admin", "policy", "attach", "oracle1", "readonly", "--group", "hands")

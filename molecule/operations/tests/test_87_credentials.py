@@ -1,4 +1,4 @@
-"""New credentials by generations in the inventory: in force after one run of rotate_credentials.yml, and what an interruption leaves."""
+"""Credential rotation by key version: one run of rotate_credentials.yml applies it, even after an interrupted run."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ ROTATE = [
 
 
 def password_of(node: str) -> str:
-    """What the live process was started with."""
+    """Return the root password in the environment of the running MinIO process."""
     found = ssh(
         node,
         "sh",
@@ -34,9 +34,7 @@ def certificates() -> list[str]:
     return [ssl.get_server_certificate((LAB[node]["ansible_host"], API)) for node in NODES]
 
 
-def test_new_credentials_come_into_force_and_an_interrupted_run_is_finished_by_the_next(
-    cluster, bucket
-):
+def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket):
     cluster.boto3().put_object(Bucket=bucket, Key="before", Body=b"written before")
     cluster.mc(
         "admin",
@@ -52,7 +50,7 @@ def test_new_credentials_come_into_force_and_an_interrupted_run_is_finished_by_t
     )
     old, new, shown = secret("root"), secret("root", 2), certificates()
 
-    # Every node has the new settings on disk, and every process the old ones.
+    # Interrupt when every node has the new settings on disk, but every process still has the old ones.
     interrupt(
         "rotate_credentials",
         lambda titles: titles[-1].endswith(
@@ -62,7 +60,7 @@ def test_new_credentials_come_into_force_and_an_interrupted_run_is_finished_by_t
     )
     assert [password_of(node) for node in NODES] == [old] * 3
     assert cluster.refusals(cluster.access_key, old) == {""}
-    # A node that restarts by itself now has the new ones alone, and waits.
+    # A node that restarts now is the only one with the new credentials, so it waits for its peers.
     ssh("minio2", "systemctl", "restart", "--no-block", "minio")
 
     run = play("rotate_credentials", *ROTATE)
@@ -74,7 +72,8 @@ def test_new_credentials_come_into_force_and_an_interrupted_run_is_finished_by_t
     assert cluster.refusals(cluster.access_key, old) == {"SignatureDoesNotMatch"}
     assert not set(certificates()) & set(shown)
 
-    # A user has its next secret, others keep theirs, a service account works beside its successor, and so does the data.
+    # The rotated user has a new secret, other users keep theirs, and the old service account works beside its
+    # successor.
     successor = ("device-2", secret("service_account:device-2"))
     for account in (
         ("edge", secret("user:edge", 2)),
@@ -94,6 +93,6 @@ def test_new_credentials_come_into_force_and_an_interrupted_run_is_finished_by_t
     assert cluster.refusals("device-1", "device-secret") == {
         "InvalidAccessKeyId"
     } and cluster.refusals(*successor) == {""}
-    # Back, for what comes after this test.
+    # Restore the original credentials for later tests.
     assert play("rotate_credentials").status == 0
     cluster.secret_key = old

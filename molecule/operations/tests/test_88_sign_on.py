@@ -1,4 +1,6 @@
-"""One run of configure.yml takes people from a directory, with the restarts that this needs. The last test of its scenario: nobody undoes it."""
+"""One run of configure.yml enables LDAP login, including the restarts. Must run last in its scenario, because LDAP
+stays enabled.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +20,7 @@ def directory(cluster, tmp_path):
         yield started
 
 
-def test_one_run_lets_people_sign_on_and_applications_go_on(cluster, directory):
+def test_one_run_enables_ldap_login_and_application_keys_keep_working(cluster, directory):
     part = {
         "ldap": [directory.wish],
         "policy_attachments": [
@@ -33,13 +35,13 @@ def test_one_run_lets_people_sign_on_and_applications_go_on(cluster, directory):
         "minio_secret_generations": generations,
     }
     wished = ["-e", json.dumps(inventory)]
-    # Earlier tests left accounts outside of the manifest, which LDAP would lock out.
+    # Earlier tests left accounts outside the manifest, which LDAP would lock out.
     cluster.mc("admin", "user", "svcacct", "rm", "oracle1", "device-2", ok=False)
     cluster.mc("admin", "user", "rm", "oracle1", "by-hand", ok=False)
     run = play("configure", *wished)
     assert run.status == 0, run.text[-3000:]
     assert directory.password not in run.text
-    # One node after the other.
+    # The restart is rolling: one node at a time.
     restarts = [
         {host for host, result in task["hosts"].items() if result.get("changed")}
         for task in run.tasks

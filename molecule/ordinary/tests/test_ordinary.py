@@ -1,4 +1,4 @@
-"""site.yml on servers as people have them: it works there, or says what is in the way. The tests go on from one another."""
+"""site.yml on servers that are already in use: it works, or it names the conflict. The tests depend on their order."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ def run(playbook: str, *arguments: str) -> Run:
     return play(playbook, *arguments, inventories=HOSTS)
 
 
-def test_what_is_in_the_way_is_named_before_anything_changes(tmp_path):
+def test_conflicts_are_reported_before_any_change(tmp_path):
     balancer = tmp_path / "hosts.json"
     balancer.write_text('{"minio_lb": {"hosts": {"minio1": {}}}}')
     refused = play("site", "-e", "minio_prometheus_port=9090", inventories=(*HOSTS, balancer))
@@ -26,19 +26,19 @@ def test_what_is_in_the_way_is_named_before_anything_changes(tmp_path):
         assert words in refused.text, refused.text[-3000:]
 
 
-def test_the_tag_preflight_changes_nothing():
+def test_preflight_tag_changes_nothing():
     done = run("site", "--tags", "preflight")
     assert (done.status, done.changed()) == (0, []), done.text[-3000:]
 
 
-def test_packages_certificates_and_firewalls_find_their_place():
+def test_tls_tag_runs_and_opens_ports_in_ufw_and_firewalld():
     done = run("site", "--tags", "tls")
     assert done.status == 0, done.text[-5000:]
     assert "oracle1-minio" in ssh("minio1", "ufw", "status").stdout
     assert "oracle1-minio" in ssh("minio2", "firewall-cmd", "--list-services").stdout
 
 
-def test_the_monitoring_gets_its_certificate_by_the_tag_tls():
+def test_tls_tag_installs_the_monitoring_certificate():
     certificate = "/etc/minio/certs/public.crt"
     assert ssh("minio3", "rm", certificate).returncode == 0
     done = run("monitoring", "--skip-tags", "tls,monitoring")
@@ -49,7 +49,7 @@ def test_the_monitoring_gets_its_certificate_by_the_tag_tls():
 
 
 @pytest.mark.nightly
-def test_the_cluster_serves_beside_what_was_there():
+def test_cluster_runs_beside_existing_services():
     done = run("site")
     assert done.status == 0, done.text[-5000:]
     assert (
@@ -60,7 +60,7 @@ def test_the_cluster_serves_beside_what_was_there():
 
 
 @pytest.mark.nightly
-def test_a_second_run_changes_nothing_though_docker_has_another_network_now():
+def test_second_run_changes_nothing_after_docker_adds_a_network():
     for host in LAB:
         ssh(
             host,
@@ -72,14 +72,14 @@ def test_a_second_run_changes_nothing_though_docker_has_another_network_now():
     assert (again.status, again.changed()) == (0, []), again.text[-3000:]
 
 
-def test_the_proxy_was_asked_for_packages_only():
+def test_http_proxy_is_used_only_for_packages():
     said = ssh("minio3", "journalctl", "--unit=proxy", "--output=cat").stdout
     asked = re.findall("(?:GET|HEAD|POST|PUT|CONNECT) (.*)", said)
     assert [line for line in asked if not line.startswith("packages.example.com")] == []
 
 
 @pytest.mark.nightly
-def test_what_was_there_is_left_when_the_cluster_goes():
+def test_destroy_keeps_existing_services():
     gone = run("destroy", "-e", "minio_destroy_confirm=oracle1")
     assert gone.status == 0, gone.text[-3000:]
     assert (

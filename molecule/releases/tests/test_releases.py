@@ -1,6 +1,6 @@
-"""A cluster that an earlier release installed, with the inventory that came with it, gets today's collection while clients work.
+"""Install a cluster with an earlier release and its sample inventory, then run the current collection under load.
 
-The tests go on from one another.
+The tests depend on their order.
 """
 
 from __future__ import annotations
@@ -26,13 +26,13 @@ from tests.resilience import rows  # noqa: E402
 from tests.resilience.cluster import Cluster as Machines  # noqa: E402
 from tests.resilience.load import Load  # noqa: E402
 
-# Version -> commit or tag. A later release is one line more.
+# Version -> commit or tag. Add a line for each new release.
 RELEASES = {
     "1.1.0": "1d08348",
     "1.0.0": "7be67a1",
     "0.1.0": "5cc2ea1",
 }
-# What today's preflight asks for, one run after the other.
+# The variables that the current preflight asks for, one dict per run.
 ASKED: dict[str, list[dict[str, object]]] = {
     "0.1.0": [
         {"minio_master_secret": "a-master-secret-that-only-protects-hosts-of-tests-7Qx2vT9s"},
@@ -49,17 +49,17 @@ NODES = ("minio1", "minio2", "minio3")
 VIP = "198.18.18.10"
 BACKUPS = "/var/backups/minio"
 MACHINES = Machines("molecule-releases", (), (), STATE)
-# The bucket that the earlier release fills. No load reads it, since a read can repair an object.
+# The earlier release fills this bucket. The load never reads it, because a read can repair an object.
 FILLED = "filled"
 SIZES = (100, 3000, 200_000, 1_500_000)
 
 
 class Cluster:
-    """A released checkout with an inventory, and the cluster that they make."""
+    """A checkout of a release, its inventory, and the cluster that it installs."""
 
     def __init__(self, version: str, folder: Path) -> None:
         self.version, self.checkout = version, folder
-        # What each key of FILLED holds; None if it was deleted.
+        # Expected content of each key in FILLED; None if the key was deleted.
         self.held: dict[str, bytes | None] = {}
         check_out(RELEASES[version], folder)
         self.inventory = folder / "inventories" / "prod"
@@ -74,7 +74,7 @@ class Cluster:
         return f"{found[1]}: {SECRETS[found[1]]}"
 
     def play(self, playbook: str, *arguments: str, checkout: Path = ROOT) -> Run:
-        """With today's collection, unless told otherwise."""
+        """Run a playbook, by default from the current collection."""
         return play(
             playbook,
             *arguments,
@@ -93,7 +93,7 @@ class Cluster:
         return done.stdout
 
     def root(self) -> tuple[str, str]:
-        """Of the live server."""
+        """Return the root credentials of the running server."""
         found = ssh("minio1", "sh", "-c", "tr \\\\0 \\\\n < /proc/$(pidof minio)/environ").stdout
         told = dict(line.split("=", 1) for line in found.splitlines() if "=" in line)
         return told["MINIO_ROOT_USER"], told["MINIO_ROOT_PASSWORD"]
@@ -104,14 +104,14 @@ class Cluster:
         return Load(f"https://{self.address}:9000", *self.root(), ca=str(authority), rate=20)
 
     def write(self, client: Any, kind: str) -> None:
-        """Write a hundred objects below a prefix of FILLED, with new content."""
+        """Write 100 objects with random content under a prefix of FILLED."""
         for number in range(100):
             key, body = f"{kind}/{number}", random.randbytes(SIZES[number % len(SIZES)])
             client.put_object(Bucket=FILLED, Key=key, Body=body)
             self.held[key] = body
 
     def misread(self, client: Any) -> list[str]:
-        """The keys of FILLED that are read or listed otherwise than they were acknowledged."""
+        """Return the keys of FILLED whose content or listing differs from the acknowledged writes."""
         pages = client.get_paginator("list_objects_v2").paginate(Bucket=FILLED)
         listed = {item["Key"] for page in pages for item in page.get("Contents", [])}
         present = {key for key, body in self.held.items() if body}
@@ -126,7 +126,7 @@ class Cluster:
         return wrong
 
     def settings(self) -> dict[str, object]:
-        """All that the server knows but objects, with the secret keys of accounts."""
+        """Export the server's configuration, IAM data (with secret keys) and bucket metadata."""
         script = (
             "cd $(mktemp -d) && mc admin cluster iam export oracle1 -o iam.zip >/dev/null &&"
             " mc admin cluster bucket export oracle1 >/dev/null && python3 -c '"
@@ -146,12 +146,12 @@ class Cluster:
 
 
 def words(value: object) -> list[str]:
-    """The server writes actions and tags in any order."""
+    """Return the sorted words of a value, because the server writes actions and tags in any order."""
     return sorted(re.findall(r"[^\s\"'<>,{}\[\]]+", str(value)))
 
 
 def restarted() -> list[str]:
-    """The server's start on each node."""
+    """Return MinIO's systemd invocation ID on each node. It changes with every restart."""
     return [
         ssh(node, "systemctl", "show", "minio", "-p", "InvocationID", "--value").stdout.strip()
         for node in NODES
@@ -160,7 +160,7 @@ def restarted() -> list[str]:
 
 @pytest.fixture(scope="module", params=RELEASES)
 def cluster(request, tmp_path_factory) -> Iterator[Cluster]:
-    """On bare hosts."""
+    """Start fresh hosts for each release."""
     lab = [sys.executable, str(ROOT / "lab/lab.py")]
     plan = str(ROOT / "molecule/releases/lab.json")
     subprocess.run([*lab, "up", "molecule-releases", plan], check=True)
@@ -168,7 +168,7 @@ def cluster(request, tmp_path_factory) -> Iterator[Cluster]:
     subprocess.run([*lab, "down", "molecule-releases"], check=True)
 
 
-def test_the_release_installs_a_cluster_that_has_something_to_lose(cluster):
+def test_earlier_release_installs_a_cluster_with_data(cluster):
     cluster.green("site", checkout=cluster.checkout)
     cluster.mc("admin", "user", "add", "oracle1", "by-hand", "a-secret-of-tests")
     cluster.mc("admin", "policy", "attach", "oracle1", "readonly", "--user", "by-hand")
@@ -181,7 +181,7 @@ def test_the_release_installs_a_cluster_that_has_something_to_lose(cluster):
     cluster.green("backup", checkout=cluster.checkout)
 
 
-def test_preflight_asks_for_what_the_release_did_not_have(cluster):
+def test_preflight_asks_for_variables_that_the_earlier_release_lacked(cluster):
     answers: dict[str, object] = {}
     for asked in ASKED.get(cluster.version, []):
         told = cluster.play("preflight")
@@ -192,12 +192,12 @@ def test_preflight_asks_for_what_the_release_did_not_have(cluster):
     cluster.green("preflight")
 
 
-def test_clients_do_not_notice_the_update_and_nothing_is_lost(cluster):
+def test_collection_upgrade_under_load_loses_no_data(cluster):
     before, settings = restarted(), cluster.settings()
     said = cluster.green("site", "--check", "--diff").text
     with cluster.load() as load:
         cluster.green("site")
-    # A load balancer that gets a new configuration closes idle connections, on which a client may just have sent something.
+    # An nginx reload closes idle connections, and a client may just have sent a request on one.
     problems = load.report().problems(failed=2)
     assert problems == [], "\n".join(problems)
     for node in NODES:
@@ -206,14 +206,14 @@ def test_clients_do_not_notice_the_update_and_nothing_is_lost(cluster):
     assert cluster.misread(load.patient) == []
     after = cluster.settings()
     changed = [name for name, value in settings.items() if words(after.get(name)) != words(value)]
-    # The guard of a policy may have learned something. The check before has said so.
+    # A policy's deny rules may have been extended, but only if check mode announced the change.
     announced = {
         f"iam-assets/policies.json {name}" for name in re.findall(r"policy ([\w-]+)", said)
     }
     assert set(changed) <= announced
     for node, old, new in zip(NODES, before, restarted(), strict=True):
         assert old == new or re.search(rf"{node} restarts, \d of", said), (
-            f"{node}: a restart that nobody said"
+            f"{node} restarted, but check mode did not announce it"
         )
     versions = load.patient.list_object_versions(Bucket="oracle1-backups", Prefix="versions")
     bodies = [
@@ -226,8 +226,8 @@ def test_clients_do_not_notice_the_update_and_nothing_is_lost(cluster):
     load.remove()
 
 
-def test_the_release_s_backup_opens(cluster):
-    """Check mode says what is in it."""
+def test_backup_of_the_earlier_release_is_readable(cluster):
+    """A restore in check mode lists the contents of the backup."""
     name = next(
         name for name in ssh("minio1", "ls", BACKUPS).stdout.split() if name.endswith(".tar.cms")
     )
@@ -260,9 +260,9 @@ def boot(host: str) -> None:
 
 
 def test_two_hosts_rebooted_a_minute_apart_lose_nothing(cluster: Cluster) -> None:
-    """As by automatic updates: no playbook runs, nobody drains or heals. The clients' entrance stays up.
+    """Imitates unattended upgrades: no playbook drains or heals. The load balancer stays up.
 
-    All is judged while the second host is down, when only what the first has caught up on can answer.
+    The checks run while the second host is down, so they pass only if the first host has caught up.
     """
     with cluster.load() as load:
         power_off("minio2")
@@ -279,7 +279,7 @@ def test_two_hosts_rebooted_a_minute_apart_lose_nothing(cluster: Cluster) -> Non
     boot("minio3")
     print(report)
     assert misread == []
-    # A request that is under way on a host that goes down may fail; the load does not retry.
+    # An in-flight request may fail when its host goes down, because the load does not retry.
     assert report.problems(failed=None) == []
     assert report.wrong == {} and report.unreadable_at_first == 0
 

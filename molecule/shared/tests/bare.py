@@ -1,11 +1,11 @@
-"""Check mode on hosts that have nothing of ours: what the scenario does before it converges (molecule/shared/prepare.yml)."""
+"""Check mode on fresh hosts. molecule/shared/prepare.yml runs this file before the converge step."""
 
 from __future__ import annotations
 
 from conftest import LAB, NODES, play, ssh
 
 
-def test_check_mode_runs_to_its_end_foresees_the_cluster_and_changes_nothing():
+def test_check_mode_on_fresh_hosts_predicts_the_installation_and_changes_nothing():
     run = play("site", "--check", "--diff")
     assert run.status == 0, run.text[-3000:]
     predicted = run.changed()

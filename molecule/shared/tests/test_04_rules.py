@@ -1,4 +1,4 @@
-"""Requests that use flaws of a server without corrections: the load balancer refuses them, until the upgrade in test_05_resilience.py."""
+"""The load balancer blocks requests that exploit an unpatched server, until test_05_resilience.py upgrades it."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import pytest
 from conftest import API, PATIENCE
 
 UNSIGNED = "STREAMING-UNSIGNED-PAYLOAD-TRAILER"
-# "hello" as a client sends it in chunks with a checksum behind them, without a signature.
+# "hello" as an unsigned aws-chunked body with a trailing checksum.
 CHUNKS = b"5\r\nhello\r\n0\r\nx-amz-checksum-crc32:NhCmhg==\r\n\r\n"
 REFUSED = [
     (
@@ -70,7 +70,7 @@ def ask(
     port: int = 9000,
     body: bytes = b"",
 ) -> tuple[int, str]:
-    """Status and body of the answer to a request whose headers arrive exactly as they are here."""
+    """Send a request with exactly these headers, and return the response's status and body."""
     link = http.client.HTTPSConnection(
         cluster.address,
         port,
@@ -86,7 +86,7 @@ def ask(
 
 
 def credential(cluster) -> str:
-    """What anybody knows who has seen a presigned URL."""
+    """Return the credential scope, which is visible in any presigned URL."""
     return f"{cluster.access_key}/{datetime.datetime.now(datetime.timezone.utc):%Y%m%d}/us-east-1/s3/aws4_request"
 
 
@@ -95,7 +95,7 @@ def credential(cluster) -> str:
     REFUSED,
     ids=[f"{case[0]}-{number}" for number, case in enumerate(REFUSED)],
 )
-def test_a_request_that_uses_a_flaw_is_refused(cluster, rule, method, path, headers):
+def test_request_that_exploits_a_vulnerability_is_blocked(cluster, rule, method, path, headers):
     known = {
         "bucket": "/oracle1-documents",
         "key": "/oracle1-documents/key",
@@ -111,8 +111,8 @@ def test_a_request_that_uses_a_flaw_is_refused(cluster, rule, method, path, head
     assert status == 403 and f"its rule {rule}," in said, said
 
 
-def test_a_second_spelling_of_a_header_hides_nothing(cluster, s3, bucket):
-    """nginx finds X_Amz_Content_Sha256 where it looks for X-Amz-Content-Sha256, and the server does not."""
+def test_header_spelled_with_underscores_does_not_bypass_the_rules(cluster, s3, bucket):
+    """nginx treats X_Amz_Content_Sha256 as X-Amz-Content-Sha256, but MinIO does not."""
     forged = [
         ("X_Amz_Content_Sha256", "UNSIGNED-PAYLOAD"),
         ("X-Amz-Content-Sha256", UNSIGNED),
@@ -120,8 +120,8 @@ def test_a_second_spelling_of_a_header_hides_nothing(cluster, s3, bucket):
         ("X-Amz-Trailer", "x-amz-checksum-crc32"),
     ]
     path = f"/{bucket}/forged?X-Amz-Credential={credential(cluster)}"
-    # The nginx of Debian 13 refuses the request itself, that of Debian 12 leaves it to the server.
+    # On Debian 13 nginx rejects the request. On Debian 12 MinIO rejects it.
     assert ask(cluster, "PUT", path, forged, body=CHUNKS)[0] in (400, 403)
     assert "Contents" not in s3.list_objects_v2(Bucket=bucket)
-    # Without the balancer nobody stops it.
+    # Sent directly to the node, the same request succeeds.
     assert ask(cluster, "PUT", path, forged, port=API, body=CHUNKS)[0] == 200

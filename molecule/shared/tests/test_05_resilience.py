@@ -1,4 +1,4 @@
-"""An upgrade while clients write, and rows of the table in docs/resilience.md."""
+"""An upgrade while clients write, and some rows of the fault table in docs/resilience.md."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ from tests.resilience.cluster import Cluster  # noqa: E402
 from tests.resilience.rows import NEW, OLD, ROWS  # noqa: E402
 from tests.resilience.runner import run  # noqa: E402
 
-# Rows that no other test does: the scenario operations has a restart, an upgrade to its end and a damaged file.
+# Fault table rows that no other test covers. The `operations` scenario covers restart, upgrade and a damaged file.
 SHORT = ["kill", "wipe"]
-# A third of the requests: what they leave is read four times afterwards.
+# Use a third of the default request rate, because each object is read four times afterwards.
 LAB = Cluster(
     f"molecule-{SCENARIO}",
     (str(ROOT / "molecule/inventory"),),
@@ -30,19 +30,19 @@ LAB = Cluster(
 
 
 def releases() -> list[str]:
-    """What the nodes' live processes are."""
+    """Return the release that each node is running."""
     return [LAB.release(node) for node in NODES]
 
 
-def test_no_client_notices_an_upgrade(request):
-    """At night the first run is killed halfway, and the next one finishes its work."""
+def test_upgrade_under_load_causes_no_failed_requests(request):
+    """In nightly runs, the first upgrade is killed halfway and a second run finishes it."""
     if set(releases()) == {NEW}:
-        # Other scenarios than `default` have converged at it.
+        # Scenarios other than `default` already run the new release, so downgrade first.
         LAB.move(OLD)
     before = releases()[0]
     LAB.wait_whole()
     wanted = ["-e", f"minio_release={NEW}"]
-    # More would take a processor from the playbook. `make resilience` has more.
+    # A higher rate would take CPU from the playbook. `make resilience` tests higher rates.
     with LAB.load(rate=15) as load:
         began = time.time()
         if "not nightly" not in request.config.option.markexpr:
@@ -55,7 +55,7 @@ def test_no_client_notices_an_upgrade(request):
         last = play("upgrade", *wanted)
     assert last.status == 0, last.text[-3000:]
     assert releases() == [NEW] * 3
-    # A load balancer keeps its rules, and nodes that wait stay drained, until the rounds are over.
+    # nginx keeps its blocking rules, and waiting nodes stay drained, until the rolling restart ends.
     changed = last.changed()
     assert not any("Drain the nodes" in name for name in changed)
     rounds = max(number for number, name in enumerate(changed) if "minio_server :" in name)
@@ -73,7 +73,7 @@ def test_no_client_notices_an_upgrade(request):
         for failure in report.failures
     )
     problems = report.problems(failed=min(closed, len(load.workers)))
-    # They tell whether a load balancer ended, or lost the shared address.
+    # On failure, the journals show whether a load balancer exited or lost the VIP.
     journals = (
         [
             LAB.on(node, "journalctl", "-n", "40", "-u", "nginx", "-u", "minio-lb*", ok=False)
@@ -87,8 +87,8 @@ def test_no_client_notices_an_upgrade(request):
 
 
 @pytest.mark.nightly
-def test_a_host_that_wakes_does_not_finish_writes_that_others_have_repeated():
-    """Their objects may have been deleted since, and would come back."""
+def test_resumed_host_does_not_finish_writes_that_were_retried_elsewhere():
+    """Finishing such a stale write would bring back an object that was deleted in the meantime."""
     load, keys = LAB.load(workers=12), [f"write-{number}" for number in range(24)]
     victim = next(node for node in reversed(LAB.nodes) if node != LAB.balancer)
 
@@ -132,5 +132,5 @@ def test_a_host_that_wakes_does_not_finish_writes_that_others_have_repeated():
 @pytest.mark.parametrize(
     "row", [row for row in ROWS if row.name in SHORT], ids=lambda row: row.name
 )
-def test_nothing_is_lost_all_is_healed_and_no_more_fails_than_is_known(row):
+def test_fault_loses_no_data_and_stays_within_its_known_failure_count(row):
     assert run(LAB, dataclasses.replace(row, failed=row.known))["problems"] == []

@@ -1,4 +1,4 @@
-"""What an operator would look at on each host: units, drives, permissions, certificates, no secret in sight."""
+"""The state of each host: units, drives, permissions and certificates, and no exposed secrets."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from conftest import BALANCER, NODES, ssh
 
 
 @pytest.mark.parametrize("node", NODES)
-def test_the_server_runs_and_comes_back_after_a_boot(hosts, node):
+def test_minio_is_running_and_enabled_at_boot(hosts, node):
     service = hosts[node].service("minio")
     assert service.is_running and service.is_enabled
     process = hosts[node].process.get(comm="minio")
@@ -17,11 +17,11 @@ def test_the_server_runs_and_comes_back_after_a_boot(hosts, node):
 
 
 @pytest.mark.parametrize("node", NODES)
-def test_the_drive_is_xfs_and_guarded(hosts, node):
+def test_drive_is_xfs_and_its_failure_does_not_block_startup(hosts, node):
     mount = hosts[node].mount_point("/mnt/minio/drive1")
     assert mount.exists and mount.filesystem == "xfs" and "noatime" in mount.options
     fstab = hosts[node].file("/etc/fstab").content_string
-    # A dead drive must neither keep the host from booting nor the server from starting.
+    # A dead drive must not stop the host from booting or MinIO from starting.
     assert "/mnt/minio/drive1 xfs defaults,noatime,nofail" in fstab
     unit = (
         hosts[node]
@@ -49,12 +49,12 @@ def test_the_binary_is_versioned_and_linked(hosts, node):
         ("/root/.mc/config.json", 0o600, "root"),
     ],
 )
-def test_secrets_are_readable_by_those_who_need_them(hosts, node, path, mode, owner):
+def test_secret_files_have_restrictive_permissions(hosts, node, path, mode, owner):
     file = hosts[node].file(path)
     assert (file.mode, file.user) == (mode, owner)
 
 
-def test_the_balancers_key_is_roots(hosts):
+def test_load_balancer_key_is_owned_by_root_and_not_world_readable(hosts):
     key = hosts[BALANCER].file("/etc/minio/certs/private.key")
     assert key.user == "root" and key.mode & 0o007 == 0
     assert hosts[BALANCER].run("nginx -t").rc == 0
@@ -86,15 +86,15 @@ def test_every_node_runs_the_same_settings(hosts):
     assert first and all(served(node) == first for node in NODES[1:])
 
 
-def test_parity_and_quorum_are_those_of_three_drives(cluster):
+def test_three_drives_form_one_erasure_set_with_parity_one(cluster):
     info = json.loads(cluster.mc("admin", "info", "oracle1").stdout.splitlines()[-1])["info"]
     assert info["backend"]["standardSCParity"] == 1 and info["backend"]["totalDrivesPerSet"] == [3]
     assert [server["state"] for server in info["servers"]] == ["online"] * 3
 
 
 @pytest.mark.parametrize("node", NODES)
-def test_the_sandbox_holds(node):
-    """The unit's own view: the system is read-only for the server, other users' processes are hidden."""
+def test_sandbox_makes_the_system_read_only(node):
+    """Writes through /proc/PID/root, which shows the file system as the unit sees it."""
     pid = ssh(node, "systemctl", "show", "minio", "-p", "MainPID", "--value").stdout.strip()
     written = ssh(node, "touch", f"/proc/{pid}/root/usr/local/bin/x")
     assert written.returncode != 0 and "Read-only" in written.stderr
@@ -103,8 +103,8 @@ def test_the_sandbox_holds(node):
 @pytest.mark.parametrize(
     ("unit", "most"), [("minio", 15), ("nginx", 30), ("minio-watchdog", 27), ("minio-healer", 27)]
 )
-def test_a_service_can_do_little_else(unit, most):
-    """systemd's own judgement in tenths, where 100 is a service without any limits."""
+def test_service_is_hardened(unit, most):
+    """`most` is the highest allowed systemd-analyze exposure score, where 100 means no hardening."""
     judged = ssh(
         NODES[0] if unit.startswith("minio") else BALANCER,
         "systemd-analyze",

@@ -1,4 +1,4 @@
-"""S3 through the balancer, with the clients that people use and the requests that break badly configured proxies."""
+"""S3 through the load balancer, with common clients and the requests that misconfigured proxies break."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ ODD_KEYS = [
 ]
 
 
-def test_the_seeds_buckets_are_there(s3):
+def test_sample_buckets_exist(s3):
     names = {bucket["Name"] for bucket in s3.list_buckets()["Buckets"]}
     assert names >= {
         "oracle1-documents",
@@ -39,7 +39,7 @@ def test_the_seeds_buckets_are_there(s3):
     }
 
 
-def test_balancer_answers_on_health(cluster):
+def test_load_balancer_serves_the_health_endpoints(cluster):
     context = ssl.create_default_context(cafile=cluster.ca)
     for path in ("/health", "/minio/health/live", "/minio/health/cluster"):
         with urllib.request.urlopen(
@@ -49,7 +49,7 @@ def test_balancer_answers_on_health(cluster):
 
 
 @pytest.mark.parametrize("key", ODD_KEYS)
-def test_boto3_keeps_odd_keys(s3, bucket, key):
+def test_boto3_handles_keys_with_special_characters(s3, bucket, key):
     s3.put_object(Bucket=bucket, Key=key, Body=b"odd")
     assert s3.get_object(Bucket=bucket, Key=key)["Body"].read() == b"odd"
     assert [item["Key"] for item in s3.list_objects_v2(Bucket=bucket)["Contents"]] == [key]
@@ -63,8 +63,8 @@ def test_boto3_keeps_odd_keys(s3, bucket, key):
         ("//leading", "leading"),
     ],
 )
-def test_slashes_reach_the_server_as_they_are(cluster, s3, bucket, key, answer):
-    """The server itself refuses some keys and strips leading slashes. A proxy that merged slashes would break the signature."""
+def test_slashes_in_keys_reach_the_server_unchanged(cluster, s3, bucket, key, answer):
+    """MinIO rejects some keys and strips leading slashes. A proxy that merged slashes would break the signature."""
     for client in (s3, cluster.boto3(node_url("minio1"))):
         try:
             client.put_object(Bucket=bucket, Key=key, Body=b"odd")
@@ -75,7 +75,7 @@ def test_slashes_reach_the_server_as_they_are(cluster, s3, bucket, key, answer):
 
 
 @pytest.mark.parametrize("key", ["with space", "plus+plus", "percent%2Fslash", "umlaut-äöü-日本"])
-def test_minio_py_keeps_odd_keys(cluster, bucket, key):
+def test_minio_py_handles_keys_with_special_characters(cluster, bucket, key):
     client = cluster.minio()
     client.put_object(bucket, key, io.BytesIO(b"odd"), 3)
     assert client.get_object(bucket, key).read() == b"odd"
@@ -92,10 +92,10 @@ def test_multipart_upload_of_80_mib_with_trailing_checksums(s3, bucket):
 
 
 @pytest.mark.parametrize("style", ["path", "virtual"])
-def test_every_upload_that_was_begun_is_listed_until_it_ends(
+def test_all_multipart_uploads_in_progress_are_listed(
     cluster, s3, bucket, names_resolve_to_the_balancer, style
 ):
-    """A node lists only those that were begun at it."""
+    """A node lists only the uploads that were started on that node."""
     client = cluster.boto3(f"https://{DOMAIN}:9000", s3={"addressing_style": style})
 
     def listed():
@@ -116,7 +116,7 @@ def test_every_upload_that_was_begun_is_listed_until_it_ends(
 
 
 def test_streaming_upload_uses_a_trailing_checksum(cluster, bucket):
-    """boto3's default since 2025: aws-chunked with a trailer; the server must have stored the checksum it was sent."""
+    """boto3 sends aws-chunked with a trailing checksum by default since 2025. The server must store that checksum."""
     client, seen = cluster.boto3(), []
     client.meta.events.register(
         "before-send.s3.PutObject", lambda request, **_: seen.append(request.headers)
@@ -159,7 +159,7 @@ def test_mc_copies_through_the_balancer(cluster, bucket):
     assert cluster.mc("stat", f"oracle1/{bucket}/a b/python3").stdout
 
 
-def test_documents_are_publicly_readable_and_nothing_else_is(cluster, s3):
+def test_only_the_documents_bucket_is_publicly_readable(cluster, s3):
     context = ssl.create_default_context(cafile=cluster.ca)
     for name, public in (
         ("oracle1-documents", True),
@@ -183,7 +183,7 @@ def test_documents_are_publicly_readable_and_nothing_else_is(cluster, s3):
     [{"url": "x", "data": b"x", "method": "PUT"}, {"url": "?list-type=2"}],
     ids=["write", "list"],
 )
-def test_nobody_writes_or_lists_documents_without_signing(cluster, anonymous):
+def test_anonymous_clients_cannot_write_or_list_documents(cluster, anonymous):
     request = urllib.request.Request(
         **{**anonymous, "url": f"{cluster.endpoint}/oracle1-documents/{anonymous['url']}"}
     )
@@ -192,7 +192,7 @@ def test_nobody_writes_or_lists_documents_without_signing(cluster, anonymous):
     assert refused.value.code == 403
 
 
-def test_the_console_answers_and_upgrades_to_a_websocket(cluster):
+def test_console_loads_and_accepts_websocket_upgrades(cluster):
     context = ssl.create_default_context(cafile=cluster.ca)
     with urllib.request.urlopen(
         f"https://{cluster.address}:9010/", context=context, timeout=20 * PATIENCE
@@ -208,5 +208,6 @@ def test_the_console_answers_and_upgrades_to_a_websocket(cluster):
                 "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"
             ).encode()
         )
-        # 403 comes from the console, which wants a session: the upgrade has passed the balancer. nginx alone would say 502 or 400.
+        # A 403 comes from the console, which needs a session, so the upgrade passed nginx. nginx itself would return
+        # 502 or 400.
         assert link.recv(64).split()[1] in (b"101", b"403")

@@ -1,4 +1,4 @@
-"""What honest clients send passes the load balancer."""
+"""Legitimate requests pass the load balancer's blocking rules."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from conftest import ssh
 from minio.commonconfig import SnowballObject
 
 
-def test_honest_clients_notice_nothing(cluster, s3, bucket):
+def test_legitimate_requests_are_not_blocked(cluster, s3, bucket):
     s3.put_bucket_versioning(Bucket=bucket, VersioningConfiguration={"Status": "Enabled"})
     version = s3.put_object(Bucket=bucket, Key="a/one", Body=b"1", Tagging="team=ocr")["VersionId"]
     s3.put_object_tagging(Bucket=bucket, Key="a/one", VersionId=version, Tagging={"TagSet": []})
@@ -40,8 +40,8 @@ def test_honest_clients_notice_nothing(cluster, s3, bucket):
     cluster.mc("admin", "replicate", "status", "oracle1")
 
 
-def test_all_of_s3_passes(cluster, s3):
-    """A server with corrections judges everything itself, so that the load balancer refuses nothing."""
+def test_patched_server_needs_no_blocked_s3_features(cluster, s3):
+    """A patched server validates these requests itself, so the load balancer blocks none of them."""
     place = {"Bucket": "all-of-s3", "Key": "key"}
     s3.create_bucket(Bucket=place["Bucket"], ObjectLockEnabledForBucket=True)
     try:
@@ -64,19 +64,19 @@ def test_all_of_s3_passes(cluster, s3):
         s3.delete_bucket(Bucket=place["Bucket"])
 
 
-def test_attempts_to_sign_on_are_limited(cluster):
-    """Nobody tries passwords of a directory faster than one a second."""
+def test_login_attempts_are_rate_limited(cluster):
+    """After a burst, the load balancer allows one LDAP password attempt per second."""
     question = f"{cluster.endpoint}/?Action=AssumeRoleWithLDAPIdentity&Version=2011-06-15&LDAPUsername=somebody&LDAPPassword=wrong"
     began = time.monotonic()
     said = [
         requests.post(question, verify=cluster.ca, timeout=20).status_code for _attempt in range(60)
     ]
-    # A burst of 30 may follow the first. Then one more passes each second, which may be the last.
+    # The first request and a burst of 30 pass, then one per second. The last second may have just begun.
     assert said[0] == 400 and set(said) == {400, 503}
     assert said.count(400) <= 32 + time.monotonic() - began
 
 
-# Where Debian has them; minio1 has the balancer's certificate authority, and mc and two SDKs are tried elsewhere.
+# Clients that Debian packages. They run on minio1, which trusts the cluster's CA. Other tests cover mc and two SDKs.
 OTHER_CLIENTS = {
     "rclone": "unset AWS_CA_BUNDLE; rclone copy /usr/share/doc/bash :s3:$BUCKET/a && rclone sync :s3:$BUCKET/a :s3:$BUCKET/b && rclone check /usr/share/doc/bash :s3:$BUCKET/b",
     "restic": "restic () { command restic --cacert $AWS_CA_BUNDLE $@; }; restic init && restic backup /usr/share/doc/bash && restic check --read-data && restic restore latest --target /tmp/restic "
@@ -88,7 +88,7 @@ OTHER_CLIENTS = {
 
 @pytest.mark.nightly
 @pytest.mark.parametrize("client", OTHER_CLIENTS)
-def test_other_clients_notice_nothing(cluster, bucket, client):
+def test_other_s3_clients_work_through_the_load_balancer(cluster, bucket, client):
     authority = "/etc/minio/certs/CAs/ca.crt"
     settings = {
         "BUCKET": bucket,

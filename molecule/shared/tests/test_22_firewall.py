@@ -1,4 +1,6 @@
-"""Who may connect to which port: this machine is on the lists of the lab, and a second address of it is a stranger."""
+"""Firewall rules. The controller's address is allowed, and a second address on the controller acts as an untrusted
+client.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +27,7 @@ def reaches(host: str, port: int, source: str = "") -> bool:
 
 @pytest.fixture(scope="module")
 def stranger():
-    """An address in the hosts' network that nobody has listed."""
+    """An address in the hosts' network that is on no allow list."""
     links = json.loads(
         subprocess.run(
             ["ip", "-json", "address"], capture_output=True, text=True, check=True
@@ -41,19 +43,19 @@ def stranger():
     subprocess.run(["ip", "address", "delete", f"{STRANGER}/32", "dev", bridge], check=True)
 
 
-def test_strangers_reach_s3_through_the_balancers_and_no_node(stranger):
+def test_untrusted_client_reaches_the_load_balancer_but_no_node(stranger):
     assert reaches(BALANCER, 9000, stranger)
     for node in NODES:
         assert not reaches(node, API, stranger) and not reaches(node, 9011, stranger)
-        # Whoever is on the list gets in.
+        # An allowed address reaches the node.
         assert reaches(node, API)
 
 
-def test_nothing_else_on_the_host_is_closed(stranger):
+def test_firewall_leaves_ssh_open(stranger):
     assert reaches(NODES[0], 22, stranger)
 
 
-def test_the_rules_come_back_when_something_removes_all_tables(stranger):
+def test_firewall_rules_are_restored_after_nftables_is_flushed(stranger):
     ssh(NODES[0], "systemctl", "start", "nftables")
     ssh(NODES[0], "systemctl", "reload", "nftables")
     wait_until("the table is back", lambda: not reaches(NODES[0], API, stranger), 10 * PATIENCE)
@@ -62,7 +64,7 @@ def test_the_rules_come_back_when_something_removes_all_tables(stranger):
 
 
 @pytest.mark.nightly
-def test_record_lets_strangers_in_and_names_them(stranger):
+def test_record_mode_allows_untrusted_clients_and_reports_them(stranger):
     assert play("deploy", "--tags", "tls", "-e", "minio_firewall=record").status == 0
     assert reaches(NODES[0], API, stranger)
     said = play("preflight", "-e", "minio_firewall=record").text

@@ -1,4 +1,4 @@
-"""The balancers' floating address: one host has it, and it moves without a failed request."""
+"""The load balancers' VIP: exactly one host holds it, and failover causes no failed request."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def holders() -> list[str]:
 
 @pytest.fixture(name="load")
 def fixture_load(cluster):
-    """Clients of the address, with the SDK's retries."""
+    """Clients of the VIP, with SDK retries."""
     with Load(
         f"https://{ADDRESS}:9000",
         cluster.access_key,
@@ -43,25 +43,27 @@ def fixture_load(cluster):
     load.remove()
 
 
-def test_it_moves_when_a_host_is_shut_down_and_no_request_fails(load):
+def test_vip_fails_over_on_shutdown_without_failed_requests(load):
     (first,) = holders()
     ssh(first, "systemctl", "stop", UNIT)
     wait_until("another host has the address", lambda: holders() not in ([], [first]), seconds=10)
     ssh(first, "systemctl", "start", UNIT)
     (second,) = holders()
     assert second != first
-    # It let clients finish before.
+    # The old holder let its clients finish before it released the VIP.
     assert f"gives {ADDRESS} up" in ssh(first, "journalctl", "-u", UNIT, "--since", "-60s").stdout
 
 
 @pytest.mark.nightly
-def test_a_host_that_stands_still_for_a_second_keeps_it():
-    """As virtual machines do for a snapshot or a live migration: each move costs clients the requests that are under way."""
+def test_host_that_pauses_for_a_second_keeps_the_vip():
+    """Virtual machines pause for snapshots and live migration. A needless failover would fail the in-flight
+    requests.
+    """
     (first,) = holders()
     with LAB.load() as load:
         for _time in range(5):
             LAB.docker("pause", first)
-            # The two commands take some time, too.
+            # The pause and unpause commands add to this time.
             time.sleep(1)
             LAB.docker("unpause", first)
             time.sleep(3)
@@ -70,7 +72,7 @@ def test_a_host_that_stands_still_for_a_second_keeps_it():
     load.remove()
 
 
-def test_it_moves_when_nginx_is_gone():
+def test_vip_fails_over_when_nginx_stops():
     (first,) = holders()
     ssh(first, "systemctl", "stop", "minio-lb.socket")
     try:
@@ -82,7 +84,7 @@ def test_it_moves_when_nginx_is_gone():
 
 
 @pytest.mark.nightly
-def test_a_busy_nginx_keeps_it_and_one_that_hangs_gives_it_up():
+def test_briefly_stalled_nginx_keeps_the_vip_and_hung_nginx_releases_it():
     (first,) = holders()
     ssh(first, "systemctl", "kill", "--signal=STOP", "nginx")
     try:
@@ -96,7 +98,7 @@ def test_a_busy_nginx_keeps_it_and_one_that_hangs_gives_it_up():
 
 
 @pytest.mark.parametrize("unit", [UNIT, "minio-lb-clients"])
-def test_its_services_can_do_little_else(unit):
+def test_vip_services_are_hardened(unit):
     judged = ssh(
         GROUPS["minio_lb"][0],
         "systemd-analyze",
@@ -112,12 +114,12 @@ def test_its_services_can_do_little_else(unit):
 @pytest.mark.parametrize(
     "row", [row for row in ROWS if row.name in ("entrance", "reboots")], ids=lambda row: row.name
 )
-def test_a_host_may_go_whatever_it_carries(row):
+def test_clients_with_retries_survive_the_loss_of_any_host(row):
     assert run(LAB, row, retries=True)["problems"] == []
 
 
 @pytest.mark.nightly
-def test_an_address_that_the_inventory_no_longer_has_is_given_up():
+def test_vip_is_released_when_it_is_removed_from_the_inventory():
     try:
         assert play("deploy", "--tags", "lb", "-e", "minio_lb_address=").changed() != []
         assert holders() == []

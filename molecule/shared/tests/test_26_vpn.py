@@ -1,4 +1,4 @@
-"""With minio_vpn, what hosts say to each other goes through the tunnel, and nothing of it past it."""
+"""With minio_vpn, all MinIO traffic between hosts goes through the WireGuard tunnel."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import json
 from conftest import NODES, ssh
 
 
-def test_nodes_and_balancers_talk_through_the_tunnel_only():
+def test_nodes_and_load_balancers_connect_only_through_the_tunnel():
     inside = {}
     for node in NODES:
         shown = json.loads(ssh(node, "ip", "-json", "address", "show", "dev", "minio").stdout)
@@ -16,7 +16,7 @@ def test_nodes_and_balancers_talk_through_the_tunnel_only():
             entry["local"] for entry in shown[0]["addr_info"] if entry["scope"] == "global"
         }
     for node in NODES:
-        # The servers' port, as a client: peers of the server, nginx, the watchdog and Prometheus.
+        # Outgoing connections to the MinIO port, from MinIO, nginx, the watchdog and Prometheus.
         lines = ssh(
             node, "ss", "-Htn", "state", "established", "dport", "=", ":9001"
         ).stdout.splitlines()
@@ -24,7 +24,7 @@ def test_nodes_and_balancers_talk_through_the_tunnel_only():
             ipaddress.ip_address(line.split()[3].rpartition(":")[0].strip("[]")) for line in lines
         }
         others = {ipaddress.ip_address(address) for name, address in inside.items() if name != node}
-        assert others <= peers, f"{node} talks to {peers} and not to {others}"
+        assert others <= peers, f"{node} is connected to {peers}, expected all of {others}"
         assert all(
             peer in others or peer.is_loopback or str(peer) == inside[node] for peer in peers
-        ), f"{node} talks to {peers}"
+        ), f"{node} has connections outside the tunnel: {peers}"

@@ -1,4 +1,6 @@
-"""Drift made by hand with mc: check mode shows exactly that, the run repairs and reports it, the next run changes nothing."""
+"""Configuration drift made with mc: check mode shows it, a run repairs and reports it, and the next run changes
+nothing.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +15,7 @@ FOREIGN_RULE = "ilm rule add --expire-days 3 --prefix theirs/ oracle1/oracle1-ca
 
 @pytest.fixture(scope="module")
 def drift(cluster_by_hand):
-    """Five changes behind the manifest's back; what the manifest's owner should be told of."""
+    """Make five changes outside the manifest, and return the field that should be reported for each object."""
     cluster_by_hand.mc("version", "suspend", "oracle1/oracle1-backups")
     cluster_by_hand.mc("anonymous", "set", "none", "oracle1/oracle1-documents")
     cluster_by_hand.mc(
@@ -36,7 +38,7 @@ def cluster_by_hand(cluster):
 
 
 def differences(run) -> dict[str, list[str]]:
-    """Object -> names of the keys that its diff changes."""
+    """Map each object to the keys that its diff changes."""
     found = {}
     for diff in run.result(TASK).get("diff", []):
         before, after = diff["before"], diff["after"]
@@ -54,7 +56,7 @@ def test_check_mode_shows_exactly_the_drift_and_the_run_repairs_it(drift):
     shown = differences(check)
     assert set(shown) == set(drift)
     assert all(key in shown[name] for name, key in drift.items())
-    assert suspended(), "check mode repaired something"
+    assert suspended(), "check mode changed the bucket's versioning"
 
     repair = play("configure", "--diff")
     assert repair.status == 0 and differences(repair) == shown

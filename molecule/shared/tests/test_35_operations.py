@@ -1,4 +1,6 @@
-"""What a run does on a living cluster: nothing when nothing differs, certificates without a restart, no step without its peers."""
+"""Playbook runs on a live cluster: idempotence, certificate renewal without a restart, and rejection of unsafe
+changes.
+"""
 
 from __future__ import annotations
 
@@ -25,10 +27,10 @@ def served_certificate(cluster, host: str, port: int) -> bytes:
 
 
 @pytest.mark.nightly
-def test_a_controller_may_reach_the_hosts_by_ssh_alone():
+def test_controller_can_reach_the_api_through_ssh_only():
     host = LAB[NODES[0]]
     ssh_alone = f"ssh -i {host['ansible_ssh_private_key_file']} {host['ansible_ssh_common_args']} -W %h:%p root@{host['ansible_host']}"
-    # Only the hosts know the name.
+    # Only the hosts can resolve this name.
     asked = {
         "minio_api_proxy_command": ssh_alone,
         "minio_api_endpoint": [f"https://{NODES[1]}:{API}"],
@@ -38,7 +40,7 @@ def test_a_controller_may_reach_the_hosts_by_ssh_alone():
 
 
 @pytest.mark.nightly
-def test_a_server_that_somebody_disabled_starts_at_boot_again():
+def test_disabled_minio_unit_is_enabled_again():
     ssh(NODES[0], "systemctl", "disable", "minio")
     run = play("deploy", "--tags", "minio_server_service")
     assert run.status == 0 and len(run.changed()) == 1, run.text[-3000:]
@@ -55,14 +57,14 @@ def test_a_server_that_somebody_disabled_starts_at_boot_again():
     ],
     ids=" ".join,
 )
-def test_a_part_of_a_run_ends_well_and_changes_nothing(part):
+def test_run_with_limit_or_tags_succeeds_and_changes_nothing(part):
     run = play("site", *part)
     assert run.status == 0 and run.changed() == [], run.text[-3000:]
 
 
 @pytest.mark.nightly
-def test_check_mode_on_a_converged_cluster_foresees_nothing():
-    """That a run changes nothing is seen by the scenario's step idempotence."""
+def test_check_mode_on_a_converged_cluster_reports_no_changes():
+    """Molecule's idempotence step covers the same for a real run."""
     run = play("site", "--check", "--diff")
     assert run.status == 0, run.text[-3000:]
     assert run.changed() == []
@@ -94,8 +96,8 @@ def test_certificates_are_renewed_without_a_restart(cluster):
 
 
 @pytest.mark.nightly
-def test_an_administrator_of_ones_own_does_everything_while_root_may_do_nothing(cluster, tmp_path):
-    """As docs/credentials.md has it."""
+def test_custom_admin_user_runs_all_playbooks_with_root_access_disabled(cluster, tmp_path):
+    """Follows the recipe in docs/credentials.md."""
 
     def variables(root_access: bool, **more: str) -> str:
         manifest = {
@@ -128,8 +130,8 @@ def test_an_administrator_of_ones_own_does_everything_while_root_may_do_nothing(
     assert play("deploy", "--tags", "client").status == 0
 
 
-def test_a_controller_with_another_master_secret_changes_nothing():
-    """It would make another CA, and the nodes would no longer trust each other."""
+def test_wrong_master_secret_is_rejected_before_any_change():
+    """Another master secret derives another CA, so the nodes would no longer trust each other."""
     run = play("deploy", "-e", "minio_master_secret=the-secret-of-somebody-else-entirely-0815")
     assert (
         run.status != 0
@@ -140,7 +142,7 @@ def test_a_controller_with_another_master_secret_changes_nothing():
 
 
 class Reader(threading.Thread):
-    """Reads one object again and again through the balancer, and keeps what went wrong."""
+    """Reads one object in a loop through the load balancer and records the errors."""
 
     def __init__(self, client, bucket: str) -> None:
         super().__init__(daemon=True)
@@ -165,13 +167,14 @@ class Reader(threading.Thread):
 
 
 @pytest.mark.nightly
-def test_a_setting_that_the_server_refuses_is_red_in_its_words_and_no_node_is_touched(s3, bucket):
+def test_invalid_setting_fails_with_the_servers_error_and_restarts_no_node(s3, bucket):
     s3.put_object(Bucket=bucket, Key="kept", Body=b"served")
     processes = [process(node) for node in NODES]
     reader = Reader(s3, bucket)
     reader.start()
     try:
-        # Of this one the server goes on, of others it exits: tests/integration/test_trial.py.
+        # MinIO logs this invalid setting and keeps running. tests/integration/test_trial.py covers settings that make
+        # it exit.
         run = play(
             "deploy",
             "--tags",
@@ -181,7 +184,7 @@ def test_a_setting_that_the_server_refuses_is_red_in_its_words_and_no_node_is_to
         )
         assert run.status != 0 and "Invalid api configuration" in run.text
         assert [process(node) for node in NODES] == processes
-        # The brackets keep the shell from finding itself.
+        # The brackets keep grep from matching its own command line.
         left = [
             ssh(
                 node,

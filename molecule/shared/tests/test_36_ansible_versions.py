@@ -1,5 +1,6 @@
-"""Controllers with the oldest and with the newest ansible-core, each of which tells all it can (`-vvv --diff`): they find nothing to change, their
-output can be read, and no secret is in it or in any process on the way.
+"""Run site.yml with the oldest and the newest supported ansible-core, with `-vvv --diff`.
+
+The runs change nothing, their output is not over-redacted, and no secret appears in the output or in any process.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from pathlib import Path
 import pytest
 from conftest import MASTER, NODES, PATIENCE, PLAN, ROOT, SCENARIO, STATE, command, secret
 
-# By the distribution of the lab's hosts: a version, and the Python of the controller, which is made of the same image.
+# ansible-core and Python version of the controller, by the lab's distribution. The controller uses the hosts' image.
 VERSION, PYTHON = {
     "bookworm": ("ansible-core==2.19.14", "3.11"),
     "trixie": ("ansible-core==2.22.0", "3.13"),
@@ -31,7 +32,7 @@ SECRETS = {
 
 @pytest.fixture
 def libraries() -> Path:
-    """Where that ansible-core is."""
+    """Install the chosen ansible-core and return its directory."""
     target = STATE / "ansible-versions"
     subprocess.run(
         [
@@ -56,7 +57,10 @@ def libraries() -> Path:
 
 @contextlib.contextmanager
 def watched_processes() -> Iterator[set[str]]:
-    """Names of secrets in the arguments or the environment of any process, of the hosts too, other than the server that needs root's."""
+    """Collect the names of secrets that appear in the arguments or environment of any process, also on the hosts.
+
+    MinIO's own environment is exempt, because it needs the root password.
+    """
     found: set[str] = set()
     over = threading.Event()
 
@@ -86,14 +90,14 @@ def watched_processes() -> Iterator[set[str]]:
 
 
 @pytest.mark.nightly
-def test_the_oldest_and_the_newest_ansible_change_nothing_and_show_no_secret(libraries):
+def test_oldest_and_newest_ansible_core_change_nothing_and_leak_no_secret(libraries):
     image = subprocess.run(
         ["docker", "inspect", "--format", "{{.Image}}", f"molecule-{SCENARIO}-{NODES[0]}"],
         text=True,
         capture_output=True,
         check=True,
     ).stdout.strip()
-    # The collections that come with the package ansible.
+    # The collections that the `ansible` package includes.
     collections = sysconfig.get_path("purelib")
     settings = {
         "PYTHONPATH": str(libraries),

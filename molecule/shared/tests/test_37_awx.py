@@ -1,5 +1,7 @@
-"""Every job template that playbooks/awx.yml makes, run as AWX runs it: ansible-runner, an unprivileged user, a container that is thrown away, and in it
-nothing but the project, the inventory, the credentials and the answers.
+"""Run each job template of playbooks/awx.yml the way AWX does.
+
+ansible-runner runs as an unprivileged user in a throwaway container that has only the project, the inventory, the
+credentials and the survey answers.
 """
 
 from __future__ import annotations
@@ -24,7 +26,7 @@ TEMPLATES = {
         "__minio_awx_templates"
     ]
 }
-# Answers to the questions, and for those that would take the cluster apart what they say instead.
+# Survey answers by template. REFUSED has the expected errors of jobs that cannot run on this cluster.
 ANSWERS = {
     "Restart": {"minio_server_reboot": "false"},
     "Upgrade": {"minio_upgrade_allow_downgrade": "false"},
@@ -40,13 +42,13 @@ ANSWERS = {
 }
 REFUSED = {"Decommission a pool": "pool", "Rebalance": "there is only one pool"}
 CHECKED = {"Replace a node", "Stop"}
-# What a job leaves on the hosts.
+# The files that a job leaves on the hosts.
 KEPT = {"Report": "*.html", "Diagnose": "*-diagnosis.tar.gz"}
 
 
 @pytest.fixture(scope="module")
 def runner(tmp_path_factory) -> Path:
-    """The folder that AWX prepares for a job, without playbook and answers."""
+    """The job directory as AWX prepares it, without the playbook and the survey answers."""
     folder = tmp_path_factory.mktemp("awx")
     python = subprocess.run(
         [
@@ -83,7 +85,7 @@ def runner(tmp_path_factory) -> Path:
     program = folder / "lib/bin/ansible-playbook"
     program.write_text('#!/bin/sh\nexec python3 -m ansible playbook "$@"\n')
     published(folder / "project")
-    # As the image of an execution environment does it.
+    # An execution environment image has the same passwd entries.
     (folder / "passwd").write_text(
         "root:x:0:0::/root:/bin/sh\nrunner:x:1000:0::/home/runner:/bin/sh\n"
     )
@@ -106,7 +108,7 @@ def runner(tmp_path_factory) -> Path:
     ).stdout
     known = json.loads(listed)
     variables = known["all"].setdefault("vars", {})
-    # ansible-inventory does not list what the scenario gives with -e.
+    # ansible-inventory omits the variables that the scenario passes with -e.
     variables.update(yaml.safe_load((ROOT / "molecule" / SCENARIO / "vars.yml").read_text()))
     variables.pop("minio_master_secret")
     for variables in known["_meta"]["hostvars"].values():
@@ -121,7 +123,7 @@ def runner(tmp_path_factory) -> Path:
         for name, group in known.items()
     }
     (folder / "project/lab.json").write_text(json.dumps(groups))
-    # AWX's copy has the nodes in another order, and a variable that Git no longer has.
+    # Make AWX's copy of the inventory stale: another node order, and a variable that is no longer in Git.
     write_script(
         folder,
         {
@@ -135,7 +137,7 @@ def runner(tmp_path_factory) -> Path:
 
 @pytest.mark.nightly
 @pytest.mark.parametrize("name", TEMPLATES)
-def test_the_job(runner, tmp_path, name):
+def test_job_template_runs_under_ansible_runner(runner, tmp_path, name):
     template = TEMPLATES[name]
     job = tmp_path / "job"
     shutil.copytree(
@@ -207,7 +209,7 @@ def test_the_job(runner, tmp_path, name):
     else:
         assert done.returncode == 0, done.stdout[-4000:] + done.stderr[-2000:]
     if name in KEPT:
-        # Where neither AWX nor destroy.yml deletes it.
+        # Neither AWX nor destroy.yml deletes this directory.
         reports = "/var/lib/oracle1-minio/reports"
         assert ssh(NODES[0], "sh", "-c", f"test -s {reports}/{KEPT[name]}").returncode == 0
         for host in LAB:

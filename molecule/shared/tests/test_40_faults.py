@@ -1,4 +1,6 @@
-"""Nodes that stop while clients write: nothing that was acknowledged is lost, a refusal is a clean one, and playbooks say what is wrong."""
+"""Node failures while clients write: no acknowledged write is lost, errors are clean, and playbooks report the
+cause.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +36,7 @@ AWAY, SLOW, ARCHIVE = "minio2", "minio3", STATE / "diagnosis.tar.gz"
 
 
 def balance(cluster) -> dict:
-    """The balancer's answer about itself."""
+    """Return the load balancer's /health response."""
     return (
         urllib3.PoolManager(ca_certs=cluster.ca)
         .request("GET", f"{cluster.endpoint}/health", timeout=10.0 * PATIENCE)
@@ -52,7 +54,7 @@ def every_node_runs_before_and_afterwards():
 
 
 def write(s3, bucket: str, prefix: str, count: int) -> tuple[dict[str, str], list[str]]:
-    """Put `count` objects; acknowledged ones with their digest, and the refusals."""
+    """Put `count` objects. Return the digests of the acknowledged ones by key, and the errors."""
     acknowledged, refused = {}, []
     for number in range(count):
         body, key = os.urandom(256 * 1024), f"{prefix}/{number}"
@@ -75,7 +77,7 @@ def lost(s3, bucket: str, acknowledged: dict[str, str]) -> list[str]:
 
 @dataclass
 class Outage:
-    """A node that is away, and what clients wrote meanwhile: digests by key, and refusals."""
+    """The writes during a node outage: digests by key, and errors."""
 
     bucket: str
     written: dict[str, str]
@@ -84,7 +86,9 @@ class Outage:
 
 @pytest.fixture(scope="module")
 def outage(cluster, s3):
-    """One outage for all tests that need one: AWAY is killed and kept from coming back. The last of these tests ends it."""
+    """One outage shared by several tests: the node AWAY is killed and kept down. The last of these tests restarts
+    it.
+    """
     wait_until("the cluster is whole", whole)
     with new_bucket(cluster, "t-outage") as bucket:
         before, _refused = write(s3, bucket, "before", 10)
@@ -95,12 +99,12 @@ def outage(cluster, s3):
         wait_until("the cluster is whole", whole)
 
 
-def test_a_killed_node_is_not_noticed_by_clients(s3, outage):
+def test_killed_node_causes_no_failed_requests(s3, outage):
     assert outage.refused == [] and len(outage.written) == 40
     assert lost(s3, outage.bucket, outage.written) == []
 
 
-def test_verify_is_red_and_says_why_when_a_node_is_down(outage):
+def test_verify_fails_and_shows_the_log_of_a_node_that_is_down(outage):
     run = play("verify")
     assert run.status != 0
     assert AWAY in run.text and f"last log lines of {AWAY}" in run.text
@@ -108,7 +112,7 @@ def test_verify_is_red_and_says_why_when_a_node_is_down(outage):
 
 @pytest.fixture(scope="module")
 def diagnosed(outage):
-    """The run of diagnose.yml and the archive's texts."""
+    """Run diagnose.yml, and return the run and the files in its archive."""
     done = play("diagnose", "-e", f"minio_diagnose_path={ARCHIVE}")
     assert done.status == 0, done.text
     with tarfile.open(ARCHIVE) as file:
@@ -125,13 +129,13 @@ def test_a_diagnosis_changes_nothing_on_any_host(diagnosed):
     }
 
 
-def test_a_diagnosis_says_what_is_wrong(diagnosed):
+def test_diagnosis_names_the_stopped_node(diagnosed):
     summary = diagnosed[1]["summary.txt"]
-    # Killed, then stopped: systemd calls that one or the other.
+    # systemd reports a unit that was killed and then stopped as either inactive or failed.
     assert "cluster: 2 of 3 servers" in summary and re.search(
         f"{AWAY}: minio.service is (inactive|failed)", summary
     )
-    # Whether the balancer met the dead node before the watchdog told it is a matter of milliseconds.
+    # The number of failed requests varies: nginx may reach the dead node just before the watchdog drains it.
     assert re.search(rf"{BALANCER}: \d+ requests, \d+ failed", summary)
 
 
@@ -167,7 +171,7 @@ def test_a_node_that_returns_is_healed_without_an_operator(s3, outage):
 
 @pytest.mark.nightly
 @pytest.mark.usefixtures("every_node_runs_before_and_afterwards")
-def test_two_nodes_stopped_is_refused_cleanly_and_nothing_acknowledged_is_lost(cluster, s3, bucket):
+def test_loss_of_quorum_rejects_writes_and_loses_no_acknowledged_data(cluster, s3, bucket):
     before, _ = write(s3, bucket, "before", 10)
     for node in ("minio2", "minio3"):
         ssh(node, "systemctl", "stop", "minio")
@@ -180,7 +184,7 @@ def test_two_nodes_stopped_is_refused_cleanly_and_nothing_acknowledged_is_lost(c
 
     for node in ("minio2", "minio3"):
         ssh(node, "systemctl", "start", "--no-block", "minio")
-    # Two that start together miss each other's drives for a while: until then only the one that stayed is asked.
+    # Two nodes that start together miss each other's drives for a while. Until then, only the third node gets requests.
     wait_until("the cluster serves again", lambda: balance(cluster)["status"] == "serving")
     known = json.loads(ssh(BALANCER, "cat", "/etc/nginx/minio_lb.json").stdout)["addresses"]
     assert balance(cluster)["drained"] == ["minio2", "minio3"] and balance(cluster)[
@@ -201,7 +205,7 @@ def test_two_nodes_stopped_is_refused_cleanly_and_nothing_acknowledged_is_lost(c
 
 @contextlib.contextmanager
 def starved(_cluster) -> Iterator[None]:
-    """The server gets a thousandth of a processor."""
+    """Limit MinIO to 0.1% of a CPU."""
     ssh(
         SLOW,
         "systemctl",
@@ -225,7 +229,7 @@ def starved(_cluster) -> Iterator[None]:
 
 @contextlib.contextmanager
 def stalled(_cluster) -> Iterator[None]:
-    """The node's drive takes no writes."""
+    """Freeze the node's drive, so that writes block."""
     assert ssh(SLOW, "fsfreeze", "--freeze", "/mnt/minio/drive1").returncode == 0
     yield
     ssh(SLOW, "fsfreeze", "--unfreeze", "/mnt/minio/drive1")
@@ -233,7 +237,7 @@ def stalled(_cluster) -> Iterator[None]:
 
 @contextlib.contextmanager
 def overloaded(cluster) -> Iterator[None]:
-    """As many clients at the node as fit, each as fast as it can."""
+    """Overload the node with 64 clients that send requests as fast as they can."""
     ended = threading.Event()
 
     def ask() -> None:
@@ -254,22 +258,22 @@ def overloaded(cluster) -> Iterator[None]:
 @pytest.mark.parametrize(
     "slowly", [starved, stalled, overloaded], ids=lambda slowly: slowly.__name__
 )
-def test_a_slow_server_is_not_killed(cluster, s3, bucket, slowly):
+def test_watchdog_does_not_kill_a_slow_server(cluster, s3, bucket, slowly):
     before = ssh(SLOW, "systemctl", "show", "minio", "-p", "MainPID").stdout
     with ThreadPoolExecutor(1) as pool, slowly(cluster):
         pool.submit(write, s3, bucket, "meanwhile", 5)
         time.sleep(20 * PATIENCE)
     assert ssh(SLOW, "systemctl", "show", "minio", "-p", "MainPID").stdout == before
     if slowly is starved:
-        # It was silent for so long that it would have been.
+        # The server was unresponsive long enough to be killed, but the watchdog saw that it was still working.
         assert (
             "silent but at work"
             in ssh(SLOW, "journalctl", "-u", "minio-watchdog", "--since", "-60s").stdout
         )
 
 
-# On the balancer: its own configuration once more, on other ports and before a server that refuses every first try. It is given the status of
-# a refusal and the names of nodes that are drained there.
+# Runs on the load balancer: starts a copy of its nginx configuration on other ports, in front of a fake node that fails
+# the first attempt of each request. Arguments: the error status, then the names of the drained nodes.
 TWICE = r"""
 import http.client, http.server, pathlib, re, subprocess, sys, tempfile, threading
 
@@ -308,9 +312,9 @@ with tempfile.NamedTemporaryFile("w", suffix=".conf") as file, tempfile.Temporar
 """
 
 
-def test_clients_wait_for_a_balancer_that_restarts(cluster):
+def test_connections_are_queued_while_nginx_restarts(cluster):
     def ask(until: Callable[[], bool]) -> list[int]:
-        """Statuses of requests, each in a connection of its own."""
+        """Send each request on a new connection, and return the status codes."""
         answers = []
         while not until():
             with urllib3.PoolManager(
@@ -337,7 +341,7 @@ def test_clients_wait_for_a_balancer_that_restarts(cluster):
 
 
 @pytest.mark.parametrize(("status", "drained"), [(400, []), (400, NODES[:2]), (503, NODES[:2])])
-def test_a_put_that_a_starting_node_spoiled_is_sent_once_more(status, drained):
+def test_put_that_a_starting_node_fails_is_retried_once(status, drained):
     done = ssh(BALANCER, "python3", "-", str(status), *drained, stdin=TWICE)
     part = "/part 200 10000000 2" if drained else f"/part {status} 10000000 1"
     assert done.stdout.splitlines() == [

@@ -1,4 +1,4 @@
-"""After an outage redundancy comes back without an operator, and nothing is green meanwhile."""
+"""After an outage the cluster restores redundancy by itself, and the status checks fail until it has."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ METRICS = "/var/lib/prometheus/node-exporter/oracle1_minio_host.prom"
 
 
 def pending_metric() -> float:
-    """The sum over the nodes that have stayed."""
+    """Return the pending repairs metric, summed over the nodes that stayed up."""
     return sum(
         float(line.split()[1])
         for node in NODES[:-1]
@@ -42,7 +42,7 @@ def test_outage_is_visible_until_the_cluster_has_repaired_it(cluster, bucket):
         assert play("status").status != 0
         verified = play("verify")
         assert verified.status != 0 and "redundancy: " in verified.text, verified.text[-3000:]
-        # The node that noticed the outage forgets nothing.
+        # The pending repairs must survive a crash of the node that recorded them.
         ssh(NODES[0], "systemctl", "kill", "-s", "KILL", "minio", "minio-healer")
     verified = play("verify")
     assert verified.status == 0, verified.text[-3000:]

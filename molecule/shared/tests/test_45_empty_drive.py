@@ -1,4 +1,4 @@
-"""A node that starts with an empty drive, as after a wipe, a swap by hand or a boot: nobody's settings are lost."""
+"""A node that starts with an empty drive (wiped, swapped or after a boot) does not lose bucket or IAM settings."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ DRIVE = "/mnt/minio/drive1"
 
 
 def refused_without_its_key(node: str) -> None:
-    """A server that may not read the key of its certificate would serve without TLS: it must not start."""
+    """Assert that MinIO does not start if it cannot read its TLS key, because it would serve plain HTTP."""
     ssh(node, "chmod", "600", "/etc/minio/certs/node.key")
     try:
         assert ssh(node, "systemctl", "start", "minio").returncode != 0
@@ -29,11 +29,12 @@ def refused_without_its_key(node: str) -> None:
 
 
 def test_a_node_that_starts_with_an_empty_drive_keeps_every_setting(cluster, bucket):
-    # Each node is asked itself: the balancer would find the settings elsewhere.
+    # Query each node directly, because the load balancer could get the settings from another node.
     clients = {node: cluster.boto3(node_url(node)) for node in NODES}
     settings = Settings(clients, cluster.mc, bucket)
 
-    # With another node away the server would believe its empty drive; with both there that is a matter of milliseconds.
+    # Stop a second node, so that the server would trust its empty drive. With both peers up, that race lasts only
+    # milliseconds.
     for node in ("minio2", "minio3"):
         ssh(node, "systemctl", "stop", "minio")
     ssh("minio2", "find", DRIVE, "-mindepth", "1", "-delete")
@@ -48,7 +49,7 @@ def test_a_node_that_starts_with_an_empty_drive_keeps_every_setting(cluster, buc
     wait_until("the cluster is whole", whole)
     assert settings.lost() == []
 
-    # What the nodes still knew from memory is gone now.
+    # Restart all nodes, so that the settings cannot come from memory.
     for node in NODES:
         ssh(node, "systemctl", "restart", "--no-block", "minio")
     wait_until("the cluster is whole", whole)

@@ -1,4 +1,4 @@
-"""The examples of "Get started" that connect an application, run as they stand there against this cluster."""
+"""Run the client examples of docs/getting_started.md against this cluster."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ GUIDE = (ROOT / "docs/getting_started.md").read_text()
 PYTHON = re.findall(r"```python\n(.*?)```", GUIDE, re.S)
 CURL = re.findall(r"^curl .*$", GUIDE, re.M)
 MC = re.findall(r"^mc (?:ls|admin) .*$", GUIDE, re.M)
-assert PYTHON and CURL and MC, "the guide has other examples than these tests look for"
+assert PYTHON and CURL and MC, "docs/getting_started.md lacks a Python, curl or mc example"
 
 
 def of_this_cluster(cluster, text: str) -> str:
-    """The example's address, authority and secret replaced by the cluster's; nothing else."""
+    """Replace the example's address, CA file and secret key with those of this cluster."""
     return (
         text.replace("192.0.2.10", cluster.address)
         .replace("oracle1-ca.crt", cluster.ca)
@@ -26,7 +26,7 @@ def of_this_cluster(cluster, text: str) -> str:
 
 
 @pytest.mark.parametrize("number", range(len(PYTHON)))
-def test_python_example(cluster, number):
+def test_python_example_from_the_guide_runs(cluster, number):
     done = subprocess.run(
         [sys.executable, "-c", of_this_cluster(cluster, PYTHON[number])],
         capture_output=True,
@@ -38,7 +38,7 @@ def test_python_example(cluster, number):
 
 
 @pytest.mark.parametrize("number", range(len(CURL)))
-def test_curl_example(cluster, number):
+def test_curl_example_from_the_guide_runs(cluster, number):
     done = subprocess.run(
         [*of_this_cluster(cluster, CURL[number]).split(), "--fail", "-sS"],
         capture_output=True,
@@ -48,7 +48,7 @@ def test_curl_example(cluster, number):
     assert done.returncode == 0, done.stderr
 
 
-def test_mc_examples():
+def test_mc_examples_from_the_guide_run():
     for line in MC:
         done = ssh("minio1", *line.split())
         assert done.returncode == 0, (line, done.stderr)

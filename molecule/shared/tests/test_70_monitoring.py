@@ -1,4 +1,4 @@
-"""The monitoring of a living cluster: what it may and what it sees. Its alerts: the scenario tls."""
+"""Monitoring of a live cluster: its permissions and its metrics. The `tls` scenario tests the alerts."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ TARGETS = {
     "prometheus": 1,
     "alertmanager": 1,
 }
-# Series that exist only when something has happened; every other one that a rule reads must be there.
+# Series that exist only after some event. All other series that the rules use must be present.
 ONLY_WHEN_IT_HAPPENS = re.compile(
     r"minio_(s3_requests_5xx_errors_total|(bucket|cluster)_replication_last_minute_failed_count|node_replication_link_online"
     r"|node_tier_requests_failure)|oracle1_minio_(backup|drift)_|minio:cluster:days_until_full|minio-bucket-requests"
 )
 
 
-def test_every_target_is_up(prometheus):
+def test_every_scrape_target_is_up(prometheus):
     deadline = time.monotonic() + 60
     while True:
         targets = prometheus.ask("targets")["activeTargets"]
@@ -50,14 +50,14 @@ def test_every_target_is_up(prometheus):
 
 
 @pytest.mark.nightly
-def test_its_playbook_runs_by_itself_and_has_nothing_to_change():
+def test_monitoring_playbook_runs_alone_and_changes_nothing():
     run = play("monitoring")
     assert run.status == 0 and run.changed() == [], run.text[-3000:]
 
 
 @pytest.mark.nightly
-def test_a_service_that_dies_again_and_again_fails_the_run_with_its_log():
-    # A file that no run removes; the certificate's key would be repaired.
+def test_crash_looping_service_fails_the_run_and_shows_its_log():
+    # Break Prometheus with a drop-in that the role does not manage. The role would repair a broken TLS key.
     broken = "/etc/systemd/system/prometheus.service.d/zz-broken.conf"
     ssh(
         MONITOR,
@@ -88,7 +88,7 @@ def test_a_service_that_dies_again_and_again_fails_the_run_with_its_log():
     ), run.text[-3000:]
 
 
-def test_nobody_reads_without_a_password_or_a_token(cluster):
+def test_monitoring_endpoints_require_a_password_or_token(cluster):
     context = ssl.create_default_context(cafile=cluster.ca)
     for port in (9090, 9093):
         with pytest.raises(urllib.error.HTTPError) as refused:
@@ -105,7 +105,7 @@ def test_nobody_reads_without_a_password_or_a_token(cluster):
     assert refused.value.code == 403
 
 
-def test_the_account_that_scrapes_may_do_nothing_else(cluster):
+def test_scrape_account_has_no_s3_permissions(cluster):
     client = boto3.client(
         "s3",
         endpoint_url=cluster.endpoint,
@@ -124,7 +124,7 @@ def test_the_account_that_scrapes_may_do_nothing_else(cluster):
             call()
 
 
-def test_secrets_are_in_files_that_only_prometheus_reads(hosts):
+def test_secrets_are_in_files_that_only_prometheus_can_read(hosts):
     folder = hosts[MONITOR].file("/etc/prometheus/secrets")
     assert (folder.user, folder.group, folder.mode) == ("root", "prometheus", 0o750)
     assert all(
@@ -141,11 +141,11 @@ def test_secrets_are_in_files_that_only_prometheus_reads(hosts):
     assert len(secrets) == 3 and not [secret for secret in secrets if secret in shown]
 
 
-def test_every_series_that_a_rule_reads_is_there(prometheus):
+def test_every_series_used_by_a_rule_exists(prometheus):
     def read() -> list[dict]:
         return [rule for group in prometheus.ask("rules")["groups"] for rule in group["rules"]]
 
-    # The test before has restarted Prometheus.
+    # The previous test restarted Prometheus.
     wait_until(
         "every rule has been evaluated", lambda: all(rule["health"] != "unknown" for rule in read())
     )
@@ -165,7 +165,7 @@ def test_every_series_that_a_rule_reads_is_there(prometheus):
             )
         )
     selectors = {selector for selector in selectors if not ONLY_WHEN_IT_HAPPENS.search(selector)}
-    # The account of usage comes with the scanner's first round over something; rates need two scrapes.
+    # Usage metrics appear after the scanner's first cycle over some data, and rates need two scrapes.
     deadline = time.monotonic() + 150
     while empty := {
         selector for selector in selectors if not prometheus.query(f"count({selector})")
@@ -176,7 +176,7 @@ def test_every_series_that_a_rule_reads_is_there(prometheus):
 
 @pytest.mark.nightly
 def test_every_query_of_the_dashboards_has_data(prometheus):
-    # Rates need some scrapes, and what the scanner counts comes with its first round.
+    # Rates need several scrapes, and usage metrics appear after the scanner's first cycle.
     deadline = time.monotonic() + 120
     while found := list(dashboards.problems(prometheus)):
         assert time.monotonic() < deadline, found

@@ -1,4 +1,4 @@
-"""Grafana, installed from packages by the maintained role; tests/grafana stands in for what its makers serve."""
+"""Grafana, installed from packages by the upstream role. tests/grafana provides stand-in packages."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ NEW = "another-password-123"
 
 
 def ask(path: str, password: str = "") -> Any:
-    """What Grafana answers to its administrator."""
+    """Call Grafana's API as the admin user."""
     given = base64.b64encode(f"admin:{password or secret('grafana')}".encode()).decode()
     request = urllib.request.Request(
         "https://{}:{}/api/{}".format(*ADDRESS, path), headers={"Authorization": f"Basic {given}"}
@@ -28,7 +28,7 @@ def ask(path: str, password: str = "") -> Any:
         return json.load(answer)
 
 
-def test_grafana_reads_its_dashboards_and_asks_prometheus():
+def test_grafana_loads_the_dashboards_and_can_query_prometheus():
     boards = ask("search")
     assert (len(boards), {board["folderTitle"] for board in boards}) == (7, {"MinIO"})
     assert ask("dashboards/home")["dashboard"]["uid"] == "minio-overview"
@@ -36,7 +36,7 @@ def test_grafana_reads_its_dashboards_and_asks_prometheus():
 
 
 @pytest.mark.nightly
-def test_a_date_in_ansible_managed_does_not_restart_it(tmp_path):
+def test_date_in_ansible_managed_does_not_restart_grafana(tmp_path):
     dated = tmp_path / "dated.yml"
     dated.write_text("all: {vars: {ansible_managed: 'Written at {{ now() }}'}}")
     run = play("monitoring", *GRAFANA, "-i", str(dated))
@@ -56,7 +56,7 @@ def test_a_data_source_that_does_not_work_fails_the_run():
 
 
 @pytest.mark.nightly
-def test_a_grafana_that_somebody_else_installed_is_left_alone():
+def test_grafana_that_the_role_did_not_install_is_left_alone():
     mark = "/etc/grafana/minio_admin_password"
     ssh(MONITOR, "mv", mark, "/root/")
     run = play("monitoring", *GRAFANA)
@@ -69,7 +69,7 @@ def test_a_grafana_that_somebody_else_installed_is_left_alone():
 
 
 @pytest.mark.nightly
-def test_a_grafana_that_exists_keeps_its_default_data_source():
+def test_existing_grafana_keeps_its_default_data_source():
     sources = "/etc/grafana/provisioning/datasources"
     ssh(MONITOR, "rm", f"{sources}/minio.yml")
     ssh(
@@ -80,20 +80,20 @@ def test_a_grafana_that_exists_keeps_its_default_data_source():
     )
     run = play("monitoring", *GRAFANA, "-e", json.dumps({"minio_grafana_install": False}))
     ssh(MONITOR, "rm", f"{sources}/own.yml")
-    # With two that are the default it does not start.
+    # Grafana would not start with two default data sources.
     assert run.status == 0, run.text[-3000:]
     assert ask("datasources/uid/minio-prometheus/health")["status"] == "OK"
 
 
 @pytest.mark.nightly
-def test_a_new_password_and_a_new_certificate_arrive_although_the_first_run_failed():
+def test_new_password_and_certificate_are_applied_after_a_failed_run():
     new = (
         "-e",
         json.dumps(
             {"minio_grafana_admin_password": NEW, "minio_tls_extra_names": ["grafana.oracle1.test"]}
         ),
     )
-    # What is installed is configured without it.
+    # An installed Grafana must be configurable without the package repository.
     ssh(MONITOR, "systemctl", "stop", "grafana-packages")
     ssh(MONITOR, "chmod", "0400", "/var/lib/grafana/password")
     failed = play("monitoring", *GRAFANA, *new)

@@ -1,4 +1,4 @@
-"""One host that leaves and one that is dead. The scenario `changes` has the other cases."""
+"""One dead host, and one host that leaves its group. The `changes` scenario covers the other cases."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from changes import MACHINES, clients, footprint, holders, inventory, succeeds, 
 from conftest import GROUPS, play, ssh
 
 
-def test_site_does_what_is_safe_while_a_host_is_dead(s3):
+def test_site_applies_only_safe_changes_while_a_host_is_down(s3):
     MACHINES.wait_whole()
     wanted = {
         "minio_configure_manifest_more": {"buckets": [{"name": "made-without-minio2"}]},

@@ -1,4 +1,6 @@
-"""Planned work on power: what is stopped stays stopped over a reboot, clients are told, alerts are silent, and nothing is lost."""
+"""Planned shutdown: stopped nodes stay stopped after a reboot, clients get 503, alerts are silenced and no data is
+lost.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +29,7 @@ def reboot(host: str) -> None:
 
 
 def alerts(silenced: bool) -> set[str]:
-    """Names of the alerts that Alertmanager keeps to itself, or of those that it sends."""
+    """Return the names of Alertmanager's silenced alerts, or of its active alerts."""
     done = ssh(
         MONITOR,
         "curl",
@@ -41,14 +43,14 @@ def alerts(silenced: bool) -> set[str]:
     return {alert["labels"]["alertname"] for alert in json.loads(done.stdout)}
 
 
-def test_one_host_is_stopped_and_no_client_notices():
-    # The host may have the shared address.
+def test_stopping_one_host_causes_no_failed_requests():
+    # Use retries, because the host may hold the VIP.
     with MACHINES.load(rate=15, retries=True) as load:
         run = play("stop", "--limit", "minio2")
         assert run.status == 0, run.text[-3000:]
         assert unit("minio2") == ["inactive", "disabled"] and drained() == {"minio2"}
 
-        # The next one cannot be spared, and nobody starts the first one by accident.
+        # Stopping a second node would lose quorum, and other playbooks must not start the first node by accident.
         refused = play("stop", "--limit", "minio1", "-e", "__minio_server_guard_timeout=5")
         assert refused.status != 0 and "lose write quorum" in refused.text, refused.text[-3000:]
         refused = play("preflight")
@@ -65,7 +67,7 @@ def test_one_host_is_stopped_and_no_client_notices():
     load.remove()
 
 
-def test_the_cluster_is_stopped_and_started_and_loses_nothing(cluster):
+def test_cluster_stop_and_start_lose_no_data(cluster):
     before = [unit(node) for node in NODES]
     planned = play("stop", "--check")
     assert planned.status == 0 and planned.changed(), planned.text[-3000:]
@@ -92,7 +94,7 @@ def test_the_cluster_is_stopped_and_started_and_loses_nothing(cluster):
     run = play("start")
     assert run.status == 0, run.text[-3000:]
     assert [unit(node) for node in NODES] == [["active", "enabled"]] * 3
-    # Requests failed while there was no cluster; what was acknowledged before is there.
+    # Requests failed while the cluster was stopped, but all acknowledged writes must be there.
     problems = load.report().problems(failed=None)
     assert problems == [], "\n".join(problems)
     load.remove()

@@ -1,4 +1,4 @@
-"""Removal: behind the cluster's name, with the data left, which the next run finds."""
+"""destroy.yml requires the cluster's name and keeps the data, which the next deployment finds again."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import pytest
 from conftest import BALANCER, LAB, MONITOR, NODES, play, ssh
 
 
-def test_the_wrong_name_touches_nothing():
+def test_destroy_with_the_wrong_cluster_name_changes_nothing():
     run = play("destroy", "-e", "minio_destroy_confirm=another")
     assert run.status != 0 and "Nothing was touched" in run.text
     assert all(
@@ -15,7 +15,7 @@ def test_the_wrong_name_touches_nothing():
 
 
 @pytest.mark.nightly
-def test_the_right_name_removes_the_cluster_and_leaves_the_data():
+def test_destroy_removes_the_cluster_and_keeps_the_data():
     run = play("destroy", "-e", "minio_destroy_confirm=oracle1")
     assert run.status == 0, run.text[-3000:]
     for node in NODES:
@@ -40,8 +40,8 @@ def test_the_right_name_removes_the_cluster_and_leaves_the_data():
 
 
 @pytest.mark.nightly
-def test_what_somebody_had_before_comes_back():
-    # Installed, but used for nothing.
+def test_destroy_restores_files_that_existed_before_the_installation():
+    # An nginx that was installed before, but serves no site.
     ssh(
         BALANCER,
         "sh",
@@ -70,10 +70,12 @@ def test_what_somebody_had_before_comes_back():
 
 
 @pytest.mark.nightly
-def test_the_next_run_finds_the_data_again():
+def test_redeployment_finds_the_existing_data():
     run = play("deploy")
     assert run.status == 0, run.text[-3000:]
     run = play("configure")
     assert run.status == 0, run.text[-3000:]
     created = run.result("Reconcile the manifest")["counts"]["created"]
-    assert created == 0, "the buckets or accounts were made again: the data was not found"
+    assert created == 0, (
+        "buckets or accounts were created again, so the existing data was not found"
+    )

@@ -1,4 +1,4 @@
-"""Two clusters that hold the same, linked as docs/backup.md describes it. The tests go on from one another."""
+"""Site replication between two clusters, set up as docs/backup.md describes. The tests depend on their order."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def root(site: str) -> str:
 
 
 def as_documented(text: str, site: str) -> dict:
-    """A block of the guide with this lab's addresses, seen from this site."""
+    """Return a YAML block of the guide with this lab's addresses, for the given site."""
     networks = {
         "192.0.2.0/24": "198.18.17.0/24",
         "198.51.100.0/24": f"{ADDRESSES[OTHER[site]]}/32",
@@ -50,7 +50,7 @@ def as_documented(text: str, site: str) -> dict:
 
 
 class Site:
-    """One of the two clusters, with an inventory of its own in `folder`."""
+    """One of the two clusters, with its own inventory in `folder`."""
 
     def __init__(self, name: str, folder: Path) -> None:
         self.name, self.host, self.inventory = name, f"{name}1", folder / f"{name}.json"
@@ -97,13 +97,13 @@ def apart(site: Site) -> dict:
 
 
 def read(site: Site, key: str) -> bytes:
-    """An object of the bucket `reports`, empty while it is not there."""
+    """Return an object of the bucket `reports`, or empty bytes if it does not exist yet."""
     client = site.s3()
     found = client.list_objects_v2(Bucket="reports", Prefix=key).get("KeyCount")
     return client.get_object(Bucket="reports", Key=key)["Body"].read() if found else b""
 
 
-def test_two_clusters_are_linked_by_the_manifest(sites):
+def test_manifest_sets_up_site_replication(sites):
     sites["paris"].play("site")
     sites["berlin"].play(
         "site",
@@ -141,7 +141,7 @@ def versions(site: Site) -> list[tuple]:
     )
 
 
-def test_each_site_gets_what_the_other_one_is_given(sites):
+def test_changes_replicate_in_both_directions(sites):
     for name, site in sites.items():
         client = site.s3()
         client.put_object(Bucket="reports", Key=f"from-{name}", Body=name.encode())
@@ -174,7 +174,7 @@ def test_each_site_gets_what_the_other_one_is_given(sites):
     assert set(state["differences"].values()) == {0}
 
 
-def test_clients_go_on_when_a_site_is_lost(sites):
+def test_clients_keep_working_while_the_other_site_is_down(sites):
     with sites["berlin"].load() as load:
         ssh("paris1", "systemctl", "stop", "minio-lb.socket", "nginx", "minio")
         sites["berlin"].s3().put_object(Bucket="reports", Key="alone", Body=b"alone")

@@ -1,4 +1,4 @@
-"""Alerts that take a fault of their own: each is provoked for real and seen at Prometheus and at the receiver, and ends with its cause."""
+"""Trigger each alert with a real fault, and check that it fires, reaches the webhook and resolves."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ HOLDERS = (
     "oracle1-minio-collect.timer",
     "oracle1-minio-collect.service",
 )
-# What requests that fail or wait bring with them, and nodes that are away.
+# Alerts that may also fire when requests fail or wait (FAILING), and when nodes are down (AWAY).
 FAILING = frozenset(
     {
         "MinioErrorRatio",
@@ -48,7 +48,7 @@ AWAY = FAILING | {
 
 
 class Elsewhere:
-    """A second server, on the monitoring host, that can refuse and be stopped: another site."""
+    """A second MinIO server on the monitoring host. It is the replication target, and can deny access or be stopped."""
 
     def __init__(self) -> None:
         source, target = (LAB[host] for host in ("minio1", MONITOR))
@@ -97,7 +97,7 @@ class Elsewhere:
         ssh(MONITOR, "systemctl", "stop", "elsewhere")
 
     def refuse(self, yes: bool) -> None:
-        """Whether the account with which the cluster comes is refused."""
+        """Disable or enable the account that the cluster uses for replication."""
         mc("admin", "user", "disable" if yes else "enable", "elsewhere", ACCOUNT)
 
 
@@ -116,7 +116,7 @@ def eventually(what: str, true, seconds: float = 60) -> None:
 
 @contextlib.contextmanager
 def writing(cluster, bucket: str) -> Iterator[None]:
-    """Somebody writes to a bucket all the time, whatever is answered."""
+    """Write to a bucket continuously and ignore errors."""
     client, stop = cluster.boto3(read_timeout=10), threading.Event()
 
     def write() -> None:
@@ -135,7 +135,7 @@ def writing(cluster, bucket: str) -> Iterator[None]:
 
 @pytest.fixture(scope="module")
 def elsewhere(cluster):
-    """The second server in use: a bucket is replicated there, and written all the time."""
+    """Replicate a bucket to the second server, and write to that bucket continuously."""
     made = Elsewhere()
     mc("alias", "set", "elsewhere", URL, USER, PASSWORD)
     mc("admin", "user", "add", "elsewhere", ACCOUNT, PASSWORD)
@@ -157,14 +157,14 @@ def elsewhere(cluster):
 
 @pytest.fixture(autouse=True)
 def whole(prometheus):
-    """Each test begins and ends with a cluster that is whole and gives no alarm."""
+    """Wait for a healthy cluster without alerts before and after each test."""
     prometheus.wait_until_quiet(180)
     yield
     eventually("the nodes are not ready again", lambda: all(settled(node) for node in NODES), 120)
     prometheus.wait_until_quiet(240)
 
 
-def test_a_stopped_node_is_reported_and_reported_as_over(prometheus, receiver):
+def test_stopped_node_alerts_fire_and_resolve(prometheus, receiver):
     expected = {
         "MinioNodeDown",
         "MinioDriveOffline",
@@ -182,7 +182,7 @@ def test_a_stopped_node_is_reported_and_reported_as_over(prometheus, receiver):
     assert receiver.tokens == {f"Bearer {secret('webhook')}"}
 
 
-def test_full_drives_a_certificate_near_its_end_and_an_unreachable_node_are_told_apart(
+def test_full_drives_expiring_certificate_and_unreachable_node_raise_separate_alerts(
     prometheus, receiver
 ):
     expected = {
@@ -234,7 +234,7 @@ def test_full_drives_a_certificate_near_its_end_and_an_unreachable_node_are_told
         ssh(BALANCER, "ip", "route", "add", "blackhole", f"{LAB['minio3']['ansible_host']}/32")
         prometheus.wait_for(expected, 150)
         receiver.wait_for(expected - {"MinioCertificateExpiry"}, "firing")
-        # The critical one says it all.
+        # The critical alert inhibits the warning.
         assert ("MinioCertificateExpiry", "firing") not in receiver.seen
     finally:
         ssh(BALANCER, "ip", "route", "del", "blackhole", f"{LAB['minio3']['ansible_host']}/32")
@@ -242,16 +242,16 @@ def test_full_drives_a_certificate_near_its_end_and_an_unreachable_node_are_told
         ssh(BALANCER, "rm", "-f", certificate)
         for node in NODES:
             ssh(node, "rm", "-f", f"{DRIVE}/.ballast")
-    # Each node keeps its figures for a minute, so the alert may end and come back.
+    # Each node caches its usage figures for a minute, so the alert may resolve and fire again.
     full = "max_over_time(minio:cluster:used_ratio[30s]) > 0.8"
     eventually(
         "the drives stay full", lambda: not prometheus.ask("query", query=full)["result"], 180
     )
 
 
-def test_two_stopped_nodes_of_three_are_a_lost_quorum(prometheus, receiver):
-    # Requests wait for a node to come back rather than fail, and so does the one for the cluster's metrics: what these say of the quorum
-    # is seen for a moment or not at all.
+def test_loss_of_quorum_raises_alerts(prometheus, receiver):
+    # Without quorum, requests wait instead of failing, and so does the scrape of the cluster metrics. The quorum metric
+    # is therefore visible only briefly or not at all.
     expected = {"MinioNodeDown", "MinioBalancerNotServing", "MinioClusterMetricsMissing"}
     try:
         for node in NODES[1:]:
@@ -268,13 +268,13 @@ def test_two_stopped_nodes_of_three_are_a_lost_quorum(prometheus, receiver):
 
 @contextlib.contextmanager
 def failing_drives(*nodes: str) -> Iterator[None]:
-    """Every read and write of the nodes' file systems fails, as when their devices are gone."""
+    """Make all I/O on the nodes' drives fail, as if the devices had been removed."""
     try:
         for node in nodes:
             assert ssh(node, "xfs_io", "-x", "-c", "shutdown", DRIVE).returncode == 0
         yield
     finally:
-        # Units with a view of their own of the file systems hold the failed one, too.
+        # Units with their own mount namespace also keep the failed file system mounted.
         for command in (
             ("systemctl", "stop", *HOLDERS),
             ("umount", DRIVE),
@@ -287,7 +287,7 @@ def failing_drives(*nodes: str) -> Iterator[None]:
                 assert done.returncode == 0, (node, command, done.stderr)
 
 
-def test_a_drive_that_fails_under_its_server_is_not_a_node_that_is_down(prometheus, receiver):
+def test_failed_drive_raises_drive_alerts_but_not_node_down(prometheus, receiver):
     expected = {"MinioDriveOffline", "MinioQuorumMarginGone"}
     with failing_drives("minio3"):
         took = prometheus.wait_for(expected, 150, FAILING)
@@ -297,8 +297,8 @@ def test_a_drive_that_fails_under_its_server_is_not_a_node_that_is_down(promethe
     receiver.wait_for(expected, "resolved", 90)
 
 
-def test_answers_of_class_5xx_are_counted_and_told(prometheus, receiver, cluster, bucket):
-    # Nodes that serve without enough drives: they answer, and what they answer is their fault.
+def test_5xx_responses_are_counted_and_raise_alerts(prometheus, receiver, cluster, bucket):
+    # Nodes that run without enough drives respond with 5xx.
     expected = {"MinioErrorRatio", "MinioApiErrors"}
     with failing_drives("minio2", "minio3"), writing(cluster, bucket):
         took = prometheus.wait_for(
@@ -309,14 +309,14 @@ def test_answers_of_class_5xx_are_counted_and_told(prometheus, receiver, cluster
         receiver.wait_for(expected, "firing")
         print(f"5xx: {took:.0f} s")
         assert prometheus.ask("query", query="minio_s3_requests_5xx_errors_total")["result"]
-    # Those of buckets cannot be had without a quorum. minio1 ran all the time and has counted.
+    # Bucket metrics are available only with quorum. minio1 stayed up, so it has counted the errors.
     metric = "minio_bucket_requests_5xx_errors_total"
     eventually(metric, lambda: prometheus.ask("query", query=metric)["result"], 120)
     prometheus.wait_until_quiet(240)
     receiver.wait_for(expected, "resolved", 90)
 
 
-def test_an_emptied_drive_is_healed_and_said_to_be(prometheus, receiver, s3, bucket):
+def test_wiped_drive_raises_the_healing_alert_until_it_is_healed(prometheus, receiver, s3, bucket):
     with ThreadPoolExecutor(8) as pool:
         list(
             pool.map(
@@ -337,7 +337,9 @@ def test_an_emptied_drive_is_healed_and_said_to_be(prometheus, receiver, s3, buc
     receiver.wait_for({"MinioDriveHealing"}, "resolved", 240)
 
 
-def test_another_site_that_refuses_is_failing_replication(prometheus, receiver, elsewhere):
+def test_replication_target_that_denies_access_raises_replication_failing(
+    prometheus, receiver, elsewhere
+):
     expected = {"MinioReplicationFailing"}
     try:
         elsewhere.refuse(True)
@@ -350,7 +352,7 @@ def test_another_site_that_refuses_is_failing_replication(prometheus, receiver, 
     receiver.wait_for(expected, "resolved", 90)
 
 
-def test_another_site_that_is_gone_is_a_target_that_is_offline(prometheus, receiver, elsewhere):
+def test_stopped_replication_target_raises_target_offline(prometheus, receiver, elsewhere):
     expected = {"MinioReplicationTargetOffline"}
     try:
         elsewhere.stop()

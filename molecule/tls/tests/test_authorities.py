@@ -1,4 +1,4 @@
-"""The change of the CA: refused in a wrong state, finished when it was interrupted, and noticed by no client."""
+"""CA rotation: it rejects invalid input, completes after an interruption, and does not disturb clients."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ DOCUMENTED = [
     )
 ]
 SECOND = ["-e", "minio_tls_ca_generation=2"]
-# Where no client is watched nothing is waited for between two nodes.
+# Skip the waits between nodes in tests that run no clients.
 QUICK = [
     "-e",
     "__minio_server_settle_seconds=0",
@@ -57,7 +57,7 @@ QUICK = [
 
 
 def verified(certificates: str) -> set[tuple[str, int]]:
-    """The services whose certificate somebody accepts who trusts these authorities and nothing else."""
+    """Return the services whose certificate is accepted by a client that trusts only these CAs."""
     context, found = ssl.create_default_context(cadata=certificates), set()
     for host, port in SERVICES:
         address = LAB[host]["ansible_host"]
@@ -87,7 +87,7 @@ def clients(cluster, tmp_path: Path, certificates: str) -> Load:
 
 
 def noticed(load: Load) -> list[str]:
-    """What clients noticed, beside an idle connection that the balancer closed when it was reloaded: of those one for each client and reload."""
+    """Return the clients' problems. Allows each client one closed idle connection per nginx reload."""
     report = load.report()
     print(report, report.failures)
     closed = sum(
@@ -107,20 +107,20 @@ WRONG = {
 
 
 @pytest.mark.parametrize("name", WRONG)
-def test_what_cannot_work_is_refused_before_anything_is_changed(name):
+def test_invalid_ca_rotation_is_rejected_before_any_change(name):
     arguments, words = WRONG[name]
     run = play("rotate_ca", *SECOND, *arguments)
     assert run.status != 0 and words in run.text, run.text[-2000:]
     assert run.changed() == []
 
 
-def test_another_playbook_does_not_change_the_ca():
+def test_deploy_does_not_rotate_the_ca():
     run = play("deploy", *SECOND)
     assert (run.status, run.changed()) == (0, []), run.text[-3000:]
     assert {trusted(host) for host in LAB} == {OLD}
 
 
-def test_everybody_trusts_both_and_clients_of_the_old_one_notice_nothing(cluster, tmp_path):
+def test_first_phase_trusts_both_cas_and_keeps_old_clients_working(cluster, tmp_path):
     before = {node: started(node) for node in NODES}
     with clients(cluster, tmp_path, OLD) as load:
         run = play("rotate_ca", *SECOND, *DOCUMENTED[0])
@@ -134,7 +134,7 @@ def test_everybody_trusts_both_and_clients_of_the_old_one_notice_nothing(cluster
     )
 
 
-def test_the_rest_is_noticed_by_no_client_of_both(cluster, tmp_path):
+def test_second_phase_drops_the_old_ca_without_disturbing_clients(cluster, tmp_path):
     with clients(cluster, tmp_path, OLD + NEW) as load:
         run = play("rotate_ca", *SECOND, *DOCUMENTED[1])
     assert run.status == 0, run.text[-3000:]
@@ -148,13 +148,13 @@ def test_the_rest_is_noticed_by_no_client_of_both(cluster, tmp_path):
     assert (run.status, run.changed()) == (0, []), run.text[-3000:]
 
 
-def test_an_inventory_from_before_is_refused():
+def test_inventory_with_the_old_ca_generation_is_rejected():
     run = play("deploy")
     assert run.status != 0 and "set minio_tls_ca_generation: 2" in run.text and run.changed() == []
 
 
 def run_until(task: str, *arguments: str) -> None:
-    """Start the whole change and kill it, with all its children, a moment after this task begins."""
+    """Start a full rotation, and kill its process group shortly after the given task starts."""
     process = subprocess.Popen(
         command("rotate_ca", *arguments, *QUICK),
         cwd=ROOT,
@@ -174,10 +174,10 @@ def run_until(task: str, *arguments: str) -> None:
             break
     process.stdout.close()
     process.wait()
-    assert task in lines[-1], f"never came to {task!r}: {''.join(lines)[-3000:]}"
+    assert task in lines[-1], f"the run never reached task {task!r}: {''.join(lines)[-3000:]}"
 
 
-def test_a_change_that_is_killed_again_and_again_ends_all_the_same():
+def test_ca_rotation_completes_after_repeated_interruptions():
     third = ["-e", "minio_tls_ca_generation=3", "-e", "minio_tls_rotation_until=dropped"]
     trust = "publish | Install the certificates of the authorities, and link the names that the server reads"
     for task in (
@@ -187,7 +187,7 @@ def test_a_change_that_is_killed_again_and_again_ends_all_the_same():
         trust,
     ):
         run_until(task, *third)
-        # Somebody who trusts both is served all the time, and the nodes accept each other.
+        # At every point, a client that trusts both CAs can connect, and the nodes trust each other.
         assert verified(NEW + NEWEST) == set(SERVICES), task
         wait_until(
             f"all nodes are healthy after {task!r}",

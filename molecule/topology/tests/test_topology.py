@@ -1,4 +1,4 @@
-"""Pools that come and go and drives and nodes that are replaced, while clients write. The tests go on from one another."""
+"""Add and remove pools, and replace drives and nodes, while clients write. The tests depend on their order."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ EXPANDED, SHRUNK, REPLACED = (
 FIRST, SECOND = ["minio1", "minio2", "minio3"], ["minio4", "minio5", "minio6"]
 SECOND_POOL = ["-e", "minio_topology_pool=2"]
 STOPPED, ASIDE = "-eminio_topology_writes_stopped=true", "-eminio_topology_set_aside=true"
-# One in 2 to the power of this many runs finds none of them in the second pool.
+# Number of late uploads. The chance that none of them goes to the second pool is 1 in 2**LATE.
 LATE = 6
 DRIVE = ["-e", "minio_topology_host=minio2", "-e", "minio_topology_drive=/mnt/minio/drive1"]
 
@@ -66,13 +66,13 @@ def process(node: str) -> str:
 
 @contextmanager
 def ballast(nodes: list[str], mebibytes: int) -> Iterator[None]:
-    """Fill each node's drive by so much."""
+    """Temporarily use up this many MiB on each node's drive."""
     for node in nodes:
         assert (
             ssh(node, "fallocate", "-l", f"{mebibytes}M", "/mnt/minio/drive1/ballast").returncode
             == 0
         )
-    # Until the servers have seen it.
+    # Wait until the servers have noticed the new usage.
     time.sleep(10)
     try:
         yield
@@ -82,7 +82,11 @@ def ballast(nodes: list[str], mebibytes: int) -> Iterator[None]:
 
 
 def kept(load: Load, name: str | None = None) -> None:
-    """Demand it. name: a row of docs/resilience.md, which goes to the file of TOPOLOGY_REPORT, build/reports/topology.json by default."""
+    """Assert that no data was lost and that at most two requests failed.
+
+    With `name`, record the result as that row of docs/resilience.md in the file TOPOLOGY_REPORT (default:
+    build/reports/topology.json).
+    """
     report = load.report()
     if name:
         row = next(row for row in ROWS if row.name == name)
@@ -101,11 +105,11 @@ def kept(load: Load, name: str | None = None) -> None:
     assert report.problems(failed=None) == [] and report.failures_counted <= 2, str(report)
 
 
-def test_a_pool_is_added_by_its_own_playbook_only():
+def test_site_rejects_a_new_pool_and_points_to_expand():
     refused(play("site", *EXPANDED), "add it with playbooks/expand.yml")
 
 
-def test_a_pool_is_added_while_clients_write(cluster):
+def test_pool_is_added_while_clients_write(cluster):
     predicted = green(play("expand", "--check", *EXPANDED))
     assert "the pool of minio4, minio5, minio6 is added" in predicted.text
     with clients(cluster) as load:
@@ -117,12 +121,12 @@ def test_a_pool_is_added_while_clients_write(cluster):
     assert not [name for name in again.changed() if "minio_server" in name or "switch" in name]
 
 
-def test_a_pool_of_the_cluster_must_not_be_left_out():
+def test_inventory_that_omits_a_pool_is_rejected():
     refused(play("site"), "minio_server_pools lacks a pool of the cluster")
     refused(play("remove_pool", *SHRUNK), "still holds objects (serving)")
 
 
-def test_a_pool_without_room_elsewhere_stays():
+def test_decommission_is_rejected_if_the_other_pools_lack_space():
     refused(
         play("decommission", *SECOND_POOL, "-e", "minio_topology_fill_limit=1", *EXPANDED),
         "more than 1 %",
@@ -130,7 +134,7 @@ def test_a_pool_without_room_elsewhere_stays():
 
 
 def write(cluster) -> Load:
-    """Clients that have written for a minute, in both pools, and replaced objects in either pool by ones in the other."""
+    """Run clients for a minute, so that both pools have objects and some were overwritten in the other pool."""
     with clients(cluster) as load:
         time.sleep(60)
     kept(load)
@@ -142,7 +146,7 @@ def written(cluster):
     return write(cluster)
 
 
-def test_pools_that_are_even_are_left_as_they_are():
+def test_rebalance_skips_pools_that_are_already_balanced():
     used = [
         int(
             ssh(node, "df", "--block-size=1M", "--output=used", "/mnt/minio/drive1").stdout.split()[
@@ -156,7 +160,7 @@ def test_pools_that_are_even_are_left_as_they_are():
         assert green(play("rebalance", *EXPANDED)).changed() == []
 
 
-def test_pools_are_evened_out_while_clients_read(cluster, written):
+def test_pools_are_rebalanced_while_clients_read(cluster, written):
     with ballast(FIRST, 700):
         with clients(cluster):
             foreseen = green(play("rebalance", "--check", *EXPANDED))
@@ -184,7 +188,7 @@ done; done
 
 @pytest.fixture(scope="module")
 def policies(cluster):
-    """Access policies that were replaced: a question for those that are not the newest."""
+    """Overwrite 16 policies twice. Return a function that lists the policies whose content is stale."""
     created = ssh("minio1", "sh", "-s", stdin=POLICIES)
     assert created.returncode == 0, created.stderr
     return lambda: [
@@ -194,7 +198,7 @@ def policies(cluster):
     ]
 
 
-def test_a_pool_is_not_emptied_while_clients_may_write():
+def test_decommission_requires_that_writers_are_stopped():
     green(play("decommission", "--check", *SECOND_POOL, *EXPANDED))
     refused(play("decommission", *SECOND_POOL, *EXPANDED), "Stop all clients that write")
 
@@ -204,7 +208,7 @@ def rewritten(cluster):
     return write(cluster)
 
 
-def test_what_would_be_served_as_it_once_was_is_not_moved(rewritten, policies):
+def test_decommission_is_rejected_if_it_would_bring_back_stale_objects(rewritten, policies):
     seen = play("decommission", *SECOND_POOL, STOPPED, *EXPANDED)
     refused(seen, "would be served as they once were")
     assert (
@@ -216,7 +220,10 @@ def test_what_would_be_served_as_it_once_was_is_not_moved(rewritten, policies):
 def slow_upload(
     cluster, bucket: str, key: str, ending: threading.Event, status: dict[str, int]
 ) -> threading.Thread:
-    """A PUT by the balancer that comes to its end when it is told to. It never stalls: the server ends what does not fill a block in time."""
+    """Start a PUT through the load balancer that finishes when `ending` is set.
+
+    It keeps sending slowly, because the server aborts an upload that does not fill a block in time.
+    """
     pieces, piece = 768, bytes(128 * 1024)
     address = urlsplit(
         cluster.boto3().generate_presigned_url("put_object", Params={"Bucket": bucket, "Key": key})
@@ -242,17 +249,17 @@ def slow_upload(
     return thread
 
 
-def test_a_pool_is_emptied_while_clients_read_and_late_uploads_are_found(
+def test_pool_is_decommissioned_while_clients_read_and_late_uploads_are_kept(
     cluster, written, rewritten, policies
 ):
-    """Uploads that began before and end after the decommission go to the pool that was chosen for them."""
+    """An upload that starts before the decommission and ends after it still goes to its original pool."""
     status: dict[str, int] = {}
     ending = threading.Event()
     late = [
         slow_upload(cluster, written.bucket, f"late-{number}", ending, status)
         for number in range(LATE)
     ]
-    # Until they have reached a server that has chosen a pool.
+    # Wait until the server has chosen a pool for each upload.
     time.sleep(5)
     with clients(cluster, mix=READING) as reading:
         moved = green(play("decommission", *SECOND_POOL, STOPPED, ASIDE, *EXPANDED))
@@ -269,7 +276,7 @@ def test_a_pool_is_emptied_while_clients_read_and_late_uploads_are_found(
     assert all(cluster.boto3().head_object(Bucket=written.bucket, Key=key) for key in status)
 
 
-def test_an_empty_pool_is_removed_while_clients_write(cluster, written, rewritten, policies):
+def test_empty_pool_is_removed_while_clients_write(cluster, written, rewritten, policies):
     with clients(cluster) as load:
         green(play("remove_pool", *SHRUNK))
     kept(load, "remove-pool")
@@ -281,16 +288,16 @@ def test_an_empty_pool_is_removed_while_clients_write(cluster, written, rewritte
         cluster.boto3().head_object(Bucket=written.bucket, Key=f"late-{number}")
         for number in range(LATE)
     )
-    # The nodes have restarted and read their accounts again.
+    # The nodes have restarted and reloaded their IAM data.
     assert policies() == []
     green(play("verify"))
 
 
-def test_a_drive_that_works_is_not_replaced():
+def test_healthy_drive_is_not_replaced():
     refused(play("replace_drive", *DRIVE, *REPLACED), "a drive that works is not replaced")
 
 
-def test_a_dead_drive_is_replaced_while_clients_write(cluster):
+def test_dead_drive_is_replaced_while_clients_write(cluster):
     with clients(cluster) as load:
         ssh("minio2", "xfs_io", "-x", "-c", "shutdown", "/mnt/minio/drive1")
         refused(play("replace_drive", *DRIVE), "name the device, uuid or label of the new drive")
@@ -305,7 +312,7 @@ def test_a_dead_drive_is_replaced_while_clients_write(cluster):
 
 
 def reinstall(host: str) -> None:
-    """The host as bought: a new system under the same name, its drive without a signature."""
+    """Replace the host with a fresh system of the same name, and wipe its drive's signature."""
     subprocess.run(
         ["docker", "rm", "-f", f"molecule-{SCENARIO}-{host}"], check=True, capture_output=True
     )
@@ -327,7 +334,7 @@ def reinstall(host: str) -> None:
     )
 
 
-def test_a_host_that_was_installed_anew_is_a_node_again(cluster):
+def test_reinstalled_host_rejoins_as_a_node(cluster):
     with clients(cluster) as load:
         reinstall("minio3")
         others = [process(node) for node in ("minio1", "minio2")]
@@ -344,5 +351,5 @@ def test_a_host_that_was_installed_anew_is_a_node_again(cluster):
         ["-e", "minio_topology_host=minio2", "-e", "minio_topology_drive=/mnt"],
     ],
 )
-def test_what_the_inventory_does_not_have_is_not_replaced(arguments):
+def test_replace_drive_rejects_an_unknown_host_or_drive(arguments):
     refused(play("replace_drive", *arguments), "Nothing was touched. minio_topology_host is")

@@ -1,4 +1,4 @@
-"""What only machines with a kernel of their own show. Each test leaves a cluster that is whole."""
+"""Tests that need virtual machines with their own kernel. Each test leaves the cluster healthy."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from tests.resilience.settings import Settings  # noqa: E402
 
 MACHINES = Machines(f"molecule-{SCENARIO}", PLAN)
 VICTIM = "minio3"
-# The floating one (vars.yml).
+# The VIP, as set in vars.yml.
 ADDRESS = "198.18.30.10"
 DRIVE = "/mnt/minio/drive1"
 
@@ -52,7 +52,7 @@ def a_whole_cluster():
 
 @contextmanager
 def clients(cluster) -> Iterator[Load]:
-    """A request every two seconds, as clients with retries send them; nothing that was acknowledged may be lost."""
+    """Send a request every two seconds, with retries, and assert that no acknowledged write is lost."""
     with Load(
         f"https://{ADDRESS}:9000",
         cluster.access_key,
@@ -65,19 +65,19 @@ def clients(cluster) -> Iterator[Load]:
         yield load
     wait_until("the cluster is whole", whole, 300 * PATIENCE)
     report = load.report()
-    # A bucket with wrong objects stays, to be looked at.
+    # On failure, keep the bucket for debugging.
     assert not report.problems(failed=None), f"{report}\n{report.problems(failed=None)}"
     load.remove()
 
 
 def test_one_host_enforces_selinux():
-    """Otherwise the others would pass without showing anything about it."""
+    """Without such a host, the other tests would prove nothing about SELinux."""
     assert [
         node for node in NODES if ssh(node, "cat", "/sys/fs/selinux/enforce").stdout.strip() == "1"
     ] == [VICTIM]
 
 
-def test_nginx_may_open_as_many_files_there_as_elsewhere():
+def test_nginx_has_the_same_open_files_limit_under_selinux():
     limits = [
         ssh(
             node,
@@ -90,7 +90,7 @@ def test_nginx_may_open_as_many_files_there_as_elsewhere():
     assert limits[0] and len(set(limits)) == 1, limits
 
 
-def test_the_hosts_are_rebooted_one_by_one(cluster):
+def test_hosts_are_rebooted_one_at_a_time(cluster):
     before = [booted(node) for node in NODES]
     with clients(cluster):
         run = play("restart", "-e", "minio_server_reboot=true")
@@ -98,14 +98,14 @@ def test_the_hosts_are_rebooted_one_by_one(cluster):
     assert not {booted(node) for node in NODES} & set(before)
 
 
-def test_all_hosts_lose_their_power_and_find_each_other_again(cluster):
+def test_cluster_recovers_from_power_loss_on_all_hosts(cluster):
     with clients(cluster):
         time.sleep(20)
         for node in NODES:
             MACHINES.power_off(node)
         for node in NODES:
             boot(node)
-    # cloud-init has written the file again.
+    # The peers' entries must survive cloud-init, which rewrites /etc/hosts at boot.
     assert all(
         f" {other}" in ssh(node, "cat", "/etc/hosts").stdout for node in NODES for other in NODES
     )
@@ -123,7 +123,7 @@ def test_a_host_boots_without_its_drive(cluster):
 
 
 @pytest.mark.parametrize("seconds", [3600, -3600])
-def test_a_clock_that_is_an_hour_off(cluster, seconds):
+def test_clock_skew_of_one_hour_loses_no_data(cluster, seconds):
     ssh(VICTIM, "systemctl", "stop", "systemd-timesyncd")
     with clients(cluster):
         ssh(VICTIM, "date", "--set", f"{seconds:+d} seconds")
@@ -131,15 +131,15 @@ def test_a_clock_that_is_an_hour_off(cluster, seconds):
         ssh(VICTIM, "date", "--set", f"{-seconds:+d} seconds")
 
 
-def test_a_frozen_machine(cluster):
+def test_frozen_machine_loses_no_data(cluster):
     with clients(cluster):
         MACHINES.monitor(VICTIM, "stop")
         time.sleep(25)
         MACHINES.monitor(VICTIM, "cont")
 
 
-def test_a_drive_that_fails(cluster):
-    """The machine's drive answers with errors, until the next boot."""
+def test_unplugged_drive_loses_no_data(cluster):
+    """The drive is removed from the virtual machine until the next boot."""
     with clients(cluster):
         MACHINES.monitor(VICTIM, "device_del", id="drive1")
         time.sleep(90)
@@ -148,8 +148,8 @@ def test_a_drive_that_fails(cluster):
         boot(VICTIM)
 
 
-def test_a_drive_with_errors(cluster):
-    """The device mapper answers every request for the drive with an error; a start with the sound drive brings the node back."""
+def test_drive_with_io_errors_loses_no_data(cluster):
+    """The device mapper fails all I/O on the drive. The node recovers when it restarts with the working drive."""
     size = ssh(VICTIM, "blockdev", "--getsz", "/dev/vdb").stdout.strip()
 
     def table(target: str) -> None:
@@ -172,8 +172,8 @@ def test_a_drive_with_errors(cluster):
         ssh(VICTIM, "systemctl", "start", "minio")
 
 
-def test_a_host_is_replaced_and_nothing_that_was_set_is_lost(cluster, bucket):
-    # The new host does not know the connection that its client has with the old one.
+def test_replacing_a_host_loses_no_settings(cluster, bucket):
+    # Allow one retry, because the client's pooled connection to the old host is dead.
     clients_of_nodes = {
         node: cluster.boto3(node_url(node), retries={"max_attempts": 1}) for node in NODES
     }
