@@ -185,8 +185,9 @@ def _variable(name: str, query: str) -> Any:
 
 
 def _places(board: panels.Board) -> Iterator[models.GridPos]:
-    """Yield the grid position of each row title and panel. The SDK's own layout lets panels overflow the last
-    column.
+    """Yield the grid position of each row title and panel.
+
+    The SDK's own layout lets panels overflow the last column.
     """
     bottom = 0
     for row in board.rows.values():

@@ -139,8 +139,9 @@ class Cluster:
         )
 
     def refusals(self, access_key: str, secret_key: str) -> set[str]:
-        """Return the S3 error codes of ListBuckets at the load balancer and each node. An empty string means
-        success.
+        """Return the S3 error codes of ListBuckets at the load balancer and each node.
+
+        An empty string means success.
         """
         said = set()
         for endpoint in [self.endpoint, *(node_url(name) for name in NODES)]:

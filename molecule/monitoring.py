@@ -116,7 +116,7 @@ def load(cluster):
                 client.put_object(Bucket="oracle1-cache", Key="monitoring", Body=b"x" * 1000)
                 client.get_object(Bucket="oracle1-cache", Key="monitoring")["Body"].read()
                 client.list_objects_v2(Bucket="oracle1-cache", MaxKeys=1)
-            except Exception:  # noqa: BLE001 a node that goes away may cost a request; what it costs is tested elsewhere
+            except Exception:  # noqa: BLE001 requests may fail while a node is down; other tests count them
                 pass
 
     thread = threading.Thread(target=work, daemon=True)

@@ -256,8 +256,9 @@ class Awx(http.server.ThreadingHTTPServer):
         }
 
     def found(self, collection: str, query: dict[str, str]) -> list[dict[str, Any]]:
-        """Filter by `name`, `name__in`, `name__startswith`, `id__gt`, `organization__name` etc. Supports
-        `order_by=-id`.
+        """Filter by `name`, `name__in`, `name__startswith`, `id__gt`, `organization__name` etc.
+
+        Supports `order_by=-id`.
         """
         newest, size = query.pop("order_by", "") == "-id", int(query.pop("page_size", 25))
 
@@ -283,7 +284,9 @@ class Awx(http.server.ThreadingHTTPServer):
         ]
         return sorted(found, key=lambda item: item["id"], reverse=newest)[:size]
 
-    def judge(self, collection: str, item: dict[str, Any], before: dict[str, Any] | None) -> None:
+    def validate(
+        self, collection: str, item: dict[str, Any], before: dict[str, Any] | None
+    ) -> None:
         """Raise Refused if AWX would reject the object."""
         unique = UNIQUE.get(collection, ("name", "organization"))
         if any(
@@ -352,7 +355,7 @@ class Awx(http.server.ThreadingHTTPServer):
                 for name, value in data[field].items()
             }
         changed = {**item, **data}
-        self.judge(collection, changed, item)
+        self.validate(collection, changed, item)
         item.update(changed)
 
     def survey(self, item: dict[str, Any], spec: dict[str, Any]) -> None:
@@ -593,7 +596,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return 200, {"count": len(found), "next": None, "results": found}
         if collection == "inventories":
             data["kind"] = data["kind"] or ""
-        server.judge(collection, data, None)
+        server.validate(collection, data, None)
         made = server.add(collection, data)
         if collection != "projects":
             return 201, server.shown(collection, made)

@@ -75,8 +75,9 @@ def modules(release: str) -> str:
 
 
 def faults(release: str, previous: str) -> dict[str, str]:
-    """Measure the client impact of an upgrade, a killed server and a power-off. Without `previous`, skip the
-    upgrade.
+    """Measure the client impact of an upgrade, a killed server and a power-off.
+
+    Without `previous`, skip the upgrade.
     """
     results = WORK / "faults.json"
     results.unlink(missing_ok=True)

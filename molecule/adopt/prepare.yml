@@ -27,7 +27,7 @@
         install_recommends: false
 
     - name: Format and mount a drive for the volumes and Podman's storage
-      ansible.builtin.shell: # noqa: command-instead-of-module that module knows no remount of a container's /proc/sys
+      ansible.builtin.shell: # noqa: command-instead-of-module the mount module cannot remount a container's /proc/sys
         cmd: >-
           mount -o remount,rw /proc/sys && mkfs.xfs -q /dev/vdb && mount /dev/vdb /srv && mkdir -p /srv/image/usr/bin &&
           printf '[storage]\ndriver="overlay"\ngraphroot="/srv/containers"\nrunroot="/run/containers"\n' > /etc/containers/storage.conf

@@ -4,7 +4,7 @@
   gather_facts: false
   tasks:
     - name: Add an IPv6 address
-      ansible.builtin.shell: # noqa: command-instead-of-module that module knows no remount of a container's /proc/sys
+      ansible.builtin.shell: # noqa: command-instead-of-module the mount module cannot remount a container's /proc/sys
         cmd: >-
           mount -o remount,rw /proc/sys && sysctl -w net.ipv6.conf.all.disable_ipv6=0 net.ipv6.conf.default.disable_ipv6=0 net.ipv6.conf.eth0.disable_ipv6=0
           && ip address replace {{ minio_address }}/64 dev eth0 nodad

@@ -286,22 +286,22 @@ def upstream(tmp_path_factory: pytest.TempPathFactory, directory: Directory) -> 
 
 
 # An exploit returns whether it succeeded. A legitimate request raises an exception if it fails.
-MISUSES: dict[str, Callable[[Site], bool]] = {}
-HONEST: dict[str, Callable[[Site], None]] = {}
+EXPLOITS: dict[str, Callable[[Site], bool]] = {}
+LEGITIMATE: dict[str, Callable[[Site], None]] = {}
 
 
-def misuse(name: str) -> Callable[[Callable[[Site], bool]], None]:
-    return lambda function: MISUSES.__setitem__(name, function)
+def exploit(name: str) -> Callable[[Callable[[Site], bool]], None]:
+    return lambda function: EXPLOITS.__setitem__(name, function)
 
 
-def honest(name: str) -> Callable[[Callable[[Site], None]], None]:
-    return lambda function: HONEST.__setitem__(name, function)
+def legitimate(name: str) -> Callable[[Callable[[Site], None]], None]:
+    return lambda function: LEGITIMATE.__setitem__(name, function)
 
 
 # -- signatures -----------------------------------------------------------------------------------
 
 
-@misuse("CVE-2026-41145 an upload that names a signer and has no signature")
+@exploit("CVE-2026-41145 an upload with a credential in its URL and no signature is accepted")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     site.plain(
@@ -317,7 +317,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "key") is not None
 
 
-@honest("CVE-2026-41145 uploads with a checksum behind the body, signed and anonymous")
+@legitimate("CVE-2026-41145 signed and anonymous uploads with a trailing checksum")
 def _(site: Site) -> None:
     bucket = site.bucket()
     site.root.put_object(Bucket=bucket, Key="signed", Body=b"1", ChecksumAlgorithm="CRC32")
@@ -335,7 +335,7 @@ def _(site: Site) -> None:
     assert [site.read(bucket, key) for key in ("signed", "anonymous")] == [b"1", b"22"]
 
 
-@misuse("CVE-2026-40344 an archive with a wrong signature")
+@exploit("CVE-2026-40344 a Snowball archive with a wrong signature is extracted")
 def _(site: Site) -> bool:
     bucket, body = site.bucket(), archive("member", b"harmless")
     site.plain(
@@ -353,7 +353,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "member") is not None
 
 
-@honest("CVE-2026-40344 an archive that is signed")
+@legitimate("CVE-2026-40344 a correctly signed Snowball archive")
 def _(site: Site) -> None:
     bucket = site.bucket()
     site.signed(
@@ -369,7 +369,7 @@ def signature(day: str, text: str) -> str:
     return hmac.new(key, text.encode(), hashlib.sha256).hexdigest()
 
 
-@misuse("SN-2026-023 the headers of an upload, a day later")
+@exploit("SN-2026-023 an upload's signed headers are accepted a day later")
 def _(site: Site) -> bool:
     bucket, date = site.bucket(), f"{later(-86400):%Y%m%dT%H%M%SZ}"
     headers = {
@@ -456,7 +456,7 @@ def delete_by_url(
     )
 
 
-@misuse("SN-2026-012 a presigned bulk delete with another list of keys")
+@exploit("SN-2026-012 a presigned bulk delete accepts another list of keys")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     site.root.put_object(Bucket=bucket, Key="keep", Body=b"1")
@@ -464,7 +464,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "keep") is None
 
 
-@misuse("SN-2026-012 ... behind so much space that the hash is not looked at")
+@exploit("SN-2026-012 a padded presigned bulk delete skips the hash check")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     site.root.put_object(Bucket=bucket, Key="keep", Body=b"1")
@@ -472,7 +472,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "keep") is None
 
 
-@honest("SN-2026-012 a presigned bulk delete with its own list")
+@legitimate("SN-2026-012 a presigned bulk delete with the signed list of keys")
 def _(site: Site) -> None:
     bucket = site.bucket()
     site.root.put_object(Bucket=bucket, Key="old", Body=b"1")
@@ -480,7 +480,7 @@ def _(site: Site) -> None:
     assert site.read(bucket, "old") is None
 
 
-@misuse("SN-2026-011 a presigned upload that becomes a copy")
+@exploit("SN-2026-011 a presigned upload can be turned into a copy")
 def _(site: Site) -> bool:
     bucket, other = site.bucket(), site.bucket()
     site.root.put_object(Bucket=other, Key="private", Body=b"private")
@@ -489,7 +489,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "key") == b"private"
 
 
-@misuse("SN-2026-011 a header that was not signed makes an upload a copy")
+@exploit("SN-2026-011 an unsigned header turns an upload into a copy")
 def _(site: Site) -> bool:
     bucket, other = site.bucket(), site.bucket()
     site.root.put_object(Bucket=other, Key="private", Body=b"private")
@@ -497,7 +497,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "key") == b"private"
 
 
-@misuse("SN-2026-011 a presigned DELETE that empties a prefix")
+@exploit("SN-2026-011 a presigned DELETE can be made to delete a whole prefix")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     site.root.put_object(Bucket=bucket, Key="prefix/1", Body=b"1")
@@ -508,7 +508,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "prefix/1") is None
 
 
-@honest("SN-2026-011 presigned URLs that name type, metadata and source")
+@legitimate("SN-2026-011 presigned URLs that sign content type, metadata and copy source")
 def _(site: Site) -> None:
     bucket = site.bucket()
     upload = site.root.generate_presigned_url(
@@ -528,7 +528,7 @@ def _(site: Site) -> None:
 # -- access to other users' objects ---------------------------------------------------------------
 
 
-@misuse("SN-2026-020 a bulk delete reaches another bucket")
+@exploit("SN-2026-020 a bulk delete reaches another bucket")
 def _(site: Site) -> bool:
     bucket, other = site.bucket(), site.bucket()
     site.root.put_object(Bucket=other, Key="key", Body=bytes(2_000_000))
@@ -539,7 +539,7 @@ def _(site: Site) -> bool:
     return site.read(other, "key") != bytes(2_000_000)
 
 
-@honest("SN-2026-020 a bulk delete of keys with two dots in them")
+@legitimate("SN-2026-020 a bulk delete of keys that contain two dots")
 def _(site: Site) -> None:
     bucket = site.bucket()
     keys = ["a..b/c", "x/..y", "plain"]
@@ -551,12 +551,12 @@ def _(site: Site) -> None:
     assert sorted(item["Key"] for item in done["Deleted"]) == sorted(keys)
 
 
-@misuse("SN-2026-022 somebody without a signature learns which tagged objects exist")
+@exploit("SN-2026-022 an anonymous DeleteObjectTagging reveals whether an object exists")
 def _(site: Site) -> bool:
     return site.plain("DELETE", f"/{site.bucket()}/nothing?tagging").status_code == 404
 
 
-@honest("SN-2026-022 the tags of an object are removed")
+@legitimate("SN-2026-022 the bucket's owner deletes an object's tags")
 def _(site: Site) -> None:
     bucket = site.bucket()
     client = site.s3(site.owner(bucket))
@@ -623,16 +623,14 @@ def four_ways(site: Site, who: Who, bucket: str, start: str = "") -> list[bool]:
     return found
 
 
-@misuse(
-    "SN-2026-024 a denial by tag does not hold for attributes, members of archives, Select and copies"
-)
+@exploit("SN-2026-024 a Deny by tag is ignored for attributes, ZIP members, Select and copies")
 def _(site: Site) -> bool:
     bucket, who = secret(site)
     assert site.read(bucket, "s.csv", who) is None
     return any(four_ways(site, who, bucket))
 
 
-@misuse("SN-2026-024 ... nor for the names in an archive")
+@exploit("SN-2026-024 a Deny by tag is ignored when listing a ZIP file's members")
 def _(site: Site) -> bool:
     bucket, who = secret(site)
     return (
@@ -643,8 +641,8 @@ def _(site: Site) -> bool:
     )
 
 
-@honest(
-    "SN-2026-024 all of these for an object without the tag, and the attributes of a version for who may read versions"
+@legitimate(
+    "SN-2026-024 reads of untagged objects, and attributes of a version with version permissions"
 )
 def _(site: Site) -> None:
     bucket, who = secret(site)
@@ -657,14 +655,14 @@ def _(site: Site) -> None:
     )
 
 
-@misuse("SN-2026-006 an empty object and its copy, with a wrong key")
+@exploit("SN-2026-006 an empty SSE-C object is readable with a wrong key")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     site.root.put_object(Bucket=bucket, Key="empty", Body=b"", **KEY)
     return site.read(bucket, "empty", **WRONG) is not None
 
 
-@misuse("SN-2026-007 the attributes of an object, with a wrong key")
+@exploit("SN-2026-007 an SSE-C object's attributes are readable with a wrong key")
 def _(site: Site) -> bool:
     return attributes(site, b"w")
 
@@ -684,7 +682,7 @@ def attributes(site: Site, letter: bytes) -> bool:
     ).ok
 
 
-@honest("SN-2026-006 objects with the right key: whole, in part, empty, copied")
+@legitimate("SN-2026-006 full, ranged, empty and copied SSE-C objects with the right key")
 def _(site: Site) -> None:
     bucket = site.bucket()
     for key, body in {"some": b"secret", "empty": b""}.items():
@@ -702,7 +700,7 @@ def _(site: Site) -> None:
     assert site.read(bucket, "copy", **WRONG) == b"secret"
 
 
-@misuse("CVE-2026-39414 S3 Select takes the memory that a record has")
+@exploit("CVE-2026-39414 S3 Select buffers a record of any size in memory")
 def _(site: Site) -> bool:
     bucket, status = site.bucket(), Path(f"/proc/{site.process.pid}/status")
     site.root.put_object(Bucket=bucket, Key="long", Body=b"x" * 100_000_000)
@@ -717,7 +715,7 @@ def _(site: Site) -> bool:
     return most() - before > 150
 
 
-@honest("CVE-2026-39414 S3 Select on lines of CSV and JSON")
+@legitimate("CVE-2026-39414 S3 Select on CSV and JSON lines")
 def _(site: Site) -> None:
     bucket, count = site.bucket(), "select count(*) from s3object"
     site.root.put_object(Bucket=bucket, Key="csv", Body=b"1,2\n" * 200_000)
@@ -749,7 +747,7 @@ def retain(site: Site, who: Who, bucket: str, inside: str, **headers: str) -> bo
     ).ok
 
 
-@misuse("SN-2026-015 a writer lifts a GOVERNANCE lock")
+@exploit("SN-2026-015 a user without the bypass permission removes GOVERNANCE retention")
 def _(site: Site) -> bool:
     bucket = site.bucket(ObjectLockEnabledForBucket=True)
     site.locked(bucket, "key")
@@ -763,7 +761,7 @@ def _(site: Site) -> bool:
     return "ObjectLockMode" not in site.root.head_object(Bucket=bucket, Key="key")
 
 
-@misuse("SN-2026-015 a writer locks objects for good")
+@exploit("SN-2026-015 a user with only PutObject sets COMPLIANCE retention")
 def _(site: Site) -> bool:
     bucket = site.bucket(ObjectLockEnabledForBucket=True)
     site.root.put_object(Bucket=bucket, Key="key", Body=b"1")
@@ -774,7 +772,7 @@ def _(site: Site) -> bool:
     return "ObjectLockMode" in site.root.head_object(Bucket=bucket, Key="key")
 
 
-@honest("SN-2026-015 locks are set, extended and lifted by those who may")
+@legitimate("SN-2026-015 authorized users set, extend and remove retention")
 def _(site: Site) -> None:
     bucket = site.bucket(ObjectLockEnabledForBucket=True)
     place = {"Bucket": bucket, "Key": "key"}
@@ -793,7 +791,7 @@ def _(site: Site) -> None:
     assert "ObjectLockMode" not in site.root.head_object(**place)
 
 
-@misuse("SN-2026-016 an upload replaces a locked version")
+@exploit("SN-2026-016 an upload replaces a locked version")
 def _(site: Site) -> bool:
     bucket = site.bucket(ObjectLockEnabledForBucket=True)
     version = site.locked(bucket, "key")
@@ -801,7 +799,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "key", VersionId=version) != b"locked"
 
 
-@misuse("SN-2026-016 ... as a member of an archive")
+@exploit("SN-2026-016 a Snowball archive member replaces a locked version")
 def _(site: Site) -> bool:
     bucket = site.bucket(ObjectLockEnabledForBucket=True)
     version = site.locked(bucket, "key", "COMPLIANCE")
@@ -810,7 +808,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "key", VersionId=version) != b"locked"
 
 
-@misuse("SN-2026-016 ... and a locked directory")
+@exploit("SN-2026-016 an upload replaces a locked directory object")
 def _(site: Site) -> bool:
     bucket = site.bucket(ObjectLockEnabledForBucket=True)
     site.locked(bucket, "folder/", "COMPLIANCE")
@@ -818,7 +816,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "folder/") != b"locked"
 
 
-@misuse("SN-2026-010 the right to delete objects deletes versions for good")
+@exploit("SN-2026-010 s3:DeleteObject permanently deletes a version")
 def _(site: Site) -> bool:
     bucket = site.bucket(ObjectLockEnabledForBucket=True)
     version = site.root.put_object(Bucket=bucket, Key="key", Body=b"1")["VersionId"]
@@ -829,7 +827,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "key", VersionId=version) is None
 
 
-@misuse("SN-2026-010 ... and so does the right of everybody")
+@exploit("SN-2026-010 anonymous s3:DeleteObject permanently deletes a version")
 def _(site: Site) -> bool:
     bucket = site.bucket(ObjectLockEnabledForBucket=True)
     version = site.root.put_object(Bucket=bucket, Key="key", Body=b"1")["VersionId"]
@@ -842,7 +840,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "key", VersionId=version) is None
 
 
-@honest("SN-2026-010 and 016 versions are written, read, copied and deleted")
+@legitimate("SN-2026-010 and 016 versions are written, read, copied and deleted")
 def _(site: Site) -> None:
     bucket = site.bucket(ObjectLockEnabledForBucket=True)
     client = site.s3(site.owner(bucket))
@@ -871,14 +869,14 @@ def unreadable(site: Site, bucket: str) -> bool:
     return False
 
 
-@misuse("CVE-2026-34204 a writer's header makes an object unreadable")
+@exploit("CVE-2026-34204 replication headers make an object unreadable")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     site.signed("PUT", f"/{bucket}/key", site.owner(bucket), SEALED, b"1")
     return unreadable(site, bucket)
 
 
-@misuse("CVE-2026-34204 ... and so does a parameter")
+@exploit("CVE-2026-34204 replication query parameters make an object unreadable")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     site.signed(
@@ -887,7 +885,7 @@ def _(site: Site) -> bool:
     return unreadable(site, bucket)
 
 
-@misuse("CVE-2026-34204 ... and a form")
+@exploit("CVE-2026-34204 replication fields in a POST form make an object unreadable")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     form = site.s3(site.owner(bucket)).generate_presigned_post(
@@ -899,7 +897,7 @@ def _(site: Site) -> bool:
     return unreadable(site, bucket)
 
 
-@misuse("CVE-2026-34204 ... and a member of an archive")
+@exploit("CVE-2026-34204 replication metadata in a Snowball archive makes an object unreadable")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     body = archive(
@@ -909,7 +907,7 @@ def _(site: Site) -> bool:
     return unreadable(site, bucket)
 
 
-@misuse("SN-2026-008 a writer chooses the time of an object")
+@exploit("SN-2026-008 a user without replication permission sets an object's modification time")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     site.signed(
@@ -925,7 +923,7 @@ def _(site: Site) -> bool:
     )
 
 
-@honest("SN-2026-008 a form, and an upload of who may replicate")
+@legitimate("SN-2026-008 a POST form upload, and an upload with replication permission")
 def _(site: Site) -> None:
     bucket = site.bucket()
     form = site.s3(site.owner(bucket)).generate_presigned_post(bucket, "form")
@@ -967,8 +965,8 @@ def conditional(site: Site) -> tuple[str, Who]:
     )
 
 
-@misuse(
-    "SN-2026-003 a request says from where it comes, what it lists, and which tags an object has"
+@exploit(
+    "SN-2026-003 a request spoofs its source IP, list prefix or object tags in policy conditions"
 )
 def _(site: Site) -> bool:
     bucket, who = conditional(site)
@@ -984,7 +982,7 @@ def _(site: Site) -> bool:
     )
 
 
-@honest("SN-2026-003 conditions that are met")
+@legitimate("SN-2026-003 requests that meet the policy's conditions")
 def _(site: Site) -> None:
     bucket, who = conditional(site)
     assert site.s3(who).list_objects_v2(Bucket=bucket, Prefix="mine/")["KeyCount"] == 1
@@ -995,7 +993,7 @@ def _(site: Site) -> None:
     ]
 
 
-@misuse("SN-2026-004 a grant on bucket/* changes the bucket's own policy")
+@exploit("SN-2026-004 a grant on bucket/* allows changing the bucket policy")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     everybody = json.dumps(
@@ -1013,7 +1011,7 @@ def _(site: Site) -> bool:
     return True
 
 
-@misuse("SN-2026-005 a denial that names no resource is taken, and denies nothing")
+@exploit("SN-2026-005 a Deny with an empty resource is accepted but denies nothing")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     site.root.put_object(Bucket=bucket, Key="key", Body=b"1")
@@ -1026,7 +1024,7 @@ def _(site: Site) -> bool:
     return site.read(bucket, "key", who) is not None
 
 
-@honest("SN-2026-004 the owner of a bucket, and of objects")
+@legitimate("SN-2026-004 bucket and object operations with matching grants")
 def _(site: Site) -> None:
     owner, bucket = site.s3(site.user(may("*", on=("owned-*",)))), f"owned-{next(site.numbers)}"
     owner.create_bucket(Bucket=bucket)
@@ -1041,7 +1039,7 @@ def _(site: Site) -> None:
 ONE = {"Version": "2012-10-17", "Statement": [may("GetObject", on=("none/*",))]}
 
 
-@misuse("SN-2026-021 a new description frees a service account from its policy")
+@exploit("SN-2026-021 changing a service account's description drops its policy")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     owner = site.owner(bucket)
@@ -1050,7 +1048,7 @@ def _(site: Site) -> bool:
     return site.signed("PUT", f"/{bucket}/key", key, body=b"1").ok
 
 
-@honest("SN-2026-021 another policy for a service account, and none")
+@legitimate("SN-2026-021 a service account's policy is replaced and removed")
 def _(site: Site) -> None:
     bucket = site.bucket()
     owner = site.owner(bucket)
@@ -1065,7 +1063,7 @@ def _(site: Site) -> None:
     assert site.read(bucket, "key", key) == b"1"
 
 
-@misuse("SN-2026-025 an import of identities enables a disabled group")
+@exploit("SN-2026-025 an IAM import enables a disabled group")
 def _(site: Site) -> bool:
     admin, (member, _secret) = site.admin(), site.user(may("GetObject", on=("none/*",)))
     admin.group_add("team", [member])
@@ -1095,7 +1093,7 @@ def _(site: Site) -> bool:
     return found == "enabled"
 
 
-@misuse("SN-2026-009 the right to enable users disables them")
+@exploit("SN-2026-009 admin:EnableUser also allows disabling users")
 def _(site: Site) -> bool:
     (victim, _secret), enabler = (
         site.user(may("GetObject", on=("none/*",))),
@@ -1106,7 +1104,7 @@ def _(site: Site) -> bool:
     return json.loads(site.admin().user_info(victim))["status"] == "disabled"
 
 
-@honest("SN-2026-009 users are disabled and enabled by those who may")
+@legitimate("SN-2026-009 an authorized admin disables and enables a user")
 def _(site: Site) -> None:
     (victim, _secret), manager = (
         site.user(may("GetObject", on=("none/*",))),
@@ -1117,7 +1115,7 @@ def _(site: Site) -> None:
     assert json.loads(site.admin().user_info(victim))["status"] == "enabled"
 
 
-@misuse("SN-2026-017 a manager of accounts takes over one of root's")
+@exploit("SN-2026-017 a service account admin takes over a service account of root")
 def _(site: Site) -> bool:
     name, _secret = site.key_of(ROOT_USER)
     manager = site.user(
@@ -1128,7 +1126,7 @@ def _(site: Site) -> bool:
     return site.signed("GET", "/", (name, "another-secret")).ok
 
 
-@misuse("SN-2026-017 a restricted account makes a free one")
+@exploit("SN-2026-017 a restricted service account creates an unrestricted one")
 def _(site: Site) -> bool:
     bucket = site.bucket()
     restricted = {
@@ -1142,14 +1140,14 @@ def _(site: Site) -> bool:
     return site.signed("PUT", f"/{bucket}/key", free, body=b"1").ok
 
 
-@honest("SN-2026-017 users and root make accounts for themselves")
+@legitimate("SN-2026-017 users and root create their own service accounts")
 def _(site: Site) -> None:
     bucket = site.bucket()
     for who in (ROOT_USER, site.owner(bucket)):
         site.signed("PUT", f"/{bucket}/key", site.key_of(who), body=b"1").raise_for_status()
 
 
-@misuse("SN-2026-014 the console fetches any path of the server for strangers")
+@exploit("SN-2026-014 the console fetches any server path for anonymous clients")
 def _(site: Site) -> bool:
     return shared(site, f"{site.inside}/minio/health/live").ok
 
@@ -1161,7 +1159,7 @@ def shared(site: Site, url: str) -> requests.Response:
     )
 
 
-@honest("SN-2026-014 the console hands on an object that was shared")
+@legitimate("SN-2026-014 the console serves a shared object")
 def _(site: Site) -> None:
     bucket = site.bucket()
     site.root.put_object(Bucket=bucket, Key="key", Body=b"1")
@@ -1239,7 +1237,7 @@ class Provider(Discovery):
     ]
 
 
-@misuse("CVE-2026-33322 a token that is signed with the client's secret")
+@exploit("CVE-2026-33322 an OIDC token signed with the client secret is accepted")
 def _(site: Site) -> bool:
     with with_provider(site) as sign_on:
         answer = sign_on(
@@ -1248,7 +1246,7 @@ def _(site: Site) -> bool:
     return answer == "AccessKeyId"
 
 
-@honest("CVE-2026-33322 a token that the provider has signed")
+@legitimate("CVE-2026-33322 an OIDC token signed by the provider")
 def _(site: Site) -> None:
     with with_provider(site) as sign_on:
         answer = sign_on(
@@ -1274,7 +1272,7 @@ def with_directory(site: Site) -> Iterator[Server]:
         yield server
 
 
-@misuse("CVE-2026-33419 the answer to a wrong password tells who is in the directory")
+@exploit("CVE-2026-33419 a failed LDAP login reveals whether the user exists")
 def _(site: Site) -> bool:
     with with_directory(site) as server:
         answers = {
@@ -1284,7 +1282,7 @@ def _(site: Site) -> bool:
     return len(answers) > 1
 
 
-@honest("CVE-2026-33419 somebody of the directory signs on")
+@legitimate("CVE-2026-33419 an LDAP user logs in")
 def _(site: Site) -> None:
     alice = "uid=alice,ou=people,dc=example,dc=com"
     with with_directory(site) as server:
@@ -1329,7 +1327,7 @@ def files(bucket: str, name: str) -> bytes:
     return b"\x82" + b"".join(texts[:3]) + b"\x91" + texts[3]
 
 
-@misuse("CVE-2026-42600 a node reads files beside another one's drives, and writes them")
+@exploit("CVE-2026-42600 the internode API reads and writes files outside the drive")
 def _(site: Site) -> bool:
     with as_a_node(site) as (drive, ask, _client):
         (drive.parent / "private").write_text("what is private")
@@ -1338,7 +1336,7 @@ def _(site: Site) -> bool:
         return b"what is private" in read or (drive.parent / "written").exists()
 
 
-@honest("CVE-2026-42600 a node reads files of another one's drives, and writes them")
+@legitimate("CVE-2026-42600 the internode API reads and writes files on the drive")
 def _(site: Site) -> None:
     with as_a_node(site) as (drive, ask, _client):
         assert b'"format":"xl"' in ask("rmpl", files(".minio.sys", "format.json"))
@@ -1359,12 +1357,12 @@ def checked(site: Site, size: int) -> bytes:
         return ask("vfile", told, **where)
 
 
-@misuse("CVE-2026-42600 a node divides by the nothing that another one tells it")
+@exploit("CVE-2026-42600 a block size of zero in the internode API causes a division by zero")
 def _(site: Site) -> bool:
     return b"InternalError" in checked(site, 0)
 
 
-@honest("CVE-2026-42600 a node checks an object for another one")
+@legitimate("CVE-2026-42600 the internode API verifies an object")
 def _(site: Site) -> None:
     # The response has no error and one intact part.
     assert checked(site, 2**20) == b"\x00\x81\xa1r\x91\x01"
@@ -1391,34 +1389,34 @@ def logged(site: Site) -> str:
         return re.search(error, (folder / "log").read_text())[1]
 
 
-@misuse("SN-2026-019 the log has the password of a setting that is no longer known")
+@exploit("SN-2026-019 the log shows the password of an obsolete setting")
 def _(site: Site) -> bool:
     return "what-nobody-may-see" in logged(site)
 
 
-@honest("SN-2026-019 the log names settings that are no longer known")
+@legitimate("SN-2026-019 the log names the keys of an obsolete setting")
 def _(site: Site) -> None:
     assert re.findall(r"(\w+)=", logged(site)) == "host port username password database".split()
 
 
-@pytest.mark.parametrize("name", MISUSES)
+@pytest.mark.parametrize("name", EXPLOITS)
 def test_patched_server_blocks_the_exploit(corrected: Site, name: str) -> None:
-    assert not MISUSES[name](corrected)
+    assert not EXPLOITS[name](corrected)
 
 
-@pytest.mark.parametrize("name", MISUSES)
+@pytest.mark.parametrize("name", EXPLOITS)
 def test_exploit_works_on_the_upstream_server(upstream: Site, name: str) -> None:
     """Otherwise the previous test would prove nothing."""
-    assert MISUSES[name](upstream)
+    assert EXPLOITS[name](upstream)
 
 
-@pytest.mark.parametrize("name", HONEST)
+@pytest.mark.parametrize("name", LEGITIMATE)
 def test_legitimate_request_succeeds_on_the_patched_server(corrected: Site, name: str) -> None:
-    HONEST[name](corrected)
+    LEGITIMATE[name](corrected)
 
 
 def test_every_security_patch_has_an_exploit_test() -> None:
     names = {path.stem for path in (ROOT / "roles/minio_cluster/files/corrections").glob("*/*.txt")}
     # tests/meta/test_patches.py covers the patches that close no vulnerability.
     names = {name for name in names if name.startswith(("CVE-", "SN-"))}
-    assert names <= {word for name in MISUSES for word in name.split()[:1]}
+    assert names <= {word for name in EXPLOITS for word in name.split()[:1]}

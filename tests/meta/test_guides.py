@@ -132,12 +132,12 @@ def given(extra: str) -> set[str]:
     return set(json.loads(extra) if extra.startswith("{") else parse_kv(extra))
 
 
-def judge(words: list[str]) -> list[str]:
+def check_command(words: list[str]) -> list[str]:
     """Return the problems that a command would have in a clone of this repository."""
     program, *arguments = words
     program = program.rpartition("/")[2]
     if program not in PROGRAMS:
-        return [f"no test knows {program}"]
+        return [f"{program} is not listed in PROGRAMS"]
     if program in ("systemctl", "journalctl", "systemd-analyze"):
         named = (
             arguments[1:] if program != "journalctl" else arguments[arguments.index("-u") + 1 :][:1]
@@ -192,7 +192,7 @@ def judge(words: list[str]) -> list[str]:
         if path not in INVENTORIES and not path.endswith(",")
     ]
     found += (
-        ["the password of the vault is given once, in the README"]
+        ["omit the vault password option: the README sets it once"]
         if typed.ask_vault_pass or typed.vault_password_files
         else []
     )
@@ -213,7 +213,7 @@ def test_commands_in_the_guides_are_valid(path: str) -> None:
         [
             f"{shlex.join(words)}: {fault}"
             for words in commands(repository.text(path))
-            for fault in judge(words)
+            for fault in check_command(words)
         ]
     )
 
@@ -314,7 +314,7 @@ def test_internal_names_in_guides_exist() -> None:
         ("ansible-playbook site.yml", "the inventory (none) does not exist"),
         (
             "ansible-playbook site.yml -i inventories/prod --ask-vault-pass",
-            "the password of the vault is given once, in the README",
+            "omit the vault password option: the README sets it once",
         ),
         (
             "ansible-playbook site.yml -i inventories/prod \\\n      -e minio_absent=1",
@@ -325,4 +325,4 @@ def test_internal_names_in_guides_exist() -> None:
 )
 def test_invalid_command_is_detected(line: str, fault: str) -> None:
     (words,) = commands(f"    {line}\n")
-    assert judge(words) == [fault]
+    assert check_command(words) == [fault]

@@ -18,14 +18,14 @@ ENGINE = ("plugins/module_utils/_engine/run.py", "plugins/module_utils/_engine/a
 OWN_EXITS = {
     "apply": "reports one result for each object of the manifest",
     "manifest_info": "reads a whole cluster",
-    "host": "keeps a part of a host",
+    "host": "configures a host",
     "host_facts": "reads a host",
-    "host_programs": "keeps what others had on a host",
+    "host_programs": "preserves software that was already on a host",
     "member_info": "reads a host",
     "pool_content_info": "reads drives",
-    "endpoint_info": "asks one endpoint",
-    "prometheus_token": "keeps a file, and asks no server",
-    "report": "asks Prometheus, and writes a page",
+    "endpoint_info": "queries one endpoint",
+    "prometheus_token": "writes a file, and calls no server",
+    "report": "queries Prometheus, and writes a page",
     "diagnosis_info": "reads a host",
     "diagnosis_archive": "makes a file on the controller",
     "release": "makes a file on the controller",
@@ -34,9 +34,9 @@ OWN_EXITS = {
     "server_info": "reads a process",
     "server_tuning": "sets a host's kernel parameters",
     "running_servers_info": "reads processes",
-    "redundancy_info": "asks one node",
-    "heal_bucket_settings": "asks each node, from a node",
-    "verify": "judges a whole cluster",
+    "redundancy_info": "queries one node",
+    "heal_bucket_settings": "queries each node, from a node",
+    "verify": "checks a whole cluster",
 }
 
 # The files that implement the `host` module.

@@ -184,7 +184,9 @@ class Cluster:
         )
 
     def wait_whole(self, seconds: float = 180) -> None:
-        wait_until("every node is healthy, settled, spoken with and asked", self.whole, seconds)
+        wait_until(
+            "every node is healthy, settled, unfenced and receives requests", self.whole, seconds
+        )
 
     # -- releases and settings ------------------------------------------------------------------
 

@@ -63,8 +63,9 @@ class Failure:
 
 @dataclass
 class Report:
-    """The clients' results. Times are in seconds. `wrong`, `lost` and `returned` refer to acknowledged writes and
-    deletes.
+    """The clients' results.
+
+    Times are in seconds. `wrong`, `lost` and `returned` refer to acknowledged writes and deletes.
     """
 
     seconds: float = 0.0
@@ -286,7 +287,7 @@ class Load:
                 # After a stalled request, do not send a burst to catch up: real clients would not either.
                 due = max(due + pause, time.monotonic() - pause)
                 self._step(worker)
-        except BaseException as error:  # noqa: B036 - a thread's error would be printed and forgotten
+        except BaseException as error:  # noqa: B036 - __exit__ re-raises it; a thread would only print it
             self.errors.append(error)
 
     def _step(self, worker: Worker) -> None:

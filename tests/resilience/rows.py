@@ -253,7 +253,7 @@ def rot(cluster: Cluster, load: Load) -> Iterator[None]:
     time.sleep(15)
     cluster.make_scrub_due()
     wait_until(
-        "the file on the drive is what it was",
+        "the corrupted part file is repaired",
         lambda: (
             hashlib.sha256(cluster.on(VICTIM, "base64", part, ok=False).encode()).hexdigest()
             == before

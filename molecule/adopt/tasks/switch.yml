@@ -1,11 +1,11 @@
 ---
 # Hook for playbooks/move.yml (minio_move_tasks). Points the old load balancer at the new cluster, and holds client
 # requests until the new cluster is ready.
-- name: switch | Send clients to the new cluster, and let them wait
+- name: switch | Point nginx at the new cluster and hold client requests
   delegate_to: "{{ groups.minio_old[0] }}"
   when: minio_move_step == 'pause'
   block:
-    - name: switch | Name the new balancers
+    - name: switch | Configure the new load balancers as upstreams
       ansible.builtin.copy:
         content: |
           upstream minio {
@@ -28,13 +28,13 @@
         dest: /etc/nginx/sites-enabled/default
         mode: "0644"
 
-    - name: switch | Freeze nginx as soon as it knows them
+    - name: switch | Reload nginx and pause it
       # In-flight requests finish on the old cluster, but their responses are held, too.
       ansible.builtin.shell:
         cmd: nginx -s reload && sleep 0.5 && systemctl kill --signal=STOP nginx
       changed_when: true
 
-- name: switch | Let clients go on
+- name: switch | Resume nginx
   ansible.builtin.command:
     argv: [systemctl, kill, --signal=CONT, nginx]
   delegate_to: "{{ groups.minio_old[0] }}"

@@ -155,8 +155,9 @@ class Existing:
         return self.everything(self.root)
 
     def everything(self, root: tuple[str, str]) -> dict[str, Any]:
-        """Return the configuration and all object versions. Omits the old root account, which adoption turns into a
-        user.
+        """Return the configuration and all object versions.
+
+        Omits the old root account, which adoption turns into a user.
         """
         manifest = self.module("manifest_info", root)["manifest"]
         manifest["users"] = [user for user in manifest["users"] if user["name"] != self.root[0]]

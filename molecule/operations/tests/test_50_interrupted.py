@@ -7,11 +7,11 @@ from conftest import NODES, drained, interrupt, play, ssh
 
 # Where to kill the run: the end of a task title, and which occurrence of that title.
 POINTS = {
-    "the settings are written and no node has them": (
+    "settings written, no node restarted": (
         "service | Compare the running servers with the inventory",
         1,
     ),
-    "a node gets no requests": ("round | Run your own tasks", 1),
+    "a node is drained": ("round | Run your own tasks", 1),
     "a node is restarted": ("Restart the server when the others can do without it", 1),
     "two of three nodes have the settings": ("round | Show which node is next", 3),
 }

@@ -1,5 +1,6 @@
-"""One run of configure.yml enables LDAP login, including the restarts. Must run last in its scenario, because LDAP
-stays enabled.
+"""One run of configure.yml enables LDAP login, including the restarts.
+
+Must run last in its scenario, because LDAP stays enabled.
 """
 
 from __future__ import annotations

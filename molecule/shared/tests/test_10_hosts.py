@@ -105,7 +105,7 @@ def test_sandbox_makes_the_system_read_only(node):
 )
 def test_service_is_hardened(unit, most):
     """`most` is the highest allowed systemd-analyze exposure score, where 100 means no hardening."""
-    judged = ssh(
+    analysis = ssh(
         NODES[0] if unit.startswith("minio") else BALANCER,
         "systemd-analyze",
         "security",
@@ -113,4 +113,4 @@ def test_service_is_hardened(unit, most):
         f"--threshold={most}",
         f"{unit}.service",
     )
-    assert judged.returncode == 0, judged.stdout[-3000:] + judged.stderr
+    assert analysis.returncode == 0, analysis.stdout[-3000:] + analysis.stderr

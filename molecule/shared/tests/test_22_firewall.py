@@ -58,9 +58,17 @@ def test_firewall_leaves_ssh_open(stranger):
 def test_firewall_rules_are_restored_after_nftables_is_flushed(stranger):
     ssh(NODES[0], "systemctl", "start", "nftables")
     ssh(NODES[0], "systemctl", "reload", "nftables")
-    wait_until("the table is back", lambda: not reaches(NODES[0], API, stranger), 10 * PATIENCE)
+    wait_until(
+        "the nftables table is restored",
+        lambda: not reaches(NODES[0], API, stranger),
+        10 * PATIENCE,
+    )
     ssh(NODES[0], "systemctl", "stop", "nftables")
-    wait_until("the table is back", lambda: not reaches(NODES[0], API, stranger), 10 * PATIENCE)
+    wait_until(
+        "the nftables table is restored",
+        lambda: not reaches(NODES[0], API, stranger),
+        10 * PATIENCE,
+    )
 
 
 @pytest.mark.nightly

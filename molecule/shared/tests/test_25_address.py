@@ -46,7 +46,7 @@ def fixture_load(cluster):
 def test_vip_fails_over_on_shutdown_without_failed_requests(load):
     (first,) = holders()
     ssh(first, "systemctl", "stop", UNIT)
-    wait_until("another host has the address", lambda: holders() not in ([], [first]), seconds=10)
+    wait_until("another host holds the VIP", lambda: holders() not in ([], [first]), seconds=10)
     ssh(first, "systemctl", "start", UNIT)
     (second,) = holders()
     assert second != first
@@ -56,8 +56,9 @@ def test_vip_fails_over_on_shutdown_without_failed_requests(load):
 
 @pytest.mark.nightly
 def test_host_that_pauses_for_a_second_keeps_the_vip():
-    """Virtual machines pause for snapshots and live migration. A needless failover would fail the in-flight
-    requests.
+    """Virtual machines pause for snapshots and live migration.
+
+    A needless failover would fail the in-flight requests.
     """
     (first,) = holders()
     with LAB.load() as load:
@@ -76,9 +77,7 @@ def test_vip_fails_over_when_nginx_stops():
     (first,) = holders()
     ssh(first, "systemctl", "stop", "minio-lb.socket")
     try:
-        wait_until(
-            "another host has the address", lambda: holders() not in ([], [first]), seconds=10
-        )
+        wait_until("another host holds the VIP", lambda: holders() not in ([], [first]), seconds=10)
     finally:
         ssh(first, "systemctl", "start", "minio-lb.socket", "nginx")
 
@@ -90,16 +89,14 @@ def test_briefly_stalled_nginx_keeps_the_vip_and_hung_nginx_releases_it():
     try:
         time.sleep(6)
         assert holders() == [first]
-        wait_until(
-            "another host has the address", lambda: holders() not in ([], [first]), seconds=10
-        )
+        wait_until("another host holds the VIP", lambda: holders() not in ([], [first]), seconds=10)
     finally:
         ssh(first, "systemctl", "kill", "--signal=CONT", "nginx")
 
 
 @pytest.mark.parametrize("unit", [UNIT, "minio-lb-clients"])
 def test_vip_services_are_hardened(unit):
-    judged = ssh(
+    analysis = ssh(
         GROUPS["minio_lb"][0],
         "systemd-analyze",
         "security",
@@ -107,7 +104,7 @@ def test_vip_services_are_hardened(unit):
         "--threshold=27",
         f"{unit}.service",
     )
-    assert judged.returncode == 0, judged.stdout[-3000:] + judged.stderr
+    assert analysis.returncode == 0, analysis.stdout[-3000:] + analysis.stderr
 
 
 @pytest.mark.nightly
@@ -126,4 +123,4 @@ def test_vip_is_released_when_it_is_removed_from_the_inventory():
         assert play("deploy", "--tags", "lb", "-e", "minio_lb_address=").changed() == []
     finally:
         play("deploy", "--tags", "lb")
-    wait_until("one host has the address again", lambda: len(holders()) == 1, seconds=10)
+    wait_until("one host holds the VIP again", lambda: len(holders()) == 1, seconds=10)

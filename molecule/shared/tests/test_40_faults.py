@@ -46,11 +46,11 @@ def balance(cluster) -> dict:
 
 @pytest.fixture
 def every_node_runs_before_and_afterwards():
-    wait_until("the cluster is whole", whole)
+    wait_until("the cluster is healthy", whole)
     yield
     for node in NODES:
         ssh(node, "systemctl", "start", "--no-block", "minio")
-    wait_until("the cluster is whole", whole)
+    wait_until("the cluster is healthy", whole)
 
 
 def write(s3, bucket: str, prefix: str, count: int) -> tuple[dict[str, str], list[str]]:
@@ -86,17 +86,18 @@ class Outage:
 
 @pytest.fixture(scope="module")
 def outage(cluster, s3):
-    """One outage shared by several tests: the node AWAY is killed and kept down. The last of these tests restarts
-    it.
+    """One outage shared by several tests: the node AWAY is killed and kept down.
+
+    The last of these tests restarts it.
     """
-    wait_until("the cluster is whole", whole)
+    wait_until("the cluster is healthy", whole)
     with new_bucket(cluster, "t-outage") as bucket:
         before, _refused = write(s3, bucket, "before", 10)
         ssh(AWAY, "sh", "-c", "systemctl kill -s KILL minio; systemctl stop minio")
         missed, refused = write(s3, bucket, "missed", 30)
         yield Outage(bucket, {**before, **missed}, refused)
         ssh(AWAY, "systemctl", "start", "minio")
-        wait_until("the cluster is whole", whole)
+        wait_until("the cluster is healthy", whole)
 
 
 def test_killed_node_causes_no_failed_requests(s3, outage):
@@ -161,7 +162,7 @@ def test_a_node_that_returns_is_healed_without_an_operator(s3, outage):
     missed = f"/mnt/minio/drive1/{outage.bucket}/missed"
     assert ssh(AWAY, "ls", missed).returncode != 0
     ssh(AWAY, "systemctl", "start", "minio")
-    wait_until("the cluster is whole", whole)
+    wait_until("the cluster is healthy", whole)
     wait_until(
         "every object of the outage is on the node's drive",
         lambda: len(ssh(AWAY, "ls", missed).stdout.split()) == 30,
@@ -197,8 +198,8 @@ def test_loss_of_quorum_rejects_writes_and_loses_no_acknowledged_data(cluster, s
         and lost(s3, bucket, before) == []
         and balance(cluster)["drained"] == ["minio2", "minio3"]
     )
-    wait_until("the cluster is whole", whole)
-    wait_until("all nodes are asked", lambda: balance(cluster)["drained"] == [], 10 * PATIENCE)
+    wait_until("the cluster is healthy", whole)
+    wait_until("no node is drained", lambda: balance(cluster)["drained"] == [], 10 * PATIENCE)
     after, refused = write(s3, bucket, "after", 10)
     assert refused == [] and lost(s3, bucket, {**before, **after}) == []
 

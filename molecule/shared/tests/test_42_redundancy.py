@@ -33,7 +33,7 @@ def test_healer_runs_on_every_node_with_its_credentials_in_a_private_file(cluste
 def test_outage_is_visible_until_the_cluster_has_repaired_it(cluster, bucket):
     client = cluster.boto3(node_url(NODES[0]))
     keys = [f"deep/{number}" for number in range(100)]
-    wait_until("the cluster is whole", lambda: whole() and repaired())
+    wait_until("the cluster is healthy", lambda: whole() and repaired())
     with LAB.without(AWAY):
         for key in keys:
             client.put_object(Bucket=bucket, Key=key, Body=key.encode())
@@ -63,7 +63,7 @@ def test_scrub_repairs_bit_rot(s3, bucket):
     assert ssh(AWAY, "sha256sum", part).stdout != good
     LAB.make_scrub_due()
     wait_until(
-        "the scrub has repaired it", lambda: ssh(AWAY, "sha256sum", part).stdout == good, 300
+        "the scrub has repaired the part", lambda: ssh(AWAY, "sha256sum", part).stdout == good, 300
     )
 
 

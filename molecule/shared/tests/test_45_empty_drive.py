@@ -43,14 +43,14 @@ def test_a_node_that_starts_with_an_empty_drive_keeps_every_setting(cluster, buc
     time.sleep(10 * PATIENCE)
     ssh("minio3", "systemctl", "start", "--no-block", "minio")
     wait_until(
-        "the server has taken its empty drive",
+        "the server has formatted its empty drive",
         lambda: ssh("minio2", "ls", f"{DRIVE}/.minio.sys/format.json").returncode == 0,
     )
-    wait_until("the cluster is whole", whole)
+    wait_until("the cluster is healthy", whole)
     assert settings.lost() == []
 
     # Restart all nodes, so that the settings cannot come from memory.
     for node in NODES:
         ssh(node, "systemctl", "restart", "--no-block", "minio")
-    wait_until("the cluster is whole", whole)
+    wait_until("the cluster is healthy", whole)
     assert settings.lost() == []

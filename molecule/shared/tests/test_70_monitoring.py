@@ -80,7 +80,7 @@ def test_crash_looping_service_fails_the_run_and_shows_its_log():
         f"oracle1:{secret('prometheus')}",
         "https://127.0.0.1:9090/-/ready",
     ]
-    wait_until("it is ready again", lambda: "is Ready" in ssh(MONITOR, *asked).stdout)
+    wait_until("Prometheus is ready again", lambda: "is Ready" in ssh(MONITOR, *asked).stdout)
     assert (
         run.status != 0
         and "prometheus.service does not stay up" in run.text

@@ -117,7 +117,10 @@ def test_manifest_sets_up_site_replication(sites):
     linked = {**as_documented(LINK, "berlin"), "vault_paris_root_password": root("paris")}
     assert sites["berlin"].play("configure", **linked).changed()
     assert sites["berlin"].play("configure").changed() == []
-    wait_until("what was there is in Paris", lambda: read(sites["paris"], "before") == b"before")
+    wait_until(
+        "the existing object is replicated to Paris",
+        lambda: read(sites["paris"], "before") == b"before",
+    )
 
 
 def versions(site: Site) -> list[tuple]:
@@ -158,11 +161,11 @@ def test_changes_replicate_in_both_directions(sites):
         client.delete_object(Bucket="reports", Key=f"gone-{name}")
     for name, site in sites.items():
         wait_until(
-            f"the other's object is in {name}",
+            f"the other site's object is in {name}",
             lambda: read(site, f"from-{OTHER[name]}") == OTHER[name].encode(),
         )
     wait_until(
-        "every version, tag and deletion is on both",
+        "every version, tag and deletion is on both sites",
         lambda: versions(sites["berlin"]) == versions(sites["paris"]),
     )
     assert len(versions(sites["paris"])) == 11
@@ -185,4 +188,8 @@ def test_clients_keep_working_while_the_other_site_is_down(sites):
         }
     assert load.report().problems() == []
     ssh("paris1", "systemctl", "start", "minio", "minio-lb.socket", "nginx")
-    wait_until("Paris has what it missed", lambda: read(sites["paris"], "alone") == b"alone", 300)
+    wait_until(
+        "Paris has the object written during its outage",
+        lambda: read(sites["paris"], "alone") == b"alone",
+        300,
+    )

@@ -160,7 +160,9 @@ def whole(prometheus):
     """Wait for a healthy cluster without alerts before and after each test."""
     prometheus.wait_until_quiet(180)
     yield
-    eventually("the nodes are not ready again", lambda: all(settled(node) for node in NODES), 120)
+    eventually(
+        "the nodes did not become ready again", lambda: all(settled(node) for node in NODES), 120
+    )
     prometheus.wait_until_quiet(240)
 
 
@@ -245,7 +247,9 @@ def test_full_drives_expiring_certificate_and_unreachable_node_raise_separate_al
     # Each node caches its usage figures for a minute, so the alert may resolve and fire again.
     full = "max_over_time(minio:cluster:used_ratio[30s]) > 0.8"
     eventually(
-        "the drives stay full", lambda: not prometheus.ask("query", query=full)["result"], 180
+        "the drives are still reported as full",
+        lambda: not prometheus.ask("query", query=full)["result"],
+        180,
     )
 
 

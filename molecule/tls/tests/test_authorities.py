@@ -98,8 +98,8 @@ def noticed(load: Load) -> list[str]:
 
 WRONG = {
     "only some hosts": (["--limit", f"!{NODES[2]}"], f"{NODES[2]} missing"),
-    "certificates of the operator's own": (["-e", "minio_tls_source=files"], "must be private_ca"),
-    "a phase that there is not": (
+    "user-supplied certificates": (["-e", "minio_tls_source=files"], "must be private_ca"),
+    "unknown phase": (
         ["-e", "minio_tls_rotation_until=done"],
         "use one of trusted, dropped",
     ),

@@ -45,9 +45,9 @@ def booted(host: str) -> str:
 
 @pytest.fixture(autouse=True)
 def a_whole_cluster():
-    wait_until("the cluster is whole", whole, 300 * PATIENCE)
+    wait_until("the cluster is healthy", whole, 300 * PATIENCE)
     yield
-    wait_until("the cluster is whole", whole, 300 * PATIENCE)
+    wait_until("the cluster is healthy", whole, 300 * PATIENCE)
 
 
 @contextmanager
@@ -63,7 +63,7 @@ def clients(cluster) -> Iterator[Load]:
         read_timeout=120,
     ) as load:
         yield load
-    wait_until("the cluster is whole", whole, 300 * PATIENCE)
+    wait_until("the cluster is healthy", whole, 300 * PATIENCE)
     report = load.report()
     # On failure, keep the bucket for debugging.
     assert not report.problems(failed=None), f"{report}\n{report.problems(failed=None)}"
@@ -115,7 +115,9 @@ def test_a_host_boots_without_its_drive(cluster):
     with clients(cluster):
         MACHINES.power_off(VICTIM)
         boot(VICTIM, drives=[])
-        wait_until("it boots", lambda: ssh(VICTIM, "true").returncode == 0, 120 * PATIENCE)
+        wait_until(
+            "the host accepts SSH", lambda: ssh(VICTIM, "true").returncode == 0, 120 * PATIENCE
+        )
         assert ssh(VICTIM, "findmnt", DRIVE).returncode != 0
         assert ssh(VICTIM, "systemctl", "is-active", "sshd").stdout.strip() == "active"
         MACHINES.power_off(VICTIM)
@@ -188,5 +190,5 @@ def test_replacing_a_host_loses_no_settings(cluster, bucket):
     MACHINES.wait(VICTIM)
     run = play("replace_node", "-e", f"minio_topology_host={VICTIM}")
     assert run.status == 0, run.text[-3000:]
-    wait_until("the cluster is whole", whole, 300 * PATIENCE)
+    wait_until("the cluster is healthy", whole, 300 * PATIENCE)
     assert settings.lost() == []
