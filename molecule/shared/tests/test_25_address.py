@@ -39,7 +39,8 @@ def fixture_load(cluster):
         retries=True,
     ) as load:
         yield load
-    assert load.report().problems(gap=2) == []
+    # No limit on the pause, which depends on the machine's load. `make resilience` measures it.
+    assert load.report().problems() == []
     load.remove()
 
 
