@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Small things that every other room may use. They need nothing but the standard library."""
+"""Helpers that every other package in module_utils may import. Standard library only."""
 
 from __future__ import annotations

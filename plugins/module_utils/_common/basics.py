@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Files, numbers and lists of names, each done once."""
+"""Small helpers to hash and read files, and to format sizes and lists."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from collections.abc import Iterable
 
 
 def sha256(path: str | os.PathLike[str]) -> str:
-    """The digest of a file, which may be larger than the memory."""
+    """Return a file's SHA-256. Reads in chunks, so the file may be larger than memory."""
     digest = hashlib.sha256()
     with open(path, "rb") as stream:
         while block := stream.read(1 << 20):
@@ -20,7 +20,7 @@ def sha256(path: str | os.PathLike[str]) -> str:
 
 
 def read_file(path: str) -> str:
-    """Content of a text file, empty when there is none."""
+    """Return the content of a text file, or "" if the file does not exist."""
     try:
         with open(path, encoding="utf-8", errors="surrogateescape") as stream:
             return stream.read()
@@ -29,7 +29,7 @@ def read_file(path: str) -> str:
 
 
 def size(count: float) -> str:
-    """Bytes for people, in about three digits: 1.5 KiB."""
+    """Format a byte count with about three digits, such as "1.5 KiB"."""
     units = ("B", "KiB", "MiB", "GiB", "TiB", "PiB")
     power = 0
     while abs(count) >= 1024 and power < len(units) - 1:
@@ -40,5 +40,5 @@ def size(count: float) -> str:
 
 
 def join(items: Iterable[object]) -> str:
-    """Names or numbers as a message lists them."""
+    """Join items with commas, for use in a message."""
     return ", ".join(str(item) for item in items)

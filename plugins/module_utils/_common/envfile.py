@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The server's environment file, in a form that systemd and the server read alike.
+"""Parse and render MinIO's environment file so that systemd and MinIO read the same values.
 
-systemd knows quotes and backslash escapes (systemd.exec(5), EnvironmentFile=). The server, when it
-is told to read the file itself (MINIO_CONFIG_ENV_FILE, cmd/common-main.go), strips one pair of
-equal quotes and knows no escapes. A value is written in the first form that both read back as the
-value; one that has no such form is refused. Pure functions, standard library only.
+systemd supports quotes and backslash escapes (systemd.exec(5), EnvironmentFile=). When MinIO reads
+the file itself (MINIO_CONFIG_ENV_FILE, cmd/common-main.go), it strips one pair of matching quotes
+and supports no escapes. Each value is written with the first quoting style that both parsers read
+correctly, and rejected if there is none. Pure functions, standard library only.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 NAME = re.compile(r"^[A-Za-z_][A-Za-z0-9_]*$")
-# The name of a target ends some of them, in the letters that its owner likes.
+# Lower case is allowed because some variables end in a user-chosen target name.
 OWN = re.compile(r"^_?MINIO_[A-Za-z0-9_]+$")
 _PLAIN = re.compile(r"^[A-Za-z0-9_/:.,@%+={}~^-]+$")
 _WHITESPACE = " \t\r"
@@ -26,11 +26,11 @@ _NOT_SECRET = re.compile(r"_(FILE|KEY_NAME|KEYFILE)$")
 
 
 class UnwritableError(ValueError):
-    """A variable that cannot be written. The message names it and never holds its value."""
+    """A variable cannot be written. The message names the variable but never shows its value."""
 
 
 def parse_systemd(text: str) -> dict[str, str]:
-    """What systemd makes of an EnvironmentFile; later assignments win."""
+    """Parse an EnvironmentFile the way systemd does. Later assignments win."""
     found: dict[str, str] = {}
     position, end = 0, len(text)
     while position < end:
@@ -58,7 +58,7 @@ def _skip_comment(text: str, position: int) -> int:
 
 
 def _systemd_value(text: str, position: int) -> tuple[str, int]:
-    """The value that begins at position, and the position after its line.
+    """Parse the value that starts at `position`. Return it and the position of the next line.
 
     This is the state machine of systemd's env-file.c.
     """
@@ -113,7 +113,7 @@ def _unescape(text: str, position: int, out: list[str]) -> int:
 
 
 def parse_server(text: str) -> dict[str, str]:
-    """What the server makes of the same file when it reads it itself."""
+    """Parse an environment file the way MinIO does for MINIO_CONFIG_ENV_FILE."""
     found: dict[str, str] = {}
     for line in text.split("\n"):
         entry = line.strip()
@@ -121,7 +121,7 @@ def parse_server(text: str) -> dict[str, str]:
             continue
         key, separator, value = entry.removeprefix("export").strip().partition("=")
         if not separator:
-            raise ValueError("a line is no assignment")
+            raise ValueError("a line is not of the form NAME=value")
         if len(value) >= 2 and value[0] in "'\"" and value[-1] == value[0]:
             value = value[1:-1]
         found[key] = value
@@ -129,7 +129,7 @@ def parse_server(text: str) -> dict[str, str]:
 
 
 def text_of(value: Any) -> str:
-    """A YAML value as the server takes it."""
+    """Convert a YAML value to MinIO's syntax: booleans become "on" and "off"."""
     if isinstance(value, bool):
         return "on" if value else "off"
     return str(value)
@@ -138,9 +138,10 @@ def text_of(value: Any) -> str:
 def lines(
     own: Mapping[str, Any], settings: Mapping[str, Any] | None = None, problems: Iterable[str] = ()
 ) -> list[str]:
-    """Lines of the server's environment file: what the role sets, and the user's settings.
+    """Render the role's variables (`own`) and the user's settings as environment file lines.
 
-    problems: what else keeps the server from starting. All that is wrong is raised, with remedies.
+    Raises one ValueError that lists every invalid setting with its fix, plus the errors that the
+    caller passed in `problems`.
     """
     settings = settings or {}
     reserved = {name for name, value in own.items() if value is not None}
@@ -149,7 +150,7 @@ def lines(
     faults = [
         *problems,
         *(f"{name} is written by this role; {remedy}" for name in settings if name in reserved),
-        *(f"{name} is no MINIO_ variable; {remedy}" for name in settings if not OWN.match(name)),
+        *(f"{name} is not a MINIO_ variable; {remedy}" for name in settings if not OWN.match(name)),
     ]
     if faults:
         raise ValueError("; ".join(faults))
@@ -157,12 +158,12 @@ def lines(
 
 
 def render(variables: Mapping[str, Any]) -> list[str]:
-    """The variables as lines of an environment file, in the given order. None is left out."""
+    """Render variables as environment file lines, in order. Variables set to None are skipped."""
     return [_line(name, text_of(value)) for name, value in variables.items() if value is not None]
 
 
 def fault(name: str, value: Any) -> str:
-    """Why the variable cannot be written; empty if it can."""
+    """Return the reason why the variable cannot be written, or "" if it is valid."""
     try:
         _line(name, text_of(value))
     except UnwritableError as error:
@@ -172,10 +173,11 @@ def fault(name: str, value: Any) -> str:
 
 def _line(name: str, value: str) -> str:
     if not NAME.match(name):
-        raise UnwritableError(f"{name!r} is no name of an environment variable")
+        raise UnwritableError(f"{name!r} is not a valid environment variable name")
     if any(ord(char) < 32 and char != "\t" or ord(char) == 127 for char in value):
         raise UnwritableError(
-            f"{name} holds a line break or another control character; systemd does not take it"
+            f"{name} contains a line break or another control character, which systemd does not "
+            "accept"
         )
     forms = [value] if _PLAIN.match(value) else [f"'{value}'", f'"{value}"', value]
     for form in forms:
@@ -189,12 +191,12 @@ def _line(name: str, value: str) -> str:
 
 
 def is_secret(name: str) -> bool:
-    """Whether the variable of this name holds a secret."""
+    """Return whether the variable's name suggests that its value is a secret."""
     return bool(_SECRET.search(name)) and not _NOT_SECRET.search(name)
 
 
 def secrets_of(variables: Mapping[str, str]) -> list[str]:
-    """Values that must not be shown, longest first. The root user's name is one of them."""
+    """Return the values to mask in output, longest first. This includes the root user's name."""
     secret = {
         value
         for name, value in variables.items()
@@ -204,9 +206,9 @@ def secrets_of(variables: Mapping[str, str]) -> list[str]:
 
 
 def mask(text: str, secrets: Iterable[str]) -> str:
-    """The text without the secrets.
+    """Replace each secret in the text with asterisks.
 
-    One of fewer than three characters would tear up every line and is no secret.
+    Values under three characters are not masked: they would match all over the text.
     """
     for secret in secrets:
         if len(secret) >= 3:

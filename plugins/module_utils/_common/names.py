@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether the names of the nodes lead to the nodes. No I/O."""
+"""Check that node names resolve to the nodes' own addresses. No I/O."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from typing import Any
 
 
 def misresolved(hosts: Mapping[str, Mapping[str, Any]]) -> list[str]:
-    """Names that a node resolves to an address that the named node does not have.
+    """Return an error for each node that resolves a peer's name to the wrong address.
 
-    `hosts`: by node, its `addresses` and its resolver's answers (`peers`), as host_facts has them.
+    `hosts` maps each node to its `addresses` and its name lookups (`peers`), from host_facts.
     """
     found = []
     for name, facts in hosts.items():
@@ -24,8 +24,8 @@ def misresolved(hosts: Mapping[str, Mapping[str, Any]]) -> list[str]:
             outer = [one for one in peer["addresses"] if not _is_loopback(one)]
             if outer and not set(outer) & set(other["addresses"]):
                 found.append(
-                    f"{name} resolves {peer['name']} to {', '.join(outer)}, which is none of that "
-                    "node's addresses; correct DNS or /etc/hosts"
+                    f"{name} resolves {peer['name']} to {', '.join(outer)}, which is not one of "
+                    "that node's addresses; correct DNS or /etc/hosts"
                 )
     return found
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""System groups and users that services run as.
+"""Create the system users and groups that services run as.
 
 Standard library only.
 """
@@ -15,9 +15,9 @@ from typing import Any
 
 
 def commands(groups: Sequence[str], users: Sequence[Mapping[str, Any]]) -> dict[str, list[str]]:
-    """What makes the accounts that are missing, by their names.
+    """Return the commands that create missing users and groups, keyed by a label for the diff.
 
-    One that is there keeps its shell and its own group, and only joins the groups that it lacks.
+    An existing user keeps its shell and primary group. It is only added to missing groups.
     """
     own = [user["group"] for user in users if user["group"]]
     due = {

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Brings about what oracle1.minio.host is told, in an order in which nothing misses another.
+"""The `host` module: apply packages, users, sysctls, files and units in dependency order.
 
 Standard library and AnsibleModule only.
 """
@@ -20,7 +20,7 @@ UNIT_FILES = "/etc/systemd/"
 
 
 def arguments() -> dict[str, Any]:
-    """The module's options."""
+    """Return the module's argument spec."""
 
     def items(**options: Any) -> dict[str, Any]:
         return {"type": "list", "elements": "dict", "default": [], "options": options}
@@ -69,12 +69,12 @@ def arguments() -> dict[str, Any]:
 
 
 class Part:
-    """What is done is collected, so that a failure can name what was changed before it."""
+    """One run of the module. Records each change, so that a failure can report earlier changes."""
 
     def __init__(self, module: AnsibleModule) -> None:
         self._module = module
         self._wish = dict(module.params)
-        # Returned with the result otherwise.
+        # Ansible echoes the parameters in the result, so keep only the paths of the files.
         module.params["files"] = [item["path"] for item in self._wish["files"]]
         self._diff: list[dict[str, Any]] = []
         self._done: dict[str, Any] = {
@@ -85,7 +85,10 @@ class Part:
         }
 
     def bring_about(self) -> dict[str, Any]:
-        """The module's result. It ends where packages are missing, which its action installs."""
+        """Converge the host and return the module's result.
+
+        Stops early if packages are missing: the action plugin installs them.
+        """
         self._ask_packages()
         if not self._done["missing"] or self._module.check_mode:
             units = self._wish["units"]
@@ -166,9 +169,9 @@ class Part:
         self._note("units", {"not stopped": self._done["stopped"]}, {"not stopped": []})
 
     def _start(self, units: Sequence[Mapping[str, Any]]) -> None:
-        # Also without a change of this run, which may finish another one: NeedDaemonReload does not
-        # see the first drop-in of a unit, because systemd looks for it among the directories that
-        # it knows.
+        # Reload even if this run changed nothing, because an interrupted run may have left a new
+        # file. NeedDaemonReload is not reliable: it misses a unit's first drop-in, because systemd
+        # only checks the drop-in directories that it already knows.
         changed = any(path.startswith(UNIT_FILES) for path in self._done["paths"])
         if (units or changed) and not self._module.check_mode:
             self._run(["systemctl", "daemon-reload"])
@@ -179,7 +182,8 @@ class Part:
         due = host_units.due(units, found)
         if not self._module.check_mode:
             found = self._start_now(names, due, host_units.sockets(units, found))
-        # After the start, which leaves stamps. Check mode starts nothing.
+        # Check this after the start, because a starting service updates its stamp file. Check mode
+        # starts nothing, so skip the units that it would have started.
         stale = [
             item
             for item in host_units.stale(units, found)
@@ -203,10 +207,10 @@ class Part:
     ) -> list[dict[str, str]]:
         if due["enable"]:
             self._run(["systemctl", "enable", "--", *due["enable"]])
-        # The service opens them again.
+        # Close the old sockets. Starting the service opens them again.
         if sockets:
             self._run(["systemctl", "stop", "--", *sockets])
-        # A unit that cannot be started is told with its log, as one that is started and dies.
+        # Do not fail here: a unit that cannot start is reported below, together with its log.
         complaint = (
             self._module.run_command(["systemctl", "start", "--", *due["start"]])[2]
             if due["start"]
@@ -215,7 +219,8 @@ class Part:
         found, ended = host_units.settle(self._run, names)
         if ended:
             logs = [
-                f"{name} does not stay up. The end of its log:\n{host_units.log(self._run, name)}"
+                f"{name} does not stay running. Last lines of its log:\n"
+                f"{host_units.log(self._run, name)}"
                 for name in ended
             ]
             self._fail("\n".join([*logs, complaint.strip()]).strip())

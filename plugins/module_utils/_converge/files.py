@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Files, directories and links of a host, and parts of files, in the order given.
+"""Manage files, directories, symlinks and marked blocks within files.
 
 Standard library and AnsibleModule only.
 """
@@ -29,20 +29,18 @@ HOSTS = "/etc/hosts"
 
 
 class CannotWrite(Exception):
-    """What stands in the way, in words."""
+    """A path cannot be put into the desired state. The message says why."""
 
 
 def ensure(module: AnsibleModule, item: Mapping[str, Any]) -> list[dict[str, Any]] | None:
-    """Bring one path to its state, or foresee it in check mode.
+    """Put one path into its desired state. In check mode, only report the change.
 
-    Returns the differences, None where there are none.
-
-    item: path, state, content, secret, target, marker, owner, group, mode, validate, as the
-    module's options name them.
+    Returns the diffs, or None if nothing changed. `item` is one entry of the module's `files`
+    option: path, state, content, secret, target, marker, owner, group, mode, validate.
     """
     path, state = item["path"], item["state"]
     if not os.path.isabs(path):
-        raise CannotWrite(f"{path} is no absolute path")
+        raise CannotWrite(f"{path} is not an absolute path")
     if state == "absent":
         return _remove(module, path)
     if state == "link":
@@ -54,7 +52,7 @@ def ensure(module: AnsibleModule, item: Mapping[str, Any]) -> list[dict[str, Any
         return None
     made = (_make_directory if state == "directory" else _write)(module, item)
     changed = _set_attributes(module, item, path)
-    # What a new path was made with on its way is nobody's change.
+    # For a new path, setting owner and mode is part of creating it, not a separate diff.
     return (made + changed if existed else made) or None
 
 
@@ -64,7 +62,7 @@ def _remove(module: AnsibleModule, path: str) -> list[dict[str, Any]] | None:
     is_directory = os.path.isdir(path) and not os.path.islink(path)
     inside = [point for point in mounts() if f"{point}/".startswith(f"{path}/")]
     if is_directory and inside:
-        raise CannotWrite(f"{path} stays, because a file system is mounted at {inside[0]}")
+        raise CannotWrite(f"cannot remove {path}: a file system is mounted at {inside[0]}")
     if not module.check_mode:
         if is_directory:
             shutil.rmtree(path)
@@ -78,7 +76,7 @@ def _make_directory(module: AnsibleModule, item: Mapping[str, Any]) -> list[dict
     if os.path.isdir(path):
         return []
     if os.path.lexists(path):
-        raise CannotWrite(f"{path} is there and is no directory")
+        raise CannotWrite(f"{path} already exists and is not a directory")
     missing = []
     while not os.path.isdir(path):
         missing.append(path)
@@ -94,7 +92,7 @@ def _link(module: AnsibleModule, path: str, target: str) -> list[dict[str, Any]]
     if before == target:
         return []
     if os.path.isdir(path) and not before:
-        raise CannotWrite(f"{path} is there and is a directory")
+        raise CannotWrite(f"{path} already exists and is a directory")
     if not module.check_mode:
         draft = f"{path}.{os.getpid()}.part"
         os.symlink(target, draft)
@@ -105,7 +103,7 @@ def _link(module: AnsibleModule, path: str, target: str) -> list[dict[str, Any]]
 def _write(module: AnsibleModule, item: Mapping[str, Any]) -> list[dict[str, Any]]:
     path = item["path"]
     if os.path.isdir(path):
-        raise CannotWrite(f"{path} is there and is a directory")
+        raise CannotWrite(f"{path} already exists and is a directory")
     before = ""
     if os.path.isfile(path) and not os.path.islink(path):
         before = _read(path)
@@ -116,7 +114,7 @@ def _write(module: AnsibleModule, item: Mapping[str, Any]) -> list[dict[str, Any
         return []
     _put(module, item, content)
     if item["secret"] is not None:
-        return [_difference(path, {"content": "hidden"}, {"content": "hidden, another one"})]
+        return [_difference(path, {"content": "hidden"}, {"content": "hidden, changed"})]
     return [_difference(path, before, content)]
 
 
@@ -125,14 +123,14 @@ def _wanted(item: Mapping[str, Any]) -> str:
 
 
 def _merged(path: str, before: str, patch: str) -> str:
-    """The file's JSON with the values of a merge patch (RFC 7396): null removes a key.
+    """Apply a JSON merge patch (RFC 7396) to the file's text. A null value removes a key.
 
-    The text stays as it is where it says the same already.
+    If the patch changes no value, the text is returned with its original formatting.
     """
     try:
         old = json.loads(before or "{}")
     except ValueError as error:
-        raise CannotWrite(f"{path} is no JSON: {error}") from None
+        raise CannotWrite(f"{path} is not valid JSON: {error}") from None
     new = _patched(old, json.loads(patch))
     return before if before and new == old else json.dumps(new, indent=1) + "\n"
 
@@ -150,16 +148,17 @@ def _patched(old: Any, patch: Any) -> Any:
 
 
 def _adds(patch: Any) -> bool:
-    """Whether a merge patch does more than remove."""
+    """Return whether a merge patch sets any value, as opposed to only removing keys."""
     return any(map(_adds, patch.values())) if isinstance(patch, dict) else patch is not None
 
 
 def _write_block(module: AnsibleModule, item: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Put lines between two marks, or take them out when there are none."""
+    """Write the content between BEGIN and END markers. Empty content removes the block."""
     path = item["path"]
     before = _read(path) if os.path.isfile(path) else ""
     begin, end = (f"# {mark} {item['marker']}\n" for mark in ("BEGIN", "END"))
-    # Editors change the ends of lines. Where a mark was deleted, what follows it is not ours.
+    # Accept trailing whitespace and CRLF, which editors may add. If somebody deleted an END marker,
+    # the lines after its BEGIN are not treated as part of the block.
     first, last = (re.escape(mark.strip()) + r"[^\S\n]*(?:\n|\Z)" for mark in (begin, end))
     found = re.search(f"^{first}(?:(?!^{first}).)*?^{last}", before, re.DOTALL | re.MULTILINE)
     text = item["content"] and item["content"].rstrip("\n") + "\n"
@@ -170,7 +169,7 @@ def _write_block(module: AnsibleModule, item: Mapping[str, Any]) -> list[dict[st
         after = before + ("\n" if before and not before.endswith("\n") and block else "") + block
     differences = [_difference(path, before, after)] if after != before else []
     if differences:
-        # In a container the file may be a mount and cannot be replaced.
+        # In a container the file may be a bind mount, which cannot be replaced atomically.
         _put(module, item, after, unsafe_writes=True)
     if path == HOSTS:
         for template in sorted(set(HOSTS_TEMPLATE.findall(before))):
@@ -186,7 +185,7 @@ def _read(path: str) -> str:
 def _put(
     module: AnsibleModule, item: Mapping[str, Any], content: str, unsafe_writes: bool = False
 ) -> None:
-    """Put the file in its place, whole, when its program accepts it."""
+    """Run the `validate` command on the new content, then replace the file atomically."""
     if module.check_mode:
         return
     handle, source = tempfile.mkstemp(dir=module.tmpdir)
@@ -197,7 +196,7 @@ def _put(
         code, said, complained = module.run_command(command)
         if code:
             raise CannotWrite(
-                f"{item['path']} was not written: {item['validate']} refuses it: "
+                f"{item['path']} was not written: validation with {item['validate']} failed: "
                 f"{(complained or said).strip()}"
             )
     module.atomic_move(source, item["path"], unsafe_writes=unsafe_writes)
@@ -214,8 +213,8 @@ def _set_attributes(
     if module.check_mode:
         if not os.path.lexists(path):
             return []
-        # Who is made by an earlier task is not there yet, and whatever belongs to nobody yet will
-        # change.
+        # In check mode, a user or group that an earlier task would create does not exist yet.
+        # Report the ownership as a change.
         unknown = {
             key: wanted[key]
             for key in ("owner", "group")
@@ -242,6 +241,6 @@ def _is_known(key: str, name: str) -> bool:
 
 def _difference(path: str, before: Any, after: Any) -> dict[str, Any]:
     if isinstance(before, str):
-        # Bytes that are no text cannot be sent.
+        # Replace bytes that are not valid UTF-8, because a module result cannot contain them.
         before, after = (text.encode("utf-8", "replace").decode() for text in (before, after))
     return {"before": before, "after": after, "before_header": path, "after_header": path}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which of the distribution's packages are missing, and what apt needs to get them.
+"""Find missing distribution packages, and choose the apt options to install them.
 
 Standard library only.
 """
@@ -24,9 +24,9 @@ DAY = 86400
 
 
 def missing(run: Callable[[list[str]], str], names: Sequence[str]) -> list[str]:
-    """Those that are not installed. What only another package provides counts as missing.
+    """Return the packages that are not installed. A virtual package counts as missing.
 
-    run: what a command prints, whatever its status.
+    `run` returns a command's output regardless of its exit status.
     """
     left = list(names)
     for query in QUERIES:
@@ -37,7 +37,7 @@ def missing(run: Callable[[list[str]], str], names: Sequence[str]) -> list[str]:
 
 
 def installed(text: str) -> set[str]:
-    """Names in the answer of a query; dpkg adds an architecture to some."""
+    """Parse the names of installed packages from a query, without dpkg's architecture suffix."""
     found = (line.split() for line in text.splitlines())
     return {
         words[0].partition(":")[0] for words in found if len(words) == 2 and words[1] == "installed"
@@ -45,9 +45,9 @@ def installed(text: str) -> set[str]:
 
 
 def for_apt() -> dict[str, Any]:
-    """With these options it waits for others, and gets its lists if it has none or only old ones.
+    """Return options for the apt module: wait for the lock, and update missing or old lists.
 
-    Its module judges lists by a time alone, and an empty folder may be new.
+    The apt module only checks a timestamp, so it takes a new but empty list directory as current.
     """
     if not LISTS.is_dir():
         return {}

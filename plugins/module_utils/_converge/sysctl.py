@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Kernel settings that last: a sysctl.d and a tmpfiles.d file that remember what they replaced.
+"""Persist kernel settings in sysctl.d and tmpfiles.d files, which also record the old values.
 
 Standard library and AnsibleModule only.
 """
@@ -24,14 +24,14 @@ _WAS = re.compile(r"^# was (\S+) = (.*)$", re.MULTILINE)
 
 
 def path_of(key: str) -> str:
-    """File behind a sysctl; a key that is a path already stays one."""
+    """Return the /proc/sys path of a sysctl. An absolute path is returned unchanged."""
     return key if key.startswith("/") else "/proc/sys/" + key.replace(".", "/")
 
 
 def current(key: str) -> str | None:
-    """Value now, None when this kernel has no such setting.
+    """Return the current value, or None if the kernel does not have this setting.
 
-    Of a list of choices it is the chosen one.
+    For a list of choices such as "always [madvise] never", return the selected one.
     """
     try:
         with open(path_of(key), encoding="utf-8") as stream:
@@ -43,12 +43,12 @@ def current(key: str) -> str | None:
 
 
 def writable(key: str) -> bool:
-    """Whether the kernel would take a value here: not in a container with a read-only /proc/sys."""
+    """Return whether the setting is writable. In a container, /proc/sys may be read-only."""
     return os.access(path_of(key), os.W_OK)
 
 
 def apply(key: str, value: str) -> str:
-    """Set the value now; why not, when the kernel refuses it."""
+    """Set the value in the running kernel. Return the error text, or "" on success."""
     try:
         with open(path_of(key), "w", encoding="utf-8") as stream:
             stream.write(value)
@@ -58,12 +58,12 @@ def apply(key: str, value: str) -> str:
 
 
 def remembered(text: str) -> dict[str, str]:
-    """What the file says the values were before."""
+    """Parse the original values from the file's "# was" comments."""
     return dict(_WAS.findall(text))
 
 
 def render(values: Mapping[str, str], was: Mapping[str, str]) -> str:
-    """Content of the file; empty without values."""
+    """Render the file's content, or "" if there are no values."""
     if not values:
         return ""
     lines = []
@@ -75,11 +75,9 @@ def render(values: Mapping[str, str], was: Mapping[str, str]) -> str:
 
 
 def plan(values: Mapping[str, str], text: str) -> tuple[str, dict[str, str], list[str], list[str]]:
-    """What the file must hold, and the live values to set.
+    """Return (file content, live values to set, unknown settings, read-only settings).
 
-    Also the settings that the kernel lacks, and those that it lets nobody write.
-
-    A value that is no longer wanted goes back to what it was.
+    A setting that is no longer requested is reset to its original value.
     """
     was = remembered(text)
     live = {key: current(key) for key in {**values, **was}}
@@ -101,9 +99,9 @@ def plan(values: Mapping[str, str], text: str) -> tuple[str, dict[str, str], lis
 def ensure(
     module: AnsibleModule, path: str, values: Mapping[str, Any]
 ) -> tuple[dict[str, list[str]], list[dict[str, Any]]]:
-    """Keep a file and the live values, or foresee them in check mode.
+    """Update the file and the running kernel. In check mode, only report the changes.
 
-    Returns the names of settings that were applied, unknown and refused; and the differences.
+    Returns the names of the applied, unknown and refused settings, and the diffs.
     """
     wanted = {key: " ".join(str(value).split()) for key, value in values.items()}
     text = read_file(path)
@@ -123,7 +121,7 @@ def ensure(
 
 
 def _write(module: AnsibleModule, path: str, text: str) -> None:
-    """Replace the file, or remove it when there is nothing to say."""
+    """Replace the file, or remove it if the text is empty."""
     if not text:
         os.unlink(path)
         return

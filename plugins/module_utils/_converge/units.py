@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which units of a host do not run as they should, or run on files that they have not read.
+"""Find systemd units that must be started, stopped, enabled, or restarted for changed files.
 
 Standard library only.
 """
@@ -25,13 +25,13 @@ PROPERTIES = (
     "Result",
     "MainPID",
 )
-# Those for which `systemctl is-enabled` says yes, and which of them `systemctl disable` changes.
+# Unit file states that count as enabled, and the states that `systemctl disable` can change.
 ENABLED = {"enabled", "enabled-runtime", "static", "alias", "indirect", "generated"}
 DISABLED_BY_COMMAND = {"enabled", "enabled-runtime"}
 RUNNING = {"active", "activating", "reloading", "refreshing"}
 ENDED = {"inactive", "failed"}
-# Seconds for which a process must have run before it is believed to stay; more when systemd has
-# restarted it before.
+# Seconds that a process must run to count as stable. The second value applies if systemd has
+# already restarted the process.
 TRIAL, SECOND_TRIAL = 2, 10
 
 State = Mapping[str, str]
@@ -39,7 +39,7 @@ Run = Callable[[list[str]], str]
 
 
 def show(run: Run, names: Sequence[str]) -> list[dict[str, str]]:
-    """The properties of each unit, in order. One that systemd cannot find has them, too."""
+    """Return the systemd properties of each unit, in order, even for units that do not exist."""
     text = run(["systemctl", "show", "--property", ",".join(PROPERTIES), "--", *names])
     return [
         dict(line.partition("=")[::2] for line in block.splitlines())
@@ -48,7 +48,7 @@ def show(run: Run, names: Sequence[str]) -> list[dict[str, str]]:
 
 
 def due(units: Sequence[Mapping[str, Any]], found: Sequence[State]) -> dict[str, list[str]]:
-    """Names of the units for which systemctl has something to do, for each of its commands."""
+    """Return the unit names to pass to `systemctl enable`, `start`, `stop` and `disable`."""
     wish = [(unit["name"], unit["state"], state) for unit, state in zip(units, found)]
     run = [(name, state) for name, wanted, state in wish if wanted == "started"]
     rest = [(name, state) for name, wanted, state in wish if wanted == "stopped"]
@@ -61,9 +61,9 @@ def due(units: Sequence[Mapping[str, Any]], found: Sequence[State]) -> dict[str,
 
 
 def sockets(units: Sequence[Mapping[str, Any]], found: Sequence[State]) -> list[str]:
-    """The sockets of services that are to run and do not.
+    """Return the socket units of the services that are about to be started.
 
-    systemd hands none over whose unit file has changed since it was opened.
+    systemd does not pass a socket to its service if the unit file changed after it was opened.
     """
     return [
         name
@@ -75,12 +75,12 @@ def sockets(units: Sequence[Mapping[str, Any]], found: Sequence[State]) -> list[
 
 
 def settle(run: Run, names: Sequence[str]) -> tuple[list[dict[str, str]], list[str]]:
-    """Wait until young processes have proved themselves, or one has ended.
+    """Wait until all newly started processes are stable, or until one fails.
 
-    Returns the last properties, and the units that ended.
+    Returns the latest properties and the names of the failed units.
 
-    systemd calls most services active as soon as their process exists, and starts one that dies
-    again and again. A program may end by itself once, to begin again with files that have changed.
+    systemd reports most services as active as soon as the process exists, and keeps restarting one
+    that crashes. One clean exit is tolerated: a service may exit to pick up changed files.
     """
     first = found = show(run, names)
     again: set[str] = set()
@@ -99,15 +99,15 @@ def settle(run: Run, names: Sequence[str]) -> tuple[list[dict[str, str]], list[s
 
 
 def log(run: Run, name: str) -> str:
-    """The last lines that a unit and systemd wrote about it."""
+    """Return the last lines of the unit's journal."""
     return run(["journalctl", "--no-pager", "--output=cat", "--lines=12", f"--unit={name}"]).strip()
 
 
 def stale(units: Iterable[Mapping[str, Any]], found: Iterable[State]) -> list[dict[str, str]]:
-    """What must be done with which unit.
+    """Return the units that need a reload or a restart.
 
-    A file has changed since it was read, or its user has become a member of a group, which only a
-    new process is.
+    A unit is stale if a file changed after the unit read it, or if its user joined a group. Only a
+    new process gets the new group.
     """
     return [
         {"unit": unit["name"], "state": read["state"]}
@@ -119,7 +119,7 @@ def stale(units: Iterable[Mapping[str, Any]], found: Iterable[State]) -> list[di
 
 
 def _runs(state: State) -> bool:
-    # Between two attempts of a process that dies, systemd calls the unit activating.
+    # systemd reports a crashing service as "activating" while it waits to restart it.
     return state["ActiveState"] in RUNNING and state.get("SubState") != "auto-restart"
 
 
@@ -132,7 +132,7 @@ def _restarts(state: State) -> int:
 
 
 def _started(state: State) -> float:
-    """When the unit's process was started, on the monotonic clock; 0 for a unit without one."""
+    """Return the start time of the unit's process (monotonic clock), or 0 if it has none."""
     return int(state.get("ExecMainStartTimestampMonotonic") or 0) / 1e6
 
 
@@ -151,7 +151,7 @@ def _lacks_group(state: State) -> bool:
         user = pwd.getpwuid(max(found["Uid"]))
     except (OSError, KeyError):
         return False
-    # systemd gives root no groups, and others those that they have beside the unit's own.
+    # systemd gives root no supplementary groups. Other users get theirs, plus the unit's Group=.
     groups = os.getgrouplist(user.pw_name, max(found["Gid"])) if user.pw_uid else []
     return not found["Gid"] | found["Groups"] >= set(groups)
 
@@ -161,8 +161,8 @@ def _is_younger(files: Iterable[str], stamp: str | None, state: State) -> bool:
         if stamp:
             read = os.stat(stamp).st_mtime
             return any(os.stat(path).st_mtime > read for path in files)
-        # The monotonic clock does not jump when the time is set after a boot. A copy may keep the
-        # mtime of its original.
+        # Use the monotonic clock, which does not jump when the time is set after boot. Compare
+        # ctime, because a copied file may keep the mtime of its source.
         read = time.time() - time.monotonic() + _started(state)
         return any(os.stat(path).st_ctime > read for path in files)
     except FileNotFoundError:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a host's logs, drives and configurations say of its part of a cluster, in short.
+"""Summarize a host's logs, drives and configuration files for troubleshooting.
 
 Runs on the hosts: standard library only.
 """
@@ -17,26 +17,25 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 HIDDEN = "<hidden>"
-# Names of variables whose values nobody else may see; a user and its password in an address are
-# hidden, whatever the name.
+# Variable names whose values are masked. Credentials in a URL are masked in every variable.
 _SECRET = re.compile(
     r"PASS|SECRET|_KEY\b|_KEY_|TOKEN|CRED|AUTH|ROOT_USER|CONNECTION_STRING|DSN|SUBNET|LICENSE",
     re.IGNORECASE,
 )
 _USERINFO = re.compile(r"(://)[^/@\s]+@")
 _NUMBERS = re.compile(r"\b(?:[0-9a-f]{8}-[0-9a-f-]{27}|\d+(?:\.\d+)*(?:ms|s|µs)?)\b")
-# The server's form without --json: a block of these lines.
+# Without --json, MinIO logs each error as a block of lines with these prefixes.
 _FIELD = re.compile(r"^(API|Time|Error|DeploymentID|RequestID|RemoteHost|Host|UserAgent): (.*)$")
-# What nginx writes between the tries of one request.
+# Separators that nginx logs between the upstream attempts of one request.
 _TRIES = re.compile(r", | : ")
 SLOW = 20
-# Lines of each log that the archive gets.
+# Number of lines of each log to include in the archive.
 KEPT = 400
 BAD_LEVELS = ("ERROR", "FATAL", "WARNING")
 
 
 def entries(lines: Iterable[str]) -> list[dict[str, str]]:
-    """The server's errors as {time, api, message}, from lines of JSON or of text."""
+    """Parse MinIO's errors from JSON or plain text log lines into {time, api, message}."""
     found: list[dict[str, str]] = []
     text: dict[str, str] = {}
     for line in lines:
@@ -71,9 +70,9 @@ def entries(lines: Iterable[str]) -> list[dict[str, str]]:
 
 
 def alike(found: Iterable[Mapping[str, str]]) -> list[dict[str, Any]]:
-    """Errors that differ only in numbers, together, the most frequent first.
+    """Group errors that differ only in numbers and ids, most frequent first.
 
-    Each has message, api, count and last.
+    Each group has the keys message, api, count and last.
     """
     groups: dict[tuple[str, str], dict[str, Any]] = {}
     for entry in found:
@@ -87,11 +86,11 @@ def alike(found: Iterable[Mapping[str, str]]) -> list[dict[str, Any]]:
 
 
 def requests(lines: Iterable[str], slow_seconds: float) -> dict[str, Any]:
-    """The load balancer's log in short.
+    """Summarize the load balancer's access log.
 
-    Returns {requests, statuses, nodes, failed, slow}: nodes counts {answers, failures} by address,
-    failed has the requests that a node or the load balancer failed, slow those that took this long,
-    both without the query of their addresses.
+    `nodes` counts {answers, failures} by node address. `failed` lists requests that failed on a
+    node or on the load balancer. `slow` lists requests that took at least `slow_seconds`. Query
+    strings are removed from both lists.
     """
     statuses: Counter[str] = Counter()
     answers: Counter[str] = Counter()
@@ -107,9 +106,9 @@ def requests(lines: Iterable[str], slow_seconds: float) -> dict[str, Any]:
             continue
         total += 1
         statuses[status[:1] + "xx"] += 1
-        # One for every node that was tried, such as "192.0.2.11:9000, 192.0.2.12:9000".
+        # One address per attempt, such as "192.0.2.11:9000, 192.0.2.12:9000".
         nodes = _TRIES.split(str(entry.get("node") or ""))
-        # And its answer, such as "502, 200".
+        # One HTTP status per attempt, such as "502, 200".
         node_statuses = _TRIES.split(str(entry.get("node_status") or ""))
         tried = list(zip(nodes, node_statuses))
         bad = [
@@ -146,7 +145,7 @@ def requests(lines: Iterable[str], slow_seconds: float) -> dict[str, Any]:
 
 
 def without_secrets(text: str) -> str:
-    """An environment file whose secrets are hidden; comments stay."""
+    """Mask the secrets in the text of an environment file. Comments are kept."""
     result = []
     for line in text.splitlines():
         name, equals, _value = line.partition("=")
@@ -157,7 +156,7 @@ def without_secrets(text: str) -> str:
 
 
 def table(hosts: Mapping[str, Mapping[str, Any]], info: Mapping[str, Any]) -> list[str]:
-    """The summary: lines for people, the cluster first, then what is wrong on each host."""
+    """Format the summary as lines: first the cluster's state, then each host's problems."""
     lines = []
     if info:
         bad = [
@@ -179,7 +178,7 @@ def table(hosts: Mapping[str, Mapping[str, Any]], info: Mapping[str, Any]) -> li
         )
         lines += [f"cluster: {problem}" for problem in away + bad]
     else:
-        lines.append("cluster: it did not answer")
+        lines.append("cluster: no response")
     for host, seen in hosts.items():
         if not seen or "units" not in seen:
             lines.append(f"{host}: could not be reached")
@@ -205,7 +204,7 @@ def table(hosts: Mapping[str, Mapping[str, Any]], info: Mapping[str, Any]) -> li
                 f"{balancer['slow_total']} slow"
             )
             lines += [
-                f"{host}: node {node} failed {count['failures']} of {count['answers']} tries"
+                f"{host}: node {node} failed {count['failures']} of {count['answers']} attempts"
                 for node, count in balancer["nodes"].items()
                 if count["failures"]
             ]
@@ -221,7 +220,7 @@ def table(hosts: Mapping[str, Mapping[str, Any]], info: Mapping[str, Any]) -> li
 
 
 def gather(params: Mapping[str, Any]) -> dict[str, Any]:
-    """What the module diagnosis returns. params: its options."""
+    """Collect the result of the diagnosis_info module. `params` are the module's options."""
     since = f"--since=-{params['hours']}h"
     journal = ("journalctl", "--no-pager", since)
     states = {
@@ -261,7 +260,7 @@ _PROPERTIES = "ActiveEnterTimestamp,NRestarts,ExecMainStatus,MemoryCurrent,Tasks
 
 
 def _output(*command: str) -> str:
-    """What a command says; nothing when it is missing or hangs."""
+    """Return a command's output, or "" if the command is missing or times out."""
     try:
         done = subprocess.run(
             command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False, timeout=60
@@ -280,7 +279,7 @@ def _tail(path: str, lines: int) -> list[str]:
 
 
 def _mounts() -> list[dict[str, Any]]:
-    """The mounted file systems of drives, and their room."""
+    """Return the size and free space of each file system mounted from a block device."""
     found = []
     for line in _tail("/proc/mounts", 1000):
         device, path, kind = line.split()[:3]

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The state of the drives of a node: mounts, devices, signatures and MinIO's format.json.
+"""Read the state of a node's drives: mounts, devices, signatures and MinIO's format.json.
 
-Reads only.
+Read-only.
 """
 
 from __future__ import annotations
@@ -25,9 +25,9 @@ _AMBIVALENT = 8
 
 
 def mounts(text: str | None = None) -> dict[str, dict[str, Any]]:
-    """Mounts by mount point, the topmost one where several are stacked.
+    """Return mounts by mount point. If several are stacked, the topmost wins.
 
-    `text` is /proc/self/mountinfo.
+    `text` is the content of /proc/self/mountinfo.
     """
     found = {}
     for line in (read_text("/proc/self/mountinfo") if text is None else text).splitlines():
@@ -62,9 +62,9 @@ def _existing(path: str) -> str:
 
 
 def disk_of(number: str) -> str:
-    """The whole disk that a block device lies on; the device itself if it is one.
+    """Return the name of the whole disk behind a block device, given as "major:minor".
 
-    A logical volume lies on the disk of its volume group, unless it is spread over several.
+    A logical volume resolves to its underlying disk, unless it spans several.
     """
     directory = os.path.realpath(f"/sys/dev/block/{number}")
     below = os.path.join(directory, "slaves")
@@ -77,10 +77,7 @@ def disk_of(number: str) -> str:
 
 
 def blkid(*arguments: str) -> tuple[int, str]:
-    """Exit status and output of blkid, (-1, "") where it cannot be run.
-
-    It neither reads nor writes its cache.
-    """
+    """Run blkid without its cache. Return (exit status, output), or (-1, "") if it cannot run."""
     path = os.pathsep.join((os.environ.get("PATH", ""), "/usr/sbin", "/sbin"))
     try:
         done = subprocess.run(
@@ -97,7 +94,10 @@ def blkid(*arguments: str) -> tuple[int, str]:
 
 
 def find_device(spec: Mapping[str, Any]) -> tuple[str, str]:
-    """The device that a drive names, and how: (path or "", "device", "uuid", "label" or "")."""
+    """Find the block device of a configured drive.
+
+    Returns its path ("" if not found) and the key that selected it: device, uuid, label or "".
+    """
     for key, tag in (("device", ""), ("uuid", "UUID"), ("label", "LABEL")):
         value = spec.get(key)
         if not value:
@@ -107,7 +107,7 @@ def find_device(spec: Mapping[str, Any]) -> tuple[str, str]:
         link = f"/dev/disk/by-{key}/{value}"
         if os.path.exists(link):
             return os.path.realpath(link), key
-        # Without udev there are no links: ask the devices themselves.
+        # Without udev the symlinks do not exist, so scan the devices with blkid.
         status, output = blkid("-l", "-o", "device", "-t", f"{tag}={value}")
         return (
             (os.path.realpath(output.strip()), key) if status == 0 and output.strip() else ("", key)
@@ -116,9 +116,9 @@ def find_device(spec: Mapping[str, Any]) -> tuple[str, str]:
 
 
 def probe(path: str) -> dict[str, Any]:
-    """What a block device carries: file system, UUID, label, partition table.
+    """Return the file system type, UUID, label and partition table of a block device.
 
-    `signature` is None if unknown.
+    `signature` is None if blkid could not tell.
     """
     status, output = blkid("-p", "-o", "export", path)
     tags = dict(line.split("=", 1) for line in output.splitlines() if "=" in line)
@@ -186,9 +186,9 @@ def _busy(path: str) -> bool:
 
 
 def read_format(path: str) -> tuple[dict[str, Any] | None, str]:
-    """MinIO's format.json of a drive, or why it is unreadable.
+    """Read a drive's format.json. Return (content, ""), or (None, error) if it is unreadable.
 
-    It has the deployment, this drive's id, and the ids of each erasure set.
+    The content has the deployment id, this drive's id, and the drive ids of each erasure set.
     """
     name = os.path.join(path, ".minio.sys", "format.json")
     try:
@@ -206,11 +206,11 @@ def read_format(path: str) -> tuple[dict[str, Any] | None, str]:
     except OSError as error:
         return None, f"{name}: {error.strerror}"
     except (ValueError, KeyError, TypeError) as error:
-        return None, f"{name}: not understood ({type(error).__name__})"
+        return None, f"{name}: cannot be parsed ({type(error).__name__})"
 
 
 def _content(path: str) -> list[str]:
-    """The first names on a drive that are neither MinIO's own nor the file system's."""
+    """Return up to five top-level names on a drive, other than .minio.sys and lost+found."""
     try:
         names = sorted(
             name for name in os.listdir(path) if name not in (".minio.sys", "lost+found")
@@ -221,20 +221,19 @@ def _content(path: str) -> list[str]:
 
 
 def fstab(path: str, text: str) -> list[str] | None:
-    """Source, type and options of a mount point, as /etc/fstab has them."""
+    """Return the source, type and options of a mount point from the text of /etc/fstab."""
     lines = (line.split() for line in text.splitlines() if not line.lstrip().startswith("#"))
     found = [words for words in lines if len(words) > 3 and _unescape(words[1]) == path]
     return [_unescape(found[-1][0]), *found[-1][2:4]] if found else None
 
 
 def drive(spec: Mapping[str, Any], mounted: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
-    """Everything preflight judges about one configured drive."""
+    """Return the facts about one configured drive that preflight checks."""
     path = str(spec["path"]).rstrip("/") or "/"
     mount = mounted.get(path)
     exists = os.path.isdir(path)
     place = _existing(path)
-    # A drive that fails cannot even be looked at, but the kernel still knows where it is mounted
-    # from.
+    # stat() fails on a broken drive, but the mount table still has its device number.
     number = mount["number"] if mount and place != path else _number(os.stat(place).st_dev)
     held = max(
         (p for p in mounted if place == p or place.startswith(p.rstrip("/") + "/")),

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where a server has the key from that seals objects, accounts and settings on its drives.
+"""Detect which KMS or static key MinIO uses to encrypt objects, IAM data and settings.
 
-Source: internal/kms/config.go of the server. Standard library only.
+Source: MinIO's internal/kms/config.go. Standard library only.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from typing import Any, Callable
 
 STATIC, STATIC_FILE = "MINIO_KMS_SECRET_KEY", "MINIO_KMS_SECRET_KEY_FILE"
-# By the variables without which the server does not use them.
+# Each key source, with the environment variables that enable it.
 SERVICES = {
     "a static key": (STATIC, STATIC_FILE),
     "KES": ("MINIO_KMS_KES_ENDPOINT",),
@@ -22,7 +22,7 @@ SERVICES = {
 
 
 def services(environment: Mapping[str, Any]) -> list[str]:
-    """Those of SERVICES that the variables name."""
+    """Return the names in SERVICES that the environment enables."""
     return [
         service
         for service, names in SERVICES.items()
@@ -31,15 +31,15 @@ def services(environment: Mapping[str, Any]) -> list[str]:
 
 
 def digest(key: str) -> str:
-    """By which a static key is known again. It has 32 random bytes, so nobody can guess it."""
+    """Return a fingerprint of a static key. The key is 32 random bytes, so this is safe to show."""
     return hashlib.sha256(key.strip().encode()).hexdigest()[:16]
 
 
 def found(environment: Mapping[str, str], read: Callable[[str], str]) -> dict[str, str]:
-    """The `service` of a server, the `digest` of a static key, and the `file` that holds it.
+    """Return a server's key source (`service`), and the `digest` and `file` of a static key.
 
-    All are empty where nothing is encrypted. `read` returns the text of a file, empty for one that
-    is not there, without which the server goes on as if it were not named.
+    All three are empty if encryption is off. `read` returns a file's text, or "" if the file is
+    missing. MinIO treats a missing key file as no key.
     """
     service = next(iter(services(environment)), "")
     file = "" if environment.get(STATIC) else environment.get(STATIC_FILE, "")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the firewalls of this host know of the cluster's ports, and whom our rules met."""
+"""Read the firewall state: ports opened in ufw, and our nftables table."""
 
 from __future__ import annotations
 
@@ -12,14 +12,17 @@ from collections.abc import Iterable
 from typing import Any
 
 TABLE = ("inet", "oracle1_minio")
-# systemd's link to the unit that loads the table at boot.
+# The symlink that enables the unit which loads the table at boot.
 AT_BOOT = "/etc/systemd/system/sysinit.target.wants/minio-firewall.service"
 
 UFW, UFW_RULES = "/usr/sbin/ufw", "/etc/ufw/user.rules"
 
 
 def ufw(application: str) -> list[str] | None:
-    """Ports that ufw opens for an application, such as "9000/tcp"; None where there is no ufw."""
+    """Return the ports, such as "9000/tcp", that ufw allows for an application profile.
+
+    Returns None if ufw is not installed.
+    """
     if not os.path.exists(UFW):
         return None
     try:
@@ -30,7 +33,7 @@ def ufw(application: str) -> list[str] | None:
 
 
 def opened(rules: Iterable[str], application: str) -> list[str]:
-    """As `ufw`, from the text of its rules."""
+    """Parse the ports allowed for an application profile from ufw's rules file."""
     found: set[str] = set()
     for line in rules:
         # ### tuple ### allow tcp 9000,9010 0.0.0.0/0 any 0.0.0.0/0 oracle1-minio - in
@@ -41,7 +44,10 @@ def opened(rules: Iterable[str], application: str) -> list[str]:
 
 
 def state() -> dict[str, Any]:
-    """As `parse`; nothing is loaded where the next boot would not load it."""
+    """Return the state of our nftables table, as in `parse`.
+
+    The table counts as not loaded if it would not be loaded at the next boot.
+    """
     if not os.path.lexists(AT_BOOT):
         return parse("")
     try:
@@ -57,10 +63,11 @@ def state() -> dict[str, Any]:
 
 
 def parse(listed: str) -> dict[str, Any]:
-    """`loaded`: the chain that is named after the rules, empty without any. `strangers`: whom they
-    let in only in trial mode, as "ADDRESS to port PORT".
+    """Parse the output of `nft --json list table`.
 
-    listed: what nft prints about the table, JSON.
+    `loaded` is the name of the chain that identifies the current rules, or "" if there is none.
+    `strangers` lists, as "ADDRESS to port PORT", the untrusted clients that were allowed only
+    because the firewall is in trial mode.
     """
     found: dict[str, Any] = {"loaded": "", "strangers": []}
     for item in json.loads(listed)["nftables"] if listed else []:

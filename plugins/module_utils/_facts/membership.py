@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a host is in its cluster: its record of the members, and the parts that it runs.
+"""Read a host's record of the cluster members, and which components the host runs.
 
 Standard library only.
 """
@@ -22,7 +22,7 @@ _HOST = re.compile(r"^https?://\[?(.*?)\]?(?::\d+)?/")
 
 
 def found() -> dict[str, Any]:
-    """The module member_info describes the keys."""
+    """Return the result of the member_info module, which documents the keys."""
     pools = system.pools(
         system.read_text("/etc/default/minio"), system.read_text("/etc/minio/config.yml")
     )
@@ -44,7 +44,7 @@ def record() -> dict[str, Any]:
 
 
 def nodes(pools: list[list[str]]) -> list[str]:
-    """The host names in a volume list, in its order."""
+    """Return the host names in a MinIO volume list, in order."""
     matches = (_HOST.match(drive) for pool in pools for item in pool for drive in expand(item))
     return list(dict.fromkeys(match[1] for match in matches if match))
 

@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whose the programs on a host are that others may have, too: ours, or somebody else's.
+"""Detect whether MinIO, nginx, Prometheus etc. were installed by this collection.
 
-One is ours as soon as `keep` has put aside what was there. Releases that did not do that left a
-file by which it is known. Standard library only.
+A service counts as ours once `keep` has backed up its previous files. Earlier versions of the
+collection made no backup, so their installations are recognized by a marker file. Standard library
+only.
 """
 
 from __future__ import annotations
@@ -21,25 +22,26 @@ from .system import read_text, runs
 
 UNITS = "/etc/systemd/system"
 PACKAGED = "/lib/systemd/system"
-# Where the distribution's Prometheus keeps them.
+# Data directory of the distribution's Prometheus package.
 SAMPLES = "/var/lib/prometheus/metrics2"
-# Ours, and where packages put theirs.
+# The path of our mc, and the path where distribution packages install theirs.
 CLIENTS = ("/usr/local/bin/mc", "/usr/bin/mc")
-# What was there before, by program. It may hold secrets.
+# Backups of the files that we replaced, one directory per service. May contain secrets.
 BEFORE = "/var/lib/oracle1-minio/before"
 
 
 class Program(NamedTuple):
-    """What is known of a program, each a path or a pattern of paths."""
+    """The paths and glob patterns that belong to one service."""
 
-    # The file by which one is known as ours, and a text in it if others may have such a file.
+    # A file that marks the installation as ours. `sign` is a text that the file must contain, for
+    # files that other installations have too.
     mark: str
     sign: str
-    # What is there if somebody uses it.
+    # Paths that exist if the service is in use.
     traces: tuple[str, ...]
-    # What our roles write over or remove.
+    # Paths that our roles overwrite or remove.
     replaced: tuple[str, ...]
-    # What is too large to be put aside. If it is there already, it stays there.
+    # Data that is too large to back up. If it predates our installation, uninstalling keeps it.
     shared: tuple[str, ...] = ()
 
 
@@ -53,7 +55,7 @@ def _monitoring(name: str, traces: tuple[str, ...] = (), shared: tuple[str, ...]
     )
 
 
-# By the name of the unit.
+# Keyed by systemd unit name.
 PROGRAMS = {
     "minio": Program(
         f"{UNITS}/minio.service",
@@ -80,13 +82,16 @@ PROGRAMS = {
     "prometheus-node-exporter": _monitoring("prometheus-node-exporter"),
     "grafana-server": Program("/etc/grafana/minio_admin_password", "", ("/usr/sbin/grafana",), ()),
 }
-# They start as soon as their package is installed, which our role prevents.
+# These start when their package is installed, which our role prevents. So if one is running,
+# somebody else installed it.
 USED_IF_RUNNING = ("prometheus", "prometheus-alertmanager", "prometheus-node-exporter")
 
 
 def state() -> dict[str, dict[str, Any]]:
-    """By program: `ours`, `before` (it was there before, and stays), and `used`, the signs that
-    somebody else uses it.
+    """Return the ownership of each service.
+
+    `ours`: this collection manages it. `before`: it was installed earlier, so uninstalling keeps
+    it. `used`: evidence that somebody else uses it.
     """
     return {
         name: {
@@ -99,7 +104,7 @@ def state() -> dict[str, dict[str, Any]]:
 
 
 def hidden_client() -> str:
-    """Another program that is called mc, as Midnight Commander is, before ours comes first."""
+    """Return the path of another `mc`, such as Midnight Commander, that ours would shadow."""
     link, other = CLIENTS
     return other if os.path.exists(other) and not os.path.lexists(link) else ""
 
@@ -112,10 +117,10 @@ def is_ours(name: str) -> bool:
 
 
 def used(name: str) -> list[str]:
-    """By what one sees that somebody uses a program that is not ours, some of it."""
+    """Return up to three files or units which show that somebody else uses the service."""
     found = [path for pattern in PROGRAMS[name].traces for path in sorted(glob.glob(pattern))]
     if name == "nginx":
-        # Every package brings a first page.
+        # Ignore the default site, which every nginx package ships.
         first_page = ("default", "default.conf")
         found = [path for path in found if os.path.basename(path) not in first_page]
     if not found and is_packaged(name):
@@ -131,7 +136,7 @@ def is_packaged(name: str) -> bool:
 
 
 def changed_settings(*packages: str) -> list[str]:
-    """Configuration files of packages that somebody has changed."""
+    """Return the configuration files of these packages that were modified locally."""
     found: list[str] = []
     for tool in ("dpkg", "rpm"):
         if shutil.which(tool):
@@ -146,7 +151,7 @@ def changed_settings(*packages: str) -> list[str]:
 
 
 def changed(verified: str) -> list[str]:
-    """Configuration files with another content, of what dpkg or rpm says when it verifies."""
+    """Parse the modified configuration files from the output of `dpkg` or `rpm --verify`."""
     lines = (line.split(maxsplit=2) for line in verified.splitlines())
     return [words[2] for words in lines if len(words) == 3 and words[1] == "c" and "5" in words[0]]
 
@@ -160,7 +165,7 @@ def kept(names: Iterable[str]) -> list[str]:
 
 
 def keep(name: str) -> None:
-    """Put aside what our roles will replace."""
+    """Back up the files that our roles will replace."""
     part = f"{BEFORE}/{name}.part"
     shutil.rmtree(part, ignore_errors=True)
     os.makedirs(f"{part}/files")
@@ -174,12 +179,12 @@ def keep(name: str) -> None:
 
 
 def put_back(name: str) -> None:
-    """Put back what `keep` has put aside."""
-    # Not the folder itself, whose mode would become that of the root directory.
+    """Restore the files that `keep` backed up."""
+    # Copy the directory's entries, not the directory itself: cp would apply its mode to /.
     files = glob.glob(f"{BEFORE}/{name}/files/*")
     if files:
         subprocess.run(["cp", "--archive", *files, "/"], check=True)
     shutil.rmtree(f"{BEFORE}/{name}")
     with contextlib.suppress(OSError):
-        # Nothing stays of the last one.
+        # After the last service is restored, remove the empty backup directory.
         os.removedirs(BEFORE)

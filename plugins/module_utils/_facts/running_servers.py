@@ -1,11 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The MinIO servers that run on a host, however they were installed: as units, in containers, by
-hand.
+"""Find the MinIO servers running on a host: under systemd, in containers, or started manually.
 
-Everything comes from /proc, so no container engine has to be asked. Reads only; standard library
-only.
+Servers are found through /proc, so this works with any container engine. Read-only, standard
+library only.
 """
 
 from __future__ import annotations
@@ -24,12 +23,13 @@ from .drives import mounts, read_format
 from .encryption import STATIC, STATIC_FILE
 from .system import read_text
 
-# The image of the vendor names files of these names below /run/secrets, also where there are none.
+# The upstream image sets *_FILE variables to names relative to this directory, even if the files do
+# not exist.
 _SECRETS = "/run/secrets"
 _SWITCHES = frozenset("json quiet anonymous no-compat strict-s3-compat".split())
 _ENDPOINT = re.compile(r"^https?://(?P<host>\[[^]]+\]|[^/:]+)(?::(?P<port>\d+))?(?P<path>/.*)$")
 _RANGE = re.compile(r"\{([0-9a-fA-F]+)\.\.\.([0-9a-fA-F]+)\}")
-# What keeps a process running, by the path of its control group. The innermost is the last.
+# Patterns that identify a process's supervisor from its cgroup path. The innermost match wins.
 _KEEPERS = (
     ("podman", re.compile(r"libpod-([0-9a-f]{64})")),
     ("docker", re.compile(r"docker[-/]([0-9a-f]{64})")),
@@ -39,7 +39,7 @@ _KEEPERS = (
 
 
 def find(proc: str = "/proc") -> list[dict[str, Any]]:
-    """One entry for each server, by process, with the keys that running_servers_info documents."""
+    """Return one entry per server process, with the keys that running_servers_info documents."""
     found = []
     for pid in sorted(map(int, filter(str.isdigit, os.listdir(proc)))):
         directory = os.path.join(proc, str(pid))
@@ -50,7 +50,7 @@ def find(proc: str = "/proc") -> list[dict[str, Any]]:
 
 
 def _is_server(arguments: Sequence[str]) -> bool:
-    # People keep the release in the program's name, such as minio.RELEASE.2024-01-01T00-00-00Z.
+    # The binary's name may include the release, such as minio.RELEASE.2024-01-01T00-00-00Z.
     return bool(
         re.match(r"(.*/)?(minio|silo)\b[^/]*$", "".join(arguments[:1]))
         and "server" in arguments[1:]
@@ -99,9 +99,9 @@ def _describe(
 
 
 def _owner(status: str, kind: str, entry: Callable[[int], Any]) -> str:
-    """The name that the host has for the user or group of a process; empty if it has none.
+    """Return the host's name for a process's effective user or group, or "" if it has none.
 
-    status: the text of /proc/PID/status.
+    `status` is the text of /proc/PID/status.
     """
     effective = re.search(rf"^{kind}:\s+\d+\s+(\d+)", status, re.MULTILINE)
     try:
@@ -111,26 +111,26 @@ def _owner(status: str, kind: str, entry: Callable[[int], Any]) -> str:
 
 
 def _environment(directory: str, root: str) -> dict[str, str]:
-    """The server's variables, with those of the file that it reads itself."""
+    """Return the server's environment, merged with its MINIO_CONFIG_ENV_FILE."""
     text = read_text(os.path.join(directory, "environ"))
     found = dict(item.split("=", 1) for item in text.split("\0") if "=" in item)
     file = found.get("MINIO_CONFIG_ENV_FILE")
     if file:
         found.update(parse_systemd(read_text(_inside(root, file))))
     if STATIC_FILE in found:
-        # Other hosts lack the file, and without its key nobody can read the drives.
+        # Inline the key: other hosts do not have the file, and the data is unreadable without it.
         key = read_text(_inside(root, found.pop(STATIC_FILE))).strip()
         found.update({STATIC: key} if key else {})
     return found
 
 
 def _inside(root: str, name: str) -> str:
-    """A file that the server names: by its path, or as one of its container's secrets."""
+    """Resolve a file name in the server's root. A relative name is a container secret."""
     return root + (name if name.startswith("/") else f"{_SECRETS}/{name}")
 
 
 def _credential(environment: Mapping[str, str], root: str, *names: str) -> str:
-    """From a variable or the file that it names, by the newer name or the older one."""
+    """Read a credential from MINIO_NAME_FILE or MINIO_NAME, trying each name in order."""
     for name in names:
         file = environment.get(f"MINIO_{name}_FILE")
         value = read_text(_inside(root, file)).strip() if file else ""
@@ -141,7 +141,7 @@ def _credential(environment: Mapping[str, str], root: str, *names: str) -> str:
 
 
 def parse_arguments(arguments: Sequence[str]) -> tuple[dict[str, str], list[str]]:
-    """Options by name, and the volumes, of what follows the word `server`."""
+    """Split the arguments after `minio server` into options and volumes."""
     flags: dict[str, str] = {}
     volumes = []
     words = iter(arguments)
@@ -155,7 +155,7 @@ def parse_arguments(arguments: Sequence[str]) -> tuple[dict[str, str], list[str]
 
 
 def expand(pattern: str) -> Iterator[str]:
-    """What the server makes of a volume with ranges such as {1...4}."""
+    """Expand ranges such as {1...4} in a volume argument the way MinIO does."""
     parts = _RANGE.split(pattern)
     choices = [[text] for text in parts[::3]]
     ranges = [_numbers(first, last) for first, last in zip(parts[1::3], parts[2::3])]
@@ -175,7 +175,7 @@ def _numbers(first: str, last: str) -> list[str]:
 
 
 def own_paths(volumes: Sequence[str], port: int) -> list[str]:
-    """Paths that may be this server's: of servers on one machine each has its port."""
+    """Return the drive paths that may belong to the server that listens on this port."""
     found = []
     for volume in itertools.chain.from_iterable(map(expand, volumes)):
         endpoint = _ENDPOINT.match(volume)
@@ -187,7 +187,7 @@ def own_paths(volumes: Sequence[str], port: int) -> list[str]:
 
 
 def hosts_of(volumes: Sequence[str]) -> list[str]:
-    """Names of the nodes, in the order of the volumes."""
+    """Return the node names in a volume list, in order."""
     found = map(_ENDPOINT.match, itertools.chain.from_iterable(map(expand, volumes)))
     return list(dict.fromkeys(endpoint["host"] for endpoint in found if endpoint))
 
@@ -195,9 +195,9 @@ def hosts_of(volumes: Sequence[str]) -> list[str]:
 def outer_path(
     path: str, inside: Mapping[str, Mapping[str, Any]], host: Mapping[str, Mapping[str, Any]]
 ) -> str:
-    """Where the host has the directory that the server calls `path`; empty where it has none.
+    """Translate a path inside the server's container to the host's path, or "" if there is none.
 
-    inside, host: mounts of the server and of the host, as drives.mounts returns them.
+    `inside` and `host` are the mounts of the server and of the host, as from drives.mounts.
     """
     mount = _holding(path, {point: mount["point"] for point, mount in inside.items()})
     if mount is None or inside[mount]["fstype"] == "overlay":
@@ -213,7 +213,7 @@ def outer_path(
 
 
 def _holding(path: str, places: Mapping[str, str]) -> str | None:
-    """The key whose place is nearest above the path."""
+    """Return the key of the deepest directory in `places` that contains the path."""
     above = {
         key: place
         for key, place in places.items()
@@ -227,7 +227,7 @@ def _join(directory: str, below: str) -> str:
 
 
 def keeper(cgroup: str) -> dict[str, str]:
-    """What keeps the process running: its kind, and its name for whoever wants to stop it."""
+    """Return the kind of a process's supervisor, and the unit or container name to stop."""
     found = [
         (match.start(), kind, match.group(1))
         for line in cgroup.splitlines()[-1:]
@@ -241,7 +241,7 @@ def keeper(cgroup: str) -> dict[str, str]:
 
 
 def _container(engine: str, identifier: str) -> str:
-    """The container's name, which stays when it is made again; else its identifier."""
+    """Return the container's name, which survives recreation. Falls back to its id."""
     try:
         done = subprocess.run(
             [engine, "inspect", "--format", "{{.Name}}", identifier],

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a host is: clock, size, system, listening ports, name resolution.
+"""Read host facts: clock, CPU and memory, distribution, listening ports, name resolution.
 
-Reads only; standard library only.
+Read-only, standard library only.
 """
 
 from __future__ import annotations
@@ -47,19 +47,19 @@ GO_ARCHITECTURES = {
 }
 _TCP_LISTEN = "0A"
 _STA_UNSYNC = 0x40
-# How cloud-init says in /etc/hosts that it writes the file again at each boot, and from what.
+# If cloud-init regenerates /etc/hosts at each boot, the file's header names this template.
 HOSTS_TEMPLATE = re.compile(r"/etc/cloud/templates/hosts\.\w+\.tmpl")
 _OUR_BLOCK = re.compile(
     r"^# BEGIN MinIO nodes of .*?^# END MinIO nodes of [^\n]*", re.DOTALL | re.MULTILINE
 )
 
 
-# Names below the directory of MinIO's certificates.
+# Paths relative to MinIO's certificate directory.
 CERTIFICATES = ("CAs", "CAs/ca.crt", "node.crt", "node.key", "private.key", "public.crt")
 
 
 def read_text(path: str) -> str:
-    """The content of a small file, empty if it cannot be read."""
+    """Return the content of a small file, or "" if it cannot be read."""
     try:
         with open(path, encoding="utf-8", errors="replace") as handle:
             return handle.read()
@@ -68,7 +68,7 @@ def read_text(path: str) -> str:
 
 
 def runs(unit: str) -> bool:
-    """Whether systemd runs the unit."""
+    """Return whether the systemd unit is active."""
     try:
         return (
             subprocess.run(["systemctl", "--quiet", "is-active", unit], check=False).returncode == 0
@@ -78,13 +78,11 @@ def runs(unit: str) -> bool:
 
 
 def pools(environment: str, configuration: str) -> list[list[str]]:
-    """The server pools that a node was told, each the list of its arguments.
+    """Return the node's configured server pools, each as a list of volume arguments.
 
-    Empty where there is no node yet.
-
-    environment: text of the server's environment file; configuration: text of its configuration
-    file, which names the pools where the volume list has no pattern. Both as the role minio_server
-    writes them; nothing else is read from them.
+    Returns [] if MinIO is not installed. `environment` is the text of the environment file.
+    `configuration` is the text of config.yml, which lists the pools if the host names fit no
+    {1...n} pattern. Both must be in the format that the minio_server role writes.
     """
     found: list[list[str]] = []
     for line in configuration.splitlines():
@@ -92,31 +90,30 @@ def pools(environment: str, configuration: str) -> list[list[str]]:
             found.append([])
         elif found and line.startswith(("  - ", "    - ")):
             found[-1].append(line.strip()[2:].strip("'\""))
-    # A list from the time before the names lost their pattern, or the other way round: the
-    # environment decides.
+    # One of the files may be left over from an earlier layout. MINIO_VOLUMES takes precedence.
     volumes = parse_systemd(environment).get("MINIO_VOLUMES", "")
     return [[argument] for argument in volumes.split()] or found
 
 
 def cluster(unit: str) -> str:
-    """Name of the cluster that a node belongs to, by the text of its server's unit.
+    """Parse the cluster name from the text of minio.service.
 
-    Empty where there is no node yet, or one that the role minio_server has not made.
+    Returns "" if the unit is missing or was not written by the minio_server role.
     """
     found = re.search(r"^Description=MinIO object storage server of (\S+)$", unit, re.MULTILINE)
     return found[1] if found else ""
 
 
 def is_former(unit: str) -> bool:
-    """Whether the role minio_server of release 0.1.0 has written this unit."""
+    """Return whether version 0.1.0 of the minio_server role wrote this unit."""
     return bool(cluster(unit)) and "\nAssertPathIsMountPoint=" in unit
 
 
 def synchronized() -> bool | None:
-    """Whether a time service keeps the kernel's clock; None if the kernel does not say."""
+    """Return whether NTP synchronizes the kernel's clock, or None if that is unknown."""
     if sys.maxsize <= 2**32:
         return None
-    # struct timex on 64 bits: modes at 0 (0 = only read), status at 40.
+    # struct timex on 64-bit systems: `modes` is at offset 0 (0 = read only), `status` at 40.
     timex = ctypes.create_string_buffer(512)
     try:
         state = ctypes.CDLL(None, use_errno=True).adjtimex(timex)
@@ -128,7 +125,7 @@ def synchronized() -> bool | None:
 
 
 def system(root: str = "/") -> dict[str, Any]:
-    """Cores, memory in bytes, architecture by Go's name, distribution from os-release."""
+    """Return the CPU cores, memory in bytes, architecture (Go's name) and distribution."""
     machine = platform.machine()
     release = {}
     for line in read_text(os.path.join(root, "etc/os-release")).splitlines():
@@ -154,9 +151,10 @@ def system(root: str = "/") -> dict[str, Any]:
 
 
 def other_python(distribution: str = "/usr/bin/python3") -> str:
-    """The Python that runs this, if it lacks what the distribution's packages bring for its own.
+    """Return this interpreter's path if it is not the system Python and lacks `cryptography`.
 
-    Modules of other collections need such packages, cryptography for certificates.
+    The community.crypto modules need that library, and distribution packages install it only for
+    the system Python.
     """
     own = sys.prefix == "/usr" and os.path.realpath(sys.executable) == os.path.realpath(
         distribution
@@ -165,7 +163,7 @@ def other_python(distribution: str = "/usr/bin/python3") -> str:
 
 
 def environment_of_services() -> str:
-    """What systemd gives to every service, a variable on each line."""
+    """Return the environment that systemd passes to every service, one variable per line."""
     try:
         return subprocess.run(
             ["systemctl", "show-environment"], capture_output=True, text=True, check=False
@@ -175,19 +173,19 @@ def environment_of_services() -> str:
 
 
 def proxied(names: Sequence[str], environment: str) -> list[str]:
-    """Those of the names that a service with this environment would ask through a proxy."""
+    """Return the names that a service with this environment would reach through an HTTP proxy."""
     lines = (line.partition("=") for line in environment.splitlines())
     given = {name.lower(): value for name, _equals, value in lines}
     if not (given.get("http_proxy") or given.get("https_proxy")):
         return []
     without = {"no": given.get("no_proxy", "")}
-    # Documented nowhere, and what urllib itself asks.
+    # This function is undocumented, but urllib itself uses it to evaluate no_proxy.
     passes = urllib.request.proxy_bypass_environment  # type: ignore[attr-defined]
     return [name for name in names if not passes(name, without)]
 
 
 def _address(text: str) -> str:
-    """An address of /proc/net/tcp or tcp6: 32 bit words in the machine's byte order."""
+    """Decode an address from /proc/net/tcp or tcp6: 32-bit words in native byte order."""
     words = [text[at : at + 8] for at in range(0, len(text), 8)]
     packed = b"".join(struct.pack("=I", int(word, 16)) for word in words)
     return socket.inet_ntop(socket.AF_INET if len(packed) == 4 else socket.AF_INET6, packed)
@@ -207,9 +205,10 @@ def _listeners(ports: Container[int]) -> list[dict[str, Any]]:
 
 
 def _owners(inodes: set[str]) -> dict[str, int]:
-    """Process by socket inode; PID 1, which keeps sockets for others, only where there is no other.
+    """Map socket inodes to the PIDs that own them. Only root sees other users' sockets.
 
-    Only root sees those of others.
+    systemd holds sockets for services, so PID 1 is reported only if no other process has the
+    socket.
     """
     owners: dict[str, int] = {}
     for pid in sorted(filter(str.isdigit, os.listdir("/proc")), key=lambda pid: pid == "1"):
@@ -230,9 +229,9 @@ def _owners(inodes: set[str]) -> dict[str, int]:
 
 
 def listening(ports: Collection[int]) -> list[dict[str, Any]]:
-    """Who listens on these TCP ports: port, address, pid, process name and systemd's unit.
+    """Return the listeners on these TCP ports: port, address, pid, process name, systemd unit.
 
-    They are None where they cannot be seen.
+    The last three are None if they cannot be determined.
     """
     listeners = _listeners(set(ports))
     owners = _owners({entry["inode"] for entry in listeners}) if listeners else {}
@@ -255,13 +254,13 @@ def listening(ports: Collection[int]) -> list[dict[str, Any]]:
 
 
 def unit_of(groups: str) -> str | None:
-    """The innermost unit in a process's control groups."""
+    """Return the innermost systemd unit in the text of /proc/PID/cgroup."""
     found = re.findall(r"[^/\n]+\.(?:service|scope)(?=/|$)", groups, re.MULTILINE)
     return found[-1] if found else None
 
 
 def _sockets() -> dict[int, str]:
-    """By port the units whose sockets systemd keeps."""
+    """Return systemd's socket units by port."""
     command = ["systemctl", "list-sockets", "--no-legend", "--no-pager", "--full"]
     done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, check=False)
     words = [line.split() for line in done.stdout.decode().splitlines()]
@@ -287,7 +286,7 @@ def addresses() -> list[str]:
 
 
 def ssh_client(process: str = "self") -> str:
-    """The address of whoever runs this by SSH, also through sudo; empty for other ways."""
+    """Return the IP address of the SSH client, also under sudo, or "" without SSH."""
     while process not in ("", "0", "1"):
         for variable in read_text(f"/proc/{process}/environ").split("\0"):
             if variable.startswith("SSH_CONNECTION="):
@@ -297,7 +296,7 @@ def ssh_client(process: str = "self") -> str:
 
 
 def outside(address: str, networks: Sequence[str]) -> str:
-    """The address if it is in none of the networks, else nothing."""
+    """Return the address if it is in none of the networks, otherwise ""."""
     known = [ipaddress.ip_network(network, strict=False) for network in networks]
     return (
         "" if not address or any(ipaddress.ip_address(address) in one for one in known) else address
@@ -305,9 +304,9 @@ def outside(address: str, networks: Sequence[str]) -> str:
 
 
 def silent(places: Sequence[str], timeout: float) -> list[str]:
-    """Those of the places, each "ADDRESS PORT", that say neither yes nor no to a connection.
+    """Return the "ADDRESS PORT" targets that neither accept nor refuse a TCP connection.
 
-    They are asked at the same time. A name that is not known yet counts as an answer.
+    Targets are probed in parallel. A name that does not resolve yet is not reported.
     """
     found: dict[str, bool] = {}
 
@@ -329,7 +328,7 @@ def silent(places: Sequence[str], timeout: float) -> list[str]:
 
 
 def resolve(names: Sequence[str], timeout: float) -> list[dict[str, Any]]:
-    """What the host's resolver answers for each name, asked in parallel: addresses or an error."""
+    """Resolve the names in parallel. Return the addresses or the error for each name."""
     answers: dict[str, dict[str, Any]] = {}
 
     def ask(name: str) -> None:
@@ -348,7 +347,7 @@ def resolve(names: Sequence[str], timeout: float) -> list[dict[str, Any]]:
                 "error": None,
             }
 
-    # Daemon threads: a resolver that does not answer must not keep the module from ending.
+    # Use daemon threads, so that a hanging resolver does not keep the module from exiting.
     threads = [
         threading.Thread(target=ask, args=(name,), daemon=True) for name in dict.fromkeys(names)
     ]
@@ -367,14 +366,14 @@ def resolve(names: Sequence[str], timeout: float) -> list[dict[str, Any]]:
 def lost_at_boot(
     names: Sequence[str], hosts: str, read: Callable[[str], str] = read_text
 ) -> list[str]:
-    """Which of the names the next boot takes from the hosts file, given its text."""
+    """Return the names that cloud-init will remove from /etc/hosts at the next boot."""
     template = HOSTS_TEMPLATE.search(hosts)
     kept = _named(read(template.group())) if template else _named(hosts)
     return [name for name in dict.fromkeys(names) if name in _named(hosts) - kept]
 
 
 def only_in_block(names: Sequence[str], hosts: str) -> list[str]:
-    """Which of the names resolve only through our block, given the text of the hosts file."""
+    """Return the names that resolve only through our block in /etc/hosts."""
     rest = _OUR_BLOCK.sub("", hosts)
     return [name for name in names if name in _named(hosts) - _named(rest) and not _in_dns(name)]
 
@@ -388,13 +387,13 @@ def _in_dns(name: str) -> bool:
 
 
 def free_bytes() -> dict[str, int]:
-    """Free space of the system's file systems. /var is left out where it is part of /."""
+    """Return the free bytes on /, and on /var if that is a separate file system."""
     places = ["/"] + (["/var"] if os.stat("/var").st_dev != os.stat("/").st_dev else [])
     return {place: shutil.disk_usage(place).free for place in places}
 
 
 def _named(hosts: str) -> set[str]:
-    """Names of other hosts in the text of a hosts file."""
+    """Parse the names with non-loopback addresses from the text of a hosts file."""
     lines = [line.partition("#")[0].split() for line in hosts.splitlines()]
     return {
         name
@@ -405,8 +404,9 @@ def _named(hosts: str) -> set[str]:
 
 
 def certificates(directory: str) -> dict[str, Any]:
-    """What MinIO's directory for certificates holds: the texts `ca`, `extra` and `certificate`,
-    and `files` with mode, owner and group.
+    """Describe MinIO's certificate directory.
+
+    `ca`, `extra` and `certificate` are PEM texts. `files` lists each file's mode, owner and group.
     """
     directory = directory or os.devnull
     key, certificate = (os.path.join(directory, name) for name in ("node.key", "node.crt"))
@@ -429,7 +429,7 @@ def certificates(directory: str) -> dict[str, Any]:
 
 
 def _checksum(path: str) -> str:
-    """Tells whether a file has changed."""
+    """Return a file's SHA-1, used only to detect changes."""
     with open(path, "rb") as stream:
         return hashlib.sha1(stream.read()).hexdigest()
 
@@ -439,7 +439,7 @@ def _modified(path: str) -> float:
 
 
 def _described(path: str) -> list[str]:
-    """The target of a link; mode, owner and group of anything else."""
+    """Return a symlink's target, or the mode, owner and group of any other path."""
     found = os.lstat(path)
     if stat.S_ISLNK(found.st_mode):
         return [os.readlink(path)]

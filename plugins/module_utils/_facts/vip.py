@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether an address is free in the host's network, and a number for routers.
+"""Check whether the virtual IP (VIP) and the VRRP router id are already in use.
 
 Standard library only.
 """
@@ -25,9 +25,9 @@ OURS = "this host"
 
 
 def holder(address: str, timeout: float) -> str:
-    """Who has the address: OURS, the hardware address of another machine, or empty for nobody.
+    """Return who holds the address: OURS, another machine's MAC address, or "" for nobody.
 
-    Machines are asked by ARP, so of IPv6 only OURS is known.
+    Other machines are found by ARP, so for IPv6 only this host is detected.
     """
     command = ["ip", "-oneline", "route", "get", address]
     try:
@@ -47,7 +47,10 @@ def holder(address: str, timeout: float) -> str:
 
 
 def rivals(address: str, timeout: float) -> list[str] | None:
-    """Other machines that answer for an address of this host. None if it is not this host's."""
+    """Return the MAC addresses of other machines that also answer ARP for a local address.
+
+    Returns None if this host does not hold the address.
+    """
     try:
         command = ["ip", "-oneline", "address", "show", "to", address]
         words = subprocess.run(command, capture_output=True, text=True, check=False).stdout.split()
@@ -55,7 +58,7 @@ def rivals(address: str, timeout: float) -> list[str] | None:
         return None
     if not words:
         return None
-    # A second card in the same network answers, too.
+    # A second local interface on the same network also replies, so exclude our own MAC addresses.
     own = {read_text(path).strip() for path in glob.glob("/sys/class/net/*/address")}
     with contextlib.suppress(OSError):
         return sorted(set(_answers(words[1], address, timeout)) - own)
@@ -63,18 +66,18 @@ def rivals(address: str, timeout: float) -> list[str] | None:
 
 
 def router_ids(settings: str | None = None) -> list[int]:
-    """Numbers of the groups of routers in keepalived's own settings, which are not ours."""
+    """Return the VRRP router ids in keepalived's default configuration, which we do not manage."""
     text = read_text(KEEPALIVED) if settings is None else settings
     return [int(one) for one in re.findall(r"^\s*virtual_router_id\s+(\d+)", text, re.MULTILINE)]
 
 
 def _answers(interface: str, address: str, timeout: float) -> Iterator[str]:
-    """The hardware addresses that answer for an IPv4 address in time."""
+    """Yield the MAC addresses that reply to an ARP probe within the timeout."""
     wanted = socket.inet_aton(address)
     with socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(ARP)) as wire:
         wire.bind((interface, ARP))
         own = wire.getsockname()[4]
-        # From nobody (0.0.0.0), so that no machine learns anything wrong from the question.
+        # Send from 0.0.0.0, so that the probe does not change other machines' ARP caches.
         question = struct.pack(
             "!HHBBH6s4s6s4s", 1, 0x0800, 6, 4, 1, own, bytes(4), bytes(6), wanted
         )

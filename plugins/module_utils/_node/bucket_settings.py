@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Repair outdated copies of bucket settings, which only the patched server's heal does itself.
+"""Repair outdated copies of bucket settings. Only the patched server's heal does this itself.
 
-All settings of a bucket are one object, and the server saves all of it when one setting changes.
-So one setting is written again with the value that it has. The server does not lock the object for
-that, so only buckets whose copies differ are touched. Standard library only.
+MinIO stores all settings of a bucket in one object, and rewrites the whole object when one setting
+changes. So the repair writes one setting again with its current value. MinIO does not lock the
+object during that write, so only buckets whose copies differ are touched. Standard library only.
 """
 
 from __future__ import annotations
@@ -20,12 +20,15 @@ from .health import Node
 
 FILES = "buckets/*/.metadata.bin/xl.meta"
 COPY = re.compile(r"/\.minio\.sys/buckets/([^/]+)/\.metadata\.bin/xl\.meta$")
-# Sub-resources that are read and written in the same form, and may be deleted while absent.
+# Bucket sub-resources whose GET response is a valid PUT body, and which can be deleted when unset.
 SETTINGS = ("tagging", "policy", "encryption")
 
 
 def outdated(files: Mapping[str, bytes], set_size: int) -> list[str]:
-    """Buckets whose settings are missing or older on a drive. files: of an inspection, by name."""
+    """Return the buckets whose settings are missing or outdated on at least one drive.
+
+    `files` maps names to contents, as returned by inspection.files.
+    """
     times: dict[str, list[int | None]] = defaultdict(list)
     for name, content in files.items():
         found = COPY.search(name)
@@ -49,7 +52,7 @@ def _repair(
     """Raises Problem if the drives cannot be compared."""
     serving = [node for node in nodes if node.cluster().status == 200]
     if not serving:
-        raise Problem("no node serves", attempt="compare the bucket settings")
+        raise Problem("no node is healthy", attempt="compare the bucket settings")
     info, error = serving[0].info(*account)
     files, answer = serving[0].inspect(*account, FILES)
     if error or answer.status != 200:
@@ -74,7 +77,7 @@ def _repair(
 def repair(
     nodes: Sequence[Node], account: tuple[str, str], act: bool = True
 ) -> tuple[list[str], list[str]]:
-    """The buckets that were repaired, or would be without `act`, and what went wrong, in words."""
+    """Return the repaired buckets and the error messages. With `act` false, only report."""
     try:
         repaired, failed = _repair(nodes, account, act)
     except Problem as problem:
@@ -83,9 +86,9 @@ def repair(
 
 
 def _save_again(nodes: Sequence[Node], account: tuple[str, str], bucket: str) -> str:
-    """Write the setting on which most nodes agree; returns why that failed, or nothing.
+    """Rewrite the setting that most nodes agree on. Return an error message, or "".
 
-    Nodes answer from memory, and a node that missed a change may believe in no settings at all.
+    Nodes respond from memory, so a node that missed a change may report no settings at all.
     """
     votes: Counter[tuple[str, bytes]] = Counter()
     for setting in SETTINGS:

@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The service minio-healer: heals after outages where the server does not, and scrubs.
+"""The service minio-healer: heals unpatched releases after an outage, and runs the scrub.
 
     python3 -m module_utils._node.healer SETTINGS.json
 
-SETTINGS.json has the fields of Settings. The state is on disk, so a kill or a reboot forgets
-nothing. redundancy.py reads the status that it publishes. Standard library only.
+SETTINGS.json has the fields of Settings. The state is saved on disk and survives a crash or a
+reboot. redundancy.py reads the service's status file. Standard library only.
 """
 
 from __future__ import annotations
@@ -27,21 +27,22 @@ from . import bucket_settings, redundancy
 from .health import Node, judge
 from .outages import Outages
 
-# Seconds between two observations, and between two writes of a state that has not changed.
+# Seconds between two polls of the cluster, and between two writes of an unchanged state.
 INTERVAL, HEARTBEAT = 3.0, 60.0
 # Seconds until the next attempt after a heal was interrupted or could not start.
 RETRY = 10.0
-# Seconds until a repair ends another heal that is in its way: it may have been abandoned.
+# Seconds after which a repair force-stops another heal that blocks it and may be abandoned.
 PATIENCE = 900.0
-# An object counts as failed after this many heals: a killed node's locks last up to two minutes.
+# An object counts as failed after this many heals. Retries are needed because a killed node's locks
+# last up to two minutes.
 ATTEMPTS = 3
-# Seconds until failed objects are tried again, and if that takes a heal of whole buckets.
+# Seconds until failed objects are retried. LATER applies if the retry must heal whole buckets.
 SOON, LATER = 60.0, 3600.0
-# Failed objects that are remembered, and those that are retried one by one instead of by bucket.
+# Maximum number of failed objects to remember, and to retry individually instead of by bucket.
 MOST_FAILED, MOST_SINGLY = 1000, 50
-# A deep heal is paced as if each object had at least this many bytes.
+# The scrub's rate limit counts each object as at least this many bytes.
 SMALLEST = 4 * 2**20
-# Seconds. The server forgets a finished heal, and its unread results, after ten minutes.
+# In seconds. MinIO discards a finished heal, including unread results, after ten minutes.
 LONGEST_PAUSE = 480.0
 DAY = 86400
 SYSTEM = ".minio.sys"
@@ -50,9 +51,11 @@ REPAIR, RECHECK, SCRUB = "repair", "recheck", "scrub"
 
 @dataclass
 class Settings:
-    """accounts: access and secret keys, of which the first valid pair is used.
+    """The contents of SETTINGS.json.
 
-    repair: whether to heal after outages. scrub_days: 0 for no scrub on this node.
+    accounts: pairs of access key and secret key. The first pair that works is used.
+    repair: whether to heal after outages.
+    scrub_days: days between scrubs, or 0 for no scrub on this node.
     """
 
     endpoint: str
@@ -67,11 +70,13 @@ class Settings:
 
 @dataclass
 class State:
-    """What is kept on disk beside the outages. Times are Unix times.
+    """The healer's persistent state. Times are Unix timestamps.
 
-    failed: bucket/key -> the number of heals that failed, and the last reason. tried: the end of
-    the last of these heals. scrub_began: of the last scrub. unscrubbed: the buckets that it has
-    left. healing: path and token of the own heal that may still run in the server.
+    failed: maps bucket/key to the number of failed heals and the last error.
+    tried: when the last of those heals ended.
+    scrub_began: when the last scrub started.
+    unscrubbed: the buckets that this scrub has not finished.
+    healing: path and token of our heal that may still be running on the server.
     """
 
     outages: Outages = field(default_factory=Outages)
@@ -84,15 +89,16 @@ class State:
 
     @property
     def unsure(self) -> bool:
-        """Whether an object has failed that may only have been locked."""
+        """Whether a failed object has retries left, because it may only have been locked."""
         return any(attempts < ATTEMPTS for attempts, _reason in self.failed.values())
 
 
 @dataclass
 class Job:
-    """Heals of some paths, in order. No results are read before the time `resumes`.
+    """A list of paths to heal in order.
 
-    paced_until: when the results so far would have been due at the pace of the scrub.
+    resumes: no results are read before this time.
+    paced_until: when the results read so far would have finished at the scrub's rate limit.
     """
 
     kind: str
@@ -124,7 +130,7 @@ class Healer:
             while self.job and self.job.resumes <= time.time() and time.monotonic() < until:
                 self._advance(self.job)
         except (Problem, ValueError) as problem:
-            self._say(f"will try again: {problem}")
+            self._say(f"will retry: {problem}")
             if self.job:
                 self.job.heal, self.job.resumes = None, time.time() + RETRY
         self._save()
@@ -140,17 +146,17 @@ class Healer:
         outages.healed(redundancy.last_heal(self.settings.directory))
 
     def _sign_in(self) -> dict[str, Any]:
-        """Choose the account. Returns the server info, empty if the server gives none."""
+        """Select the first account that works. Return the server info, or {} if none does."""
         for access_key, secret_key in self.settings.accounts:
             info, error = self.node.info(access_key, secret_key)
             if not error:
                 self.account = access_key, secret_key
                 return info
-        self._say(f"cannot ask {self.node.endpoint}: {error}")
+        self._say(f"cannot query {self.node.endpoint}: {error}")
         return {}
 
     def _choose(self) -> None:
-        """Start the most urgent job. An outage ends the job that runs, which then starts again."""
+        """Start the most urgent job. An outage cancels the running job, which restarts later."""
         state, now = self.state, time.time()
         if state.outages.since or state.outages.degraded:
             if not state.outages.due(now):
@@ -203,7 +209,7 @@ class Healer:
         if job.heal is None:
             info = self._sign_in()
             if not info or judge(info):
-                raise Problem("; ".join(judge(info)) or "the server does not answer")
+                raise Problem("; ".join(judge(info)) or "the server does not respond")
             bucket = job.paths[0].partition("/")[0]
             if bucket and self.node.s3("HEAD", bucket, {}, self.account).status == 404:
                 self._next_path(job)
@@ -220,7 +226,7 @@ class Healer:
         if status["Summary"] == "stopped":
             raise Problem(status.get("Detail") or "the server stopped the heal")
         if job.kind != REPAIR:
-            # The server waits while 1,000 results are unread, so reading them slowly paces it.
+            # MinIO pauses a heal while 1,000 results are unread, so reading slowly throttles it.
             size = sum(max(item.get("objectSize") or 0, SMALLEST) for item in items)
             seconds = size / 2**20 / self.settings.scrub_mib_per_second
             job.paced_until = max(job.paced_until, time.time()) + seconds
@@ -259,7 +265,7 @@ class Healer:
         for name in state.failed.keys() - before.keys():
             self._say(f"cannot heal {name}: {job.failed[name]}")
         if job.kind == REPAIR:
-            # An outage during the heal must be seen before the heal is trusted.
+            # Poll again first, so that an outage during the heal is not marked as healed.
             self._observe()
             state.outages.healed(job.began)
             self._say(f"healed the cluster in {time.time() - job.began:.0f} s")
@@ -274,12 +280,12 @@ class Healer:
             self.job.resumes = job.paced_until
 
     def status(self) -> dict[str, Any]:
-        """What redundancy.py and the collector of minio_prometheus read."""
+        """Return the status that redundancy.py and the minio_prometheus collector read."""
         state, outages = self.state, self.state.outages
         reasons = {
             "a node or drive is offline or healing": outages.degraded,
             "the heal after an outage has not finished": outages.since,
-            "objects that failed to heal are tried again": state.tried if state.unsure else 0,
+            "objects that failed to heal are being retried": state.tried if state.unsure else 0,
         }
         return {
             "since": int(min(filter(None, reasons.values()), default=0)),
@@ -294,7 +300,8 @@ class Healer:
 
     def _save(self) -> None:
         state, status = asdict(self.state), self.status()
-        # These change with every observation. Older values only make the next start more careful.
+        # These fields change at every poll and need not trigger a write. Outdated values only make
+        # the healer more cautious after a restart.
         moving = {"checked": 0, "started": 0, "ended": 0}
         essence = json.dumps([{**state, "outages": {**state["outages"], **moving}}, status])
         if essence != self._saved[0] or time.monotonic() - self._saved[1] > HEARTBEAT:
@@ -312,7 +319,7 @@ class Healer:
 
 
 def paths_of(names: Mapping[str, Any]) -> list[str]:
-    """The heal paths that cover these objects. Only a heal of the cluster covers MinIO's own."""
+    """Return the heal paths that cover these objects. .minio.sys needs a cluster-wide heal."""
     paths = set()
     for name in names:
         bucket, _slash, key = name.partition("/")
@@ -322,7 +329,7 @@ def paths_of(names: Mapping[str, Any]) -> list[str]:
 
 
 def load(directory: str) -> State:
-    """The saved state. Without one nothing is known of earlier outages, so a heal is due."""
+    """Load the saved state. If there is none, past outages are unknown, so a heal is due."""
     try:
         with open(os.path.join(directory, "state.json"), encoding="utf-8") as file:
             saved = json.load(file)
@@ -332,7 +339,7 @@ def load(directory: str) -> State:
 
 
 def write(path: str, content: Any) -> None:
-    """Replace a JSON file, so that a power loss leaves the old content or the new."""
+    """Replace a JSON file atomically: after a power loss it has either the old or new content."""
     with open(f"{path}.part", "w", encoding="utf-8") as file:
         json.dump(content, file)
         file.flush()

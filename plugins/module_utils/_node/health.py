@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Questions to one node: its health, and what it knows of all drives. Never through a proxy.
+"""HTTP client for one node's health checks and admin API. Never uses a proxy.
 
-Health requests are anonymous, as the server wants them. The state of the drives needs the
-administrator's signature (AWS signature version 4, no body). Standard library only.
+Health checks are anonymous, as MinIO requires. Admin API requests are signed with an
+administrator's keys (AWS Signature Version 4). Standard library only.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from .._api.errors import Problem, rejected
 from .._api.signature import expected_region, sign, target
 from . import inspection
 
-# The server answers within its own deadline of 10 s (MINIO_API_CLUSTER_DEADLINE).
+# MinIO responds within its own deadline of 10 s (MINIO_API_CLUSTER_DEADLINE).
 TIMEOUT = 15
 LIVE = "/minio/health/live"
 HEALTH = "/minio/health/cluster"
@@ -32,9 +32,10 @@ HEAL = "/minio/admin/v3/heal/"
 
 @dataclass
 class Answer:
-    """Status (0: no answer), headers in lower case, body, and why there was no answer.
+    """An HTTP response. If the request failed, `status` is 0 and `error` says why.
 
-    `certificate_ends` is when the served certificate does, in seconds since 1970.
+    Header names are lower case. `certificate_ends` is the Unix time when the server's certificate
+    expires.
     """
 
     status: int = 0
@@ -45,14 +46,14 @@ class Answer:
 
     @property
     def text(self) -> str:
-        """For a message: what came back."""
+        """The HTTP status or the connection error, for use in a message."""
         if not self.status:
             return self.error
         state = self.headers.get("x-minio-server-status")
         return f"HTTP {self.status}" + (f" ({state})" if state else "")
 
     def json(self) -> Any:
-        """The content of a successful answer. Raises Problem for any other."""
+        """Parse the body of an HTTP 200 response. Raises Problem for any other result."""
         if not self.status:
             raise Problem(self.error)
         if self.status != 200:
@@ -61,18 +62,20 @@ class Answer:
 
 
 class Node:
-    """One node's API address."""
+    """A client for one node's API endpoint."""
 
     def __init__(self, endpoint: str, ca_path: str | None = None, timeout: float = TIMEOUT) -> None:
         parts = urlsplit(endpoint)
         if parts.scheme not in ("http", "https") or not parts.hostname:
-            raise ValueError(f"{endpoint!r} is no address; use for example https://minio1:9000")
+            raise ValueError(
+                f"{endpoint!r} is not a valid URL; use for example https://minio1:9000"
+            )
         self.endpoint = endpoint.rstrip("/")
         self.tls = parts.scheme == "https"
         self.host, self.port = parts.hostname, parts.port or (443 if self.tls else 80)
         self.netloc = parts.netloc
         self.ca_path, self.timeout = ca_path, timeout
-        # Part of the signature of S3 requests. A server of another region says which.
+        # S3 signatures include the region. A server in another region names it in its error.
         self._region = "us-east-1"
 
     def get(self, path: str, headers: Mapping[str, str] | None = None) -> Answer:
@@ -81,12 +84,13 @@ class Node:
     def send(
         self, method: str, path: str, headers: Mapping[str, str] | None = None, body: bytes = b""
     ) -> Answer:
-        """One request. Whatever goes wrong on the way is an Answer without a status."""
+        """Send one request. A network error is returned as an Answer with status 0."""
         connection: http.client.HTTPConnection
         try:
             if self.tls:
                 context = ssl.create_default_context(cafile=self.ca_path)
-                # Nobody else can answer there, and no authority certifies such an address.
+                # Skip the host name check on loopback: no other host can respond there, and CAs do
+                # not issue certificates for it.
                 context.check_hostname = self.host not in ("127.0.0.1", "::1", "localhost")
                 connection = http.client.HTTPSConnection(
                     self.host, self.port, timeout=self.timeout, context=context
@@ -111,35 +115,35 @@ class Node:
             connection.close()
 
     def live(self) -> Answer:
-        """Whether the process answers, with the headers that redundancy.py reads."""
+        """Query the liveness check. Its headers carry the repair backlog for redundancy.py."""
         return self.get(LIVE)
 
     def cluster(self) -> Answer:
-        """Whether this node serves and every erasure set has its write quorum."""
+        """Query whether this node is serving and every erasure set has write quorum."""
         return self.get(HEALTH)
 
     def maintenance(self, ignore_repairs: bool = False) -> Answer:
-        """Whether every erasure set keeps its write quorum without this node's own drives.
+        """Query whether every erasure set keeps write quorum without this node's drives.
 
-        The patched server also demands that no repair is pending.
+        The patched server also requires that no repair is pending.
         """
         return self.get(f"{HEALTH}?maintenance=true" + "&repairs=ignore" * ignore_repairs)
 
     def knows(self, access_key: str, secret_key: str) -> bool:
-        """Whether the cluster lets this administrator in, as far as the node answers."""
+        """Return False if the node rejects these credentials, True for any other result."""
         return self._signed("GET", INFO, access_key, secret_key).status not in (401, 403)
 
     def drives(
         self, access_key: str, secret_key: str, waiting: Collection[str] = ()
     ) -> tuple[list[str], str]:
-        """What is wrong with nodes and drives as this node sees them; why it could not be asked."""
+        """Return the node and drive problems that this node reports, and the query's error."""
         info, error = self.info(access_key, secret_key)
         return judge(info, waiting), error
 
     def present(self, access_key: str, secret_key: str) -> tuple[set[str], str]:
-        """The drives that their own nodes call good; why that is not known.
+        """Return the drives that their own nodes report as ok, and the query's error.
 
-        Each is `host:port/path`, or the path alone where the cluster is one host.
+        Each drive is `host:port/path`, or only the path in a single-node cluster.
         """
         info, error = self.info(access_key, secret_key)
         found = [
@@ -151,16 +155,14 @@ class Node:
         return {str(drive.get("endpoint")).rpartition("://")[2] for drive in found}, error
 
     def members(self, access_key: str, secret_key: str) -> tuple[set[str], str]:
-        """Names of all nodes in this node's list of pools, and why it could not be asked."""
+        """Return the names of all nodes in this node's pool list, and the query's error."""
         info, error = self.info(access_key, secret_key)
         return {_name(server) for server in info.get("servers") or []}, error
 
     def used(self, access_key: str, secret_key: str) -> tuple[set[str], Answer]:
-        """The drives that this node reads and writes through, and its answer.
+        """Return the drives that this node is connected to, and the HTTP response.
 
-        They are named as those of `present`.
-
-        ValueError for an unknown form of it.
+        Drives are named as in `present`. Raises ValueError if the response has an unknown format.
         """
         answer = self._inspect(access_key, secret_key, "format.json")
         return inspection.drives(answer.body) if answer.status == 200 else set(), answer
@@ -168,7 +170,7 @@ class Node:
     def inspect(
         self, access_key: str, secret_key: str, files: str
     ) -> tuple[dict[str, bytes], Answer]:
-        """The files of all drives that match a pattern below .minio.sys, and the answer."""
+        """Fetch the files under .minio.sys that match a pattern, from all drives."""
         answer = self._inspect(access_key, secret_key, files)
         return inspection.files(answer.body) if answer.status == 200 else {}, answer
 
@@ -184,7 +186,7 @@ class Node:
         account: tuple[str, str],
         body: bytes = b"",
     ) -> Answer:
-        """One S3 request about a bucket, or about all without a name."""
+        """Send one S3 request for a bucket. An empty bucket name addresses the service root."""
         sent = target(f"/{bucket}", query)
         signed = sign(method, self.netloc, sent, *account, time.gmtime(), body, region=self._region)
         answer = self.send(method, sent, signed, body)
@@ -197,7 +199,7 @@ class Node:
     def heal(
         self, access_key: str, secret_key: str, path: str, query: Mapping[str, str], body: Any
     ) -> Answer:
-        """Start a heal, or ask for its results, as _api/heals.py says."""
+        """Start a heal or read its results. _api/heals.py describes the protocol."""
         data = b"" if body is None else json.dumps(body).encode()
         sent = target(HEAL + path, query)
         return self._signed("POST", sent, access_key, secret_key, data)
@@ -205,28 +207,27 @@ class Node:
     def _signed(
         self, method: str, sent: str, access_key: str, secret_key: str, body: bytes = b""
     ) -> Answer:
-        """One request as somebody whom the server knows."""
+        """Send one signed request."""
         now = time.gmtime()
         headers = sign(method, self.netloc, sent, access_key, secret_key, now, body)
         return self.send(method, sent, headers, body)
 
     def info(self, access_key: str, secret_key: str) -> tuple[dict[str, Any], str]:
-        """The admin API's server info, and why there is none."""
+        """Return the admin API's server info and "", or {} and an error message."""
         answer = self._signed("GET", INFO, access_key, secret_key)
         if answer.status != 200:
             return {}, f"{INFO}: {answer.text}"
         try:
             return json.loads(answer.body), ""
         except ValueError:
-            return {}, f"{INFO}: the answer is no JSON"
+            return {}, f"{INFO}: the response is not JSON"
 
 
 def judge(info: Mapping[str, Any], waiting: Collection[str] = ()) -> list[str]:
-    """What is not as it should be in the server's own account of the cluster.
+    """List the offline nodes, failed drives and version mismatches in the server info.
 
-    A node that waits for peers with its settings reports itself as initializing and is counted out
-    by every health check, but its drives are read and written by the others. Such nodes may be
-    named in `waiting`.
+    A node that waits for peers with the same settings reports "initializing" and fails every health
+    check, but the other nodes still use its drives. That state is accepted for nodes in `waiting`.
     """
     wrong: list[str] = []
     versions: dict[str, list[str]] = {}

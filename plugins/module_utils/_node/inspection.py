@@ -1,17 +1,25 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which drives a node has in use, read from what it answers to an inspection.
+"""Decode the response of MinIO's inspect-data API, to learn which drives a node is connected to.
 
-Pure, standard library only.
+A node has one connection slot for each drive in the cluster. The slot is empty until the node has
+reached the drive, and no health check, metric or drive listing shows that. Only
+/minio/admin/v3/inspect-data reads through the slots: it returns a file from each connected drive.
 
-A node reads and writes through a slot for each drive of the cluster. A slot is empty while the node
-has not reached the drive, and no health check, metric or account of drives says so. Only an
-inspection (/minio/admin/v3/inspect-data) goes through the
-slots: it returns a file of each drive that they lead to. The answer is an encrypted zip: a byte for
-the version (1), the key (32 bytes), then pieces of 16 KiB, each with a tag of 16 bytes, in
-AES-256-GCM with the piece's number, from 1, as nonce. The tags are not checked: the zip has its
-own structure and checksums, and its way here is TLS.
+The response is an encrypted zip: a version byte (1), the key (32 bytes), then chunks of 16 KiB,
+each with a 16-byte tag. The cipher is AES-256-GCM, and the nonce is the chunk number, starting at
+1. The tags are not verified: the key is in the same response, the zip has its own checksums, and
+TLS protects the transfer.
+
+AES is implemented here because this code runs on the nodes, also inside minio-healer. It may use
+only the standard library there, which has no AES. The roles install python3-cryptography only for
+TLS, and the openssl command only for backups. This code protects no secret; do not reuse it for
+that.
+
+Cost (time.process_time, Python 3.11, a shared 2 GHz Xeon core): about 20 s per MiB. `drives`
+decrypts at most 80 KiB, and takes 0.2 s for 16 drives, 0.7 s for 64 and 1.6 s for 256. `files`
+decrypts the whole response. No I/O.
 """
 
 from __future__ import annotations
@@ -23,33 +31,33 @@ from collections.abc import Sequence
 FILE = ".minio.sys/format.json"
 PATH = "/minio/admin/v3/inspect-data"
 _PIECE, _TAG, _HEAD = 16384, 16, 33
-# The names stand at the end of the zip; this much of it has those of some hundreds of drives.
+# The file names are at the end of the zip. This many chunks cover several hundred drives.
 _WANTED_PIECES = 5
 
 
 def drives(answer: bytes) -> set[str]:
-    """Drives as `host:port/path`. ValueError when the answer is no such archive."""
+    """Return the drives as `host:port/path`. Raises ValueError for an invalid response."""
     names = _open(answer, _WANTED_PIECES).namelist()
     return {name[: -len(FILE) - 1] for name in names if name.endswith(f"/{FILE}")}
 
 
 def files(answer: bytes) -> dict[str, bytes]:
-    """The content of all files by their names, which begin with the drive. ValueError as above."""
+    """Return all files by name. Each name starts with its drive. Raises ValueError if invalid."""
     archive = _open(answer, len(answer))
     return {name: archive.read(name) for name in archive.namelist()}
 
 
 def _open(answer: bytes, pieces: int) -> zipfile.ZipFile:
     if len(answer) <= _HEAD or answer[0] != 1:
-        raise ValueError("the answer to the inspection has an unknown form")
+        raise ValueError("the inspect-data response has an unknown format")
     try:
         return zipfile.ZipFile(io.BytesIO(_decrypt(answer[1:_HEAD], answer[_HEAD:], pieces)))
     except zipfile.BadZipFile as error:
-        raise ValueError(f"the answer to the inspection is no zip: {error}") from None
+        raise ValueError(f"the inspect-data response is not a zip file: {error}") from None
 
 
 def _decrypt(key: bytes, data: bytes, pieces: int) -> bytes:
-    """So many of the last pieces in clear, zeros before them."""
+    """Decrypt only the last `pieces` chunks. Earlier chunks are replaced by zeros."""
     rounds = _round_keys(key)
     starts = range(0, len(data), _PIECE + _TAG)
     clear = bytearray()
@@ -60,7 +68,7 @@ def _decrypt(key: bytes, data: bytes, pieces: int) -> bytes:
             continue
         nonce = bytes(8) + number.to_bytes(4, "little")
         for offset in range(0, len(piece), 16):
-            # GCM counts from 2: the first block is the tag's.
+            # GCM's counter starts at 2 for data; counter 1 is used for the tag.
             mask = _block(rounds, nonce + (offset // 16 + 2).to_bytes(4, "big"))
             clear += bytes(a ^ b for a, b in zip(piece[offset : offset + 16], mask))
     return bytes(clear)
@@ -89,7 +97,7 @@ def _substitutions() -> bytes:
 
 _BOX = _substitutions()
 _DOUBLED = bytes(_times_two(value) for value in range(256))
-# Where each byte of a block goes when rows are shifted.
+# The source index of each byte in the ShiftRows step.
 _SHIFTED = tuple((4 * (column + row) + row) % 16 for column in range(4) for row in range(4))
 
 
@@ -110,7 +118,7 @@ def _round_keys(key: bytes) -> list[bytes]:
 
 
 def _block(rounds: Sequence[bytes], block: bytes) -> bytes:
-    """One block through AES (FIPS 197, 5.1)."""
+    """Encrypt one block with AES (FIPS 197, 5.1)."""
     state = bytes(a ^ b for a, b in zip(block, rounds[0]))
     for number, key in enumerate(rounds[1:], start=1):
         state = bytes(_BOX[state[index]] for index in _SHIFTED)

@@ -1,13 +1,15 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Keep new requests of one nginx from nodes, by files that it looks for at each request.
+"""Drain nodes in nginx by creating flag files, which nginx checks on every request.
 
-Standard library only.
+Standard library only. The minio_lb role writes these keys to the JSON file SETTINGS:
 
-The role minio_lb writes what nginx is prepared for to a file (SETTINGS): {"directory": ..., "port":
-..., "addresses": {node: address}, "groups": [[node, ...], ...], "hold": the unit that lets all
-requests wait while it runs, "stopped": the file that turns all clients away while it is there}.
+directory: where the flag files go.
+port, addresses: the nodes' port, and each node's address.
+groups: the combinations of nodes that nginx is configured to drain.
+hold: the systemd unit that pauses all requests while it is active.
+stopped: the flag file that makes nginx reject all requests.
 """
 
 from __future__ import annotations
@@ -21,16 +23,16 @@ from typing import Any
 
 SETTINGS = "/etc/nginx/minio_lb.json"
 INTERVAL = 0.5
-# Seconds of the time for which clients wait that may pass before anything is done.
+# Maximum seconds to wait for running requests to finish while new requests are paused.
 HOLD_WAIT = 10.0
 
 
 class CannotDrain(Exception):
-    """The load balancer cannot do this. Nothing has been touched."""
+    """The load balancer cannot drain these nodes. Nothing was changed."""
 
 
 def read(path: str) -> dict[str, Any] | None:
-    """What the load balancer is prepared for; None where the role has not been."""
+    """Read the settings file. Returns None if the minio_lb role has not run on this host."""
     try:
         with open(path, encoding="utf-8") as stream:
             return json.load(stream)
@@ -39,7 +41,7 @@ def read(path: str) -> dict[str, Any] | None:
 
 
 def drained(settings: Mapping[str, Any]) -> list[str]:
-    """The nodes that are kept from requests now."""
+    """Return the nodes that are currently drained."""
     try:
         present = os.listdir(settings["directory"])
     except FileNotFoundError:
@@ -48,28 +50,28 @@ def drained(settings: Mapping[str, Any]) -> list[str]:
 
 
 def state(path: str = SETTINGS) -> dict[str, Any] | None:
-    """Who gets no requests now; None where there is no load balancer."""
+    """Return the drained nodes and whether requests are paused. None without a load balancer."""
     settings = read(path)
     return settings and {"drained": drained(settings), "held": held(settings)}
 
 
 def choose(settings: Mapping[str, Any], nodes: Sequence[str]) -> list[str]:
-    """The nodes to leave out: all that are asked for, or as many as nginx is prepared for."""
+    """Return the nodes to drain: the largest configured group within the requested nodes."""
     unknown = [node for node in nodes if node not in settings["addresses"]]
     if unknown:
         raise CannotDrain(
-            f"{', '.join(unknown)} is no node of this load balancer; its nodes are "
+            f"{', '.join(unknown)} is not a node of this load balancer; its nodes are "
             f"{', '.join(settings['addresses'])}"
         )
     if nodes and len(set(nodes)) == len(settings["addresses"]):
-        raise CannotDrain(f"without {', '.join(nodes)} no node is left that serves")
-    # The last one named is the one that is about to stop.
+        raise CannotDrain(f"draining {', '.join(nodes)} would leave no node to serve requests")
+    # Prefer a group with the last requested node, because that node is about to stop.
     fitting = [group for group in [[], *settings["groups"]] if set(group) <= set(nodes)]
     return max(fitting, key=lambda group: (len(group), set(nodes[-1:]) <= set(group)))
 
 
 def switch(settings: Mapping[str, Any], nodes: Sequence[str]) -> None:
-    """Let exactly these nodes be left out. nginx sees each file from the next request on."""
+    """Drain exactly these nodes and undrain all others. Takes effect with the next request."""
     for node in set(drained(settings)) - set(nodes):
         os.unlink(os.path.join(settings["directory"], node))
     for node in nodes:
@@ -78,26 +80,26 @@ def switch(settings: Mapping[str, Any], nodes: Sequence[str]) -> None:
 
 
 def held(settings: Mapping[str, Any]) -> bool:
-    """Whether requests wait now."""
+    """Return whether requests are currently paused."""
     return bool(settings.get("hold")) and _systemctl("is-active", settings["hold"]) == "active"
 
 
 def hold(settings: Mapping[str, Any], wanted: bool) -> None:
-    """Let all requests wait from now on, or those that wait go on.
+    """Pause all new requests, or release the paused ones.
 
-    What an ended run has left is begun again, with its whole time.
+    If an interrupted run left a pause active, it is restarted with its full timeout.
     """
     if wanted or held(settings):
         _systemctl("restart" if wanted else "stop", settings["hold"], check=True)
 
 
 def stopped(settings: Mapping[str, Any]) -> bool:
-    """Whether all clients are turned away now."""
+    """Return whether nginx currently rejects all requests."""
     return os.path.exists(settings.get("stopped") or "")
 
 
 def stop(settings: Mapping[str, Any], wanted: bool) -> None:
-    """Turn all clients away from now on, also after a reboot, or let them in again."""
+    """Make nginx reject all requests, even after a reboot, or accept them again."""
     if wanted:
         with open(settings["stopped"], "w", encoding="utf-8"):
             pass
@@ -119,9 +121,9 @@ def _systemctl(verb: str, unit: str, check: bool = False) -> str:
 
 
 def busy(settings: Mapping[str, Any], nodes: Iterable[str]) -> dict[str, int]:
-    """nginx' connections to these nodes.
+    """Count nginx's open connections to each of these nodes.
 
-    Idle ones are among them; nginx closes those after its keepalive_timeout.
+    Idle connections count too; nginx closes them after keepalive_timeout.
     """
     found = {}
     for node in nodes:
@@ -147,9 +149,9 @@ def busy(settings: Mapping[str, Any], nodes: Iterable[str]) -> dict[str, int]:
 
 
 def wait(settings: Mapping[str, Any], nodes: Iterable[str], timeout: float) -> dict[str, int]:
-    """Wait until nginx holds no connection to these nodes, so that no request is in flight.
+    """Wait until nginx has no connection to these nodes, so that no request is in flight.
 
-    Returns what is left after `timeout` seconds.
+    Returns the connections that are still open after `timeout` seconds.
     """
     deadline = time.monotonic() + timeout
     while True:

@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which outages this node has to heal, from the admin API's server info. Pure.
+"""Track which outages this node must heal, based on the admin API's server info. No I/O.
 
-For releases without a repair journal. Every heal visits all objects, so an outage is healed by one
-node: the node that restarted or lost a drive. If a peer was unreachable and has not restarted, as
-in a network partition, the nodes that missed it heal.
+For releases without a repair journal. Every heal scans all objects, so only one node heals an
+outage: the node that restarted or lost a drive. If a peer was unreachable but did not restart, as
+in a network partition, the nodes that lost contact with it heal.
 """
 
 from __future__ import annotations
@@ -14,20 +14,22 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-# Seconds without an observation after which a drive may have been offline unnoticed.
+# After a polling gap of this many seconds, assume that a drive may have been offline.
 BLIND = 180
-# Seconds after the end of an outage until every server uses every drive: they retry every 15 s.
+# Seconds after an outage until all servers have reconnected all drives. They retry every 15 s.
 QUIET = 17
 
 
 @dataclass
 class Outages:
-    """What must survive a restart of the healer. Times are Unix times.
+    """Outage state that survives a restart of the healer. Times are Unix timestamps.
 
-    since: start of the oldest outage that this node has to heal, or 0. ended: the last time at
-    which one of them was seen. checked: the last observation. started: the latest time at which
-    each server can have started. lost: peers that are unreachable, and since when. degraded: since
-    when any node or drive is missing, or 0.
+    since: start of the oldest outage that this node must heal, or 0.
+    ended: when such an outage was last seen.
+    checked: time of the last poll.
+    degraded: since when any node or drive has been offline, or 0.
+    started: the latest possible start time of each server.
+    lost: the unreachable peers, and since when.
     """
 
     since: float = 0.0
@@ -38,7 +40,7 @@ class Outages:
     lost: dict[str, float] = field(default_factory=dict)
 
     def observe(self, own: str, info: Mapping[str, Any], asked: float, answered: float) -> None:
-        """Note the own server's info, empty if it gave none. own: its host:port."""
+        """Record one poll of the local server, `own` (host:port). `info` is empty if it failed."""
         if asked - self.checked > BLIND:
             self._owe(asked, asked)
         servers = {server["endpoint"]: server for server in info.get("servers") or []}
@@ -50,7 +52,7 @@ class Outages:
                     self.lost.setdefault(name, asked)
                 continue
             uptime = server.get("uptime") or 0
-            # The uptime has whole seconds, and was read at some time during the request.
+            # The uptime is in whole seconds and was read at some point during the request.
             restarted = asked - uptime - 2 > self.started.get(name, 0)
             self.started[name] = answered - uptime
             lost = self.lost.pop(name, 0)
@@ -69,12 +71,12 @@ class Outages:
         self.ended = max(self.ended, ended)
 
     def due(self, now: float) -> bool:
-        """Whether a heal is needed, and would reach every drive."""
+        """Return whether a heal is needed and all drives are connected again."""
         settled = now - max([self.ended, *self.started.values()]) >= QUIET
         return bool(self.since) and not self.degraded and settled
 
     def healed(self, began: float) -> None:
-        """A heal that began at this time has finished. It covers the outages that ended before."""
+        """Record a finished heal. It covers the outages that ended before it `began`."""
         if began >= self.ended:
             self.since = 0.0
 

@@ -1,14 +1,16 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a pool holds, and what would be lost or come back when it is moved to another pool.
+"""Scan a pool's drives for objects that a decommission or rebalance would lose or resurrect.
 
-The server moves every object of a pool as it is there, without a look at what the other pool has
-(decommissionObject and rebalanceObject in cmd/erasure-server-pool-*.go). It also puts what replaces
-an object into any pool (getPoolIdx). So a pool can hold a copy that another pool's has superseded,
-and moving it brings the old content back. What lies below the name of an object is removed together
-with it (deletePrefix). A delete marker that is alone in its pool is not moved. Runs on nodes:
-standard library only.
+MinIO moves each object of a pool without checking the destination pool (decommissionObject and
+rebalanceObject in cmd/erasure-server-pool-*.go). That is unsafe in three cases:
+
+- An overwrite may land in any pool (getPoolIdx). Moving the old copy restores the old content.
+- An object under another object's key (a/b under a) is deleted together with it (deletePrefix).
+- A delete marker that is the object's only version in its pool is not moved.
+
+Runs on the nodes: standard library only.
 """
 
 from __future__ import annotations
@@ -28,25 +30,25 @@ from . import xl_meta as xl
 from .health import Node
 
 SYSTEM = ".minio.sys"
-# Accounts, policies and the server's settings; what is set for each bucket.
+# IAM data and server configuration, and the settings of each bucket.
 SETTINGS = (f"{SYSTEM}/config", f"{SYSTEM}/buckets")
 UPLOADS = f"{SYSTEM}/multipart"
-# What was superseded is kept here, in a folder for each run; the server does not look there.
+# Superseded copies are moved here, into one directory per run. MinIO ignores this directory.
 ASIDE = f"{SYSTEM}/superseded"
-# How many names of a kind are returned.
+# Maximum number of object names to return per category.
 NAMES = 200
 _DIRECTORY = "__XLDIR__"
-# Written again and again by the server for itself, and made again when missing.
+# MinIO's internal state files. It rewrites them constantly and recreates them if missing.
 _OWN = re.compile(r"/(\.usage|\.bloomcycle|\.background-heal|\.tracker|\.heal)")
 
 
 class Unreadable(Exception):
-    """Why the drives or the server cannot be asked."""
+    """A drive cannot be read, or the server cannot be queried."""
 
 
 @dataclass
 class Listed:
-    """A version as S3 lists it."""
+    """An object version from an S3 listing."""
 
     key: str
     null: bool
@@ -56,7 +58,7 @@ class Listed:
 
 @dataclass
 class Names:
-    """How many there are, and the first of them."""
+    """A count of objects, and the names of the first few (at most NAMES)."""
 
     count: int = 0
     names: list[str] = field(default_factory=list)
@@ -68,20 +70,20 @@ class Names:
 
 
 def folders(drives: Sequence[str]) -> list[str]:
-    """The drives, if each is one of a MinIO server. Raises Unreadable."""
+    """Return the normalized drive paths. Raises Unreadable if one is not a MinIO drive."""
     for drive in drives:
         if not os.path.isfile(os.path.join(drive, SYSTEM, "format.json")):
             raise Unreadable(
-                f"{drive} holds no {SYSTEM}/format.json: it is not mounted, or not a drive of "
+                f"{drive} has no {SYSTEM}/format.json: it is not mounted, or not a drive of "
                 "this server"
             )
     return [drive.rstrip("/") for drive in drives]
 
 
 def walk(top: str) -> Iterator[tuple[str, str]]:
-    """The objects below a folder, and for each the object that it lies below, if any.
+    """Yield (object, parent) for each object under a directory, as relative paths.
 
-    Both are relative to the folder.
+    `parent` is the object whose key is a path prefix of this one, or "".
     """
     waiting = [("", "")]
     while waiting:
@@ -90,13 +92,13 @@ def walk(top: str) -> Iterator[tuple[str, str]]:
             with os.scandir(os.path.join(top, relative)) as entries:
                 names = [(entry.name, entry.is_dir(follow_symlinks=False)) for entry in entries]
         except FileNotFoundError:
-            # Moved or deleted meanwhile.
+            # The directory was moved or deleted during the scan.
             continue
         is_object = any(name == xl.NAME and not folder for name, folder in names)
         if is_object:
             yield relative, above
         for name, folder in names:
-            # Also into what looks like a data directory: a key's name can be a UUID.
+            # Also descend into names that look like data directories, because a key can be a UUID.
             if folder:
                 waiting.append((os.path.join(relative, name), relative if is_object else above))
 
@@ -112,7 +114,7 @@ def buckets(drive: str) -> list[str]:
 
 
 def objects(drives: Sequence[str]) -> tuple[Names, Names]:
-    """What the buckets hold on each drive, and what of it lies below another object's name."""
+    """Return all objects on the drives, and those nested under another object's key."""
     found, nested = Names(), Names()
     for drive in drives:
         for bucket in buckets(drive):
@@ -124,12 +126,12 @@ def objects(drives: Sequence[str]) -> tuple[Names, Names]:
 
 
 def uploads(drives: Sequence[str]) -> int:
-    """Multipart uploads that are neither completed nor aborted."""
+    """Count the incomplete multipart uploads."""
     return len({key for drive in drives for key, _above in walk(os.path.join(drive, UPLOADS))})
 
 
 def settings(drives: Sequence[str]) -> dict[str, int]:
-    """Time of each setting's newest copy on these drives, in milliseconds."""
+    """Return the modification time, in milliseconds, of each settings object's newest copy."""
     found: dict[str, int] = {}
     for drive in drives:
         for top in SETTINGS:
@@ -146,9 +148,9 @@ def settings(drives: Sequence[str]) -> dict[str, int]:
 
 
 def read(drive: str, path: str) -> list[xl.Version]:
-    """Versions of an object on a drive; none when it is not there.
+    """Return an object's versions on a drive, or [] if the drive does not have the object.
 
-    Raises Unreadable for a form that is not known.
+    Raises Unreadable if xl.meta has an unknown format.
     """
     name = os.path.join(drive, path, xl.NAME)
     try:
@@ -179,7 +181,7 @@ class Server:
         return [name.text or "" for name in self._get("/", {}).iter("Name")]
 
     def versions(self, bucket: str) -> Iterator[Listed]:
-        """All versions and delete markers, in the order of their keys."""
+        """Yield all versions and delete markers of a bucket, in key order."""
         query = {"versions": "", "encoding-type": "url", "max-keys": "1000"}
         while True:
             page = self._get(f"/{bucket}", query)
@@ -198,7 +200,7 @@ class Server:
 
 
 def milliseconds(stamp: str) -> int:
-    """Of a time as S3 writes it, such as 2026-02-12T20:18:48.123Z."""
+    """Convert an S3 timestamp, such as 2026-02-12T20:18:48.123Z, to Unix milliseconds."""
     whole, _dot, fraction = stamp.rstrip("Z").partition(".")
     return calendar.timegm(time.strptime(whole, "%Y-%m-%dT%H:%M:%S")) * 1000 + int(
         (fraction + "000")[:3]
@@ -206,9 +208,10 @@ def milliseconds(stamp: str) -> int:
 
 
 def fault(held: Sequence[xl.Version], listed: Sequence[Listed]) -> str:
-    """What moving these versions would do wrong, when S3 lists those.
+    """Compare an object's versions on one drive (`held`) with the S3 listing (`listed`).
 
-    superseded, marker, or nothing.
+    Returns "superseded" if moving them would restore old content, "marker" if it would lose the
+    delete marker, and "" if the move is safe.
     """
     newest = max((version.milliseconds for version in listed if version.null), default=0)
     if any(version.null and version.milliseconds < newest for version in held):
@@ -226,7 +229,7 @@ def fault(held: Sequence[xl.Version], listed: Sequence[Listed]) -> str:
 
 
 def faults(drives: Sequence[str], server: Server) -> Iterator[tuple[str, str, str]]:
-    """(fault, drive, path) of everything that must not be moved as it is. Raises Unreadable."""
+    """Yield (fault, drive, path) for each object that is unsafe to move. Raises Unreadable."""
     for bucket in server.buckets():
         there = [drive for drive in drives if os.path.isdir(os.path.join(drive, bucket))]
         for key, group in groupby(server.versions(bucket), key=lambda version: version.key):
@@ -241,11 +244,10 @@ def faults(drives: Sequence[str], server: Server) -> Iterator[tuple[str, str, st
 def survey(
     drives: Sequence[str], server: Server | None, wanted: Sequence[str] = (), act: bool = False
 ) -> dict[str, Any]:
-    """What the module oracle1.minio.pool_content_info returns.
+    """Return the result of the pool_content_info module.
 
-    `wanted`: settings to set aside. `act`: really set aside.
-
-    Without a server only what lies on the drives is told.
+    `wanted` lists settings objects to move to ASIDE, along with superseded objects. Nothing is
+    moved unless `act` is true. Without a server, only the contents of the drives are reported.
     """
     found, nested = objects(drives)
     result = {
@@ -272,21 +274,21 @@ def survey(
 
 
 def may_be_set_aside(drive: str, path: str) -> bool:
-    """Whether nothing but the superseded version would go."""
+    """Return whether the object's directory holds only the one superseded version."""
     return len(read(drive, path)) == 1 and not any(
         key for key, _above in walk(os.path.join(drive, path))
     )
 
 
 def set_aside(drive: str, path: str, run: str) -> None:
-    """Move an object's folder away from where the server looks."""
+    """Move an object's directory to ASIDE, where MinIO does not see it."""
     goal = os.path.join(drive, ASIDE, run, path)
     os.makedirs(os.path.dirname(goal), mode=0o700, exist_ok=True)
     os.rename(os.path.join(drive, path), goal)
 
 
 def shown(path: str) -> str:
-    """Bucket and key as clients write them."""
+    """Convert a path on the drive to bucket/key as S3 clients see it."""
     return path[: -len(_DIRECTORY)] + "/" if path.endswith(_DIRECTORY) else path
 
 

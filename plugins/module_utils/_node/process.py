@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the live server process runs, what the files on disk want it to run, and how the two differ.
+"""Compare the running MinIO process with its binary, unit and environment file on disk.
 
-Everything is read from systemd and /proc, so that a run that was interrupted between a file and its
-restart is finished by the next one. Standard library only.
+All state comes from systemd and /proc. So if a run is interrupted between writing a file and the
+restart, the next run still restarts the server. Standard library only.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ PROPERTIES = (
     "Group",
     "ActiveEnterTimestampMonotonic",
 )
-# Variables that the server does not compare with its peers at boot (skipEnvs in
+# Variables that MinIO does not compare with its peers at startup (skipEnvs in
 # cmd/bootstrap-peer-server.go).
 NOT_COMPARED = frozenset(
     (
@@ -61,7 +61,7 @@ NOT_COMPARED = frozenset(
 
 
 def systemctl(*arguments: str) -> subprocess.CompletedProcess[str]:
-    """Run systemctl and return its result; the caller judges the status."""
+    """Run systemctl and return its result. The caller checks the exit status."""
     return subprocess.run(
         ["systemctl", *arguments],
         stdin=subprocess.DEVNULL,
@@ -74,7 +74,7 @@ def systemctl(*arguments: str) -> subprocess.CompletedProcess[str]:
 
 @dataclass
 class Unit:
-    """The unit as systemd sees it now."""
+    """The current state of a systemd unit."""
 
     name: str
     load: str = "not-found"
@@ -91,22 +91,22 @@ class Unit:
     invocation: str = ""
     job: bool = False
     assertion_failed: bool = False
-    # On the clock of time.monotonic(); 0 when it never became active.
+    # Comparable with time.monotonic(). 0 if the unit has never been active.
     active_since: float = 0.0
     user: str = ""
     group: str = ""
 
     @property
     def running(self) -> bool:
-        """There is a process that is up or coming up.
+        """Whether the unit has a process that is running or starting.
 
-        One between two attempts of Restart= is down.
+        A unit that is waiting for its next Restart= attempt is not running.
         """
         return self.active in RUNNING and self.pid > 0
 
 
 def parse_show(name: str, text: str) -> Unit:
-    """The answer of `systemctl show` as a Unit."""
+    """Parse the output of `systemctl show` into a Unit."""
     values: dict[str, list[str]] = {}
     for line in text.splitlines():
         key, _separator, value = line.partition("=")
@@ -144,7 +144,7 @@ def parse_show(name: str, text: str) -> Unit:
 
 
 def show(name: str) -> Unit:
-    """The unit now. A host whose systemd does not know it has a unit that is not there."""
+    """Return the unit's current state. An unknown unit has the load state "not-found"."""
     done = systemctl("show", name, *(f"--property={item}" for item in PROPERTIES))
     if done.returncode != 0:
         raise OSError(f"systemctl show {name}: {done.stderr.strip() or done.stdout.strip()}")
@@ -152,7 +152,7 @@ def show(name: str) -> Unit:
 
 
 def read_environ(pid: int) -> dict[str, str] | None:
-    """The environment the process was started with, None when it has gone."""
+    """Return the environment that a process started with, or None if it has exited."""
     try:
         with open(f"/proc/{pid}/environ", "rb") as stream:
             raw = stream.read()
@@ -165,14 +165,14 @@ def read_environ(pid: int) -> dict[str, str] | None:
 
 
 def account(name: str) -> tuple[str, str]:
-    """The administrator's credentials, from the live process of the unit."""
+    """Read the root credentials from the environment of the unit's running process."""
     unit = show(name)
     live = (read_environ(unit.pid) if unit.pid else None) or {}
     return live.get("MINIO_ROOT_USER", ""), live.get("MINIO_ROOT_PASSWORD", "")
 
 
 def same_executable(pid: int, binary: str) -> bool:
-    """Whether the process runs the file that the path leads to now."""
+    """Return whether the process runs the binary that the path currently points to."""
     running = f"/proc/{pid}/exe"
     try:
         live, wanted, program = (
@@ -183,8 +183,7 @@ def same_executable(pid: int, binary: str) -> bool:
     except (FileNotFoundError, ProcessLookupError):
         return False
     if program.startswith("qemu-"):
-        # A program of another architecture: the kernel names its emulator, and the program is what
-        # that has mapped.
+        # Under emulation, /proc/PID/exe is QEMU, so look for the binary in the memory map.
         return mapped(read_file(f"/proc/{pid}/maps"), os.path.realpath(binary))
     if (live.st_dev, live.st_ino) == (wanted.st_dev, wanted.st_ino):
         return True
@@ -192,23 +191,23 @@ def same_executable(pid: int, binary: str) -> bool:
 
 
 def mapped(maps: str, path: str) -> bool:
-    """Whether a file that is still the one under its path is in the memory map of a process."""
+    """Return whether a process has this file mapped. A replaced or deleted file does not count."""
     return any(line.split(None, 5)[5:] == [path] for line in maps.splitlines())
 
 
 def release_of(binary: str) -> str | None:
-    """Release that the symlink selects: the name of the directory its target lies in."""
+    """Return the release that the symlink points to: the name of its target's directory."""
     target = os.path.realpath(binary)
     return os.path.basename(os.path.dirname(target)) if os.path.isfile(target) else None
 
 
 def running_release(pid: int) -> str | None:
-    """The release that the process was started from, by the directory of its executable.
+    """Return the release of a running process: the name of its executable's directory.
 
-    None when it cannot be told.
+    Returns None if the executable cannot be determined.
     """
     try:
-        # The kernel marks an executable whose file has been replaced.
+        # The kernel appends " (deleted)" if the executable has been replaced.
         return os.path.basename(
             os.path.dirname(os.readlink(f"/proc/{pid}/exe").replace(" (deleted)", ""))
         )
@@ -219,13 +218,13 @@ def running_release(pid: int) -> str | None:
 def wanted_environment(
     unit: Unit, environment_file: str, content: str | None = None
 ) -> dict[str, str]:
-    """What a start of the unit would set now, from the unit and its environment files.
+    """Return the environment that the unit would get if it were started now.
 
-    content: what the environment file will hold, where it is not written yet.
+    If `content` is given, it stands in for the environment file, which has not been written yet.
     """
     wanted = dict(unit.environment)
     files = [file.lstrip("-") for file in unit.environment_files]
-    # A unit that does not name our file was made by others, and the next start replaces it.
+    # A unit that does not load our file is not ours, and will be replaced before the next start.
     for path in files if environment_file in files else [environment_file]:
         is_coming = content is not None and path == environment_file
         wanted.update(parse_systemd((content or "") if is_coming else read_file(path)))
@@ -233,7 +232,7 @@ def wanted_environment(
 
 
 def revision_on_disk(unit: Unit) -> str | None:
-    """Revision written in the unit file, which may be newer than the one systemd has loaded."""
+    """Return the revision in the unit file, which may be newer than the one systemd has loaded."""
     found = (
         re.findall(rf'^Environment="?{REVISION}=(\w+)', read_file(unit.fragment), re.MULTILINE)
         if unit.fragment
@@ -243,10 +242,10 @@ def revision_on_disk(unit: Unit) -> str | None:
 
 
 def differences(live: Mapping[str, str], wanted: Mapping[str, str]) -> list[str]:
-    """Names of the variables that a restart would change.
+    """Return the names of the variables that a restart would change.
 
-    Of the variables that nothing sets any more only the server's own count: systemd adds some of
-    its own.
+    A variable that only the running process has counts only if it starts with MINIO_, because
+    systemd adds variables of its own.
     """
     names = {name for name, value in wanted.items() if live.get(name) != value}
     names.update(name for name in live if name.startswith("MINIO_") and name not in wanted)
@@ -260,7 +259,7 @@ def reasons(
     revision: str | None,
     needs_reload: bool,
 ) -> list[str]:
-    """Why a restart is due: `binary`, `unit`, `environment:NAME`. Never a value."""
+    """List the reasons for a restart: `binary`, `unit`, `environment:NAME`. Shows no values."""
     found = [] if same_binary else ["binary"]
     if needs_reload or (revision is not None and live.get(REVISION) != revision):
         found.append("unit")
@@ -268,7 +267,7 @@ def reasons(
 
 
 def settings_change(why: Iterable[str]) -> bool:
-    """Whether a restart would bring another environment or binary, and not just another unit."""
+    """Return whether the binary or the environment changed, as opposed to only the unit."""
     return any(reason == "binary" or reason.startswith("environment") for reason in why)
 
 
@@ -279,9 +278,10 @@ def observe(
     pending: Iterable[str] = (),
     content: str | None = None,
 ) -> dict[str, Any]:
-    """What server_info returns.
+    """Return the result of the server_info module.
 
-    pending: what the caller is about to change; content: what the environment file will hold then.
+    `pending` lists restart reasons for changes that the caller is about to make. `content` is the
+    future text of the environment file.
     """
     unit = show(name)
     live = read_environ(unit.pid) if unit.pid else None

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The token with which Prometheus scrapes.
+"""Create the bearer token that Prometheus uses to scrape MinIO.
 
-It is a JSON web token that the account signs with its secret key. No server is asked.
+The token is a JWT signed with the account's secret key, so no request to the server is needed.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ def _signature(signed: str, secret_key: str) -> str:
 
 
 def make(access_key: str, secret_key: str, expires: int) -> str:
-    """The token; expires is in seconds since 1970."""
+    """Create the token. `expires` is a Unix timestamp."""
     parts = (
         {"alg": "HS512", "typ": "JWT"},
         {"iss": "prometheus", "sub": access_key, "exp": expires},
@@ -52,7 +52,7 @@ def make(access_key: str, secret_key: str, expires: int) -> str:
 
 
 def expiry(token: str, access_key: str, secret_key: str) -> int:
-    """When the token expires, in seconds since 1970; 0 when it is not this account's."""
+    """Return the token's expiry as a Unix timestamp, or 0 if this account did not sign it."""
     signed, dot, signature = token.rpartition(".")
     if not hmac.compare_digest(signature.encode(), _signature(signed, secret_key).encode()):
         return 0
@@ -76,8 +76,8 @@ def _there(path: str) -> str:
 
 
 def _write(path: str, token: str) -> None:
-    # mkstemp makes the file 0600 and the token is never in another one; the owner of the old file
-    # keeps the new one.
+    # mkstemp creates the file with mode 0600, so other users cannot read the token. The new file
+    # keeps the owner of the old one.
     handle, draft = tempfile.mkstemp(prefix=".token-", dir=os.path.dirname(os.path.abspath(path)))
     try:
         with os.fdopen(handle, "w", encoding="utf-8") as file:
@@ -96,23 +96,23 @@ def _time(seconds: int) -> str:
 
 
 def run() -> None:
-    """The whole of the module prometheus_token."""
+    """Run the prometheus_token module."""
     module = AnsibleModule(SPEC, supports_check_mode=True, add_file_common_args=True)
     params = module.params
     account, path = (params["account_access_key"], params["account_secret_key"]), params["path"]
     valid, renew = params["valid_days"] * DAY, params["renew_before_days"] * DAY
     if not 0 <= renew < valid:
         module.fail_json(
-            msg=f"prometheus_token {account[0]}: renew_before_days is from 0 to less than "
-            "valid_days"
+            msg=f"prometheus_token {account[0]}: renew_before_days must be at least 0 and less "
+            "than valid_days"
         )
     if not account[1]:
         module.fail_json(
-            msg=f"prometheus_token {account[0]}: account_secret_key is empty, and the server "
-            "would refuse what it signs"
+            msg=f"prometheus_token {account[0]}: account_secret_key is empty, so the server would "
+            "reject the token"
         )
     now = int(time.time())
-    # To the day, so that a run says what the check before it said.
+    # Round down to a whole day, so that check mode and the real run report the same expiry.
     new = (now + valid) // DAY * DAY
     if path is None:
         module.exit_json(changed=False, token=make(*account, new), expires=_time(new))
@@ -123,14 +123,14 @@ def run() -> None:
             _write(path, make(*account, new))
     except OSError as error:
         module.fail_json(
-            msg=f"prometheus_token {account[0]}: cannot keep it in {path}: {error.strerror}"
+            msg=f"prometheus_token {account[0]}: cannot store the token in {path}: {error.strerror}"
         )
     params["mode"] = params["mode"] or "0600"
     different = module.set_fs_attributes_if_different(
         module.load_file_common_arguments(params), False
     )
     expires = _time(new if changed else there)
-    # Under another name than path, to which Ansible would add what the file is like.
+    # Return `file` instead of `path`: for `path`, Ansible adds the file's attributes to the result.
     module.exit_json(
         changed=changed or different,
         file=path,

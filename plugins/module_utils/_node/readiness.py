@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Restart a node, and wait until its cluster is whole again: every drive in use, and healed.
+"""Restart a node, then wait until all drives are connected and all objects are healed.
 
-Standard library only.
+This is the entry point of the server_restart module. Standard library only.
 """
 
 from __future__ import annotations
@@ -18,17 +18,17 @@ from . import bucket_settings, process, redundancy, restart
 from .restart import GUARD_INTERVAL, POLL_INTERVAL, NotServing, Order, is_whole, unsettled
 
 FORBIDDEN = (401, 403, 404)
-# How often what could not be healed is tried before it is left as it is.
+# Number of heal attempts before an object is reported as failed.
 HEALS = 3
 OPTIONS = {"recursive": True, "remove": True, "scanMode": 1}
-# Seconds in which the patched server connects all drives, with a margin.
+# Seconds that the patched server needs to connect all drives, with a margin.
 CONNECTED = 2
 # Seconds to wait for the servers' own repairs while a node is initializing or a drive is missing.
 BRIEFLY = 20
 
 
 def action(state: str, running: bool) -> str | None:
-    """What must be done to the server for this state: started, restarted or nothing."""
+    """Return the action that reaches the requested state: "started", "restarted" or None."""
     if state not in ("started", "restarted"):
         return None
     if not running:
@@ -39,13 +39,16 @@ def action(state: str, running: bool) -> str | None:
 def reach(
     order: Order, action: str | None, unit: process.Unit, params: Mapping[str, Any]
 ) -> tuple[str, str]:
-    """Do it and wait: what was reached, and a warning. params: the options of server_restart."""
+    """Perform the action and wait. Return the state that the node reached, and a warning or "".
+
+    `params` are the options of the server_restart module.
+    """
     state, settle, log_lines = params["state"], params["settle"], params["log_lines"]
     if state == "spared":
         try:
             waits = params["heal_timeout"] and unit.running and not order.pools_differ
             if waits and journaled(order) and is_whole(order):
-                # The guard would give up on a long backlog.
+                # Wait here, because a long repair backlog would outlast the quorum check's timeout.
                 await_repairs(order, params["heal_timeout"])
             restart.prepare_for(order, unit, params["guard"], log_lines)
             if not unit.running:
@@ -53,7 +56,7 @@ def reach(
             return "", make(order, "", "others", settle, params["heal_timeout"], order.pools_differ)
         except NotServing as error:
             raise restart.RestartRefused(f"{error}. Nothing was restarted") from error
-    # The journal does not know what drives missed under a release without one.
+    # The repair journal has no record of writes that drives missed under an unpatched release.
     unpatched = action == "restarted" and not redundancy.of_server(order.node.live())
     if action:
         guarded = action == "restarted" and params["guard"]
@@ -61,14 +64,15 @@ def reach(
         restart.act(order, "restart" if action == "restarted" else "start", unit)
     reached = restart.wait(order, unit.invocation if action == "restarted" else None)
     if state != "serving":
-        # Also a server that systemd has started: its host was rebooted.
+        # Wait even without an action: systemd may have just started the server after a reboot.
         return reached, make(order, reached, "all", settle, params["heal_timeout"], unpatched)
     make(order, reached, "own", settle, 0)
     warning = "" if params["allow_down"] else restart.check_cluster(order)
     left = restart.state(order)["reasons"]
     if left:
         raise NotServing(
-            f"{order.node.host} serves, but not what its files want: {', '.join(left)}"
+            f"{order.node.host} is serving, but still needs a restart for these changes: "
+            f"{', '.join(left)}"
         )
     return reached, warning
 
@@ -76,9 +80,9 @@ def reach(
 def make(
     order: Order, reached: str, judged: str, settle: float, heal_timeout: float, full: bool = False
 ) -> str:
-    """Wait until drives are in use (`settle`) and healed (`heal_timeout`), where these are not 0.
+    """Wait until drives are connected (`settle`) and healed (`heal_timeout`). 0 skips a step.
 
-    full: heal everything, even if all nodes have a repair journal. Returns a warning.
+    `full` heals everything, even if all nodes have a repair journal. Returns a warning or "".
     """
     if settle and check_use(order, reached, judged):
         seconds = min(settle, CONNECTED) if journaled(order) else settle
@@ -87,14 +91,16 @@ def make(
 
 
 def restore_redundancy(order: Order, timeout: float, full: bool = False) -> str:
-    """Wait for the servers' own repairs where that is enough, else heal. Returns a warning."""
+    """Wait for the servers' own repairs, or heal if that is not enough. Return a warning or ""."""
     if not full and journaled(order):
         whole = is_whole(order)
         try:
             failed = await_repairs(order, timeout if whole else min(timeout, BRIEFLY))
-            return f"{failed} objects cannot be repaired; heal.yml names them" if failed else ""
+            return (
+                f"{failed} objects cannot be repaired; run heal.yml to list them" if failed else ""
+            )
         except NotServing:
-            # Repairs for a drive that is missing stay pending, and a heal does what is possible.
+            # Repairs for an offline drive stay pending, so fall back to healing the online drives.
             if whole:
                 raise
     began, whole = time.time(), is_whole(order)
@@ -107,15 +113,15 @@ def restore_redundancy(order: Order, timeout: float, full: bool = False) -> str:
 
 
 def journaled(order: Order) -> bool:
-    """Whether all nodes that answer run the patched server, which repairs what drives missed."""
+    """Return whether all responding nodes run the patched server, which has a repair journal."""
     answers = [answer for answer in (node.live() for node in order.nodes) if answer.status]
     return bool(answers) and all(redundancy.of_server(answer) for answer in answers)
 
 
 def await_repairs(order: Order, timeout: float) -> int:
-    """Wait until no node has pending repairs; returns how many have failed. Raises NotServing.
+    """Wait until no repairs are pending. Return the number that failed. Raises NotServing.
 
-    An initializing node repairs nothing before the next one has restarted, so it is left out.
+    An initializing node is skipped, because it repairs nothing until the next node has restarted.
     """
     deadline = time.monotonic() + timeout
     while True:
@@ -126,20 +132,20 @@ def await_repairs(order: Order, timeout: float) -> int:
         if time.monotonic() + POLL_INTERVAL > deadline:
             raise NotServing(
                 f"objects still lack redundancy after {timeout:.0f} s ({'; '.join(pending)}). The "
-                "servers continue; run this again later, or raise minio_server_heal_timeout"
+                "servers keep repairing; run this again later, or raise minio_server_heal_timeout"
             )
         time.sleep(POLL_INTERVAL)
 
 
 def check_use(order: Order, reached: str, judged: str = "all") -> str:
-    """Wait until the judged nodes use all good drives.
+    """Wait until the nodes in `scope` are connected to all healthy drives.
 
-    judged: `all` nodes that answer, the `own` one, or the `others`, then without the own drives.
+    `scope` is `all` (every responding node), `own` (this node) or `others` (its peers, ignoring
+    this node's drives). Returns "", or the reason why the nodes cannot be queried.
 
-    A server takes its peers' drives into use in its first second; one that it missed then it looks
-    for every 15 s, or every second with the patches. Until then it is healthy by all of its own
-    checks, does not find objects that exist, and acknowledges deletes that delete nothing. Returns
-    why it cannot be asked, or nothing.
+    A server connects to its peers' drives in its first second. It retries a missed drive every 15
+    s, or every second if patched. Until then it passes all health checks, but does not find
+    existing objects and acknowledges deletes without deleting anything.
     """
     deadline = time.monotonic() + order.timeout
     while True:
@@ -148,15 +154,15 @@ def check_use(order: Order, reached: str, judged: str = "all") -> str:
             return error
         if time.monotonic() + POLL_INTERVAL > deadline:
             raise NotServing(
-                f"{order.node.host} {'can be spared' if judged == 'others' else 'serves'}, but "
-                f"{'; '.join(wrong)}. `journalctl -u {order.unit}` there may say why. A server "
-                "that has lost sight of a good drive finds it again when it is restarted"
+                f"{order.node.host} {'is safe to stop' if judged == 'others' else 'is serving'}, "
+                f"but {'; '.join(wrong)}. See `journalctl -u {order.unit}` on that node. "
+                "Restarting a server reconnects it to a healthy drive that it has lost"
             )
         time.sleep(POLL_INTERVAL)
 
 
 def _unused(order: Order, judged: str) -> tuple[list[str], str]:
-    """Which of the judged nodes do not use which drives, and why that cannot be told."""
+    """Return a message for each node in `scope` with unconnected drives, and any query error."""
     who, asked = order.account, order.nodes
     for node in asked:
         good, error = node.present(*who)
@@ -173,26 +179,25 @@ def _unused(order: Order, judged: str) -> tuple[list[str], str]:
         if answer.status in FORBIDDEN:
             return [], f"{node.host}: {answer.text}"
         if answer.status == 200 and node.host in order.behind:
-            # A node with another list of pools has fewer drives to use, or more.
+            # This node has a different pool list, so compare it with its own list of drives.
             found += lacking(node.present(*who)[0], {node.host: used}, hosts)
         elif answer.status == 200:
             seen[node.host] = used
-        # A peer that does not answer at all is down, and its clients go elsewhere.
+        # Ignore a peer that does not respond at all: it is down, so it serves no clients.
         elif answer.status and node.host in hosts - excused:
-            found.append(f"{node.host} answers {answer.text}")
+            found.append(f"{node.host} returns {answer.text}")
     without = order.node.netloc if judged == "others" else ""
     return found + lacking(good, seen, hosts, without), ""
 
 
 def lacking(
-    good: Collection[str], seen: Mapping[str, set[str]], judged: Collection[str], without: str = ""
+    good: Collection[str], seen: Mapping[str, set[str]], hosts: Collection[str], without: str = ""
 ) -> list[str]:
-    """Which of the judged nodes do not use which drives.
+    """Return a message for each node in `hosts` that is not connected to all expected drives.
 
-    Those that count are good, or used by any node. without: a node whose drives do not count.
-
-    `good` alone is not enough: a node that has just started has not heard from its peers, and takes
-    them and their drives for offline.
+    A drive is expected if it is in `good` or any node is connected to it. The drives of the node
+    `without` are ignored. `good` alone is not enough: a node that has just started reports its
+    peers and their drives as offline.
     """
     every = {
         drive
@@ -202,14 +207,14 @@ def lacking(
     return [
         f"{host} does not use {', '.join(sorted(every - used))}"
         for host, used in seen.items()
-        if host in judged and every - used
+        if host in hosts and every - used
     ]
 
 
 def unused_by_peers(order: Order) -> tuple[list[str], str]:
-    """Which peers do not use the drives of this node.
+    """Return a message for each peer that is not connected to this node's drives.
 
-    The node waits for them, and cannot be asked itself.
+    This node cannot be queried itself, because it is waiting for its peers.
     """
     who, found = order.account, []
     for node in order.nodes[1:]:
@@ -222,20 +227,20 @@ def unused_by_peers(order: Order) -> tuple[list[str], str]:
             if node.host in order.behind:
                 known, error = node.members(*who)
                 if not error and order.node.host not in known:
-                    continue  # Its list of pools lacks the node.
+                    continue  # This node is not in that peer's pool list yet.
             found.append(f"{node.host} does not use the drives of {order.node.host}")
     return found, ""
 
 
 def heal(order: Order, timeout: float) -> list[str]:
-    """Bring every drive what was written and take from it what was deleted while it was away.
+    """Heal the writes and deletes that drives missed while they were offline.
 
-    Returns what could not be healed, in words.
+    Returns a message for each object that could not be healed. Raises NotServing if the heal is
+    rejected or takes longer than `timeout` seconds.
 
-    The server does that by itself, some time. Until then the restart of the next node leaves too
-    few copies of what was written, and brings back what was deleted. What is in use at the moment
-    cannot always be healed, so what failed is tried again; what fails each time is damaged for
-    longer than this run. Not within `timeout` seconds, or refused: NotServing.
+    MinIO heals these objects eventually. Until then, restarting the next node would leave new
+    objects with too few shards and bring deleted objects back. An object in use may fail to heal,
+    so failures are retried. An object that fails every time is reported as damaged.
     """
     deadline = time.monotonic() + timeout
     failed: dict[str, str] = {}
@@ -249,13 +254,13 @@ def heal(order: Order, timeout: float) -> list[str]:
 
 
 def heal_once(order: Order, deadline: float, timeout: float) -> dict[str, str]:
-    """Look at everything once: what could not be healed, and why."""
+    """Run one cluster-wide heal. Return the objects that failed, with their errors."""
     asked, who = order.nodes, order.account
 
     def ask(path: str, query: Mapping[str, str], body: Any) -> Any:
         answer = asked[0].heal(*who, path, query, body)
         while body is not None and answer.status in (0, 503) and asked[1:]:
-            # Down, or waiting for its peers. Another node can do it.
+            # This node is down or waiting for its peers, so start the heal on the next one.
             del asked[0]
             answer = asked[0].heal(*who, path, query, body)
         return answer.json()
@@ -265,10 +270,10 @@ def heal_once(order: Order, deadline: float, timeout: float) -> dict[str, str]:
             return _follow(Heal(ask, "", OPTIONS), deadline, timeout)
         except Interrupted as problem:
             if time.monotonic() > deadline:
-                raise NotServing(f"the cluster is not healed: {problem}") from problem
+                raise NotServing(f"the heal was interrupted and timed out: {problem}") from problem
             time.sleep(POLL_INTERVAL)
         except Problem as problem:
-            raise NotServing(f"{asked[0].host} does not heal: {problem}") from problem
+            raise NotServing(f"the heal failed on {asked[0].host}: {problem}") from problem
 
 
 def _follow(running: Heal, deadline: float, timeout: float) -> dict[str, str]:
@@ -287,10 +292,9 @@ def _follow(running: Heal, deadline: float, timeout: float) -> dict[str, str]:
             return failed
         if status["Summary"] == "stopped" or time.monotonic() > deadline:
             raise NotServing(
-                f"the cluster is not healed within {timeout:.0f} s ({count} objects): "
-                f"{status.get('Detail') or status['Summary']}; raise "
-                "minio_server_heal_timeout, or leave healing to the server with "
-                "minio_server_heal_timeout: 0"
+                f"the heal did not finish within {timeout:.0f} s ({count} objects scanned): "
+                f"{status.get('Detail') or status['Summary']}; raise minio_server_heal_timeout, or "
+                "leave healing to the server with minio_server_heal_timeout: 0"
             )
-        # The server holds a thousand results back; ask at once while there are any.
+        # MinIO pauses the heal at 1,000 unread results, so poll without delay while there are any.
         time.sleep(0 if items else POLL_INTERVAL)

@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether objects lack redundancy, and since when, as one node knows it. Standard library only.
+"""Report whether a node has objects that await repair, and since when. Standard library only.
 
 The patched server keeps a journal of the changes that a drive missed, and reports it in the headers
-of its liveness check. For other releases the service minio-healer (healer.py) writes a status file.
+of its liveness check. For other releases, the minio-healer service (healer.py) writes a status
+file.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from .health import Answer, Node
 
 DIRECTORY = "/var/lib/minio-healer"
 STATUS = "status.json"
-# Its mtime is the start of the last complete heal that a playbook ran from this node.
+# This file's mtime is the start time of the last full heal that a playbook ran from this node.
 HEALED = "healed"
 PENDING, SINCE, FAILED = (f"x-minio-repair-{name}" for name in ("pending", "since", "failed"))
 # Seconds after which a status is outdated. The healer writes one every minute.
@@ -29,11 +30,13 @@ SERVER, HEALER, NOBODY = "server", "healer", "none"
 
 @dataclass
 class Backlog:
-    """The repairs that one node has to do.
+    """The pending repairs of one node.
 
-    source: who tracks them. pending: their number; the healer cannot count them and says 1.
-    since: Unix time of the oldest, or 0. failed: objects that cannot be repaired; problems: the
-    names that are known of them.
+    source: what tracks the repairs: the server, the healer or nothing.
+    pending: the number of repairs. The healer cannot count them and reports 1.
+    since: Unix time of the oldest repair, or 0.
+    failed: the number of objects that cannot be repaired.
+    problems: the names of those objects, where known.
     """
 
     source: str = NOBODY
@@ -45,13 +48,13 @@ class Backlog:
 
     @property
     def text(self) -> str:
-        """What is pending, for a message."""
+        """A description of the pending repairs, for use in a message."""
         since = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(self.since))
         what = self.reason or f"{self.pending} repairs are pending"
         return f"{what} (since {since})" if self.since else what
 
     def as_result(self) -> dict[str, Any]:
-        """What the module redundancy_info returns."""
+        """Return the result of the redundancy_info module."""
         return {
             **{name: getattr(self, name) for name in ("source", "pending", "since", "failed")},
             "text": self.text if self.pending else "",
@@ -60,7 +63,7 @@ class Backlog:
 
 
 def of_server(live: Answer) -> Backlog | None:
-    """What a response of the liveness check says; None for a release without a repair journal."""
+    """Parse the backlog from a liveness response. None if the release has no repair journal."""
     if PENDING not in live.headers:
         return None
     pending, since, failed = (int(live.headers.get(name, 0)) for name in (PENDING, SINCE, FAILED))
@@ -68,7 +71,7 @@ def of_server(live: Answer) -> Backlog | None:
 
 
 def of_healer(directory: str = DIRECTORY) -> Backlog:
-    """What the healer of this host says. One that has stopped may have missed an outage."""
+    """Read minio-healer's status file. A stale file counts as a pending repair."""
     try:
         with open(os.path.join(directory, STATUS), encoding="utf-8") as file:
             status = json.load(file)
@@ -84,12 +87,12 @@ def of_healer(directory: str = DIRECTORY) -> Backlog:
     )
     if time.time() - status["checked"] > STALE:
         found.pending, found.since = 1, found.since or int(status["checked"])
-        found.reason = "minio-healer.service does not run, so outages are not repaired"
+        found.reason = "minio-healer.service is not running, so nothing is healed after an outage"
     return found
 
 
 def of_node(node: Node, directory: str = DIRECTORY) -> Backlog:
-    """The backlog of the node on this host, with what its scrub could not repair."""
+    """Return the local node's backlog, including objects that its scrub could not repair."""
     healer, server = of_healer(directory), of_server(node.live())
     if server is None:
         return healer
@@ -99,14 +102,14 @@ def of_node(node: Node, directory: str = DIRECTORY) -> Backlog:
 
 
 def record_heal(began: float, directory: str = DIRECTORY) -> None:
-    """Tell the healer of this host, if there is one, that it need not repeat a complete heal."""
+    """Record a full heal, so that this host's minio-healer, if installed, does not repeat it."""
     if os.path.isdir(directory):
         with open(os.path.join(directory, HEALED), "w", encoding="utf-8") as file:
             os.utime(file.fileno(), (began, began))
 
 
 def last_heal(directory: str = DIRECTORY) -> float:
-    """When the heal of `record_heal` began; 0 if there was none."""
+    """Return the start time that `record_heal` saved, or 0 if there is none."""
     try:
         return os.stat(os.path.join(directory, HEALED)).st_mtime
     except FileNotFoundError:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Start or restart the server of one node behind guards, and wait until it serves.
+"""Start or restart MinIO on one node after safety checks, and wait until it is serving.
 
 Standard library only.
 """
@@ -18,28 +18,26 @@ from .._common import envfile
 from . import process, redundancy, trial
 from .health import Answer, Node, judge
 
-# Every failing question for maintenance writes an error with a stack to the server's log, so ask
-# slowly.
+# Poll slowly: each failed maintenance check writes a stack trace to MinIO's log.
 GUARD_INTERVAL = 3.0
 POLL_INTERVAL = 1.0
-# A node that waits for its peers counts as joined when its process has lived and answered this
-# long.
+# A node that waits for its peers counts as joined once it responds and has run this many seconds.
 JOINED_AFTER = 5.0
-# systemd restarts a server that exits; the first time may be a passing fault.
+# systemd restarts a server that exits. Tolerate one restart, which may be a transient error.
 RESTARTS_TOLERATED = 1
 
 
 class RestartRefused(Exception):
-    """The guard says no, or something the server needs is missing. Nothing has been touched."""
+    """A safety check failed or a prerequisite is missing. Nothing was changed."""
 
 
 class NotServing(Exception):
-    """The server was started, or was expected to run, and does not serve."""
+    """The server should be running, but is not serving requests."""
 
 
 @dataclass
 class Order:
-    """What the caller wants; times in seconds."""
+    """The parameters of a start or restart. Timeouts are in seconds."""
 
     unit: str
     endpoint: str
@@ -70,20 +68,20 @@ class Order:
 
     @property
     def account(self) -> tuple[str, str]:
-        """The administrator who asks: the given one, or root where the cluster knows no such."""
+        """The credentials for admin requests: the given keys if they are valid, else root's."""
         given = self.access_key or "", self.secret_key or ""
         return given if given[0] and self.node.knows(*given) else process.account(self.unit)
 
 
 def secrets(order: Order, unit: process.Unit) -> list[str]:
-    """What must not be shown of the live environment and of the wanted one."""
+    """Return the secrets to mask, from both the running and the desired environment."""
     live = (process.read_environ(unit.pid) if unit.pid else None) or {}
     wanted = process.wanted_environment(unit, order.environment_file)
     return envfile.secrets_of(live) + envfile.secrets_of(wanted)
 
 
 def with_log(text: str, order: Order, lines: int) -> str:
-    """The text, and below it the unit's last log lines, without secrets and repetitions."""
+    """Append the unit's last log lines to the text, with secrets masked and repeats removed."""
     title = f"{text}\nThe last log lines of {order.unit}"
     if lines < 1:
         return text
@@ -119,7 +117,7 @@ def with_log(text: str, order: Order, lines: int) -> str:
 
 
 def check_certificates(order: Order) -> None:
-    """Raise RestartRefused unless address and certificates match: both with TLS, or neither."""
+    """Raise RestartRefused if an https endpoint has no certificate, or an http one has one."""
     if not order.certs_dir:
         return
     present = [
@@ -134,15 +132,15 @@ def check_certificates(order: Order) -> None:
         )
     if not order.node.tls and present:
         raise RestartRefused(
-            f"{order.endpoint} is not encrypted, but {order.certs_dir} holds "
+            f"{order.endpoint} uses plain HTTP, but {order.certs_dir} contains "
             f"{' and '.join(present)}"
         )
 
 
 def try_out(order: Order, unit: process.Unit, lines: int) -> None:
-    """Raise RestartRefused when the server does not start with what the files want.
+    """Smoke-test the binary and environment on disk. Raise RestartRefused if the test fails.
 
-    Tried only where no process has it yet.
+    Skipped if the running server already uses them.
     """
     if unit.running and not process.settings_change(state(order)["reasons"]):
         return
@@ -160,15 +158,15 @@ def try_out(order: Order, unit: process.Unit, lines: int) -> None:
         )
     except (trial.TrialFailed, OSError) as error:
         raise RestartRefused(
-            f"{order.node.host}: tried on its own before any node was touched, the server "
+            f"{order.node.host}: no node was restarted, because in a smoke test the server "
             f"{envfile.mask(str(error), envfile.secrets_of(wanted))}\n"
-            f"{order.environment_file} and {order.binary} are the new ones already, and a node "
-            "that restarts by itself takes them: correct them and run again"
+            f"{order.environment_file} and {order.binary} are already updated, and a node that "
+            "restarts on its own will use them: correct them and run again"
         ) from error
 
 
 def prepare_for(order: Order, unit: process.Unit, guarded: bool, lines: int) -> None:
-    """All that can be refused before anything is touched."""
+    """Run all checks that can reject a restart before anything is changed."""
     check_certificates(order)
     if order.trial:
         try_out(order, unit, lines)
@@ -177,16 +175,16 @@ def prepare_for(order: Order, unit: process.Unit, guarded: bool, lines: int) -> 
 
 
 def guard(order: Order, unit: process.Unit) -> None:
-    """Wait until the cluster keeps its write quorum without this node, and nothing is being healed.
+    """Wait until the node can stop without losing write quorum, and no heal is running.
 
-    Raises RestartRefused when that takes too long.
+    Raises RestartRefused after `guard_timeout` seconds.
     """
     deadline = time.monotonic() + order.guard_timeout
     while True:
         answer = order.node.maintenance()
         if answer.status == 200:
             return
-        said = f"its own maintenance check answers {answer.text}"
+        said = f"its maintenance check returns {answer.text}"
         pending = [f"{host}: {item.text}" for host, item in backlogs(order).items() if item.pending]
         if (
             answer.status == 412
@@ -200,17 +198,18 @@ def guard(order: Order, unit: process.Unit) -> None:
                 return
             said += f"; {'; '.join(wrong)}"
         if time.monotonic() + GUARD_INTERVAL > deadline:
-            # The server gives the same answer for both.
+            # MinIO returns HTTP 412 both for healing drives and lost quorum. This header tells
+            # which.
             healing = answer.headers.get("x-minio-healing-drives")
             if healing:
                 raise RestartRefused(
-                    f"{order.node.host} is not restarted while other nodes heal {healing} of their "
-                    f"drives: {said}. Run this again when they are healed"
+                    f"cannot restart {order.node.host} while other nodes are healing {healing} of "
+                    f"their drives: {said}. Run this again when the heal has finished"
                 )
             if pending and all_serve(order):
                 raise RestartRefused(
-                    f"{order.node.host} is not restarted while objects lack redundancy "
-                    f"({'; '.join(pending)}). Run this again when verify.yml is green"
+                    f"cannot restart {order.node.host} while objects lack redundancy "
+                    f"({'; '.join(pending)}). Run this again when verify.yml passes"
                 )
             raise RestartRefused(
                 f"restarting {order.node.host} would lose write quorum: {said}. Bring the other "
@@ -220,12 +219,12 @@ def guard(order: Order, unit: process.Unit) -> None:
 
 
 def _peers_have_quorum(order: Order) -> bool:
-    """For a server that is stopped already, for example by the operator's own tasks."""
+    """Return whether a peer has write quorum. Used when this server is already stopped."""
     return any(node.cluster().status == 200 for node in order.nodes[1:])
 
 
 def backlogs(order: Order) -> dict[str, redundancy.Backlog]:
-    """The repair journals of the nodes that have one and are not initializing, by host."""
+    """Return the repair backlog by host, for patched nodes that are not initializing."""
     found = {}
     for node in order.nodes:
         live = node.live()
@@ -240,12 +239,12 @@ def all_serve(order: Order) -> bool:
 
 
 def is_whole(order: Order) -> bool:
-    """Whether every node serves and every drive is online, so that all repairs can be done."""
+    """Return whether all nodes are serving and all drives are online, so repairs can finish."""
     return not order.behind and all_serve(order) and not order.node.drives(*order.account)[0]
 
 
 def _repairs_must_wait(order: Order) -> bool:
-    """Whether pending repairs cannot finish before this restart, and do not forbid it."""
+    """Return whether to ignore pending repairs because they cannot finish before this restart."""
     if not redundancy.of_server(order.node.live()):
         return False
     return (
@@ -256,7 +255,7 @@ def _repairs_must_wait(order: Order) -> bool:
 
 
 def _only_own_drives_fail(order: Order) -> bool:
-    """Whether a drive of this node has failed, while all other nodes and their drives are fine."""
+    """Return whether a drive of this node has failed while all other nodes are healthy."""
     servers = order.node.info(*order.account)[0].get("servers") or []
     own = [server for server in servers if server.get("endpoint") == order.node.netloc]
     others = [server for server in servers if server not in own]
@@ -265,9 +264,9 @@ def _only_own_drives_fail(order: Order) -> bool:
 
 
 def _wrong_elsewhere(order: Order) -> list[str]:
-    """What is wrong with the nodes that do not wait for their peers.
+    """Return the node and drive problems, ignoring nodes that are waiting for their peers.
 
-    This node is asked, or else another.
+    Queries this node first, then its peers until one responds.
     """
     account, errors = order.account, []
     for node in order.nodes:
@@ -279,16 +278,16 @@ def _wrong_elsewhere(order: Order) -> list[str]:
 
 
 def enable(unit: process.Unit) -> None:
-    """Let systemd start the unit at boot."""
+    """Enable the unit, so that it starts at boot."""
     if not unit.enabled:
         _systemctl("enable", unit.name)
 
 
 def prepare(unit: process.Unit) -> None:
-    """Let systemd read the unit as it is on disk, and start it at boot."""
+    """Reload systemd, enable the unit and clear its failed state."""
     _systemctl("daemon-reload")
     enable(unit)
-    # Also sets the count of restarts to zero; a unit that was never loaded has nothing to reset.
+    # This also resets the restart counter. Errors are ignored: the unit may never have been loaded.
     process.systemctl("reset-failed", unit.name)
 
 
@@ -301,23 +300,24 @@ def _systemctl(*arguments: str) -> None:
 
 
 def act(order: Order, verb: str, unit: process.Unit) -> None:
-    """Queue the job and return.
+    """Queue the start or restart without waiting for it.
 
-    The first nodes of a cluster become ready only when others are there.
+    The first nodes of a cluster become ready only after the others have started.
     """
     prepare(unit)
     _systemctl(verb, "--no-block", order.unit)
 
 
 def wait(order: Order, before: str | None) -> str:
-    """Until the node serves (`serving`), or waits for its peers where that is enough (`joined`).
+    """Wait until the node is serving, and return "serving".
 
-    `before` is the invocation that must have ended first.
+    If `order.joined` is set, a node that is waiting for its peers is enough: return "joined".
+    `before` is the systemd invocation id of the old process, which must have ended.
     """
     deadline = time.monotonic() + order.timeout
     restarts = process.show(order.unit).restarts
     lived: tuple[int, float] = (0, 0.0)
-    answer = Answer(error="not asked yet")
+    answer = Answer(error="not queried yet")
     while True:
         unit = process.show(order.unit)
         fault = ended(unit, unit.restarts - restarts)
@@ -334,25 +334,25 @@ def wait(order: Order, before: str | None) -> str:
                 return "joined"
         if time.monotonic() + POLL_INTERVAL > deadline:
             raise NotServing(
-                f"{order.node.host} does not serve within {order.timeout} s: the unit is "
-                f"{unit.active} ({unit.sub}), its cluster health answers {answer.text}"
+                f"{order.node.host} is not serving after {order.timeout} s: the unit is "
+                f"{unit.active} ({unit.sub}), and its cluster health check returns {answer.text}"
             )
         time.sleep(POLL_INTERVAL)
 
 
 def ended(unit: process.Unit, restarts: int) -> str:
-    """Why waiting is in vain; empty when it is not.
+    """Return the reason why the server will never come up, or "" if it still may.
 
-    restarts: how often systemd has restarted the server while we waited.
+    `restarts` is the number of automatic restarts since the wait began.
     """
     if unit.load == "not-found":
         return f"{unit.name} does not exist"
     if restarts > RESTARTS_TOLERATED:
-        return f"the server exits again and again, systemd has restarted it {restarts} times"
+        return f"the server keeps exiting; systemd has restarted it {restarts} times"
     if unit.active in ("inactive", "failed") and not unit.job:
         if unit.assertion_failed:
             return (
-                f"{unit.name} may not start: an assertion of the unit failed (the program is "
+                f"{unit.name} cannot start: an assertion in the unit failed (the MinIO binary is "
                 "missing)"
             )
         return f"the unit is {unit.active} (result: {unit.result})"
@@ -360,30 +360,27 @@ def ended(unit: process.Unit, restarts: int) -> str:
 
 
 def check_cluster(order: Order) -> str:
-    """Every node and drive online as this node sees it, and nothing left to restart.
-
-    Returns a warning or nothing.
-    """
+    """Wait until this node sees every node and drive online. Return a warning or ""."""
     deadline = time.monotonic() + order.timeout
     while True:
         wrong, error = order.node.drives(*order.account)
         if error.endswith("HTTP 403") and not order.access_key:
             return (
-                f"{order.node.host}: the drives were not checked, because root has no access. Name "
-                "another administrator in minio_api_access_key and minio_api_secret_key"
+                f"{order.node.host}: the drives were not checked, because root has no API access. "
+                "Set minio_api_access_key and minio_api_secret_key to another administrator's keys"
             )
         if not wrong and not error:
             return ""
         if time.monotonic() + GUARD_INTERVAL > deadline:
             raise NotServing(
-                f"{order.node.host} serves, but the cluster is not whole: "
+                f"{order.node.host} is serving, but the cluster is not healthy: "
                 f"{error or '; '.join(wrong)}"
             )
         time.sleep(GUARD_INTERVAL)
 
 
 def unsettled(unit: process.Unit, settle: float) -> float:
-    """Seconds until the server has been ready for `settle` seconds."""
+    """Return the seconds left until the server has been active for `settle` seconds."""
     return (
         max(0.0, unit.active_since + settle - time.monotonic())
         if unit.active == "active"

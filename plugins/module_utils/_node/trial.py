@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Try a binary and an environment in a throw-away server, before a node is touched.
+"""Smoke-test a binary and its environment in a temporary server before restarting a node.
 
-A node whose settings have changed waits for a peer with the same settings and evaluates most of
-them only then, so a value that the server refuses would take two nodes down before anyone hears of
-it. The trial has drives of its own in a temporary directory, as many as an erasure set has, so that
-storage classes are judged as on the cluster. Standard library only.
+A node with changed settings waits for a peer with the same settings, and only then validates most
+of them. So an invalid value would take two nodes down before it is noticed. The test server has as
+many temporary drives as one erasure set, so that storage classes are validated as on the cluster.
+Standard library only.
 """
 
 from __future__ import annotations
@@ -26,51 +26,50 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-# Beginnings of names that must not take effect in a trial, and why. All other variables are tried.
+# Prefixes of the variables that the smoke test leaves out, each with the reason.
 NOT_TRIED = (
-    ("MINIO_VOLUMES", "the node's own drives; the trial has others"),
+    ("MINIO_VOLUMES", "the node's real drives; the test uses temporary ones"),
     ("MINIO_ARGS", "an older name of the volume list"),
     ("MINIO_ENDPOINT", "an older name of the volume list"),
     (
         "MINIO_OPTS",
-        "addresses, files, FTP and SFTP listeners of the node; the trial has its own command line",
+        "the node's addresses, files and FTP/SFTP listeners; the test sets its own options",
     ),
     ("MINIO_ADDRESS", "the node's address is in use"),
     ("MINIO_CONSOLE_ADDRESS", "the node's address is in use"),
-    ("MINIO_INTERFACE", "binds to a network device, and the trial is on loopback"),
-    ("MINIO_CONFIG", "files that would bring volume list and environment back in"),
+    ("MINIO_INTERFACE", "binds to a network device, and the test listens on loopback"),
+    ("MINIO_CONFIG", "files that would load the real volume list and environment"),
     ("MINIO_LOG_DIR", "writes the server's log there"),
     ("MINIO_ETCD_", "keeps users and policies of the real cluster in etcd"),
     ("MINIO_DNS_WEBHOOK_", "announces buckets to a DNS service"),
     ("MINIO_NOTIFY_", "connects to message brokers and keeps queues on disk"),
-    ("MINIO_LAMBDA_", "calls a function's address"),
+    ("MINIO_LAMBDA_", "calls a webhook"),
     ("MINIO_LOGGER_", "sends the log elsewhere and keeps queues on disk"),
     ("MINIO_AUDIT_", "sends the audit log elsewhere and keeps queues on disk"),
     ("MINIO_IDENTITY_OPENID_", "fetches the provider's configuration"),
-    ("MINIO_IDENTITY_LDAP_", "connects to the directory"),
+    ("MINIO_IDENTITY_LDAP_", "connects to the LDAP server"),
     ("MINIO_IDENTITY_PLUGIN_", "calls the plugin"),
     ("MINIO_POLICY_", "calls the plugin"),
     ("MINIO_IAM_OPA_", "calls the policy service"),
-    ("MINIO_KMS_KES_", "generates a key there; a static key stands in"),
-    ("MINIO_KMS_SERVER", "generates a key there; a static key stands in"),
+    ("MINIO_KMS_KES_", "generates a key in KES; the test uses a static key"),
+    ("MINIO_KMS_SERVER", "generates a key in the KMS; the test uses a static key"),
     ("MINIO_KMS_ENCLAVE", "belongs to MINIO_KMS_SERVER"),
     ("MINIO_KMS_API_KEY", "belongs to MINIO_KMS_SERVER"),
     ("MINIO_KMS_SSE_KEY", "belongs to MINIO_KMS_SERVER"),
     ("MINIO_SUBNET_", "talks to the vendor"),
     ("MINIO_CALLHOME_", "talks to the vendor"),
 )
-# A value of this form is fetched from there, whatever the variable.
+# In any variable, a value of this form makes MinIO fetch the real value from that URL.
 _REMOTE_VALUE = re.compile(r"^\s*env(\+tls)?://")
 _STACK = re.compile(r"^\s+\d+: ")
-# What can still fail after the server has called itself ready, above all its console, fails within
-# this many seconds.
+# Seconds to keep watching after the server reports ready. Its console can still fail in that time.
 SETTLED = 2.0
 
 
 class TrialFailed(Exception):
-    """The server does not take its settings, or the binary does not run.
+    """The server rejects its settings, or the binary does not run.
 
-    The message goes on from "the server ...".
+    The message completes the sentence "the server ...".
     """
 
 
@@ -81,7 +80,7 @@ def left_out(name: str, value: str) -> bool:
 
 
 def environment(wanted: Mapping[str, str], directory: str, drives: Sequence[int]) -> dict[str, str]:
-    """The environment of the trial. drives: those of an erasure set, for each pool."""
+    """Return the test server's environment. `drives` is the erasure set size of each pool."""
     kept = {name: value for name, value in wanted.items() if not left_out(name, value)}
     if any(name.startswith("MINIO_KMS_") for name in wanted.keys() - kept.keys()):
         kept["MINIO_KMS_SECRET_KEY"] = "trial:" + base64.b64encode(os.urandom(32)).decode()
@@ -90,14 +89,14 @@ def environment(wanted: Mapping[str, str], directory: str, drives: Sequence[int]
         "HOME": directory,
         "MINIO_VOLUMES": " ".join(volumes(directory, drives)),
         "MINIO_UPDATE": "off",
-        # Accepts drives on the root file system, and takes less memory.
+        # CI mode accepts drives on the root file system and uses less memory.
         "MINIO_CI_CD": "on",
         "NOTIFY_SOCKET": f"{directory}/notify",
     }
 
 
 def volumes(directory: str, drives: Sequence[int]) -> list[str]:
-    """One erasure set for each pool."""
+    """Return the volume arguments for the test server: one erasure set per pool."""
     return [
         f"{directory}/pool{pool}/drive" + (f"{{1...{count}}}" if count > 1 else "1")
         for pool, count in enumerate(drives, start=1)
@@ -105,7 +104,7 @@ def volumes(directory: str, drives: Sequence[int]) -> list[str]:
 
 
 def complaints(output: str) -> list[str]:
-    """Settings that the server refuses and goes on without, in its words."""
+    """Return the errors that MinIO logged for invalid settings which it then ignored."""
     found, area = [], ""
     for line in output.splitlines():
         if line.startswith("API: "):
@@ -116,7 +115,7 @@ def complaints(output: str) -> list[str]:
 
 
 def last_words(output: str, lines: int) -> list[str]:
-    """What the server said when it gave up; without a last word of its own, its last lines."""
+    """Return the server's FATAL message, or its last log lines if there is none."""
     every = [line for line in output.splitlines() if line.strip() and not _STACK.match(line)]
     fatal = [number for number, line in enumerate(every) if line.startswith("FATAL ")]
     return every[fatal[-1] :][:lines] if fatal else every[-lines:]
@@ -132,11 +131,11 @@ def attempt(
     timeout: float,
     lines: int = 20,
 ) -> None:
-    """Start the server, wait until it is ready, and remove all that it made.
+    """Start a test server, wait until it is ready, then stop it and remove its files.
 
-    TrialFailed with secrets in clear: mask it.
+    Raises TrialFailed. The message may contain secrets, so the caller must mask it.
 
-    `user` and `group` are the unit's, empty for the caller's own; `timeout` is in seconds.
+    `user` and `group` are the unit's; if empty, the current user is used. `timeout` is in seconds.
     """
     directory = tempfile.mkdtemp(prefix="oracle1-trial-")
     try:
@@ -169,7 +168,7 @@ def attempt(
         raise TrialFailed(
             "\n".join(
                 [
-                    ended or "goes on without what it cannot read:",
+                    ended or "starts, but ignores invalid settings:",
                     *(refused or last_words(output, lines)),
                 ]
             )
@@ -177,7 +176,7 @@ def attempt(
 
 
 def _account(user: str, group: str) -> dict[str, Any]:
-    """Arguments of Popen that make the process the user's."""
+    """Return the Popen arguments that run a process as this user and group."""
     if not user:
         return {}
     try:
@@ -191,9 +190,9 @@ def _account(user: str, group: str) -> dict[str, Any]:
 def _prepare(
     directory: str, certs_dir: str | None, drives: Sequence[int], account: Mapping[str, Any]
 ) -> socket.socket:
-    """Make what the trial needs.
+    """Create the test server's directories.
 
-    Returns the socket on which the server says that it is ready, as systemd's would be.
+    Returns the sd_notify socket on which the server reports that it is ready.
     """
     made = [directory, *(f"{directory}/pool{pool}" for pool in range(1, len(drives) + 1))]
     made += [
@@ -213,7 +212,7 @@ def _prepare(
 
 
 def _command(binary: str, certs_dir: str, timeout: float) -> list[str]:
-    """The server's command line, under a limit that also holds when this process is killed."""
+    """Return the server's command, wrapped in `timeout` so it ends even if this process dies."""
     with contextlib.ExitStack() as probes:
         ports = [
             probes.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
@@ -235,7 +234,7 @@ def _command(binary: str, certs_dir: str, timeout: float) -> list[str]:
 
 
 def _wait(process: subprocess.Popen[bytes], notified: socket.socket, timeout: float) -> str:
-    """Until the server is ready and has stayed so; how it ended when it is not."""
+    """Wait until the server is ready and stable. Return "", or a description of its failure."""
     deadline = time.monotonic() + timeout
     ready = False
     while process.poll() is None:

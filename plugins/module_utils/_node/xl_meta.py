@@ -1,13 +1,12 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which versions of an object a drive holds, read from its xl.meta. Pure.
+"""Parse an object's versions from its xl.meta file. No I/O.
 
-Source: cmd/xl-storage-format-v2.go of the server (checkXL2V1, decodeXLHeaders, decodeVersions).
-Behind eight bytes of magic and format comes MessagePack: a byte string, in it the formats of what
-follows, the number of versions, and for each version a header and a body as byte strings. The
-header is an array that begins with the version's id, its time in nanoseconds, a signature, type and
-flags.
+Source: MinIO's cmd/xl-storage-format-v2.go (checkXL2V1, decodeXLHeaders, decodeVersions). Eight
+bytes of magic and format version are followed by one MessagePack byte string. It contains two
+format numbers, the number of versions, and a header and a body for each version. The header is an
+array that starts with the version id, the time in nanoseconds, a signature, the type and the flags.
 """
 
 from __future__ import annotations
@@ -24,9 +23,9 @@ _FREE_VERSION = 1
 
 @dataclass(frozen=True)
 class Version:
-    """A version of an object.
+    """One version of an object.
 
-    `null`: the one without an id, which is replaced by the next write without versioning.
+    `null` marks the version without an id, which the next unversioned write replaces.
     """
 
     null: bool
@@ -35,9 +34,9 @@ class Version:
 
 
 def versions(content: bytes) -> list[Version]:
-    """The versions that clients can see. Raises ValueError for a form that is not known."""
+    """Return the versions that clients can see. Raises ValueError for an unknown format."""
     if content[:6] != _MAGIC or content[6:8] < b"\x03":
-        raise ValueError("its format is not one of the server's since 2021")
+        raise ValueError("unknown format; only MinIO's xl.meta format since 2021 is supported")
     try:
         meta, _rest = _bytes(content, 8)
         at = 0
@@ -50,20 +49,20 @@ def versions(content: bytes) -> list[Version]:
             _body, at = _bytes(meta, at)
             found.append(_header(header))
     except (IndexError, struct.error):
-        raise ValueError("it is cut off") from None
+        raise ValueError("the file is truncated") from None
     return [version for version in found if version is not None]
 
 
 def _header(data: bytes) -> Version | None:
     if data[0] & 0xF0 != 0x90:
-        raise ValueError("a version's header is no array")
+        raise ValueError("a version header is not an array")
     identity, at = _bytes(data, 1)
     nanoseconds, at = _number(data, at)
     _signature, at = _bytes(data, at)
     kind, at = _number(data, at)
     flags, at = _number(data, at)
     if flags & _FREE_VERSION:
-        # What is left of a version in a tier until that is cleaned; no client sees it.
+        # A deleted version that still awaits cleanup in a remote tier. Clients do not see it.
         return None
     return Version(not any(identity), nanoseconds // 10**6, kind == _DELETE_MARKER)
 
@@ -91,12 +90,12 @@ def _number(data: bytes, at: int) -> tuple[int, int]:
 def _bytes(data: bytes, at: int) -> tuple[bytes, int]:
     length, at = _unpacked(data, at, _LENGTHS)
     if at + length > len(data):
-        raise ValueError("it is cut off")
+        raise ValueError("the file is truncated")
     return data[at : at + length], at + length
 
 
 def _unpacked(data: bytes, at: int, forms: Mapping[int, str]) -> tuple[int, int]:
     form = forms.get(data[at])
     if form is None:
-        raise ValueError(f"byte {data[at]:#x} is not expected there")
+        raise ValueError(f"unexpected byte {data[at]:#x}")
     return struct.unpack_from(form, data, at + 1)[0], at + 1 + struct.calcsize(form)

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Batch jobs: work over many objects that the server does by itself.
+"""Start, inspect and cancel MinIO batch jobs, which process many objects on the server.
 
-A job is defined in the server's own words.
+The options of a job definition use MinIO's own field names.
 """
 
 from __future__ import annotations
@@ -119,7 +119,7 @@ RULES: dict[str, Any] = {
     ],
 }
 LIVE = ("queued", "active")
-# How often the server tries a job of type replicate whose definition does not say.
+# MinIO's default number of attempts for a replicate job.
 ATTEMPTS = 3
 UNCOUNTED = -1
 
@@ -135,7 +135,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
         return Step(False, job)
 
     def act() -> tuple[bool, Mapping[str, Any]]:
-        client.admin("DELETE", "cancel-job", {"id": params["id"]}, attempt="cancel it")
+        client.admin("DELETE", "cancel-job", {"id": params["id"]}, attempt="cancel the job")
         return True, {**job, "state": "canceled"}
 
     return Step(True, {**job, "state": "canceled"}, act)
@@ -150,8 +150,8 @@ def _start(client: Client, params: Mapping[str, Any]) -> Step:
         local = definition["bucket"]
     demand(client, "bucket", local, f"start a job of type {kind}")
     running = _running(client, kind, definition) if params["unless_active"] else None
-    # Between its attempts the server shows a job that copies as failed; when it tries again it
-    # loses count, and tells no end.
+    # MinIO reports a replicate job as failed between attempts. On a retry its failure counter can
+    # go negative, and then it never reports an end.
     attempts = _attempts(definition) if kind == "replicate" else 0
     value = {"action": "start", **(running or _shape("", kind, "", "not started", {}))}
 
@@ -183,7 +183,7 @@ def _start(client: Client, params: Mapping[str, Any]) -> Step:
             )
             if job["state"] != "complete":
                 raise Problem(
-                    f"it ended as {job['state']}: {_progress(job)}", subject=f"job {name}"
+                    f"the job ended as {job['state']}: {_progress(job)}", subject=f"job {name}"
                 )
         return running is None, {"action": "start", **job}
 
@@ -195,7 +195,7 @@ def _attempts(definition: Mapping[str, Any]) -> int:
 
 
 def _written(value: Any) -> Any:
-    """What the user wrote, without the options that were left out."""
+    """Remove the unset options (None) from a job definition, recursively."""
     if isinstance(value, Mapping):
         return {name: _written(content) for name, content in value.items() if content is not None}
     return [_written(item) for item in value] if isinstance(value, list) else value
@@ -207,19 +207,19 @@ def _progress(job: Mapping[str, Any]) -> str:
 
 
 def _listed(client: Client) -> list[dict[str, Any]]:
-    """The jobs that the server keeps: queued, active and ended ones, but no cancelled ones."""
+    """List the server's queued, active and finished jobs. It does not list cancelled jobs."""
     return client.admin("GET", "list-jobs", attempt="list the jobs").json().get("jobs") or []
 
 
 def look(client: Client, name: str, entry: Mapping[str, Any] | None = None) -> dict[str, Any]:
-    """One job in the form of the module's RETURN.
+    """Return one job in the format of the module's RETURN.
 
-    entry: its line in the server's list, looked for if not given.
+    `entry` is the job's item in the server's job list. It is looked up if not given.
     """
     entry = entry or next((item for item in _listed(client) if item["id"] == name), None)
     kind = name.partition("-")[0]
     try:
-        answer = client.admin("GET", "status-job", {"jobId": name}, attempt="read its state")
+        answer = client.admin("GET", "status-job", {"jobId": name}, attempt="read the job status")
     except Rejected as error:
         if error.code != "XMinioAdminNoSuchJob":
             raise
@@ -266,7 +266,7 @@ def _shape(
 
 
 def _running(client: Client, kind: str, definition: Mapping[str, Any]) -> dict[str, Any] | None:
-    """A job that has not ended and does the same kind of work between the same places."""
+    """Return a queued or active job of the same type, endpoints, buckets and prefixes, if any."""
     for entry in _listed(client):
         if entry["type"] != kind:
             continue
@@ -281,7 +281,7 @@ def _running(client: Client, kind: str, definition: Mapping[str, Any]) -> dict[s
 def _described(client: Client, name: str) -> Mapping[str, Any]:
     if not HAS_YAML:
         raise NotPossible(
-            "PyYAML is needed to compare it with the jobs that run: install it, or set "
+            "PyYAML is needed to compare the job with running jobs: install PyYAML, or set "
             "unless_active: false",
             attempt="start a job",
         )

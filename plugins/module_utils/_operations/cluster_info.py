@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the server says of itself, in a form that stays the same from release to release."""
+"""Read cluster information from the admin API, in a format that is stable across releases."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from . import heal, pool
 
 
 def shape(info: Mapping[str, Any]) -> dict[str, Any]:
-    """The keys of the module's RETURN from the admin API's answer to info."""
+    """Convert the admin API's server info to the keys of the module's RETURN."""
     backend = info.get("backend") or {}
     drives = [
         _drive(server, drive)
@@ -63,7 +63,7 @@ def shape(info: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _usable(drives: list[dict[str, Any]], sets: list[dict[str, Any]], what: str) -> int:
-    """Bytes without parity: of each set, the share of its data drives."""
+    """Return the usable bytes: the raw bytes of each erasure set minus its parity share."""
     result = 0
     for item in sets:
         raw = sum(
@@ -138,10 +138,10 @@ def _sets(drives: list[dict[str, Any]], backend: Mapping[str, Any]) -> list[dict
 
 
 def _replication(client: Client) -> dict[str, Any]:
-    """How far sites and the targets of buckets are behind."""
+    """Return the replication status and backlog of all sites and bucket targets."""
     parts = {name: "true" for name in ("buckets", "policies", "users", "groups", "metrics")}
     status = client.admin(
-        "GET", "site-replication/status", parts, attempt="read the state of the site replication"
+        "GET", "site-replication/status", parts, attempt="read the site replication status"
     ).json()
     info = client.admin(
         "GET", "site-replication/info", {"api-version": "1"}, attempt="read the sites"
@@ -149,7 +149,7 @@ def _replication(client: Client) -> dict[str, Any]:
     own = info.get("name", "")
     metrics = status.get("Metrics") or {}
     peers = metrics.get("replMetrics") or {}
-    account = client.admin("GET", "accountinfo", attempt="list the buckets that replicate").json()
+    account = client.admin("GET", "accountinfo", attempt="list the replicated buckets").json()
     names = [
         bucket["name"]
         for bucket in account.get("Buckets") or []
@@ -164,7 +164,7 @@ def _replication(client: Client) -> dict[str, Any]:
             ),
             key=lambda site: site["name"],
         ),
-        # The server lists what differs, and nothing else.
+        # MinIO lists only the items that differ between sites.
         "differences": {
             name: len(status.get(key) or {})
             for name, key in (
@@ -187,7 +187,7 @@ def _amount(counter: Mapping[str, Any] | None) -> dict[str, int]:
 
 
 def _site(site: Mapping[str, Any], seen: Mapping[str, Any], own: str) -> dict[str, Any]:
-    """One site. seen: what the cluster that was asked has measured of it, if anything."""
+    """Describe one site. `seen` holds the queried cluster's metrics for that site, if any."""
     failed = seen.get("failed") or {}
     return {
         "name": site["name"],
@@ -210,7 +210,7 @@ def _targets(client: Client, bucket: str) -> list[dict[str, Any]]:
         "GET",
         bucket,
         {"replication-metrics": "2"},
-        attempt=f"read the replication of bucket {bucket}",
+        attempt=f"read the replication metrics of bucket {bucket}",
     ).json()
     stats = answer.get("currStats") or {}
     queued = _amount((stats.get("queued") or {}).get("curr"))
@@ -231,8 +231,8 @@ def _targets(client: Client, bucket: str) -> list[dict[str, Any]]:
 
 
 def _bucket_usage(client: Client) -> dict[str, Any]:
-    """What the last scan counted; the time is empty before the first one."""
-    usage = client.admin("GET", "datausageinfo", attempt="read the use of the buckets").json()
+    """Return bucket usage as of the last scan. `updated` is empty before the first scan."""
+    usage = client.admin("GET", "datausageinfo", attempt="read the bucket usage").json()
     updated = usage.get("lastUpdate") or NEVER
     return {
         "updated": "" if updated == NEVER else updated,
@@ -250,8 +250,8 @@ def _bucket_usage(client: Client) -> dict[str, Any]:
 
 
 def _tiers(client: Client) -> list[dict[str, Any]]:
-    """The remote tiers without their credentials, and what is stored there as of the last scan."""
-    used = client.admin("GET", "tier-stats", attempt="read the use of the tiers").json()
+    """Return the remote tiers, without credentials, and their usage as of the last scan."""
+    used = client.admin("GET", "tier-stats", attempt="read the tier usage").json()
     stats = {tier["Name"]: tier.get("Stats") or {} for tier in used or []}
     result = []
     for tier in client.admin("GET", "tier", attempt="list the tiers").json() or []:
@@ -275,7 +275,7 @@ def _tiers(client: Client) -> list[dict[str, Any]]:
     return sorted(result, key=lambda tier: tier["name"])
 
 
-# What can be gathered, and how; each asks at least one request of its own.
+# The choices of the `gather` option. Each one costs at least one request.
 GATHER: dict[str, Callable[[Client], dict[str, Any]]] = {
     "cluster": lambda client: shape(
         client.admin("GET", "info", attempt="read the server's information").json()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Healing on demand, and the state of the healing that always runs in the background."""
+"""Run a heal on demand, and read the status of MinIO's background healing."""
 
 from __future__ import annotations
 
@@ -33,8 +33,8 @@ SPEC: dict[str, dict[str, Any]] = {
     "progress_path": {"type": "path"},
 }
 RULES: dict[str, Any] = {"required_by": {"prefix": ["bucket"]}}
-# A drive has its format a moment before it says that it heals: what looks finished is looked at
-# once more.
+# A new drive is formatted shortly before it reports that it is healing. So it must look finished in
+# this many polls in a row.
 LOOKS = 2
 SCAN_MODES = {"normal": 1, "deep": 2}
 MOST_PROBLEMS = 20
@@ -56,19 +56,19 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     bucket, prefix = params["bucket"] or "", params["prefix"] or ""
     if NOT_IN_PREFIX.search(prefix):
         raise NotPossible(
-            "this server finds nothing under a prefix with other characters than letters, "
-            "digits, / - _ . and ~: heal one above it, or the bucket",
+            "MinIO finds no objects to heal under a prefix with characters other than letters, "
+            "digits, / - _ . and ~: heal a shorter prefix, or the whole bucket",
             subject=f"prefix {prefix}",
             attempt="heal it",
         )
     if bucket:
-        # The server itself would answer with an internal error, after a while.
+        # Check first: for a missing bucket, MinIO returns only an internal error, after a delay.
         demand(client, "bucket", bucket, "heal it")
     return _heal_step(client, params, bucket, prefix)
 
 
 def _heal_step(client: Client, params: Mapping[str, Any], bucket: str, prefix: str) -> Step:
-    """Heal the cluster, a bucket, or what is under a prefix."""
+    """Heal the whole cluster, one bucket, or one prefix."""
     dry, wait = params["dry_run"], params["wait"]
     about = {"action": "start", "bucket": bucket, "prefix": prefix, "dry_run": dry}
     path = bucket + (f"/{prefix}" if prefix else "")
@@ -122,7 +122,7 @@ def _problems(failed: Mapping[str, str]) -> list[str]:
 def _heal(
     client: Client, path: str, params: Mapping[str, Any]
 ) -> tuple[dict[str, dict[str, int]], dict[str, str]]:
-    """Start a heal, and wait for its end if that is wanted: counts by bucket, and what failed."""
+    """Start a heal and optionally wait for it. Return the counts by bucket and the failures."""
     parts: dict[str, dict[str, int]] = defaultdict(NOTHING.copy)
     failed: dict[str, str] = {}
     options = {
@@ -136,8 +136,8 @@ def _heal(
     }
 
     def ask(below: str, query: Mapping[str, str], body: Any) -> Any:
-        # Each answer holds what was healed since the last one, so it cannot be asked for twice.
-        attempt = "follow the heal" if body is None else "start the heal"
+        # Do not retry a poll: each response holds only the results since the previous one.
+        attempt = "read the heal's progress" if body is None else "start the heal"
         return client.admin(
             "POST", f"heal/{below}", query, body, repeatable=body is not None, attempt=attempt
         ).json()
@@ -147,7 +147,7 @@ def _heal(
         return parts, failed
 
     def look() -> Mapping[str, Any]:
-        # The server heals no further than the results that it may keep: read while there are any.
+        # MinIO pauses the heal when too many results are unread, so keep reading while any arrive.
         until = time.monotonic() + 1
         items, status = heal.read()
         while items:
@@ -182,9 +182,9 @@ def _heal(
 def count(
     counts: dict[str, Any], failed: dict[str, str], item: Mapping[str, Any], dry: bool
 ) -> None:
-    """Add one result of the server to the counts, and to what failed and why.
+    """Add one heal result to `counts`, and its error, if any, to `failed`.
 
-    A dry run's states after are those before.
+    In a dry run, MinIO reports the same drive states before and after.
     """
     reason = failure(item, dry)
     counts["scanned"] += item.get("type") == "object"
@@ -200,14 +200,14 @@ def count(
 
 
 def _name(item: Mapping[str, Any]) -> str:
-    """bucket/object, and the version where there are several."""
+    """Return bucket/object, plus the version id if the object has one."""
     path = "/".join(part for part in (item.get("bucket"), item.get("object")) if part)
     version = item.get("versionId", "null")
     return path if version in ("", "null") else f"{path} (version {version})"
 
 
 def background(client: Client) -> dict[str, Any]:
-    """What the servers heal by themselves: new drives, and incomplete objects."""
+    """Return the status of background healing, which covers new drives and incomplete objects."""
     state = client.admin(
         "POST",
         "background-heal/status",
@@ -247,7 +247,7 @@ def _drive(drive: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _drives_step(client: Client, params: Mapping[str, Any]) -> Step:
-    """Wait until the servers use the drives and have rebuilt what belongs on them."""
+    """Wait until the drives are online and fully healed."""
     wanted, began = params["drives"], time.monotonic()
 
     def value(seen: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
@@ -283,8 +283,8 @@ def _drives_step(client: Client, params: Mapping[str, Any]) -> Step:
             ]
             if unused and time.monotonic() - began > params["use_timeout"]:
                 raise Problem(
-                    f"not within {params['use_timeout']} seconds: {', '.join(unused)}",
-                    attempt="see the servers use the drives",
+                    f"not online within {params['use_timeout']} seconds: {', '.join(unused)}",
+                    attempt="wait for the drives to come online",
                 )
             in_a_row = in_a_row + 1 if all(drive["finished"] for drive in seen) else 0
             return in_a_row >= LOOKS
@@ -301,7 +301,7 @@ def _drives_step(client: Client, params: Mapping[str, Any]) -> Step:
         if failed:
             raise Problem(
                 f"objects that could not be rebuilt: {', '.join(failed)}; heal them with action: "
-                "start, and look into the servers' log for the reason",
+                "start, and check the servers' logs for the cause",
                 attempt="heal the drives",
             )
         return False, value(seen)
@@ -310,7 +310,7 @@ def _drives_step(client: Client, params: Mapping[str, Any]) -> Step:
 
 
 def replaced(info: Mapping[str, Any], wanted: Sequence[str]) -> list[dict[str, Any]]:
-    """The wanted drives, all without a wish, from the admin API's answer to info."""
+    """Return the heal status of the `wanted` drives, or of all drives if `wanted` is empty."""
     every = [drive for server in info.get("servers") or [] for drive in server.get("drives") or []]
     found = []
     for drive in every:
@@ -331,7 +331,7 @@ def replaced(info: Mapping[str, Any], wanted: Sequence[str]) -> list[dict[str, A
                 "name": name,
                 "state": state,
                 "used": drive.get("usedspace") or 0,
-                # What it is to hold is what the fullest drive of its set holds.
+                # When healed, it will hold about as much as the fullest drive in its erasure set.
                 "used_by_others": max(peers, default=0),
                 "finished": state == "ok" and not drive.get("healing"),
             }
@@ -340,19 +340,19 @@ def replaced(info: Mapping[str, Any], wanted: Sequence[str]) -> list[dict[str, A
 
 
 def drive_name(endpoint: str) -> str:
-    """host:path of a drive that the server names by its address; a path stays a path."""
+    """Convert a drive's endpoint URL to host:path. A plain path is returned unchanged."""
     parts = urlsplit(endpoint)
     return f"{parts.hostname}:{parts.path}" if parts.hostname else endpoint
 
 
 def _how_far(drives: Sequence[Mapping[str, Any]], pace: Pace) -> str:
-    """One line for all drives.
+    """Format the heal progress of all drives as one line.
 
-    The used room is counted, because the server's own total is as old as its last scan.
+    Progress is based on used space, because MinIO's own total is only as recent as its last scan.
     """
     open_ = [drive for drive in drives if not drive["finished"]] or drives
     states = ", ".join(
-        f"{drive['name']} {'heals' if drive['state'] == 'ok' else 'is ' + drive['state']}"
+        f"{drive['name']} {'is healing' if drive['state'] == 'ok' else 'is ' + drive['state']}"
         for drive in open_[:4]
     )
     more = f" and {len(open_) - 4} more" if len(open_) > 4 else ""
@@ -361,4 +361,4 @@ def _how_far(drives: Sequence[Mapping[str, Any]], pace: Pace) -> str:
             sum(drive["used"] for drive in drives), sum(drive["used_by_others"] for drive in drives)
         )
         return f"{states}{more}: {sum(drive['healed'] for drive in drives)} objects, {far}"
-    return f"{states}{more}: not taken into use yet"
+    return f"{states}{more}: not online yet"

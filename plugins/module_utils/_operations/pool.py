@@ -27,7 +27,7 @@ SPEC: dict[str, dict[str, Any]] = {
 RULES: dict[str, Any] = {
     "required_if": [("action", name, ["pool"]) for name in ("decommission", "cancel_decommission")]
 }
-# The server leaves a pool alone whose share of free room is this near to that of the whole cluster.
+# MinIO does not rebalance a pool whose free space ratio is within this margin of the cluster's.
 TOLERANCE = 0.05
 
 
@@ -45,11 +45,12 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
 
 
 def look(client: Client) -> dict[str, Any]:
-    """{pools, rebalance}: what the module returns, and info under pools.
+    """Return {pools, rebalance}, for the pool module and for cluster_info.
 
-    A pool that has been removed since the last rebalance makes the server fail over it (an index
-    out of range in cmd/rebalance-admin.go). The list of pools changes only while none runs, so
-    there is none then. Who waits for one that runs takes the same answer for a failure.
+    If a pool was removed after the last rebalance, MinIO's rebalance status fails with
+    InternalError (an index out of range in cmd/rebalance-admin.go). Pools are removed only while no
+    rebalance runs, so that error is reported here as no rebalance. Code that waits for a running
+    rebalance treats the same error as a failure.
     """
     there = pools(client)
     try:
@@ -61,9 +62,9 @@ def look(client: Client) -> dict[str, Any]:
 
 
 def pools(client: Client) -> list[dict[str, Any]]:
-    """The pools in the server's order.
+    """Return the pools in the server's order.
 
-    Empty where the server's drives are not written as {1...n}: it knows no pools then.
+    Returns [] if the volume list has no {1...n} pattern, because MinIO then has no pools.
     """
     try:
         found = client.admin("GET", "pools/list", attempt="list the pools").json() or []
@@ -101,7 +102,7 @@ def _find(found: Sequence[dict[str, Any]], wanted: str) -> dict[str, Any]:
         if wanted in (pool["name"], str(pool["index"])):
             return pool
     names = ", ".join(f"{pool['index']} ({pool['name']})" for pool in found)
-    raise NotPossible(f"there is no such pool; there are: {names}", subject=f"pool {wanted}")
+    raise NotPossible(f"there is no such pool; the pools are: {names}", subject=f"pool {wanted}")
 
 
 def _subject(pool: Mapping[str, Any]) -> str:
@@ -119,7 +120,7 @@ def _decommission(
     begin = pool["state"] != "active"
     others = [other for other in there["pools"] if other is not pool]
     if begin and not any(other["state"] == "serving" for other in others):
-        raise NotPossible("no other pool takes objects", subject=subject, attempt=attempt)
+        raise NotPossible("no other pool can take its objects", subject=subject, attempt=attempt)
     if begin and any(other["state"] == "active" for other in others):
         raise NotPossible("another pool is being decommissioned", subject=subject, attempt=attempt)
     if begin and there["rebalance"]["state"] == "active":
@@ -127,8 +128,7 @@ def _decommission(
 
     def act() -> tuple[bool, Mapping[str, Any]]:
         if begin:
-            # By its name: this server does not look at the parameter that says that a number is
-            # meant.
+            # Select the pool by name: this server ignores the parameter that selects by index.
             client.admin(
                 "POST", "pools/decommission", {"pool": name}, repeatable=False, attempt=attempt
             )
@@ -143,7 +143,7 @@ def _decommission(
             )
             if ended["state"] != "complete":
                 raise Problem(
-                    f"it ended as {ended['state']}: {_progress(ended)}",
+                    f"the decommission ended as {ended['state']}: {_progress(ended)}",
                     subject=subject,
                     attempt=attempt,
                 )
@@ -159,7 +159,10 @@ def _progress(pool: Mapping[str, Any]) -> str:
 def _paced(
     count: Callable[[Mapping[str, Any]], tuple[str, int, int]],
 ) -> Callable[[Mapping[str, Any]], str]:
-    """Text with rate and time left, from what is moved in words, and done and total in bytes."""
+    """Return a function that formats progress with the rate and the time left.
+
+    `count` returns a description, the bytes done and the total bytes.
+    """
     pace = Pace()
 
     def show(seen: Mapping[str, Any]) -> str:
@@ -188,28 +191,31 @@ def _cancel(client: Client, there: dict[str, Any], pool: dict[str, Any]) -> Step
         return Step(False, there)
     if pool["state"] == "complete":
         raise NotPossible(
-            "it is complete: take the pool out of the servers' command line",
+            "the decommission is already complete; remove the pool from the servers' command line",
             subject=subject,
             attempt=attempt,
         )
 
     def act() -> tuple[bool, Mapping[str, Any]]:
-        # What was running notes its own end as a failure, which can hide that it was cancelled, and
-        # a failed one is resumed by a restart.
+        # The cancelled worker records its own exit as a failure, which can overwrite the
+        # cancellation. MinIO resumes a failed decommission after a restart, so repeat until the
+        # state is "canceled".
         for _attempt in range(10):
             client.admin("POST", "pools/cancel", {"pool": name}, repeatable=False, attempt=attempt)
             time.sleep(0.5)
             if _find(pools(client), name)["state"] == "canceled":
                 return True, look(client)
         raise NotKept(
-            "the server accepted it and does not show it", subject=subject, attempt=attempt
+            "the server accepted the request, but does not report the pool as canceled",
+            subject=subject,
+            attempt=attempt,
         )
 
     return Step(True, there, act)
 
 
 def rebalance(client: Client) -> dict[str, Any]:
-    """The rebalance that runs or ran last. state: none, active, complete, stopped or failed."""
+    """Return the current or last rebalance. state: none, active, complete, stopped or failed."""
     try:
         status = client.admin(
             "GET", "rebalance/status", attempt="read the state of the rebalance"
@@ -235,8 +241,8 @@ def rebalance(client: Client) -> dict[str, Any]:
 
 
 def _is_uneven(client: Client) -> bool:
-    """Whether a pool is fuller than the cluster by more than the server tolerates."""
-    info = client.admin("GET", "info", attempt="read the pools' use").json()
+    """Return whether any pool is fuller than the cluster average by more than TOLERANCE."""
+    info = client.admin("GET", "info", attempt="read the pool usage").json()
     free: dict[int, int] = {}
     total: dict[int, int] = {}
     for server in info.get("servers") or []:
@@ -272,7 +278,7 @@ def _rebalance(client: Client, there: dict[str, Any], params: Mapping[str, Any])
                 Lines(params["progress_path"]).tell,
             )
             if ended["state"] != "complete":
-                raise Problem(f"it ended as {ended['state']}", attempt="rebalance")
+                raise Problem(f"the rebalance ended as {ended['state']}", attempt="rebalance")
         return begin, {**look(client), "uneven": begin}
 
     return Step(begin, there, act)
@@ -288,7 +294,7 @@ def _stop(client: Client, there: dict[str, Any]) -> Step:
             lambda: rebalance(client),
             lambda seen: seen["state"] != "active",
             30,
-            "see it stop",
+            "wait for the rebalance to stop",
             lambda seen: seen["state"],
         )
         return True, look(client)

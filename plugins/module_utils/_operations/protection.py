@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Faults of a cluster that serves: it would not survive what its plan promises. No I/O.
+"""Find faults that do not affect requests yet, but reduce the planned fault tolerance. No I/O.
 
-Each function returns the problems, with cause and remedy. `probes` are results of endpoint_info by
-host, and `info` is the server's own report.
+Each function returns messages with the cause and the fix. `probes` are the results of endpoint_info
+by host, and `info` is the admin API's server info.
 """
 
 from __future__ import annotations
@@ -18,11 +18,11 @@ Probes = Mapping[str, Mapping[str, Any]]
 
 
 def links(info: Mapping[str, Any]) -> list[str]:
-    """Nodes that are online, and do not reach each other."""
+    """Report online nodes that cannot reach each other."""
     online = {one["endpoint"]: one for one in info.get("servers", []) if one["state"] == "online"}
     return [
-        f"{name} does not reach {peer}, so its writes lack that node's copy; check the firewall "
-        "and the route between them"
+        f"{name} cannot reach {peer}, so its writes store no shards on that node; check the "
+        "firewall and the route between them"
         for name, server in online.items()
         for peer, state in (server.get("network") or {}).items()
         if state != "online" and peer in online
@@ -44,8 +44,8 @@ def parity(info: Mapping[str, Any], planned: int) -> list[str]:
     if found == planned:
         return []
     return [
-        f"new objects get EC:{found}, and the plan has EC:{planned}; run site.yml, which sets the "
-        "parity, then write the objects of the meantime again"
+        f"new objects are written with EC:{found}, but the planned parity is EC:{planned}; run "
+        "site.yml to set the parity, then rewrite the objects that were written in the meantime"
     ]
 
 
@@ -53,7 +53,7 @@ def vip(probes: Probes) -> list[str]:
     holders = {name: probe["vip_rivals"] for name, probe in probes.items() if "vip_rivals" in probe}
     if len(holders) > 1:
         return [
-            f"{' and '.join(holders)} hold the VIP at once; let VRRP (IP protocol 112) pass "
+            f"{' and '.join(holders)} hold the VIP at the same time; allow VRRP (IP protocol 112) "
             "between them, and run site.yml"
         ]
     return [
@@ -70,10 +70,10 @@ def drained(probes: Probes, wanted: Collection[str]) -> list[str]:
         state = probe.get("load_balancer") or {"drained": [], "stopped": False}
         left = [node for node in state["drained"] if node not in wanted]
         if state["stopped"]:
-            found.append(f"{name} turns all clients away; run start.yml")
+            found.append(f"{name} rejects all requests; run start.yml")
         elif left:
             found.append(
-                f"{name} sends no requests to {', '.join(left)}; if no maintenance is under way, "
-                "run site.yml, or start.yml after stop.yml"
+                f"{name} sends no requests to {', '.join(left)}; if no maintenance is in progress, "
+                "run site.yml, or start.yml if you ran stop.yml"
             )
     return found

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A backup of the role minio_backup, opened, verified, and put into a cluster."""
+"""Decrypt and verify a backup made by the minio_backup role, and restore it into a cluster."""
 
 from __future__ import annotations
 
@@ -42,11 +42,10 @@ SPEC: dict[str, dict[str, Any]] = {
     "overwrite": {"type": "bool", "default": False},
 }
 FORMAT = 1
-# The header that says that a setting is in force.
+# This response header is "true" if a setting took effect without a restart.
 APPLIED = "x-minio-config-applied"
 ANY = Callable[[str], Any]
-# The fields of a replication target as they stand in the archive, as the admin API names them, and
-# their type.
+# The fields of a replication target: (name in the archive, name in the admin API, converter).
 TARGET: tuple[tuple[str, str, ANY], ...] = (
     ("SourceBucket", "sourcebucket", str),
     ("Endpoint", "endpoint", str),
@@ -65,14 +64,14 @@ TARGET: tuple[tuple[str, str, ANY], ...] = (
 
 @dataclass(frozen=True)
 class Archive:
-    """An opened backup: what it says of itself, and its files by name."""
+    """A decrypted backup: its manifest (`about`) and its files by name."""
 
     about: Mapping[str, Any]
     files: Mapping[str, bytes]
 
     @property
     def buckets(self) -> dict[str, dict[str, bytes]]:
-        """Bucket -> file -> content."""
+        """The bucket metadata, as {bucket: {file name: content}}."""
         found: dict[str, dict[str, bytes]] = {}
         for path, content in unpack(self.files["buckets.zip"]).items():
             bucket, _slash, name = path.partition("/")
@@ -81,7 +80,7 @@ class Archive:
 
     @property
     def identities(self) -> dict[str, Any]:
-        """File -> object. Holds secret keys in clear."""
+        """The IAM export, as {file name: parsed JSON}. Contains plaintext secret keys."""
         return {
             path.rpartition("/")[2]: json.loads(content or b"null") or {}
             for path, content in unpack(self.files["iam.zip"]).items()
@@ -89,7 +88,7 @@ class Archive:
 
 
 def opened(path: str, key: str, passphrase: str | None) -> Archive:
-    """The backup at this path, decrypted in memory with the private key (PEM) and verified.
+    """Decrypt a backup in memory with the private key (PEM), and verify its checksums.
 
     Raises NotPossible.
     """
@@ -108,27 +107,30 @@ def opened(path: str, key: str, passphrase: str | None) -> Archive:
         ]
     except (tarfile.TarError, ValueError, KeyError) as error:
         raise NotPossible(
-            f"it is no backup of this collection: {type(error).__name__}", subject=f"archive {path}"
+            f"not a backup made by this collection ({type(error).__name__})",
+            subject=f"archive {path}",
         ) from None
     if about.get("format") != FORMAT:
         raise NotPossible(
-            f"its format is {about.get('format')}, and this release reads {FORMAT}",
+            f"the backup has format {about.get('format')}, but this version of the collection "
+            f"reads only format {FORMAT}",
             subject=f"archive {path}",
         )
     if wrong:
         raise NotPossible(
-            f"these of its files are damaged: {', '.join(wrong)}", subject=f"archive {path}"
+            f"these files in the backup are damaged: {', '.join(wrong)}", subject=f"archive {path}"
         )
     if "iam.zip" not in files:
         raise NotPossible(
-            f"it is the backup {about['name']}, and holds no cluster", subject=f"archive {path}"
+            f"the backup {about['name']} contains no cluster data", subject=f"archive {path}"
         )
     return Archive(about, files)
 
 
 def _pipe(text: str) -> int:
-    """The reading end of a pipe that holds the text: neither a file, the command line nor the
-    environment shows it.
+    """Return the read end of a pipe that contains the text.
+
+    This passes a secret without exposing it in a file, on the command line or in the environment.
     """
     reading, writing = os.pipe()
     os.write(writing, text.encode() + b"\n")
@@ -137,7 +139,7 @@ def _pipe(text: str) -> int:
 
 
 def _decrypted(path: str, keys: str, passphrase: str | None) -> bytes:
-    """With the first of the keys that opens it."""
+    """Decrypt the backup with the first of the PEM keys that works."""
     each = re.findall(r"-----BEGIN .*?-----END [^\n]*", keys, re.DOTALL) or [keys]
     for key in each[:-1]:
         with contextlib.suppress(NotPossible):
@@ -176,7 +178,7 @@ def _decrypted_with(path: str, key: str, passphrase: str | None) -> bytes:
     if done.returncode != 0:
         last = (done.stderr.decode("utf-8", "replace").strip().splitlines() or ["no reason"])[-1]
         raise NotPossible(
-            f"the key does not open it, or it was altered: {last}",
+            f"the key is wrong, or the archive was altered: {last}",
             subject=f"archive {path}",
             attempt="decrypt it",
         )
@@ -184,7 +186,7 @@ def _decrypted_with(path: str, key: str, passphrase: str | None) -> bytes:
 
 
 def occupants(client: Client) -> list[str]:
-    """What is in the cluster that a restore would overwrite or mix with, in words."""
+    """Describe the existing buckets, users and groups that a restore would affect."""
     listed = elements(client.s3("GET", attempt="list the buckets").body)
     counts = {
         "buckets": len(listed.findall("Buckets/Bucket")),
@@ -212,15 +214,15 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     archive = opened(params["archive"], _keys(params), params["key_passphrase"])
     if archive.about["cluster"] != params["cluster"]:
         raise NotPossible(
-            f"it is of the cluster {archive.about['cluster']}, and cluster says "
+            f"the backup is from the cluster {archive.about['cluster']}, but the option cluster is "
             f"{params['cluster']}",
             subject=f"archive {params['archive']}",
         )
     there = occupants(client)
     if there and not params["overwrite"]:
         raise NotPossible(
-            f"the cluster is not empty, it has {', '.join(there)}. Set overwrite: true to put the "
-            "backup over them",
+            f"the cluster is not empty, it has {', '.join(there)}. Set overwrite: true to restore "
+            "over them",
             attempt="restore the backup",
         )
     identities, buckets = archive.identities, archive.buckets
@@ -262,9 +264,10 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
 
 
 def _configuration(client: Client, archive: Archive) -> list[str]:
-    """Restore the configuration; returns the problems.
+    """Restore the server configuration, and return the problems.
 
-    It is encrypted for the account that made the backup, whose secret key is among the identities.
+    The configuration is encrypted with the secret key of the account that made the backup. That key
+    is in the backup's IAM export.
     """
     account = archive.about.get("account", "")
     known = (
@@ -273,15 +276,17 @@ def _configuration(client: Client, archive: Archive) -> list[str]:
         or {}
     )
     if not known.get("secretKey"):
-        return [f"configuration: the secret key of {account}, which made the backup, is not in it"]
+        return [
+            f"configuration: the backup lacks the secret key of {account}, the account that made it"
+        ]
     now = (
         client.admin("GET", "config", decrypted=True, attempt="read the configuration")
         .body.decode()
         .splitlines()
     )
     problems = []
-    # Line by line: a whole configuration would take effect only when the servers start again, and
-    # one bad line would keep out all.
+    # Set one line at a time. A full import would take effect only after a restart, and one invalid
+    # line would fail the whole import.
     for line in decrypt(archive.files["config.enc"], known["secretKey"]).decode().splitlines():
         if not line.strip() or line.startswith("#") or line in now:
             continue
@@ -295,7 +300,7 @@ def _configuration(client: Client, archive: Archive) -> list[str]:
             continue
         if answer.headers.get(APPLIED) != "true":
             problems.append(
-                f"configuration {name}: it is stored, and takes effect when the servers are "
+                f"configuration {name}: saved, but takes effect only after the servers are "
                 "restarted"
             )
     return problems
@@ -318,9 +323,9 @@ def _identities(client: Client, archive: Archive) -> list[str]:
 
 
 def _statuses(client: Client, identities: Mapping[str, Any]) -> list[str]:
-    """Disable again what was disabled: the server's import enables groups and service accounts.
+    """Restore the disabled status, because MinIO's import enables groups and service accounts.
 
-    Only the archive and the server decide what is written: the next run repairs an interrupted one.
+    This only compares the archive with the server, so a second run completes an interrupted one.
     """
     wishes = []
     for file, resource in (("users", USER), ("groups", GROUP), ("svcaccts", SERVICE_ACCOUNT)):
@@ -362,7 +367,7 @@ def _buckets(client: Client, archive: Archive) -> list[str]:
 
 
 def _cors(client: Client, bucket: str, files: Mapping[str, bytes]) -> list[str]:
-    """The import of a server without CORS rules skips them silently. A write reports that."""
+    """Write the CORS rules explicitly: a server without CORS skips them silently on import."""
     facet = FACETS["cors"]
     try:
         if facet.file in files:
@@ -373,9 +378,9 @@ def _cors(client: Client, bucket: str, files: Mapping[str, bytes]) -> list[str]:
 
 
 def _replication(client: Client, bucket: str, files: Mapping[str, bytes]) -> list[str]:
-    """The server's import leaves replication out.
+    """Restore a bucket's replication, which MinIO's import skips.
 
-    A target that is made again has another ARN, which the rules must name.
+    A recreated target gets a new ARN, so the rules are updated to use it.
     """
     document = files["replication.xml"].decode()
     try:
@@ -388,8 +393,8 @@ def _replication(client: Client, bucket: str, files: Mapping[str, bytes]) -> lis
                 else kind(target.findtext(there) or "")
                 for there, name, kind in TARGET
             }
-            # Either spelling: the structure that is written as XML has names for its credentials
-            # only.
+            # The XML uses MinIO's Go field names, except for the credentials, which have their own
+            # element names.
             body["credentials"] = {
                 "accessKey": target.findtext("Credentials/AccessKeyId") or "",
                 "secretKey": target.findtext("Credentials/SecretAccessKey") or "",
@@ -400,7 +405,7 @@ def _replication(client: Client, bucket: str, files: Mapping[str, bytes]) -> lis
                 {"bucket": bucket},
                 body,
                 encrypted=True,
-                attempt="make its target",
+                attempt="create the replication target",
             ).json()
             document = document.replace(target.findtext("Arn") or arn, arn)
         client.s3(

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Sending everything to a replication target again, after it was lost or away for long."""
+"""Resync a replication target: send all objects again after data loss or a long outage."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ SPEC: dict[str, dict[str, Any]] = {
     "wait_timeout": {"type": "int", "default": 3600},
 }
 RUNNING = ("pending", "ongoing")
-# As many targets are named in a message.
+# Maximum number of targets to name in a message.
 SHOWN = 5
 
 
 def look(client: Client, buckets: list[str]) -> list[dict[str, Any]]:
-    """One entry per target, with the resync that runs or ran last. No buckets: all of them."""
+    """Return the current or last resync of each target. An empty list means all buckets."""
     listed = [target for bucket in buckets or [""] for target in targets(client, bucket)]
     found = []
     for target in listed:
@@ -36,13 +36,13 @@ def look(client: Client, buckets: list[str]) -> list[dict[str, Any]]:
                 "GET",
                 target["sourcebucket"],
                 {"replication-reset-status": "", "arn": target["arn"]},
-                attempt="read the resync",
+                attempt="read the resync status",
             ).json()
             seen = next(
                 (item for item in answer.get("target") or [] if item["arn"] == target["arn"]), {}
             )
         except Rejected as error:
-            # There never was one for this bucket.
+            # 400 and 404 mean that this bucket has never been resynced.
             if error.status not in (400, 404):
                 raise
         found.append(
@@ -65,13 +65,15 @@ def _amount(seen: Mapping[str, Any], count: str, size: str) -> dict[str, int]:
 def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     buckets = params["buckets"]
     for bucket in buckets:
-        demand(client, "bucket", bucket, "look at its replication")
+        demand(client, "bucket", bucket, "read its replication")
     there = look(client, buckets)
     if params["action"] == "status":
         return Step(False, {"targets": there})
     for bucket in sorted(set(buckets) - {entry["bucket"] for entry in there}):
         raise NotPossible(
-            "its replication has no target", subject=f"bucket {bucket}", attempt="start a resync"
+            "the bucket has no replication target",
+            subject=f"bucket {bucket}",
+            attempt="start a resync",
         )
     settled = (*RUNNING, "completed") if params["action"] == "complete" else RUNNING
     due = [entry for entry in there if entry["state"] not in settled]
@@ -79,7 +81,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
 
     def act() -> tuple[bool, Mapping[str, Any]]:
         for entry in due:
-            # A second arrival would be refused, because the first one is already at work.
+            # MinIO would reject a duplicate of this request, because the resync is then running.
             client.s3(
                 "PUT",
                 entry["bucket"],
@@ -95,7 +97,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
                 "wait for the resync",
                 _progress,
             )
-            # Buckets that somebody has made meanwhile need none.
+            # "none" is accepted: a bucket created in the meantime needs no resync.
             if any(entry["state"] not in ("completed", "none") for entry in now):
                 raise Problem(_progress(now), attempt="finish the resync")
         return bool(due), {"targets": now}
@@ -104,7 +106,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
 
 
 def _progress(entries: list[dict[str, Any]]) -> str:
-    """What has not ended well, in words."""
+    """Describe the resyncs that are still running or have failed."""
     left = [entry for entry in entries if entry["state"] not in ("completed", "none")]
     lines = [
         f"{entry['target']}: {entry['state']}, {entry['replicated']['objects']} objects sent, "

@@ -18,10 +18,10 @@ SPEC: dict[str, dict[str, Any]] = {
     "wait_timeout": {"type": "int", "default": 300},
     "probe_timeout": {"type": "float", "default": 5},
 }
-# The server tells its uptime in whole seconds: a younger one could not be told from a restarted
-# one.
+# Minimum uptime before a restart, in seconds. MinIO reports whole seconds, so a shorter uptime
+# could not be told apart from that of the restarted server.
 OLD_ENOUGH = 4
-# Freezing counts in the server, and every count has to be taken back by itself.
+# MinIO counts freezes, and each one needs its own unfreeze.
 MOST_FREEZES = 50
 
 
@@ -32,7 +32,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
 
 
 def _uptimes(client: Client) -> dict[str, int]:
-    """Seconds since the start of every server that is online, by its address."""
+    """Return the uptime in seconds of each online server, by endpoint."""
     info = client.admin("GET", "info", attempt="read the servers' state").json()
     return {
         server["endpoint"]: server.get("uptime") or 0
@@ -69,7 +69,7 @@ def _restart(client: Client, seconds: float) -> Step:
 
 
 def _started(client: Client, before: Mapping[str, int], looked: float) -> list[str]:
-    """The servers that have started since they were looked at; none while nobody answers."""
+    """Return the servers that restarted since `before` was read, or [] if none responds."""
     try:
         now = _uptimes(client)
     except (Unreachable, Rejected):
@@ -91,7 +91,8 @@ def _freeze(client: Client, action: str, patience: float) -> Step:
             if _is_frozen(client, patience) is wanted:
                 return True, {"action": action, "frozen": wanted}
         raise NotKept(
-            f"the server accepted it and S3 requests are still {'' if wanted else 'not '}answered",
+            "the server accepted the request, but S3 requests are still "
+            f"{'' if wanted else 'not '}answered",
             attempt=action,
         )
 
@@ -103,23 +104,23 @@ def _freeze(client: Client, action: str, patience: float) -> Step:
 
 
 def _is_frozen(client: Client, patience: float) -> bool:
-    """Whether S3 requests get no answer while the admin API answers."""
+    """Return whether S3 requests hang while the admin API still responds."""
     try:
         client.like(timeout=patience, retries=0).s3(
-            "GET", attempt="see whether S3 requests are answered"
+            "GET", attempt="check whether the S3 API responds"
         )
     except Rejected:
         return False
     except Unreachable:
-        client.admin("GET", "info", attempt="see whether the server answers at all")
+        client.admin("GET", "info", attempt="check whether the admin API responds")
         return True
     return False
 
 
 def _signal(client: Client, action: str, online: Collection[str]) -> None:
-    """Send it; the server passes it on to the others.
+    """Send the action to one server, which forwards it to its peers.
 
-    What one says that was not online anyway is no problem.
+    Errors from servers that were already offline are ignored.
     """
     answer = client.admin(
         "POST", "service", {"action": action, "type": "2"}, repeatable=False, attempt=action

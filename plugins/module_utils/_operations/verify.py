@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What makes a run green: the judgement over probes, the cluster's own report and an S3 round trip.
+"""The checks of verify.yml: health probes, the cluster's server info, and an S3 round trip.
 
-`judge` is pure. Its result is a list of checks `{name, ok, detail}` in a fixed order; a check says
-what was seen and, when it is not ok, what to look at.
+Each check is a dict `{name, ok, detail}`, and the order is fixed. `detail` says what was found and,
+for a failed check, what to do.
 """
 
 from __future__ import annotations
@@ -29,14 +29,14 @@ try:
     import minio
     import urllib3
 except ImportError:
-    pass  # LIBRARY_ERROR of _api.client says so
+    pass  # Reported through LIBRARY_ERROR in _api.client.
 
 
 @dataclass(frozen=True)
 class Expected:
-    """What the inventory promises.
+    """The expected state of the cluster, from the inventory.
 
-    `nodes` are host names, `drives` is the number of drives of the whole cluster.
+    `nodes` are host names. `drives` is the total number of drives in the cluster.
     """
 
     nodes: list[str]
@@ -59,9 +59,9 @@ def _fault(seen: Mapping[str, Any] | None) -> str:
 def judge_probes(
     expected: Expected, probes: dict[str, dict[str, Any] | None]
 ) -> list[dict[str, Any]]:
-    """Checks of what each host saw: its own health and the certificate it serves.
+    """Check each host's health probe, write quorum and certificate expiry.
 
-    None and what Ansible says of a host that it does not reach mean the same.
+    A probe that is None is treated like Ansible's result for an unreachable host.
     """
     sick = [
         f"{host}: {_fault(seen)}" for host, seen in probes.items() if not (seen or {}).get("ok")
@@ -96,13 +96,13 @@ def judge_probes(
 
 
 def judge_redundancy(nodes: Mapping[str, Mapping[str, Any] | None]) -> dict[str, Any]:
-    """Whether any node has repairs to do. nodes: results of redundancy_info by host."""
+    """Check that no node has pending repairs. `nodes` has the redundancy_info result by host."""
     known = {
         host: seen["redundancy"] for host, seen in nodes.items() if seen and "redundancy" in seen
     }
     problems = [f"{host}: {seen['text']}" for host, seen in known.items() if seen["pending"]]
     problems += [
-        f"{host}: {seen['failed']} objects cannot be repaired, heal.yml names them"
+        f"{host}: {seen['failed']} objects cannot be repaired, run heal.yml to list them"
         for host, seen in known.items()
         if seen["failed"]
     ]
@@ -115,10 +115,10 @@ def judge_redundancy(nodes: Mapping[str, Mapping[str, Any] | None]) -> dict[str,
 
 
 def judge_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]:
-    """Checks of what info says: every node online, every drive ok, the right release everywhere."""
+    """Check in the server info that all nodes and drives are online and run the right release."""
     servers = {server["endpoint"].rsplit(":", 1)[0]: server for server in info.get("servers", [])}
     if len(servers) == len(expected.nodes) == 1:
-        # A cluster of one node gives it the name by which it was asked.
+        # A single-node cluster reports the host name from the request, not the node's name.
         servers = dict(zip(expected.nodes, servers.values()))
     absent = [
         f"{node} is {servers[node]['state'] if node in servers else 'unknown to the cluster'}"
@@ -137,7 +137,7 @@ def judge_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]
     stamps = {
         node: "RELEASE."
         + server.get("version", "").replace(":", "-")
-        # What was built with corrections says so behind its commit.
+        # A patched build appends its patch suffix to the commit id.
         + "".join(str(server.get("commitID")).partition(".")[1:])
         for node, server in servers.items()
     }
@@ -160,7 +160,7 @@ def judge_protection(
     parity: int | None,
     drained: list[str],
 ) -> list[dict[str, Any]]:
-    """Checks of what no request shows until a second thing fails."""
+    """Check for latent faults, which affect no request until a second failure occurs."""
     seen = {host: probe for host, probe in probes.items() if probe}
     checks = [
         check(
@@ -184,10 +184,10 @@ def judge_protection(
 
 
 def judge_accounts(client: Client, release: str = "", runs: bool = True) -> dict[str, Any]:
-    """What others have made of accounts and policies: a note, no fault.
+    """Report accounts and policies that need attention. This check informs and never fails.
 
-    A release with corrections keeps everybody in their buckets. Where it does not run yet, some
-    policies will mean less.
+    An unpatched release lets some accounts delete in other buckets, so those accounts are listed.
+    If a patched release is selected but not running yet, list the policies that will allow less.
     """
     if "." in release.removeprefix("RELEASE."):
         documents = client.admin("GET", "list-canned-policies", attempt="list the policies").json()
@@ -199,19 +199,19 @@ def judge_accounts(client: Client, release: str = "", runs: bool = True) -> dict
     return check(
         "accounts",
         [],
-        f"{', '.join(beyond)} can delete in buckets of others (SN-2026-020); manage their policies "
-        "with the manifest"
+        f"{', '.join(beyond)} can delete objects in other accounts' buckets (SN-2026-020); manage "
+        "their policies with the manifest"
         if beyond
-        else "no account can delete in the buckets of others",
+        else "no account can delete objects in other accounts' buckets",
     )
 
 
 def round_trip(client: Client, bucket: str, size: int = 6 * 2**20) -> dict[str, Any]:
-    """Write, read back, compare and delete an object of `size` bytes in two parts."""
+    """Upload an object of `size` bytes in two parts, read it back, compare and delete it."""
     problems = []
     connection = client.connection
     with contextlib.suppress(Rejected):
-        # It need not exist yet. Afterwards the client knows the server's region.
+        # This request only discovers the server's region, so the bucket need not exist.
         client.s3("GET", bucket, {"max-keys": "0"}, attempt="look at the bucket")
     for endpoint in connection.endpoint:
         try:
@@ -235,7 +235,7 @@ def _minio(connection: Connection, endpoint: str, region: str) -> Any:
         if connection.ca_path and connection.validate_certs:
             option = "ca_cert_dir" if os.path.isdir(connection.ca_path) else "ca_certs"
             trust[option] = connection.ca_path
-    # An answer to 5 MiB takes longer than one to a question, above all on slow drives and lines.
+    # A 5 MiB upload takes longer than an admin request, especially on slow drives and links.
     timeout = urllib3.Timeout(connect=10, read=max(120, connection.timeout))
     pool = urllib3.PoolManager(timeout=timeout, retries=False, **trust)
     pool.pool_classes_by_scheme = pools(connection.proxy_command)
@@ -305,9 +305,9 @@ def table(checks: list[dict[str, Any]]) -> list[str]:
 
 
 def failure(checks: list[dict[str, Any]], probes: dict[str, dict[str, Any] | None]) -> str:
-    """Why the run has failed, with the last log lines of the hosts that are not well.
+    """Return the failure message, with the last log lines of the unhealthy hosts.
 
-    Empty when all checks are ok.
+    Returns "" if all checks passed.
     """
     bad = [f"{item['name']}: {item['detail']}" for item in checks if not item["ok"]]
     if not bad:
@@ -317,4 +317,4 @@ def failure(checks: list[dict[str, Any]], probes: dict[str, dict[str, Any] | Non
         for host, seen in probes.items()
         if seen and seen.get("journal")
     ]
-    return "\n".join(["The cluster does not serve as it should.", *bad, *logs])
+    return "\n".join(["The cluster failed verification.", *bad, *logs])

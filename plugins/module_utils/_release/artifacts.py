@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From an entry of the catalogue to a verified binary in the cache.
-
-It comes from a file, a download or a build.
-"""
+"""Get a release's binary from a local file, a download or a build, then verify and cache it."""
 
 from __future__ import annotations
 
@@ -25,14 +22,14 @@ from .corrections import digest, read
 from .download import DownloadError, fetch
 
 LOG = "build.log"
-# What an execution environment brings, laid out like the cache. Nobody writes there.
+# A read-only cache that an Ansible execution environment can ship, with the same layout.
 SHARED = Path("/usr/share/oracle1.minio")
 _LOG_LIMIT_BYTES = 2 * 1024**2
 
 
 @dataclass
 class Options:
-    """How artifacts are made. `files`: {component: {architecture: {path, sha256}}}."""
+    """Options for obtaining binaries. `files` is {component: {architecture: {path, sha256}}}."""
 
     cache: Path
     source: str = "auto"
@@ -46,7 +43,7 @@ class Options:
         return self.cache / LOG
 
     def log(self, text: str) -> None:
-        """One line for the person who follows the log while a build runs."""
+        """Append one line to the build log, which users can follow during a build."""
         self.cache.mkdir(parents=True, exist_ok=True)
         if self.log_file.exists() and self.log_file.stat().st_size > _LOG_LIMIT_BYTES:
             self.log_file.unlink()
@@ -63,7 +60,7 @@ def _now() -> str:
 
 
 def _file_origin(given: Mapping[str, Any]) -> dict[str, Any]:
-    """What a given file is known by: its sha256 if declared, or its path, size and time."""
+    """Identify a local file by its declared sha256, or else by its path, size and mtime."""
     if given.get("sha256"):
         return {"source": "file", "sha256": given["sha256"]}
     path = Path(given["path"]).expanduser()
@@ -77,9 +74,9 @@ def _file_origin(given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def origins(entry: Entry, arch: str, options: Options) -> list[dict[str, Any]]:
-    """The ways to get an artifact, best first.
+    """Return the possible origins of an artifact (file, download, build), preferred first.
 
-    They are recorded with it, and so tell whether it is still the wanted one.
+    The origin is saved with the artifact, to tell later whether the cached binary is still valid.
     """
     given, ways = options.file(entry, arch), {}
     if given:
@@ -109,9 +106,9 @@ def origins(entry: Entry, arch: str, options: Options) -> list[dict[str, Any]]:
         ways = {"file": ways["file"]}
     if not ways:
         raise ReleaseError(
-            f"{entry.component} {entry.release} for {arch} cannot be had by source "
+            f"{entry.component} {entry.release} for {arch} is not available from source "
             f"'{options.source}'; it is offered as: {', '.join(entry.offers()) or 'file only'}. "
-            "Change minio_release_source, choose another release, or give the binary in "
+            "Change minio_release_source, choose another release, or provide the binary in "
             f"minio_release_files.{entry.component}.{arch}.path"
         )
     return list(ways.values())
@@ -129,7 +126,7 @@ def _take_file(given: Mapping[str, Any], work: Path) -> Path:
     if expected and found != expected:
         raise ReleaseError(
             f"{source}: sha256 {found}, but minio_release_files expects {expected}. Replace the "
-            "file or correct the sum after you have compared it with its publisher's"
+            "file, or correct the checksum after comparing it with upstream's"
         )
     return copy
 
@@ -137,7 +134,7 @@ def _take_file(given: Mapping[str, Any], work: Path) -> Path:
 def _make(
     entry: Entry, arch: str, origin: dict[str, Any], options: Options, work: Path
 ) -> tuple[Path, dict[str, Any]]:
-    """The binary, inside work, and a few words on how it was made."""
+    """Obtain the binary. Return its path inside `work`, and details for the cache record."""
     given = options.file(entry, arch)
     if origin["source"] == "file" and given:
         return _take_file(given, work), {"file": str(given["path"])}
@@ -145,7 +142,7 @@ def _make(
         remedy = "Add a mirror to its urls in minio_release_extra"
         if entry.build:
             remedy = "Build it instead (minio_release_source: build)"
-        remedy += ", or give the file in minio_release_files"
+        remedy += ", or provide the file in minio_release_files"
         binary, url = fetch(entry.downloads[arch], work, remedy, options.log)
         return binary, {"url": url}
     if not entry.build:
@@ -168,7 +165,7 @@ def _make(
 def _make_first(
     entry: Entry, arch: str, wanted: list[dict[str, Any]], options: Options, slot: Slot
 ) -> dict[str, Any]:
-    """Try the ways in order; only a download that nobody serves gives way to the next."""
+    """Try the origins in order. Only an unavailable download falls back to the next origin."""
     notes: list[str] = []
     for number, origin in enumerate(wanted, start=1):
         with slot.workspace() as work:
@@ -178,8 +175,8 @@ def _make_first(
                 if number == len(wanted) or not error.unavailable:
                     raise
                 notes.append(
-                    f"{entry.component} {entry.release} for {arch} could not be downloaded, so it "
-                    f"comes by {wanted[number]['source']}: {error.reasons}"
+                    f"{entry.component} {entry.release} for {arch} could not be downloaded, "
+                    f"falling back to {wanted[number]['source']}: {error.reasons}"
                 )
                 continue
             found = verify(binary, entry, arch)
@@ -199,11 +196,11 @@ def _make_first(
             slot.publish(work, binary, record)
             options.log(f"ready {slot.path} sha256 {record['sha256']}")
             return {**record, "warnings": notes}
-    raise AssertionError("origins() gives at least one way")
+    raise AssertionError("origins() returns at least one origin")
 
 
 def ensure(entry: Entry, arch: str, options: Options) -> tuple[dict[str, Any], bool, list[str]]:
-    """The artifact, whether this run made it (or, in a dry run, would), and warnings."""
+    """Ensure that an artifact is cached. Return (artifact, changed, warnings)."""
     wanted = origins(entry, arch, options)
     shared, slot = Slot(SHARED, entry, arch), Slot(options.cache, entry, arch)
     if shared.read(wanted):
@@ -227,7 +224,7 @@ def ensure(entry: Entry, arch: str, options: Options) -> tuple[dict[str, Any], b
         return artifact(None), True, []
     try:
         with slot.lock(options.log):
-            # Another run may have made it while this one waited.
+            # Another run may have created the artifact while this one waited for the lock.
             record = slot.read(wanted)
             if record:
                 return artifact(record), False, []
@@ -237,7 +234,7 @@ def ensure(entry: Entry, arch: str, options: Options) -> tuple[dict[str, Any], b
             raise no_space(options.cache) from error
         raise ReleaseError(
             f"{error.filename or options.cache}: {error.strerror}. The cache must be writable and "
-            "its file system whole; set minio_release_cache_dir to another place if it is not"
+            "on a healthy file system; otherwise set minio_release_cache_dir to another directory"
         ) from error
     return artifact(record), True, record["warnings"]
 
@@ -245,9 +242,9 @@ def ensure(entry: Entry, arch: str, options: Options) -> tuple[dict[str, Any], b
 def ensure_all(
     wanted: Sequence[Mapping[str, Any]], catalogue: Sequence[Mapping[str, Any]], options: Options
 ) -> tuple[dict[str, dict[str, Any]], bool, list[str]]:
-    """The artifacts of everything wanted, by component and architecture.
+    """Ensure all wanted artifacts, and return them by component and architecture.
 
-    All names are checked before anything is made.
+    All release and architecture names are validated before the first download or build.
     """
     entries = parse(catalogue)
     jobs = []

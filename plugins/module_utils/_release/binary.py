@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether a file is the binary it should be: its architecture, and the release it reports."""
+"""Verify that a binary has the expected architecture and reports the expected release."""
 
 from __future__ import annotations
 
@@ -23,9 +23,10 @@ _TIMEOUT_SECONDS = 120
 
 
 class Report(NamedTuple):
-    """What a binary says, and how it was asked.
+    """A binary's version output, and how it was obtained.
 
-    how: executed, emulated, or embedded: found in the file, which could not be run.
+    `how` is "executed", "emulated", or "embedded" if the binary could not run and was searched
+    instead.
     """
 
     how: str
@@ -53,7 +54,7 @@ def check_elf(path: Path, arch: str) -> None:
 
 
 def _run(command: list[str]) -> str | None:
-    """The output of a command, or None where this machine cannot execute such a file."""
+    """Return a command's output, or None if this machine cannot execute the file."""
     with tempfile.TemporaryDirectory() as home:
         try:
             done = subprocess.run(
@@ -69,13 +70,13 @@ def _run(command: list[str]) -> str | None:
                 check=False,
             )
         except OSError as error:
-            # EACCES: a cache on a file system mounted noexec.
+            # EACCES occurs if the cache is on a file system mounted noexec.
             if error.errno in (errno.ENOEXEC, errno.EACCES):
                 return None
             raise
         except subprocess.TimeoutExpired:
             raise ReleaseError(
-                f"'{' '.join(command)}' did not end within {_TIMEOUT_SECONDS} s"
+                f"'{' '.join(command)}' did not finish within {_TIMEOUT_SECONDS} s"
             ) from None
     return done.stdout.strip()
 
@@ -89,9 +90,9 @@ def _embedded(path: Path, text: str) -> bool:
 
 
 def report(path: Path, arch: str, release: str) -> Report:
-    """What the binary says about itself.
+    """Run the binary with --version, natively or under QEMU.
 
-    It is run, natively or emulated, or else searched for the release's name.
+    If it cannot run, search the file for the release name instead.
     """
     if platform.system() == "Linux":
         native = arch == controller_architecture()
@@ -114,7 +115,7 @@ def verify(path: Path, entry: Entry, arch: str) -> Report:
         said = (
             f"--version says: {found.text.splitlines()[0]}"
             if found.text
-            else "that name is not in it"
+            else "the file does not contain that release name"
         )
         raise ReleaseError(f"{path} is not {entry.component} {entry.release}: {said}")
     return found

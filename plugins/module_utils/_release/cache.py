@@ -5,8 +5,8 @@
 
     <cache>/artifacts/<component>/<release>/<architecture>/{minio|mc, artifact.json, patches.diff}
 
-An artifact appears by one rename, so it is whole or absent; its recorded sha256 is compared each
-time it is used.
+An artifact is published with one atomic rename, so it is never incomplete. Its sha256 is checked
+against the record on every use.
 """
 
 from __future__ import annotations
@@ -26,12 +26,12 @@ from . import diff
 from .catalogue import Entry, ReleaseError
 
 RECORD = "artifact.json"
-# A binary is 30 to 120 MB; unpacking and linking need it a few times over.
+# A binary is 30 to 120 MB. Unpacking and linking need several times that.
 NEEDED_BYTES = 600 * 1024 * 1024
 
 
 class Slot:
-    """The place of one artifact in the cache."""
+    """The cache directory of one artifact."""
 
     def __init__(self, root: Path, entry: Entry, arch: str) -> None:
         self.root = root
@@ -43,12 +43,10 @@ class Slot:
         self._prefix = f".{arch}."
 
     def read(self, wanted: list[dict[str, Any]]) -> dict[str, Any] | None:
-        """The record of an artifact that comes from a wanted origin.
+        """Return the cached artifact's record if its origin is one of `wanted`.
 
-        None when there is none, or its bytes are not the recorded ones.
-
-        One that was built with another Go version than the entry's is none: other controllers have
-        other bytes.
+        Returns None if the artifact is missing or its checksum is wrong. The same goes for a binary
+        built with a different Go version, because it would differ from other controllers' builds.
         """
         try:
             record = json.loads((self.directory / RECORD).read_text(encoding="utf-8"))
@@ -64,21 +62,21 @@ class Slot:
 
     @contextmanager
     def lock(self, log: Callable[[str], None]) -> Iterator[None]:
-        """Held by one process at a time; the kernel releases it when the process dies."""
+        """Lock the artifact exclusively. The kernel releases the lock if the process dies."""
         self._mkdir(self.parent)
         with open(self.parent / f".{self.arch}.lock", "w", encoding="utf-8") as stream:
             try:
                 fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError:
-                log(f"waiting: another run is making {self.path}")
+                log(f"waiting: another run is creating {self.path}")
                 fcntl.flock(stream, fcntl.LOCK_EX)
             yield
 
     @contextmanager
     def workspace(self) -> Iterator[Path]:
-        """A directory beside the artifact's, to make it in.
+        """Yield a temporary directory next to the artifact's directory.
 
-        What interrupted runs left behind is removed first.
+        Leftovers from interrupted runs are removed first.
         """
         for leftover in self.parent.glob(f"{self._prefix}*.partial"):
             remove(leftover)
@@ -120,14 +118,14 @@ class Slot:
 def no_space(where: Path, free: int | None = None) -> ReleaseError:
     left = "" if free is None else f" ({free // 1024**2} MB left)"
     return ReleaseError(
-        f"no space left below {where}{left}: a release needs about {NEEDED_BYTES // 1024**2} MB "
-        "there, a first build 3 GB more in Go's own caches (GOCACHE, GOMODCACHE). Free some or "
-        "set minio_release_cache_dir to another file system"
+        f"no space left in {where}{left}: a release needs about {NEEDED_BYTES // 1024**2} MB "
+        "there, and a first build needs another 3 GB in Go's caches (GOCACHE, GOMODCACHE). Free "
+        "some space or set minio_release_cache_dir to another file system"
     )
 
 
 def remove(path: Path) -> None:
-    """Remove a tree although Go writes its module cache read-only."""
+    """Remove a directory tree, including the read-only directories of Go's module cache."""
     if path.is_dir() and not path.is_symlink():
         for directory, _names, _files in os.walk(path):
             os.chmod(directory, 0o700)

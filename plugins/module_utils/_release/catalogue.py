@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The release catalogue: what can be installed, from where, and what is wrong with it.
+"""The release catalogue: the installable releases, their sources and their known defects.
 
-A catalogue is a list of dicts (the role's vars plus the user's additions); a later entry replaces
-an earlier one with the same component and release. Everything here is pure.
+A catalogue is a list of dicts: the role's entries, then the user's. A later entry replaces an
+earlier one with the same component and release. No I/O.
 """
 
 from __future__ import annotations
@@ -16,14 +16,13 @@ from typing import Any
 
 COMPONENTS = {"server": "minio", "client": "mc"}
 SOURCES = ("auto", "build", "download", "file")
-# What the kernel calls a machine -> what Go calls it, which is the name used everywhere in this
-# collection.
+# Maps `uname -m` names to Go's architecture names, which this collection uses everywhere.
 ARCHITECTURES = {"x86_64": "amd64", "amd64": "amd64", "aarch64": "arm64", "arm64": "arm64"}
 
-# For entries that name no Go version.
+# The default for entries that do not specify a Go version.
 GO_VERSION = "1.26.12"
 
-# How the ids of data integrity faults begin; all other ids are security advisories.
+# Prefix of the ids of data integrity faults. All other ids are security advisories.
 FAULT = "DATA-"
 
 _SHA256 = re.compile(r"[0-9a-f]{64}")
@@ -32,15 +31,15 @@ _STAMP = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
 
 
 class ReleaseError(Exception):
-    """What is wrong and what to do about it, in words for the person who runs the playbook."""
+    """An error for the user. The message states the problem and the fix."""
 
 
 @dataclass(frozen=True)
 class Build:
-    """A Go module, and the Go version that builds it: another one makes other bytes.
+    """How to build a release. The Go version is pinned so that builds are reproducible.
 
-    `libraries` are modules that it is built with in a newer version than it asks for;
-    `corrections` are files of ours that change its source.
+    `libraries` are dependencies to use in a newer version than the module requires. `corrections`
+    are the paths of our patch files.
     """
 
     module: str
@@ -52,7 +51,7 @@ class Build:
 
 @dataclass(frozen=True)
 class Download:
-    """Published bytes: the same file under one or more addresses.
+    """A published file, available from one or more URLs.
 
     `member` names the binary inside a .tar.gz.
     """
@@ -66,8 +65,9 @@ class Download:
 class Entry:
     """One release of one component.
 
-    `version` is what a running server reports (an RFC 3339 time). `advisories` are the open ones.
-    Integrity faults are in code that all releases share, so each is open unless in `fixed_faults`.
+    `version` is the RFC 3339 timestamp that a running server reports. `advisories` lists the
+    unfixed vulnerabilities. Integrity faults are in code that all releases share, so a release has
+    each of them unless it is listed in `fixed_faults`.
     """
 
     component: str
@@ -81,7 +81,7 @@ class Entry:
     fixed_faults: tuple[str, ...] = ()
 
     def is_affected(self, name: str) -> bool:
-        """Whether an advisory or integrity fault is open."""
+        """Return whether this release is affected by an advisory or integrity fault."""
         return name not in self.fixed_faults if name.startswith(FAULT) else name in self.advisories
 
     @property
@@ -97,8 +97,8 @@ def architecture(name: str) -> str:
     """`x86_64` or `amd64` -> `amd64`."""
     if name not in ARCHITECTURES:
         raise ReleaseError(
-            f"architecture '{name}' is not supported; known: {', '.join(ARCHITECTURES)}. Take the "
-            "host out of the groups"
+            f"architecture '{name}' is not supported; known: {', '.join(ARCHITECTURES)}. Remove "
+            "the host from the inventory groups"
         )
     return ARCHITECTURES[name]
 
@@ -112,12 +112,12 @@ def _expect(ok: bool, where: str, what: str) -> None:
 
 def _download(raw: Mapping[str, Any], where: str) -> Download:
     urls, sha256 = tuple(raw.get("urls") or ()), str(raw.get("sha256") or "")
-    _expect(bool(urls), where, "a download needs at least one address in urls")
+    _expect(bool(urls), where, "a download needs at least one URL in urls")
     for url in urls:
         _expect(
             url.startswith(("https://", "http://")),
             where,
-            f"'{url}' is not an http or https address",
+            f"'{url}' is not an http or https URL",
         )
     _expect(
         bool(_SHA256.fullmatch(sha256)),
@@ -141,7 +141,7 @@ def _build(raw: Mapping[str, Any], where: str) -> Build:
     _expect(
         bool(re.fullmatch(r"\d+\.\d+\.\d+", go)),
         where,
-        f"go '{go}' is not a whole Go version such as {GO_VERSION}",
+        f"go '{go}' is not a full Go version such as {GO_VERSION}",
     )
     corrections = tuple(raw.get("corrections") or ())
     return Build(module, version, go, libraries, corrections)
@@ -150,17 +150,17 @@ def _build(raw: Mapping[str, Any], where: str) -> Build:
 def parse_entry(raw: Mapping[str, Any]) -> Entry:
     component, release = str(raw.get("component") or ""), str(raw.get("release") or "")
     where = f"{component or '(no component)'} {release or '(no release)'}"
-    _expect(component in COMPONENTS, where, f"component is one of {', '.join(COMPONENTS)}")
+    _expect(component in COMPONENTS, where, f"component must be one of {', '.join(COMPONENTS)}")
     _expect(
         bool(_NAME.fullmatch(release)),
         where,
-        "release is a name of letters, digits, dots and dashes",
+        "release must be a name of letters, digits, dots and dashes",
     )
     version = str(raw.get("version") or "")
     _expect(
         bool(_STAMP.fullmatch(version)),
         where,
-        f"version '{version}' is not a time such as 2026-02-12T20:18:48Z",
+        f"version '{version}' is not a timestamp such as 2026-02-12T20:18:48Z",
     )
     build = _build(raw["build"], where) if raw.get("build") else None
     _expect(
@@ -174,7 +174,7 @@ def parse_entry(raw: Mapping[str, Any]) -> Entry:
         _expect(
             arch not in downloads,
             where,
-            f"two downloads for {arch}; put all addresses into one urls list",
+            f"two downloads for {arch}; put all URLs into one urls list",
         )
         downloads[arch] = _download(item, where)
     return Entry(
@@ -191,7 +191,7 @@ def parse_entry(raw: Mapping[str, Any]) -> Entry:
 
 
 def parse(entries: Sequence[Mapping[str, Any]]) -> dict[tuple[str, str], Entry]:
-    """{(component, release): entry}, in catalogue order."""
+    """Parse the catalogue into {(component, release): entry}, in order."""
     parsed = [parse_entry(raw) for raw in entries]
     return {(entry.component, entry.release): entry for entry in parsed}
 
@@ -214,9 +214,9 @@ def describe(
     accepted: Sequence[str] = (),
     exceptions: Iterable[str] = (),
 ) -> list[dict[str, Any]]:
-    """Advisories or integrity faults with their descriptions, without the accepted ones.
+    """Describe the named advisories or integrity faults, leaving out the accepted ones.
 
-    `exceptions` names the load balancer's rules that do not hold for everybody.
+    `exceptions` names the load balancer rules from which some clients are exempt.
     """
     by_id = {item["id"]: item for item in described}
     result = []
@@ -240,7 +240,7 @@ def describe(
 
 
 def table(advisories: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Aligned lines for a terminal: id, severity, what covers it, title."""
+    """Format advisories as an aligned text table: id, severity, mitigation, title."""
     rows = [("id", "severity", "covered by", "what")]
     rows += [
         (a["id"], a["severity"], ", ".join(a["covered_by"]) or "nothing", a["title"])

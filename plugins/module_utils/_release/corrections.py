@@ -1,24 +1,24 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Corrections of our own for a release that its publisher no longer corrects.
+"""Read and apply our patches for a release that upstream no longer maintains.
 
-A correction is a text file: lines of the form "name: value" that say what it closes and why, and
-then for each file of the source
+A patch is a text file. It starts with "name: value" headers that say what it fixes and why. Then,
+for each source file:
 
     file: MODULE@VERSION/PATH
     sha256: OF THAT FILE
     after N | replace N | replace N-M
-        what comes there; "=N" or "=N-M" alone on a line stands for those lines of the source
+        the new text; a line "=N" or "=N-M" copies those lines of the original file
     .
 
-All numbers are those of the untouched source, so that the order of patches does not matter.
-`go mod download -json MODULE@VERSION` says where that is. A wrong checksum stops the build. A new
-file has the checksum of no bytes, and the edit "after 0".
+Line numbers refer to the unpatched source, so the order of patches does not matter.
+`go mod download -json MODULE@VERSION` prints its path. A wrong checksum stops the build. A new
+file has the checksum of an empty file, and the edit "after 0".
 
-Two headers are read; both are lists with commas:
+Two headers are evaluated. Both are comma-separated lists:
 
-    closes: ids of advisories and integrity faults. "part of ID" leaves that one open
+    closes: ids of advisories and integrity faults. "part of ID" does not count as a fix
     needs: names of patches without which this one does not compile or is not safe
 """
 
@@ -38,7 +38,7 @@ from typing import Any
 from . import diff
 from .catalogue import ReleaseError
 
-# A release that is built with corrections has another name: this, and what tells them apart.
+# A patched build's release name is the upstream name, this marker, and the digest of the patches.
 MARK = ".oracle1."
 _HEADER = re.compile(r"([a-z0-9]+): (.+)")
 _EDIT = re.compile(r"(after|replace) (\d+)(?:-(\d+))?")
@@ -48,7 +48,7 @@ _PLACE = re.compile(r"(?P<module>[^@]+)@(?P<version>[^/]+)/(?P<path>.+)")
 
 @dataclass(frozen=True, order=True)
 class Edit:
-    """Lines first to last of the source give way to the text; last < first inserts before first."""
+    """Replace source lines `first` to `last` with `text`. If last < first, insert at `first`."""
 
     first: int
     last: int
@@ -58,7 +58,7 @@ class Edit:
 
 @dataclass(frozen=True)
 class Correction:
-    """What a file says: ids that it closes whole, and edits by place and checksum."""
+    """A parsed patch: the ids that it fully fixes, and its edits by (source file, checksum)."""
 
     name: str
     closes: tuple[str, ...]
@@ -86,7 +86,7 @@ def read(path: Path) -> Correction:
             first, last = int(edit[2]), int(edit[3] or edit[2])
             if edit[1] == "after":
                 first, last = first + 1, first
-            # Up to the line with nothing but a dot.
+            # Read up to the line that contains only a dot.
             text = tuple(iter(lambda: next(rest, "."), "."))
             edits[said.get("file", ""), said.get("sha256", "")].append(
                 Edit(first, last, text, path.name)
@@ -94,15 +94,20 @@ def read(path: Path) -> Correction:
         elif header := _HEADER.fullmatch(line):
             said[header[1]] = header[2]
         elif line and not line.startswith("  "):
-            raise ReleaseError(f"{path}, line {number} of what is no text: {line!r} is no edit")
+            raise ReleaseError(
+                f"{path}, line {number} (not counting replacement text): expected a header, 'after "
+                f"N' or 'replace N-M', got {line!r}"
+            )
     if not edits or any(not _PLACE.fullmatch(place) for place, _checksum in edits):
-        raise ReleaseError(f"{path} corrects nothing: name a file as MODULE@VERSION/PATH")
+        raise ReleaseError(
+            f"{path} patches nothing: it needs an edit and a header 'file: MODULE@VERSION/PATH'"
+        )
     closes = tuple(name for name in _items(said.get("closes", "")) if " " not in name)
     return Correction(path.stem, closes, edits, _items(said.get("needs", "")))
 
 
 def digest(corrections: Iterable[Correction]) -> str:
-    """Tells one set of corrections from another, whatever else their files say."""
+    """Return a short hash of the patches' edits. Descriptions and patch order do not affect it."""
     edits = sorted(
         [place, checksum, edit.first, edit.last, edit.text]
         for correction in corrections
@@ -113,16 +118,19 @@ def digest(corrections: Iterable[Correction]) -> str:
 
 
 def upstream(release: str) -> str:
-    """The release that was corrected, or the same name."""
+    """Return the upstream release name, without the suffix of a patched build."""
     return release.partition(MARK)[0]
 
 
 def corrected(source: Sequence[str], edits: Iterable[Edit]) -> list[str]:
-    """The source with all edits, from its end to its beginning."""
+    """Return the source lines with all edits applied, last edit first."""
     made, before = list(source), len(source) + 1
     for edit in sorted(edits, reverse=True):
         if not 0 < edit.first <= edit.last + 1 <= before:
-            raise ReleaseError(f"{edit.origin}: lines {edit.first}-{edit.last} are not free")
+            raise ReleaseError(
+                f"{edit.origin}: lines {edit.first}-{edit.last} overlap another edit or are "
+                "outside the file"
+            )
         text: list[str] = []
         for line in edit.text:
             if kept := _KEPT.fullmatch(line):
@@ -135,16 +143,16 @@ def corrected(source: Sequence[str], edits: Iterable[Edit]) -> list[str]:
 
 
 def modules(corrections: Iterable[Correction]) -> dict[str, str]:
-    """The modules that are corrected, with their versions."""
+    """Return the Go modules that the patches change, with their versions."""
     places = (_PLACE.fullmatch(place) for one in corrections for place, _checksum in one.edits)
     return {place["module"]: place["version"] for place in places if place}
 
 
 def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: Path) -> list[str]:
-    """Correct copies of the modules, and say in go.mod's words that they are to be used.
+    """Patch copies of the modules in `work`, and return the `replace` lines for go.mod.
 
-    `sources`: where each module is. The copies' paths are relative, since Go writes them into the
-    binary. What was changed is written into `work` as a unified diff.
+    `sources` maps each module to its directory. The replace paths are relative, because Go embeds
+    them in the binary. All changes are also written to `work` as a unified diff.
     """
     edits: dict[tuple[str, str], list[Edit]] = defaultdict(list)
     for correction in corrections:
@@ -156,19 +164,19 @@ def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: 
         match: Any = _PLACE.fullmatch(place)
         module, copy = match["module"], match["module"].replace("/", "_")
         if module not in copies:
-            # Without the modes of Go's cache, which is read-only.
+            # copyfile does not copy the file modes, which are read-only in Go's cache.
             shutil.copytree(sources[module], work / copy, copy_function=shutil.copyfile)
             copies[module] = copy
         target = work / copy / match["path"]
         source = target.read_bytes() if target.is_file() else b""
         if hashlib.sha256(source).hexdigest() != checksum:
             raise ReleaseError(
-                f"{found[0].origin}: {place} is not the file that it corrects. Leave it out in "
-                "minio_release_corrections, or adapt it"
+                f"{found[0].origin}: {place} does not have the sha256 that the patch expects. "
+                "Remove the patch from minio_release_corrections, or adapt it"
             )
         text = "\n".join(corrected(source.decode().split("\n"), found))
         changes.append(diff.unified(place, source.decode() if target.is_file() else None, text))
-        # copytree keeps the modes of folders, and a patch may add a file.
+        # copytree keeps the read-only directory modes, but a patch may need to add a file.
         target.parent.chmod(0o755)
         target.write_text(text, encoding="utf-8")
     (work / diff.NAME).write_text("".join(changes), encoding="utf-8")

@@ -14,7 +14,7 @@ NAME = "patches.diff"
 
 
 def _lines(text: str) -> list[str]:
-    """With their ends. str.splitlines would also split at form feeds, which patch does not."""
+    """Split into lines, keeping line endings. Like patch, do not split at form feeds."""
     *whole, rest = text.split("\n")
     return [f"{line}\n" for line in whole] + ([rest] if rest else [])
 

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Published binaries: fetched, compared with the pinned sha256, unpacked.
+"""Download a published binary, verify its pinned sha256, and unpack it.
 
-Nothing unverified is ever kept.
+A file that fails verification is never kept.
 """
 
 from __future__ import annotations
@@ -27,27 +27,27 @@ _MAX_MEMBER_BYTES = 1024**3
 
 
 class DownloadError(ReleaseError):
-    """`unavailable`: nobody had the file.
+    """No URL delivered the expected file. `reasons` has the error of each URL.
 
-    False: somebody had something else under its name. `reasons`: by address.
+    `unavailable` is False if a URL delivered a file with the wrong checksum.
     """
 
     def __init__(self, reasons: str, advice: str, unavailable: bool) -> None:
-        super().__init__(f"no address gave the file. {reasons}. {advice}")
+        super().__init__(f"the download failed from every URL. {reasons}. {advice}")
         self.reasons = reasons
         self.unavailable = unavailable
 
 
 class _Wrong(Exception):
-    """The bytes are not the pinned ones."""
+    """The downloaded file does not have the pinned checksum."""
 
 
 class _Unavailable(Exception):
-    """This address did not give the file."""
+    """The file could not be downloaded from this URL."""
 
 
 def printable(url: str) -> str:
-    """An address without the user name and password it may carry."""
+    """Remove the user name and password from a URL."""
     parts = urlsplit(url)
     return urlunsplit(parts._replace(netloc=parts.netloc.rpartition("@")[2]))
 
@@ -101,9 +101,9 @@ def _attempt(url: str, download: Download, target: Path) -> None:
 
 
 def _extract(archive: Path, member: str, target: Path) -> None:
-    """Copy one regular file out of a .tar.gz by its exact name.
+    """Extract one regular file from a .tar.gz by its exact name.
 
-    Its paths, links and modes are never followed.
+    Paths, links and modes in the archive are never applied.
     """
     try:
         with tarfile.open(archive, "r:gz") as tar:
@@ -115,7 +115,7 @@ def _extract(archive: Path, member: str, target: Path) -> None:
                     continue
                 if item.size > _MAX_MEMBER_BYTES:
                     raise ReleaseError(
-                        f"'{member}' in the archive claims {item.size} bytes; refused"
+                        f"'{member}' in the archive is too large: it claims {item.size} bytes"
                     )
                 source = tar.extractfile(item)
                 if source is None:
@@ -128,14 +128,14 @@ def _extract(archive: Path, member: str, target: Path) -> None:
             raise
         raise ReleaseError(f"the archive cannot be read ({error}); it must be a .tar.gz") from error
     raise ReleaseError(
-        f"the archive holds no regular file '{member}'; it holds: {', '.join(names[:20])}"
+        f"the archive has no regular file '{member}'; it contains: {', '.join(names[:20])}"
     )
 
 
 def fetch(
     download: Download, work: Path, remedy: str, log: Callable[[str], None]
 ) -> tuple[Path, str]:
-    """Try the addresses in order. Returns the binary, inside work, and the address that gave it."""
+    """Try the URLs in order. Return the binary's path inside `work`, and the URL that worked."""
     body, reasons, wrong = work / "download", [], False
     for url in download.urls:
         shown = printable(url)
@@ -155,8 +155,8 @@ def fetch(
         return binary, shown
     advice = (
         (
-            "This address serves another file under this name: do not use them; compare with the "
-            "publisher's checksum before you change the catalogue"
+            "The downloaded file is not the expected one: do not use it. Compare with upstream's "
+            "checksum before you change the catalogue"
         )
         if wrong
         else remedy

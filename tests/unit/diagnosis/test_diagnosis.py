@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What logs say in short. The lines are those of a real server and of the balancer's format."""
+"""Log summaries for troubleshooting. The samples are real MinIO and nginx log formats."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def line(**more: Any) -> str:
     )
 
 
-def test_errors_are_read_from_both_forms_of_the_log() -> None:
+def test_errors_are_parsed_from_json_and_text_logs() -> None:
     (entry,) = diagnosis.entries([JSON_INFO, JSON_ERROR, "{broken", "[]", ""])
     assert (entry["api"], entry["time"]) == ("SYSTEM.bootstrap", "2026-11-24T18:52:27.09Z")
     assert entry["message"].startswith("localhost resolves to localhost")
@@ -68,7 +68,7 @@ def test_errors_are_read_from_both_forms_of_the_log() -> None:
     assert diagnosis.entries(["FATAL Invalid credentials"])[0]["message"] == "Invalid credentials"
 
 
-def test_errors_that_differ_in_numbers_are_one() -> None:
+def test_errors_that_differ_only_in_numbers_are_grouped() -> None:
     found = [
         {"time": f"t{count}", "api": "a", "message": f"no answer for {count}s from 192.0.2.{count}"}
         for count in (1, 2, 3)
@@ -93,7 +93,7 @@ def test_errors_that_differ_in_numbers_are_one() -> None:
         ({"seconds": "7.5"}, {}, 0, 1),
     ],
 )
-def test_a_request_is_judged_by_every_node_that_was_tried(
+def test_failed_attempt_counts_against_the_node_even_if_a_retry_succeeded(
     entry: dict[str, str], failures: dict[str, int], failed: int, slow: int
 ) -> None:
     result = diagnosis.requests([line(**entry), "no json"], 5)
@@ -103,7 +103,7 @@ def test_a_request_is_judged_by_every_node_that_was_tried(
     } == failures
 
 
-def test_what_is_kept_of_requests_is_short_and_has_no_query() -> None:
+def test_slow_request_list_is_capped_and_has_no_query_strings() -> None:
     result = diagnosis.requests([line(seconds=str(5 + number / 10)) for number in range(50)], 5)
     assert (
         result["slow_total"] == 50
@@ -115,7 +115,7 @@ def test_what_is_kept_of_requests_is_short_and_has_no_query() -> None:
     }
 
 
-def test_secrets_are_hidden_and_the_rest_stays() -> None:
+def test_only_secret_values_are_masked_in_an_environment_file() -> None:
     text = diagnosis.without_secrets(
         "# MINIO_ROOT_PASSWORD\n"
         'MINIO_ROOT_USER="a"\n'
@@ -138,7 +138,7 @@ def test_secrets_are_hidden_and_the_rest_stays() -> None:
     )
 
 
-def test_the_archive_has_a_directory_for_each_host_and_a_summary(tmp_path: Path) -> None:
+def test_archive_has_a_summary_and_one_directory_per_host(tmp_path: Path) -> None:
     (tmp_path / "minio").write_text("MINIO_ROOT_PASSWORD=nobody-may-see\n")
     (tmp_path / "log").write_text(
         "\n".join([line(node_status="502", status="502"), line(seconds="9")]) + "\n"
@@ -182,14 +182,14 @@ def test_the_archive_has_a_directory_for_each_host_and_a_summary(tmp_path: Path)
         "cluster: minio2:9000 is offline",
         "minio1: minio.service is failed",
         "minio1: /mnt/minio/drive1 is 91 % full",
-        "minio1: node 192.0.2.11:9000 failed 1 of 2 tries",
+        "minio1: node 192.0.2.11:9000 failed 1 of 2 attempts",
         "minio1: 9.0 s GET /photos/a (200)",
         "minio2: could not be reached",
     ):
         assert said in summary
     assert any(
         said.startswith("minio1: 3 x localhost resolves") for said in summary
-    ) and diagnosis.table({}, {}) == ["cluster: it did not answer"]
+    ) and diagnosis.table({}, {}) == ["cluster: no response"]
     archive.write(str(tmp_path / "a.tar.gz"), archive.contents(hosts, info, summary))
     assert (tmp_path / "a.tar.gz").stat().st_mode & 0o77 == 0
     with tarfile.open(tmp_path / "a.tar.gz") as file:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The rules about the cluster's ports: what the host says of them, and how they name networks."""
+"""Firewall rules for the cluster's ports: reading their state, and the allowed addresses."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def stranger(address: str, port: int) -> dict:
     return {"elem": {"val": {"concat": [address, port]}, "expires": 86000}}
 
 
-def test_the_loaded_rules_and_the_strangers_are_told():
+def test_loaded_rules_and_untrusted_clients_are_parsed_from_nft_output():
     listed = [
         {"metainfo": {"json_schema_version": 1}},
         {"table": {"name": "oracle1_minio"}},
@@ -44,7 +44,7 @@ def test_the_loaded_rules_and_the_strangers_are_told():
     }
 
 
-def test_rules_that_the_next_boot_would_not_load_count_as_none(monkeypatch, tmp_path):
+def test_rules_not_enabled_at_boot_count_as_not_loaded(monkeypatch, tmp_path):
     monkeypatch.setattr(firewall, "AT_BOOT", str(tmp_path / "absent"))
     monkeypatch.setattr(firewall.subprocess, "run", lambda *_, **__: pytest.fail("asked nft"))
     assert firewall.state() == {"loaded": "", "strangers": []}
@@ -60,7 +60,7 @@ UFW_RULES = """\
 """
 
 
-def test_the_ports_that_ufw_opens_for_the_cluster_are_told(monkeypatch, tmp_path):
+def test_ports_allowed_by_the_ufw_profile_are_listed(monkeypatch, tmp_path):
     monkeypatch.setattr(firewall, "UFW", str(tmp_path / "ufw"))
     monkeypatch.setattr(firewall, "UFW_RULES", str(tmp_path / "user.rules"))
     assert firewall.ufw("oracle1-minio") is None
@@ -70,7 +70,7 @@ def test_the_ports_that_ufw_opens_for_the_cluster_are_told(monkeypatch, tmp_path
     assert firewall.ufw("oracle1-minio") == ["9000/tcp", "9010/tcp", "9145/udp"]
 
 
-def test_the_numbers_of_other_routers_are_read():
+def test_vrrp_router_ids_are_parsed_from_keepalived_conf():
     settings = """
 vrrp_instance intranet {
     state MASTER
@@ -82,7 +82,7 @@ vrrp_instance mail { virtual_ipaddress { 192.0.2.9 } }
     assert vip.router_ids(settings) == [7]
 
 
-def test_networks_of_containers_are_no_addresses_for_clients():
+def test_container_bridge_addresses_are_excluded_from_client_addresses():
     def bridge(address, *members):
         return {"type": "bridge", "interfaces": list(members), "ipv4": {"address": address}}
 
@@ -90,7 +90,7 @@ def test_networks_of_containers_are_no_addresses_for_clients():
         "all_ipv4_addresses": ["192.0.2.11", "172.17.0.1", "172.18.0.1", "198.51.100.11"],
         "docker0": bridge("172.17.0.1"),
         "br_14b49d5e7f3d": bridge("172.18.0.1", "vethb8f1be0"),
-        # To which virtual machines are attached beside the host's own card.
+        # A bridge for virtual machines that also contains the host's physical interface.
         "br0": bridge("198.51.100.11", "eno1", "vnet3"),
         "eth0": {"type": "ether", "ipv4": {"address": "192.0.2.11"}},
     }
@@ -105,11 +105,13 @@ def test_networks_of_containers_are_no_addresses_for_clients():
         pytest.param("alias", ["192.0.2.11"], False, ["192.0.2.11"], id="a name in the DNS"),
         pytest.param("alias", [], True, ["198.51.100.11"], id="before /etc/hosts is written"),
         pytest.param("alias", ["198.51.100.11"], True, ["198.51.100.11"], id="and afterwards"),
-        pytest.param("alias", [], False, [], id="a name that nothing knows"),
+        pytest.param("alias", [], False, [], id="an unresolvable name"),
     ],
 )
 @pytest.mark.parametrize("vpn", [False, True])
-def test_the_addresses_that_are_let_in(reached, resolved, written, expected, vpn):
+def test_allowed_host_addresses_come_from_dns_or_facts_and_include_the_vpn(
+    reached, resolved, written, expected, vpn
+):
     host = {
         "inventory_hostname": "minio1",
         "ansible_host": reached,
@@ -121,7 +123,7 @@ def test_the_addresses_that_are_let_in(reached, resolved, written, expected, vpn
     assert found == {"minio1": expected + ([peer_address(host)] if vpn and expected else [])}
 
 
-def test_networks_are_sorted_by_family_and_joined():
+def test_networks_are_grouped_by_ip_family_and_merged():
     networks = ["192.0.2.11", "192.0.2.0/24", "fd00::1", "198.51.100.7/24"]
     assert by_family(networks) == {
         "ip": ["192.0.2.0/24", "198.51.100.0/24"],
@@ -132,7 +134,7 @@ def test_networks_are_sorted_by_family_and_joined():
         by_family(["minio1"])
 
 
-# What matters of the unit of each distribution that removes all tables when it starts.
+# The ordering lines of each distribution's nftables.service, which flushes all tables at start.
 NFTABLES = {
     "Debian": "DefaultDependencies=no\nBefore=network-pre.target shutdown.target\n"
     "Conflicts=shutdown.target",
@@ -141,8 +143,8 @@ NFTABLES = {
 
 
 @pytest.mark.parametrize("family", NFTABLES)
-def test_systemd_loads_the_rules_at_boot_beside_the_hosts_own(tmp_path, family):
-    """In an ordering cycle it would drop a unit, and the ports would be open."""
+def test_firewall_unit_has_no_ordering_cycle_with_nftables_service(tmp_path, family):
+    """In an ordering cycle, systemd would skip a unit and leave the ports open."""
     template = ROOT / "roles/minio_host/templates/firewall.service.j2"
     jinja = Environment(trim_blocks=True)
     jinja.filters["comment"] = "# {}".format

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Files, units and packages of a host: what changes, what is foreseen, and what is left alone."""
+"""The `host` module: files, units, packages and users, including idempotence and check mode."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ NOBODY = "nobody-of-this-name"
 
 
 def run(name: str = "host", /, **params: Any) -> dict[str, Any]:
-    """What a module says; `check` stands for check mode."""
+    """Run a module and return its result. Pass `check=True` for check mode."""
     told = {
         "_ansible_check_mode": params.pop("check", False),
         "_ansible_remote_tmp": "/tmp",
@@ -66,7 +66,7 @@ def files(tmp_path: Path) -> list[dict[str, Any]]:
     ]
 
 
-def test_files_are_made_once_with_their_parents_and_modes(files, tmp_path):
+def test_files_are_created_idempotently_with_parents_and_modes(files, tmp_path):
     first = run(files=files)
     assert (first["changed"], first["paths"]) == (True, [item["path"] for item in files])
     assert [
@@ -77,7 +77,7 @@ def test_files_are_made_once_with_their_parents_and_modes(files, tmp_path):
     assert (second["changed"], second["paths"], second["diff"]) == (False, [], [])
 
 
-def test_check_mode_foresees_what_a_run_then_does_and_writes_nothing(files, tmp_path):
+def test_check_mode_reports_the_same_diff_as_a_real_run_and_writes_nothing(files, tmp_path):
     foreseen = run(files=files, owner=NOBODY, group=NOBODY, check=True)
     assert not list(tmp_path.iterdir())
     done = run(files=files)
@@ -87,7 +87,7 @@ def test_check_mode_foresees_what_a_run_then_does_and_writes_nothing(files, tmp_
 
 
 @pytest.mark.parametrize("key", ["owner", "group"])
-def test_who_is_yet_to_be_made_is_a_change_in_check_mode_and_an_error_otherwise(files, key):
+def test_missing_owner_or_group_is_a_change_in_check_mode_and_fails_a_real_run(files, key):
     run(files=files)
     foreseen = run(files=files[1:2], check=True, **{key: NOBODY})
     assert foreseen["paths"] == [files[1]["path"]] and foreseen["diff"][0]["after"] == {key: NOBODY}
@@ -102,7 +102,7 @@ def test_who_is_yet_to_be_made_is_a_change_in_check_mode_and_an_error_otherwise(
     )
 
 
-def test_a_change_of_content_or_of_the_mode_names_its_file_only(files, tmp_path):
+def test_only_files_with_changed_content_or_mode_are_reported(files, tmp_path):
     run(files=files)
     files[1]["content"], files[2]["mode"] = "other\n", "0600"
     found = run(files=files)
@@ -114,7 +114,7 @@ def test_a_change_of_content_or_of_the_mode_names_its_file_only(files, tmp_path)
     assert mode(tmp_path / "etc/example/rules") == "0644"
 
 
-def test_a_file_that_is_refused_is_not_written_nor_what_comes_after_it(files, tmp_path):
+def test_failed_validation_leaves_the_file_unchanged_and_skips_later_files(files, tmp_path):
     run(files=files)
     refused = {"path": files[1]["path"], "content": "bad\n", "validate": "grep -q rule %s"}
     found = run(files=[refused, {"path": f"{tmp_path}/later", "content": ""}])
@@ -126,7 +126,7 @@ def test_a_file_that_is_refused_is_not_written_nor_what_comes_after_it(files, tm
     assert good["changed"] and (tmp_path / "etc/example/rules").read_text() == "rule 2\n"
 
 
-def test_a_validator_with_a_shell_gets_the_path(tmp_path):
+def test_validate_command_can_use_the_path_inside_a_shell(tmp_path):
     found = run(
         files=[
             {
@@ -139,7 +139,7 @@ def test_a_validator_with_a_shell_gets_the_path(tmp_path):
     assert found["changed"] and found.get("failed") is None
 
 
-def test_what_is_not_wanted_goes(files, tmp_path):
+def test_state_absent_removes_files_and_directories(files, tmp_path):
     run(files=files)
     wish = [
         {"path": files[1]["path"], "state": "absent"},
@@ -153,7 +153,7 @@ def test_what_is_not_wanted_goes(files, tmp_path):
     assert run(files=wish)["changed"] is False
 
 
-def test_a_directory_stays_when_a_drive_is_mounted_in_it(files, tmp_path, monkeypatch):
+def test_directory_with_a_mounted_file_system_is_not_removed(files, tmp_path, monkeypatch):
     run(files=files)
     monkeypatch.setattr(host_files, "mounts", lambda: {f"{tmp_path}/etc/example": {}})
     for path in ("etc", "etc/example"):
@@ -162,7 +162,7 @@ def test_a_directory_stays_when_a_drive_is_mounted_in_it(files, tmp_path, monkey
     assert (tmp_path / "etc/example/key").exists()
 
 
-def test_a_link_in_the_place_of_a_file_is_replaced_and_what_it_leads_to_is_kept(tmp_path):
+def test_file_replaces_a_symlink_without_touching_its_target(tmp_path):
     (tmp_path / "target").write_text("new\n")
     (tmp_path / "link").symlink_to(tmp_path / "target")
     assert run(files=[{"path": f"{tmp_path}/link", "content": "new\n"}])["changed"]
@@ -170,9 +170,7 @@ def test_a_link_in_the_place_of_a_file_is_replaced_and_what_it_leads_to_is_kept(
 
 
 @pytest.mark.parametrize(("state", "there"), [("file", "directory"), ("directory", "file")])
-def test_a_file_does_not_take_the_place_of_a_directory_nor_the_other_way_round(
-    tmp_path, state, there
-):
+def test_file_and_directory_never_replace_each_other(tmp_path, state, there):
     (tmp_path / "a").mkdir() if there == "directory" else (tmp_path / "a").write_text("")
     found = run(
         files=[
@@ -183,10 +181,10 @@ def test_a_file_does_not_take_the_place_of_a_directory_nor_the_other_way_round(
             }
         ],
     )
-    assert found["failed"] and f"{tmp_path}/a is there and is" in found["msg"]
+    assert found["failed"] and f"{tmp_path}/a already exists and is" in found["msg"]
 
 
-def test_contents_are_neither_logged_nor_returned_but_for_the_diff(files, monkeypatch):
+def test_file_contents_appear_only_in_the_diff(files, monkeypatch):
     logged: list[str] = []
     monkeypatch.setattr(
         AnsibleModule, "log", lambda self, msg, **more: logged.append(f"{msg} {more}")
@@ -202,7 +200,7 @@ def unit(**more: str) -> dict[str, str]:
     return {"ActiveState": "active", "UnitFileState": "enabled", **more}
 
 
-def test_properties_of_units_are_told_apart():
+def test_systemctl_show_output_is_split_by_unit():
     said = "ActiveState=active\nUnitFileState=enabled\n\nActiveState=inactive\nUnitFileState=\n"
     assert units.show(lambda command: said, ["a.service", "b.timer"]) == [
         unit(),
@@ -222,7 +220,7 @@ def test_properties_of_units_are_told_apart():
         (unit(ActiveState="activating", SubState="auto-restart"), False, True),
     ],
 )
-def test_what_is_due_is_what_systemctl_would_do(found, enable, start):
+def test_started_unit_is_enabled_and_started_only_if_needed(found, enable, start):
     wish = [{"name": name, "state": "started"} for name in "ab"]
     due = units.due(wish, [found, unit()])
     assert due == {"enable": ["a"] * enable, "start": ["a"] * start, "stop": [], "disable": []}
@@ -241,12 +239,12 @@ def test_what_is_due_is_what_systemctl_would_do(found, enable, start):
     ],
     ids=["runs", "static", "stopped", "failed", "unknown", "without its file", "dying"],
 )
-def test_a_unit_that_is_not_wanted_is_stopped_and_disabled_where_it_is_not(found, stop, disable):
+def test_stopped_unit_is_stopped_and_disabled_only_if_needed(found, stop, disable):
     due = units.due([{"name": "a", "state": "stopped"}], [found])
     assert due == {"enable": [], "start": [], "stop": ["a"] * stop, "disable": ["a"] * disable}
 
 
-def test_sockets_are_opened_again_for_a_service_that_does_not_run():
+def test_sockets_are_reopened_only_for_a_service_that_is_not_running():
     wish = [{"name": name, "state": "started"} for name in "ab"]
     triggers = {"TriggeredBy": "ports.socket daily.timer"}
     found = [unit(**triggers), unit(**triggers, ActiveState="failed")]
@@ -254,7 +252,7 @@ def test_sockets_are_opened_again_for_a_service_that_does_not_run():
     assert units.sockets(wish, found) == ["ports.socket"]
 
 
-def test_a_process_is_stale_when_a_file_is_younger_than_its_stamp_or_one_is_missing(tmp_path):
+def test_unit_is_stale_if_a_file_is_missing_or_newer_than_its_stamp(tmp_path):
     old, stamp, new, link = (tmp_path / name for name in ("old", "stamp", "new", "link"))
     for second, path in enumerate((old, stamp, new)):
         path.write_text("")
@@ -281,7 +279,7 @@ def started(second: float, restarts: int = 0, **more: str) -> dict[str, str]:
     )
 
 
-def test_without_a_stamp_a_process_has_read_what_was_there_when_it_was_started(tmp_path):
+def test_without_a_stamp_files_are_compared_with_the_process_start_time(tmp_path):
     (tmp_path / "file").write_text("")
     wish = [
         {
@@ -295,10 +293,10 @@ def test_without_a_stamp_a_process_has_read_what_was_there_when_it_was_started(t
     ]
 
 
-def test_a_process_is_no_member_of_a_group_that_its_user_joined_later(monkeypatch):
+def test_unit_needs_a_restart_after_its_user_joins_a_group(monkeypatch):
     wish = [{"name": "a", "reads": [{"files": [], "stamp": None, "state": "restarted"}]}]
     seen = [started(time.monotonic(), MainPID=str(os.getpid()))]
-    # Its unit names another group than the user's own.
+    # The unit's Group= differs from the user's primary group.
     user = SimpleNamespace(pw_name="a", pw_uid=1, pw_gid=os.getgid() + 1)
     monkeypatch.setattr(units.pwd, "getpwuid", lambda number: user)
     joined: list[int] = []
@@ -312,7 +310,7 @@ DYING = {"ActiveState": "activating", "SubState": "auto-restart"}
 AGAIN = {**DYING, "Result": "success"}
 
 
-# It is second 100.
+# The mocked monotonic clock reads 100 seconds.
 @pytest.mark.parametrize(
     ("seen", "ended"),
     [
@@ -338,11 +336,11 @@ AGAIN = {**DYING, "Result": "success"}
         "died before",
         "died unseen",
         "gives up",
-        "begins again",
-        "ends again and again",
+        "exits cleanly once",
+        "keeps exiting",
     ],
 )
-def test_a_process_that_was_started_a_moment_ago_is_watched(monkeypatch, seen, ended):
+def test_new_process_is_watched_until_it_is_stable_or_fails(monkeypatch, seen, ended):
     monkeypatch.setattr(
         units, "time", SimpleNamespace(monotonic=lambda: 100.0, sleep=lambda seconds: None)
     )
@@ -357,7 +355,7 @@ def test_a_process_that_was_started_a_moment_ago_is_watched(monkeypatch, seen, e
 
 @pytest.fixture
 def systemd(tmp_path, monkeypatch):
-    """A systemctl that remembers what it was asked."""
+    """A fake systemctl that records the commands it receives."""
     log, here = tmp_path / "log", tmp_path / "bin"
     here.mkdir()
     (here / "systemctl").write_text(f"""#!/bin/sh
@@ -373,7 +371,7 @@ esac
     return lambda: [line.split()[0] for line in log.read_text().splitlines()]
 
 
-def test_a_unit_is_enabled_and_started_once(systemd, tmp_path):
+def test_unit_is_enabled_and_started_idempotently(systemd, tmp_path):
     wish = {
         "units": [{"name": "a.service", "reads": [{"files": [], "stamp": str(tmp_path / "bin")}]}]
     }
@@ -391,14 +389,14 @@ def test_a_unit_is_enabled_and_started_once(systemd, tmp_path):
     ]
 
 
-def test_a_unit_that_is_to_be_stopped_is_not_watched(systemd):
+def test_stopping_a_unit_does_not_wait_for_a_stable_process(systemd):
     run(units=[{"name": "a.service"}])
     done = run(units=[{"name": "a.service", "state": "stopped"}])
     assert done["changed"] and done["stopped"] == ["a.service"] and done["stale"] == []
     assert systemd()[5:] == ["show", "stop", "disable"]
 
 
-def test_a_stale_unit_is_reported_and_not_touched(systemd, tmp_path):
+def test_stale_unit_is_reported_but_not_restarted(systemd, tmp_path):
     wish = {
         "units": [{"name": "a.service", "reads": [{"files": [], "stamp": str(tmp_path / "none")}]}]
     }
@@ -411,7 +409,7 @@ def test_a_stale_unit_is_reported_and_not_touched(systemd, tmp_path):
     )
 
 
-def test_a_unit_that_dies_again_and_again_fails_with_the_end_of_its_log(systemd, tmp_path):
+def test_crash_looping_unit_fails_with_its_last_log_lines(systemd, tmp_path):
     (tmp_path / "bin/journalctl").write_text(
         '#!/bin/sh\necho "the log of $*"; echo "open /key: permission denied"\n'
     )
@@ -425,13 +423,13 @@ def test_a_unit_that_dies_again_and_again_fails_with_the_end_of_its_log(systemd,
     found = run(units=[{"name": "a.service"}])
     assert (
         found["failed"]
-        and found["msg"].startswith("a.service does not stay up")
+        and found["msg"].startswith("a.service does not stay running")
         and "permission denied" in found["msg"]
     )
     assert "--unit=a.service" in found["msg"]
 
 
-def test_a_failing_systemctl_is_told(tmp_path, monkeypatch):
+def test_systemctl_error_is_reported(tmp_path, monkeypatch):
     (tmp_path / "systemctl").write_text("#!/bin/sh\necho no bus >&2\nexit 1\n")
     (tmp_path / "systemctl").chmod(0o755)
     monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
@@ -439,7 +437,7 @@ def test_a_failing_systemctl_is_told(tmp_path, monkeypatch):
     assert found["failed"] and "no bus" in found["msg"]
 
 
-def test_only_what_is_installed_counts():
+def test_only_fully_installed_packages_count_as_installed():
     assert packages.installed(
         "nginx installed\nlibc6:amd64 installed\nold config-files\nhalf half-configured\n"
         "package silly is not installed\n"
@@ -450,7 +448,7 @@ def test_only_what_is_installed_counts():
     ("query", "said"), [("dpkg-query", "nginx installed"), ("rpm", "nginx installed")]
 )
 @pytest.mark.parametrize("check", [False, True])
-def test_a_package_manager_is_needed_for_what_is_missing(tmp_path, monkeypatch, query, said, check):
+def test_missing_packages_are_detected_with_dpkg_and_rpm(tmp_path, monkeypatch, query, said, check):
     (tmp_path / query).write_text(f"#!/bin/sh\necho '{said}'\nexit 1\n")
     (tmp_path / query).chmod(0o755)
     monkeypatch.setattr(packages.shutil, "which", lambda name: name if name == query else None)
@@ -470,7 +468,7 @@ def test_a_package_manager_is_needed_for_what_is_missing(tmp_path, monkeypatch, 
         (None, 0, False),
     ],
 )
-def test_apt_gets_its_lists_first_where_it_has_none_or_old_ones(
+def test_apt_cache_is_updated_if_its_lists_are_missing_or_old(
     tmp_path, monkeypatch, files, days, gets
 ):
     lists = tmp_path / "lists"
@@ -495,7 +493,7 @@ def test_apt_gets_its_lists_first_where_it_has_none_or_old_ones(
     ("missing", "check", "asked"),
     [([], False, 0), ([], True, 0), (["nginx"], False, 1), (["nginx"], True, 0)],
 )
-def test_the_package_manager_is_asked_for_what_is_missing_and_not_in_check_mode(
+def test_package_module_runs_only_for_missing_packages_and_not_in_check_mode(
     monkeypatch, missing, check, asked
 ):
     calls: list[tuple[str, dict[str, Any]]] = []
@@ -509,7 +507,7 @@ def test_the_package_manager_is_asked_for_what_is_missing_and_not_in_check_mode(
 
     def execute(task_vars: Any, module_args: Any = None) -> dict[str, Any]:
         if module_args is not None:
-            # The package manager has its say about packages, and the rest is done once.
+            # The second module run comes after the package install, and omits `packages`.
             assert module_args == {"files": []} and calls
             return {"changed": False, "missing": [], "diff": []}
         return {"changed": bool(missing), "missing": missing, "apt": {"a": 1}, "diff": []}
@@ -525,15 +523,15 @@ def test_the_package_manager_is_asked_for_what_is_missing_and_not_in_check_mode(
     monkeypatch.setattr(plugin, "_execute_module", execute)
     ours = {"http_proxy": "ours"}
     result = plugin.run(task_vars={"__minio_proxy": ours})
-    # The last one counts.
+    # The task's own environment comes last, so it overrides the collection's proxy.
     assert [copy.environment for copy in copies] == [[ours, own]] * asked
     wanted = {"name": ["nginx"], "state": "present", "a": 1}
     assert calls == [("ansible.builtin.package", wanted)] * asked
-    # What the package manager says decides, where it is asked.
+    # If the package module ran, its result decides `changed`.
     assert result["changed"] is (bool(missing) and check)
 
 
-def test_a_secret_is_written_and_shown_nowhere(tmp_path):
+def test_secret_is_written_to_the_file_but_not_to_the_result(tmp_path):
     item = {"path": f"{tmp_path}/key", "secret": "a long password", "mode": "0600"}
     first = run(files=[item])
     assert (tmp_path / "key").read_text() == "a long password" and mode(tmp_path / "key") == "0600"
@@ -542,7 +540,7 @@ def test_a_secret_is_written_and_shown_nowhere(tmp_path):
     assert "long password" not in json.dumps(run(files=[{**item, "state": "link"}]))
 
 
-def test_a_link_changes_in_one_step_and_takes_a_file_s_place(tmp_path):
+def test_symlink_replaces_a_file_but_not_a_directory(tmp_path):
     (tmp_path / "program").write_text("somebody else's")
     wish = [{"path": f"{tmp_path}/program", "state": "link", "target": "2/program"}]
     assert run(files=wish, check=True)["changed"] and not (tmp_path / "program").is_symlink()
@@ -553,7 +551,7 @@ def test_a_link_changes_in_one_step_and_takes_a_file_s_place(tmp_path):
 
 
 @pytest.mark.parametrize("end", ["\n", ""], ids=["", "without a last newline"])
-def test_a_block_is_kept_changed_and_taken_out_and_the_rest_stays(tmp_path, end):
+def test_block_is_added_updated_and_removed_without_touching_other_lines(tmp_path, end):
     (tmp_path / "hosts").write_text(f"127.0.0.1 localhost{end}")
     item = {"path": f"{tmp_path}/hosts", "state": "block", "marker": "nodes of a"}
     for lines in ("192.0.2.1 a\n", "192.0.2.2 b\n192.0.2.3 c\n"):
@@ -571,12 +569,12 @@ def test_a_block_is_kept_changed_and_taken_out_and_the_rest_stays(tmp_path, end)
     [
         "# BEGIN a\r\n192.0.2.1 a\r\n# END a\r\n",
         "# BEGIN a \n192.0.2.1 a\n# END a",
-        # Somebody has deleted the last mark, and written more.
+        # The END marker was deleted, and the user added a line after it.
         "# BEGIN a\n192.0.2.9 own\n# BEGIN a\n192.0.2.1 a\n# END a\n",
     ],
     ids=["Windows", "without a last newline", "half a block before it"],
 )
-def test_a_block_is_found_as_editors_save_it_and_takes_nothing_along(tmp_path, saved):
+def test_block_markers_are_found_after_manual_edits_and_user_lines_are_kept(tmp_path, saved):
     (tmp_path / "hosts").write_bytes(saved.encode())
     item = {"path": f"{tmp_path}/hosts", "state": "block", "marker": "a", "content": "192.0.2.2 b"}
     assert run(files=[item])["changed"] and run(files=[item])["changed"] is False
@@ -585,7 +583,7 @@ def test_a_block_is_found_as_editors_save_it_and_takes_nothing_along(tmp_path, s
     assert ("own" in text) == ("own" in saved)
 
 
-def test_json_is_merged_and_its_form_is_kept_where_nothing_changes(tmp_path):
+def test_json_is_merged_and_not_reformatted_when_no_value_changes(tmp_path):
     path = tmp_path / "config.json"
     path.write_text('{"version":"10","aliases":{"old":{"url":"a"}}}')
     item = {"path": str(path), "state": "json", "mode": "0600"}
@@ -599,10 +597,10 @@ def test_json_is_merged_and_its_form_is_kept_where_nothing_changes(tmp_path):
     gone = {**item, "path": f"{tmp_path}/none", "content": '{"aliases": {"new": null}}'}
     assert run(files=[gone])["changed"] is False and not (tmp_path / "none").exists()
     path.write_text("no JSON")
-    assert "is no JSON" in run(files=add)["msg"]
+    assert "is not valid JSON" in run(files=add)["msg"]
 
 
-def test_accounts_are_made_where_they_are_missing_and_join_the_groups_they_lack(monkeypatch):
+def test_missing_accounts_are_created_and_existing_users_join_missing_groups(monkeypatch):
     groups = {"root": (0, []), "tls": (5, ["there"]), "own": (6, [])}
     find = {
         name: SimpleNamespace(gr_gid=number, gr_mem=members)
@@ -622,7 +620,7 @@ def test_accounts_are_made_where_they_are_missing_and_join_the_groups_they_lack(
     assert made["user new"][-5:] == "--home-dir /srv --groups tls new".split()
 
 
-def test_names_also_go_into_what_cloud_init_writes_the_hosts_file_from(tmp_path, monkeypatch):
+def test_hosts_block_is_also_written_to_the_cloud_init_template(tmp_path, monkeypatch):
     template = tmp_path / "hosts.debian.tmpl"
     template.write_text("127.0.1.1 {{hostname}}\n")
     (tmp_path / "hosts").write_text(f"# make changes to the master file in {template}\n")
@@ -635,6 +633,6 @@ def test_names_also_go_into_what_cloud_init_writes_the_hosts_file_from(tmp_path,
     assert run(files=[{**item, "content": ""}])["changed"] and "BEGIN" not in template.read_text()
 
 
-def test_a_path_that_begins_nowhere_is_refused():
+def test_relative_path_is_rejected():
     found = run(files=[{"path": "etc/example", "state": "directory"}])
-    assert found["failed"] and found["msg"] == "etc/example is no absolute path"
+    assert found["failed"] and found["msg"] == "etc/example is not an absolute path"

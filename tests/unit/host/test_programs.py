@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whose the programs on a host are, and what is put back when the cluster goes."""
+"""Detecting who installed a service, and restoring its previous files on uninstall."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ Documentation=https://github.com/oracle1/oracle1.minio
 
 @pytest.fixture
 def host(tmp_path, monkeypatch) -> Path:
-    """A folder in the place of the host's files, with two programs."""
+    """A temporary directory that stands in for a host's files, with MinIO and nginx."""
     monkeypatch.setattr(ownership, "BEFORE", f"{tmp_path}/before")
     monkeypatch.setattr(ownership, "PACKAGED", f"{tmp_path}/lib")
     monkeypatch.setattr(ownership, "runs", lambda unit: False)
@@ -44,12 +44,12 @@ def host(tmp_path, monkeypatch) -> Path:
     return tmp_path
 
 
-def test_on_a_bare_host_nothing_is_used_and_nothing_ours(host):
+def test_fresh_host_has_no_owned_or_used_services(host):
     nothing = {"ours": False, "before": False, "used": []}
     assert ownership.state() == {"minio": nothing, "nginx": nothing}
 
 
-def test_a_cluster_of_an_earlier_release_is_known_by_its_marks(host):
+def test_install_by_an_earlier_collection_version_is_recognized_by_its_marker_files(host):
     (host / "etc/minio.service").write_text(OURS)
     (host / "drop-in").write_text("[Service]\n")
     (host / "etc/sites/console").touch()
@@ -58,16 +58,16 @@ def test_a_cluster_of_an_earlier_release_is_known_by_its_marks(host):
     assert ownership.foreign(["minio", "nginx"]) == []
 
 
-def test_what_somebody_else_has_is_named(host):
+def test_files_of_a_foreign_installation_are_listed(host):
     (host / "etc/minio.service").write_text("[Unit]\nDescription=MinIO\n")
-    # The page that every package brings is no use of it.
+    # The default site ships with every nginx package, so it does not count as use.
     (host / "etc/sites/default").touch()
     (host / "etc/sites/intranet").touch()
     assert ownership.used("minio") == [f"{host}/etc/minio.service"]
     assert ownership.used("nginx") == [f"{host}/etc/sites/intranet"]
 
 
-def test_another_mc_is_told_before_ours_hides_it(tmp_path, monkeypatch):
+def test_existing_mc_binary_is_reported_before_ours_shadows_it(tmp_path, monkeypatch):
     monkeypatch.setattr(ownership, "CLIENTS", (f"{tmp_path}/ours", f"{tmp_path}/other"))
     assert ownership.hidden_client() == ""
     (tmp_path / "other").touch()
@@ -76,7 +76,7 @@ def test_another_mc_is_told_before_ours_hides_it(tmp_path, monkeypatch):
     assert ownership.hidden_client() == ""
 
 
-def test_what_was_there_is_kept_once_and_put_back(host):
+def test_existing_files_are_backed_up_once_and_restored(host):
     unit, settings = host / "etc/minio.service", host / "etc/minio"
     unit.write_text("theirs")
     settings.write_text("MINIO_KMS_SECRET_KEY=theirs")
@@ -96,14 +96,14 @@ def test_what_was_there_is_kept_once_and_put_back(host):
 
 
 @pytest.mark.parametrize("there", [None, "lib/minio.service", "opt"])
-def test_a_package_or_data_that_was_there_stays(host, there):
+def test_preexisting_package_or_data_is_marked_to_survive_uninstall(host, there):
     if there:
         (host / there).mkdir()
     ownership.keep("minio")
     assert ownership.state()["minio"]["before"] is bool(there)
 
 
-def test_a_run_that_was_killed_before_the_copy_was_whole_begins_again(host):
+def test_interrupted_backup_is_redone_from_scratch(host):
     (host / "before/minio.part/files").mkdir(parents=True)
     (host / "etc/minio.service").write_text("theirs")
     assert ownership.foreign(["minio"]) == ["minio"]
@@ -113,7 +113,7 @@ def test_a_run_that_was_killed_before_the_copy_was_whole_begins_again(host):
     assert (host / "etc/minio.service").read_text() == "theirs"
 
 
-def test_the_root_directory_keeps_its_mode(host):
+def test_restore_does_not_change_the_mode_of_the_root_directory(host):
     before, mask = os.stat("/").st_mode, os.umask(0o077)
     try:
         ownership.keep("minio")
@@ -124,14 +124,14 @@ def test_the_root_directory_keeps_its_mode(host):
         os.chmod("/", stat.S_IMODE(before))
 
 
-def test_changed_settings_of_a_package_are_found_in_the_words_of_dpkg_and_rpm():
+def test_modified_config_files_are_parsed_from_dpkg_and_rpm_output():
     dpkg = "??5?????? c /etc/nginx/sites-available/default\n??5??????   /usr/share/nginx/a\n"
     rpm = "S.5....T.  c /etc/nginx/nginx.conf\n.......T.  c /etc/nginx/mime.types\nmissing   d /x\n"
     assert ownership.changed(dpkg) == ["/etc/nginx/sites-available/default"]
     assert ownership.changed(rpm) == ["/etc/nginx/nginx.conf"]
 
 
-def test_the_module_takes_over_what_somebody_uses_only_when_told(host, monkeypatch):
+def test_module_takes_over_a_service_in_use_only_with_explicit_permission(host, monkeypatch):
     (host / "etc/minio.service").write_text("theirs")
     told = {"names": ["minio", "nginx"], "state": "kept"}
     refused = run("host_programs", **told)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What people have set on the controller for everything else that they do changes nothing here."""
+"""The playbooks work regardless of the controller's Ansible settings and working directory."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ MASTER = "q7Zt1uXv9LkPw3RbYc5NmHs8GdFjA2eKxT4oQy6V"
 
 
 def play(place, playbook, *arguments, **environment):
-    """Run a playbook of the checkout in a folder without an ansible.cfg, on hosts out of reach."""
+    """Run a playbook from a directory without an ansible.cfg, against unreachable hosts."""
     hosts = {f"minio{number}": {"ansible_host": f"192.0.2.{number + 10}"} for number in (1, 2, 3)}
     variables = {
         "minio_master_secret": MASTER,
@@ -46,7 +46,7 @@ def play(place, playbook, *arguments, **environment):
             **{name: value for name, value in os.environ.items() if name not in names},
             "ANSIBLE_NOCOLOR": "1",
             "ANSIBLE_SSH_EXECUTABLE": "/bin/false",
-            # Who becomes root is seen at once, even if root runs this test.
+            # Make any use of become fail, even if this test runs as root.
             "ANSIBLE_BECOME_EXE": "/no/sudo/here",
             "ANSIBLE_BECOME_ALLOW_SAME_USER": "1",
             **environment,
@@ -54,7 +54,7 @@ def play(place, playbook, *arguments, **environment):
     )
 
 
-def test_a_task_on_the_controller_needs_neither_sudo_nor_the_settings_of_the_checkout(tmp_path):
+def test_controller_tasks_need_neither_sudo_nor_our_ansible_cfg(tmp_path):
     chosen = ("-e", "minio_credentials=root", "-e", f"minio_credentials_file={tmp_path}/root.json")
     done = play(tmp_path, "credentials.yml", *chosen)
     assert done.returncode == 0, done.stdout + done.stderr
@@ -62,17 +62,17 @@ def test_a_task_on_the_controller_needs_neither_sudo_nor_the_settings_of_the_che
     assert (tmp_path / "root.json").stat().st_mode & 0o777 == 0o600
 
 
-def test_a_file_is_written_where_the_command_was_typed(tmp_path):
+def test_relative_output_path_is_resolved_against_the_working_directory(tmp_path):
     chosen = ("-e", "minio_credentials=ca", "-e", "minio_credentials_file=oracle1-ca.crt")
     done = play(tmp_path, "credentials.yml", *chosen)
     assert done.returncode == 0, done.stdout + done.stderr
     authority = tmp_path / "oracle1-ca.crt"
     assert authority.read_text().startswith("-----BEGIN CERTIFICATE-----")
-    # Applications have accounts of their own.
+    # World-readable, because applications run as other users.
     assert authority.stat().st_mode & 0o777 == 0o644
 
 
-def test_an_account_of_the_file_with_the_manifest_has_a_credential_to_show(tmp_path):
+def test_credentials_playbook_shows_a_user_from_the_manifest_file(tmp_path):
     manifest = tmp_path / "manifest.yml"
     manifest.write_text("users: [{name: bulk, policies: [readonly]}]")
     chosen = (
@@ -86,8 +86,8 @@ def test_an_account_of_the_file_with_the_manifest_has_a_credential_to_show(tmp_p
 
 
 @pytest.mark.parametrize("chosen", [False, True])
-def test_hosts_use_the_python_of_the_distribution_unless_somebody_chose_another(tmp_path, chosen):
-    """This machine is the host: what Ansible sends by SSH is run by a shell."""
+def test_hosts_use_the_system_python_unless_an_interpreter_is_configured(tmp_path, chosen):
+    """A fake ssh runs Ansible's remote commands in a local shell."""
     newer, ssh, play = tmp_path / "bin/python3.13", tmp_path / "ssh", tmp_path / "play.json"
     newer.parent.mkdir()
     newer.write_text('#!/bin/sh\nexec /usr/bin/python3 "$@"\n')
@@ -122,7 +122,7 @@ def test_hosts_use_the_python_of_the_distribution_unless_somebody_chose_another(
     assert len(sent) == 3 and all((str(newer) in line) is chosen for line in sent), sent
 
 
-def test_a_sudo_that_ansible_does_not_understand_is_named_with_its_remedy(tmp_path):
+def test_unrecognized_sudo_prompt_fails_with_a_hint_to_use_sudo_ws(tmp_path):
     for name, text in {
         "ssh": 'while [ $# -gt 2 ]; do shift; done\nexec sh -c "$2"',
         "sudo": "echo '[sudo: a] Password:'\nsleep 9",
@@ -143,6 +143,6 @@ def test_a_sudo_that_ansible_does_not_understand_is_named_with_its_remedy(tmp_pa
     ), done.stdout
 
 
-def test_hosts_wait_for_each_other_whatever_the_default_strategy_is(tmp_path):
+def test_preflight_runs_even_if_the_default_strategy_is_free(tmp_path):
     done = play(tmp_path, "preflight.yml", ANSIBLE_STRATEGY="free")
     assert "UNREACHABLE" in done.stdout, done.stdout + done.stderr

@@ -30,7 +30,7 @@ def options(tmp_path):
 
 @pytest.fixture(scope="session")
 def role():
-    """The catalogue and the defaults beside it, as written."""
+    """The release catalogue and the defaults of minio_cluster, without templating."""
     files = {"releases": "files/releases.yml", "defaults": "defaults/main.yml"}
     return {
         name: yaml.safe_load((ROOT / "roles/minio_cluster" / path).read_text())
@@ -40,13 +40,13 @@ def role():
 
 @pytest.fixture(scope="session")
 def go():
-    """The Go that a build on this machine would use."""
+    """The Go toolchain that a build on this machine would use."""
     return golang.find(None, GO_VERSION, Path("~/.cache/oracle1.minio").expanduser(), print)
 
 
 @pytest.fixture
 def tiny(tmp_path, monkeypatch, options, go):
-    """An entry that builds in seconds, and the environment in which Go finds its source."""
+    """A catalogue entry that builds in seconds, served by a local Go module proxy."""
     tiny_proxy(tmp_path / "proxy")
     for key, value in {
         "GOPROXY": f"file://{tmp_path}/proxy",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Real things, made small: executables of some 200 bytes, an HTTP server, and a Go module."""
+"""Test helpers: real executables of about 200 bytes, an HTTP server, and a tiny Go module."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ FOREIGN = {"amd64": "arm64", "arm64": "amd64"}[NATIVE]
 
 
 def executable(text: str = f"minio version {RELEASE}", arch: str = NATIVE) -> bytes:
-    """A whole Linux program that prints a text and ends."""
+    """Build a minimal Linux ELF executable that prints the text and exits."""
     message = text.encode() + b"\n"
     if arch == "amd64":
         machine = 62
@@ -60,7 +60,7 @@ def executable(text: str = f"minio version {RELEASE}", arch: str = NATIVE) -> by
 
 
 def archive(members: dict[str, bytes | str]) -> bytes:
-    """A .tar.gz; a member given as text is a symbolic link to it."""
+    """Build a .tar.gz. A member whose content is a str becomes a symlink to that path."""
     out = io.BytesIO()
     with tarfile.open(fileobj=out, mode="w:gz") as tar:
         for name, content in members.items():
@@ -79,9 +79,10 @@ def entry(**given):
 
 
 class Server(http.server.ThreadingHTTPServer):
-    """Answers by table: path -> (status, body, cut, hold).
+    """An HTTP server with canned responses: path -> (status, body, cut, hold).
 
-    It sends the body up to cut, then hangs up, or waits for hold and goes on.
+    It sends the first `cut` bytes of the body. Then it disconnects, or, if the event `hold` is
+    given, waits for it and sends the rest.
     """
 
     daemon_threads = True
@@ -132,9 +133,9 @@ LIBRARY = "example.com/library"
 
 
 def tiny_proxy(directory: Path) -> None:
-    """A module whose program prints its stamps and what its library says, and two versions of it.
+    """Create a GOPROXY=file:// tree with one program and two versions of its library.
 
-    Laid out as GOPROXY=file:// wants it.
+    The program prints its version stamps and the library's version.
     """
     for version in ("v1.1.0", "v1.2.0"):
         sources = {

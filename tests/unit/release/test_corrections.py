@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Builds with corrections of our own."""
+"""Builds with our own patches."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def says(artifact):
     return subprocess.run([artifact["path"]], capture_output=True, text=True, check=True).stderr
 
 
-def test_a_build_has_the_corrected_source(tiny, options, correction):
+def test_build_uses_the_patched_source(tiny, options, correction):
     artifact, changed, _notes = ensure(with_corrections(tiny, correction), NATIVE, options)
     assert changed and says(artifact).endswith(" corrected\n")
     assert ensure(with_corrections(tiny, correction), NATIVE, options)[1] is False
@@ -56,27 +56,27 @@ def test_a_build_has_the_corrected_source(tiny, options, correction):
     assert changed and says(artifact).endswith(" v1.1.0\n")
 
 
-def test_a_correction_of_another_source_stops_the_build(tiny, options, correction):
+def test_patch_with_a_wrong_source_checksum_fails_the_build(tiny, options, correction):
     correction.write_text(CORRECTION.replace("sha256: ", "sha256: 0"))
-    with pytest.raises(ReleaseError, match="SN-1.txt: .*library.go is not the file that it corr"):
+    with pytest.raises(ReleaseError, match="SN-1.txt: .*library.go does not have the sha256"):
         ensure(with_corrections(tiny, correction), NATIVE, options)
 
 
-def test_a_library_that_was_corrected_in_another_version_stops_the_build(tiny, options, correction):
+def test_patch_for_another_library_version_fails_the_build(tiny, options, correction):
     newer = with_corrections(tiny, correction, libraries={LIBRARY: "v1.2.0"})
     with pytest.raises(ReleaseError, match="are for example.com/library v1.1.0.* use v1.2.0"):
         ensure(newer, NATIVE, options)
 
 
-def test_edits_refer_to_the_untouched_source_and_can_keep_its_lines():
+def test_edits_use_original_line_numbers_and_can_copy_original_lines():
     edit = corrections.Edit
     edits = [edit(2, 1, ("x", "=3"), "a"), edit(2, 3, ("y",), "b"), edit(5, 4, ("z",), "c")]
     assert corrections.corrected(list("1234"), edits) == ["1", "x", "3", "y", "4", "z"]
-    with pytest.raises(ReleaseError, match="a: lines 2-3 are not free"):
+    with pytest.raises(ReleaseError, match="a: lines 2-3 overlap"):
         corrections.corrected(list("1234"), [edit(2, 3, (), "a"), edit(3, 4, (), "b")])
 
 
-def test_what_a_correction_says_beside_its_edits_does_not_change_the_build(correction):
+def test_patch_digest_depends_on_edits_but_not_on_descriptions(correction):
     before = corrections.digest([corrections.read(correction)])
     other = correction.with_name("other.txt")
     other.write_text(CORRECTION.replace("cause: The", "cause: This"))
@@ -86,13 +86,13 @@ def test_what_a_correction_says_beside_its_edits_does_not_change_the_build(corre
     assert corrections.digest([corrections.read(other)]) != before
 
 
-def test_every_correction_says_what_it_closes_and_why():
+def test_every_shipped_patch_has_the_required_headers():
     files = sorted((ROOT / "roles/minio_cluster/files/corrections").glob("*/*.txt"))
     assert files
     for path in files:
         text = path.read_text()
         assert corrections.read(path).edits
-        # Other patches may fix what has no id.
+        # Only patches named after an advisory must have a `closes` header.
         closes = ["closes"] if path.name.startswith(("CVE-", "SN-")) else []
         for word in (*closes, "cause", "remedy", "judged"):
             assert f"\n{word}: " in f"\n{text}", f"{path.name} does not say: {word}"
@@ -103,7 +103,7 @@ def open_in(role, built):
     return {item["id"] for item in found["open"]}
 
 
-def test_the_default_release_is_corrected_and_says_so_in_its_name(role):
+def test_default_release_is_patched_and_has_a_suffix_in_its_name(role):
     catalogue = role["releases"]["catalogue"]
     built = releases.builds(catalogue, DEFAULT)
     assert built["release"].startswith(f"{DEFAULT}.oracle1.")
@@ -112,7 +112,7 @@ def test_the_default_release_is_corrected_and_says_so_in_its_name(role):
     assert upstream["release"] == DEFAULT and len(open_in(role, upstream)) == 31
 
 
-def test_only_what_is_built_is_corrected(role, correction):
+def test_patches_apply_only_to_releases_built_from_source(role, correction):
     catalogue = role["releases"]["catalogue"]
     file = {"server": {"amd64": {"path": "/srv/minio"}}}
     assert releases.builds(catalogue, DEFAULT, ["all"], "file", file)["release"] == DEFAULT
@@ -123,7 +123,7 @@ def test_only_what_is_built_is_corrected(role, correction):
     assert own["release"].startswith(f"{published}.oracle1.")
 
 
-def test_some_corrections_can_be_chosen_and_own_ones_added(role, correction):
+def test_patches_can_be_selected_and_custom_patches_added(role, correction):
     catalogue = role["releases"]["catalogue"]
     one = releases.builds(catalogue, DEFAULT, ["SN-2026-020"])
     assert "SN-2026-020" not in open_in(role, one) and len(open_in(role, one)) == 30
@@ -133,7 +133,7 @@ def test_some_corrections_can_be_chosen_and_own_ones_added(role, correction):
         releases.builds(catalogue, DEFAULT, ["SN-9"])
 
 
-def test_an_upgrade_to_the_corrected_build_names_what_it_closes(role):
+def test_upgrade_to_the_patched_build_lists_the_fixed_advisories(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     judged = releases.upgrade({"minio1": DEFAULT}, built["release"], built["entries"], [])
     assert judged["problems"] == [] and judged["previous"] == DEFAULT
@@ -162,7 +162,7 @@ def policy(actions, *resources):
         (policy("s3:PutObject", "b/*"), None),
     ],
 )
-def test_an_upgrade_names_the_policies_that_will_mean_less(role, statement, said):
+def test_upgrade_lists_policies_that_will_grant_fewer_permissions(role, statement, said):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     policies = [{"name": "app", "policy": {"Version": "2012-10-17", "Statement": [statement]}}]
     there = {"minio1": DEFAULT}
@@ -182,9 +182,9 @@ def test_an_upgrade_names_the_policies_that_will_mean_less(role, statement, said
         ([True, None], 2),
         ([True, "selected"], 2),
     ],
-    ids=["all are corrected", "one is not yet", "nobody has looked at one", "one is not restarted"],
+    ids=["all patched", "one unpatched", "one has no facts", "one is not restarted"],
 )
-def test_the_load_balancer_has_the_rules_that_a_node_needs(role, nodes, needed):
+def test_load_balancer_keeps_its_rules_until_every_node_runs_the_patched_build(role, nodes, needed):
     known = [{"name": "a", "closes": ["SN-2026-020"]}, {"name": "b", "closes": ["SN-2026-015"]}]
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     facts = {True: {"release": built["release"]}, False: {"release": DEFAULT}}
@@ -230,20 +230,20 @@ def test_a_patch_pulls_in_the_patches_that_it_needs(role, tmp_path, monkeypatch)
     assert chosen(role, needing(tmp_path, "mine", "b")) == ["b", "d", "mine"]
 
 
-def test_a_needed_patch_that_is_missing_is_reported(role, tmp_path, correction):
+def test_missing_patch_dependency_is_reported(role, tmp_path, correction):
     mine = needing(tmp_path, "mine", "SN-1")
     with pytest.raises(ReleaseError, match="mine.txt needs the patch 'SN-1'"):
         chosen(role, mine)
     assert chosen(role, mine, correction) == ["SN-1", "mine"]
 
 
-def test_the_patches_of_1_1_0_give_the_build_name_of_1_1_0(role):
+def test_patch_set_1_1_0_reproduces_the_1_1_0_build_name(role):
     catalogue, name = role["releases"]["catalogue"], f"{DEFAULT}.oracle1.d74f2a11"
     assert releases.builds(catalogue, DEFAULT, ["1.1.0"])["release"] == name
     assert name in {item["release"] for item in releases.builds(catalogue, DEFAULT)["entries"]}
 
 
-def test_a_patch_closes_integrity_faults_apart_from_advisories(role, correction):
+def test_patch_can_fix_both_integrity_faults_and_advisories(role, correction):
     correction.write_text(CORRECTION.replace("SN-1,", "SN-2026-020, DATA-1, part of DATA-2,"))
     built = releases.builds(role["releases"]["catalogue"], DEFAULT, [str(correction)])
     faults = role["releases"]["integrity_faults"]
@@ -264,14 +264,14 @@ def test_the_default_build_fixes_every_integrity_fault_of_1_1_0(role):
     assert fixed == [item["id"] for item in faults]
 
 
-def test_patches_close_only_integrity_faults_that_are_described(role):
+def test_patches_reference_only_documented_integrity_faults(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     described = {item["id"] for item in role["releases"]["integrity_faults"]}
     for entry in built["entries"]:
         assert set(entry.get("fixed_faults", ())) <= described
 
 
-def test_the_diff_is_beside_a_patched_binary_only(tiny, options, correction):
+def test_diff_file_is_stored_only_next_to_a_patched_binary(tiny, options, correction):
     artifact, _changed, _notes = ensure(with_corrections(tiny, correction), NATIVE, options)
     beside = Path(artifact["path"]).with_name("patches.diff")
     assert f"+++ b/{LIBRARY}@v1.1.0/library.go\n" in beside.read_text()
@@ -279,7 +279,7 @@ def test_the_diff_is_beside_a_patched_binary_only(tiny, options, correction):
     assert not beside.exists()
 
 
-def test_patch_applies_the_diff_to_the_untouched_source_and_gives_what_is_compiled(tmp_path):
+def test_applying_the_diff_file_reproduces_the_compiled_source(tmp_path):
     files = {"long.go": "".join(f"{n}\f\n" for n in range(30)), "open.go": "a\nb", "new.go": ""}
     edits = {
         "long.go": "replace 2-3\nx\n=3\n.\nafter 20\ny\n.\nreplace 30\n.",
@@ -304,7 +304,7 @@ def test_patch_applies_the_diff_to_the_untouched_source_and_gives_what_is_compil
     assert (source / "cmd/new.go").read_text() == "package added\n"
 
 
-def test_the_manual_names_each_integrity_fault_with_the_patch_that_closes_it(role):
+def test_manual_lists_each_integrity_fault_with_its_patch(role):
     patches = map(corrections.read, (releases.CORRECTIONS / DEFAULT).glob("*.txt"))
     closed_by = {name: patch.name for patch in patches for name in patch.closes}
     manual = (ROOT / "docs/releases.md").read_text()

@@ -24,7 +24,7 @@ SHA256 = hashlib.sha256(BODY).hexdigest()
 
 @pytest.fixture
 def given(tmp_path, options):
-    """A file on the controller, named as the source."""
+    """A binary on the controller, configured as in minio_release_files."""
     path = tmp_path / "given"
     path.write_bytes(BODY)
     options.files = {
@@ -34,7 +34,7 @@ def given(tmp_path, options):
     return path
 
 
-def test_a_given_file_becomes_an_artifact_and_is_recorded(given, options):
+def test_local_file_is_cached_with_a_record(given, options):
     artifact, changed, _notes = ensure(entry(), NATIVE, options)
     assert changed and artifact["source"] == "file" and artifact["sha256"] == SHA256
     record = json.loads((Path(artifact["path"]).parent / "artifact.json").read_text())
@@ -45,7 +45,7 @@ def test_a_given_file_becomes_an_artifact_and_is_recorded(given, options):
     )
 
 
-def test_what_an_execution_environment_brings_is_used_where_it_is(given, options, monkeypatch):
+def test_execution_environment_cache_is_used_in_place(given, options, monkeypatch):
     made = ensure(entry(), NATIVE, options)[0]
     monkeypatch.setattr(artifacts, "SHARED", options.cache)
     options.cache = options.cache.parent / "of-a-job"
@@ -53,7 +53,7 @@ def test_what_an_execution_environment_brings_is_used_where_it_is(given, options
     assert (artifact["path"], changed, options.cache.exists()) == (made["path"], False, False)
 
 
-def test_the_second_run_uses_what_is_there(given, options):
+def test_second_run_reuses_the_cached_binary(given, options):
     first = ensure(entry(), NATIVE, options)[0]
     before = os.stat(first["path"])
     assert ensure(entry(), NATIVE, options) == (first, False, [])
@@ -74,7 +74,7 @@ def test_the_second_run_uses_what_is_there(given, options):
     ],
     ids=["changed", "emptied", "removed", "no record", "cut record", "other record", "half record"],
 )
-def test_a_damaged_artifact_is_made_again(given, options, damage):
+def test_damaged_cached_artifact_is_recreated(given, options, damage):
     path = Path(ensure(entry(), NATIVE, options)[0]["path"])
     damage(path)
     artifact, changed, _notes = ensure(entry(), NATIVE, options)
@@ -83,14 +83,14 @@ def test_a_damaged_artifact_is_made_again(given, options, damage):
     assert ensure(entry(), NATIVE, options)[1] is False
 
 
-def test_a_changed_file_is_taken_again(given, options):
+def test_changed_local_file_is_cached_again(given, options):
     ensure(entry(), NATIVE, options)
     given.write_bytes(executable(f"minio version {RELEASE} patched"))
     artifact, changed, _notes = ensure(entry(), NATIVE, options)
     assert changed and artifact["sha256"] == hashlib.sha256(given.read_bytes()).hexdigest()
 
 
-def test_a_file_with_a_declared_sum_is_needed_once(given, options):
+def test_local_file_with_a_declared_checksum_is_not_needed_once_cached(given, options):
     options.files["server"][NATIVE]["sha256"] = SHA256
     ensure(entry(), NATIVE, options)
     given.unlink()
@@ -117,7 +117,7 @@ def test_a_file_with_a_declared_sum_is_needed_once(given, options):
         (None, SHA256, "No such file or directory. Correct the path in minio_release_files"),
     ],
 )
-def test_a_file_that_is_not_the_release_is_refused(given, options, content, sha256, message):
+def test_invalid_or_missing_local_file_is_rejected(given, options, content, sha256, message):
     given.write_bytes(content) if content is not None else given.unlink()
     options.files["server"][NATIVE]["sha256"] = sha256
     with pytest.raises(ReleaseError) as error:
@@ -133,12 +133,12 @@ def test_source_file_without_a_file_says_which_variable_to_set(options):
     assert f"minio_release_files.server.{NATIVE}.path" in str(error.value)
 
 
-def test_the_client_is_called_mc(given, options):
+def test_client_binary_is_named_mc(given, options):
     options.files["client"] = options.files["server"]
     assert Path(ensure(entry(component="client"), NATIVE, options)[0]["path"]).name == "mc"
 
 
-def test_check_mode_announces_the_path_and_makes_nothing(given, options):
+def test_check_mode_reports_the_path_and_creates_nothing(given, options):
     options.dry_run = True
     artifact, changed, _notes = ensure(entry(), NATIVE, options)
     assert changed and artifact["sha256"] is None and artifact["present"] is False
@@ -150,7 +150,7 @@ def test_check_mode_announces_the_path_and_makes_nothing(given, options):
     assert ensure(entry(), NATIVE, options) == (made, False, [])
 
 
-def test_no_architecture_means_the_controllers_and_names_are_merged(given, options):
+def test_architecture_defaults_to_the_controllers_and_aliases_are_deduplicated(given, options):
     raw = [{"component": "server", "release": RELEASE, "version": VERSION}]
     kernel = {"amd64": "x86_64", "arm64": "aarch64"}[NATIVE]
     for names in ([], [kernel], [NATIVE, kernel, kernel]):
@@ -162,31 +162,29 @@ def test_no_architecture_means_the_controllers_and_names_are_merged(given, optio
 
 def test_a_full_file_system_is_reported_before_work_begins(given, options, monkeypatch):
     monkeypatch.setattr(cache, "NEEDED_BYTES", 2**62)
-    with pytest.raises(
-        ReleaseError, match="no space left below .* MB left.*minio_release_cache_dir"
-    ):
+    with pytest.raises(ReleaseError, match="no space left in .* MB left.*minio_release_cache_dir"):
         ensure(entry(), NATIVE, options)
 
 
-def test_a_cache_that_cannot_be_written_is_reported(given, options, tmp_path):
+def test_unwritable_cache_is_reported(given, options, tmp_path):
     (tmp_path / "plain").write_text("")
     options.cache = tmp_path / "plain" / "cache"
     with pytest.raises(ReleaseError, match="minio_release_cache_dir"):
         ensure(entry(), NATIVE, options)
 
 
-def test_a_binary_for_another_architecture_is_emulated_or_searched(tmp_path):
+def test_foreign_architecture_binary_is_verified_by_emulation_or_string_search(tmp_path):
     path = tmp_path / "minio"
     path.write_bytes(executable(arch=FOREIGN))
     found = binary.verify(path, entry(), FOREIGN)
     assert found.how in ("emulated", "embedded") and RELEASE in found.text
 
 
-def test_without_emulation_the_releases_name_must_be_in_the_file(tmp_path, monkeypatch):
+def test_binary_that_cannot_run_must_contain_the_release_name(tmp_path, monkeypatch):
     monkeypatch.setattr(binary.platform, "system", lambda: "Darwin")
     path = tmp_path / "minio"
     path.write_bytes(executable())
     assert binary.verify(path, entry(), NATIVE) == ("embedded", RELEASE)
     path.write_bytes(executable("minio version DEVELOPMENT.GOGET"))
-    with pytest.raises(ReleaseError, match="that name is not in it"):
+    with pytest.raises(ReleaseError, match="does not contain that release name"):
         binary.verify(path, entry(), NATIVE)

@@ -24,20 +24,20 @@ def shipped():
     "raw", shipped(), ids=lambda raw: f"{raw['component']}-{raw['distribution']}-{raw['release']}"
 )
 class TestEveryShippedEntry:
-    def test_is_well_formed_and_can_be_had(self, raw):
+    def test_entry_is_valid_and_has_a_build_or_download(self, raw):
         assert catalogue.parse_entry(raw).offers()
 
-    def test_is_named_after_the_time_it_reports(self, raw):
+    def test_release_name_matches_the_version_timestamp(self, raw):
         assert raw["release"] == "RELEASE." + raw["version"].replace(":", "-")
 
-    def test_builds_the_commit_and_time_it_names(self, raw):
+    def test_build_version_matches_the_commit_and_timestamp(self, raw):
         if "build" not in raw:
             assert raw["downloads"]
             return
         digits = re.sub(r"\D", "", raw["version"])
         assert raw["build"]["version"] == f"v0.0.0-{digits}-{raw['commit']}"
 
-    def test_downloads_both_architectures_from_its_own_address(self, raw):
+    def test_each_architecture_has_its_own_https_url_and_checksum(self, raw):
         offered = {item["architecture"]: item for item in raw.get("downloads", [])}
         assert sorted(offered) in ([], ["amd64", "arm64"])
         for arch, item in offered.items():
@@ -48,27 +48,27 @@ class TestEveryShippedEntry:
             assert bool(item.get("member")) == item["urls"][0].endswith(".tar.gz")
         assert len({item["sha256"] for item in offered.values()}) == len(offered)
 
-    def test_says_so_when_nobody_tagged_it(self, raw):
+    def test_untagged_release_has_a_note_about_its_commit(self, raw):
         assert raw["tagged"] or "commit" in raw["note"]
 
-    def test_lists_only_advisories_that_are_described(self, raw, role):
+    def test_entry_lists_only_documented_advisories(self, raw, role):
         described = {item["id"] for item in role["releases"]["advisories"]}
         assert set(raw["advisories"]) <= described
         assert len(set(raw["advisories"])) == len(raw["advisories"])
 
 
-def test_the_catalogue_holds_the_default_releases(role):
+def test_catalogue_contains_the_default_releases(role):
     known = catalogue.parse(shipped())
     defaults = role["defaults"]
     assert catalogue.resolve(known, "server", defaults["minio_release"]).build
     assert catalogue.resolve(known, "client", defaults["minio_release_client"]).build
 
 
-def test_no_two_entries_have_one_name():
+def test_release_names_are_unique():
     assert len(catalogue.parse(shipped())) == len(shipped())
 
 
-def test_every_described_advisory_is_complete_and_open_somewhere(role):
+def test_every_advisory_has_all_fields_and_affects_some_release(role):
     used = {name for raw in shipped() for name in raw["advisories"]}
     for item in role["releases"]["advisories"]:
         assert set(item) == {"id", "aliases", "severity", "title", "fixed_in", "covered_by"}
@@ -78,7 +78,7 @@ def test_every_described_advisory_is_complete_and_open_somewhere(role):
         assert item["id"] in used
 
 
-def test_the_catalogue_and_the_balancers_rules_name_each_other(role):
+def test_advisories_and_load_balancer_rules_reference_each_other(role):
     rules = yaml.safe_load((ROOT / "roles/minio_lb/files/rules.yml").read_text())
     closes = {
         (name, f"the load balancer's rule {rule['name']}")
@@ -90,7 +90,7 @@ def test_the_catalogue_and_the_balancers_rules_name_each_other(role):
     assert closes == {pair for pair in named if "rule" in pair[1]}
 
 
-def test_every_rule_of_the_balancer_can_have_exceptions():
+def test_every_load_balancer_rule_has_an_exception_option():
     rules = yaml.safe_load((ROOT / "roles/minio_lb/files/rules.yml").read_text())
     specs = yaml.safe_load((ROOT / "roles/minio_lb/meta/argument_specs.yml").read_text())
     options = specs["argument_specs"]["main"]["options"]["minio_lb_exceptions"]["options"]
@@ -98,7 +98,7 @@ def test_every_rule_of_the_balancer_can_have_exceptions():
     assert told == {rule["name"]: rule["refuses"] for rule in rules}
 
 
-def test_an_advisory_that_upstream_fixed_is_not_open_in_a_later_upstream_release(role):
+def test_advisory_fixed_upstream_is_not_listed_for_later_releases(role):
     for item in role["releases"]["advisories"]:
         for fixed in item["fixed_in"]:
             distribution, name = fixed.split()[:2]
@@ -112,8 +112,8 @@ def test_an_advisory_that_upstream_fixed_is_not_open_in_a_later_upstream_release
             assert all(item["id"] not in raw["advisories"] for raw in later)
 
 
-def test_user_entries_have_the_type_of_the_modules_catalogue():
-    """The role's argument spec of minio_release_extra says the same as the module's."""
+def test_role_and_module_argument_specs_agree_on_catalogue_entries():
+    """Compares minio_release_extra and minio_release_files with the module's options."""
 
     def options_of(role, entry):
         return yaml.safe_load((ROOT / "roles" / role / "meta" / "argument_specs.yml").read_text())[
@@ -147,13 +147,13 @@ SUM = "0" * 64
 @pytest.mark.parametrize(
     ("change", "message"),
     [
-        ({"component": "console"}, "component is one of server, client"),
+        ({"component": "console"}, "component must be one of server, client"),
         ({"component": None}, "(no component)"),
-        ({"release": ""}, "release is a name"),
-        ({"release": "../../etc"}, "release is a name"),
-        ({"release": ".hidden"}, "release is a name"),
-        ({"version": None}, "is not a time such as"),
-        ({"version": RELEASE}, "is not a time such as"),
+        ({"release": ""}, "release must be a name"),
+        ({"release": "../../etc"}, "release must be a name"),
+        ({"release": ".hidden"}, "release must be a name"),
+        ({"version": None}, "is not a timestamp such as"),
+        ({"version": RELEASE}, "is not a timestamp such as"),
         ({"build": {"module": "m", "version": "v1.0.0"}}, "needs the commit"),
         (
             {"commit": "c", "build": {"module": "", "version": "v1.0.0"}},
@@ -165,7 +165,7 @@ SUM = "0" * 64
         ),
         (
             {"downloads": [{"architecture": "amd64", "urls": [], "sha256": SUM}]},
-            "at least one address",
+            "at least one URL",
         ),
         (
             {"downloads": [{"architecture": "amd64", "urls": ["ftp://x/y"], "sha256": SUM}]},
@@ -194,7 +194,7 @@ SUM = "0" * 64
         ),
     ],
 )
-def test_a_malformed_entry_is_refused_by_name_and_reason(change, message):
+def test_malformed_entry_is_rejected_with_the_reason(change, message):
     with pytest.raises(catalogue.ReleaseError) as error:
         catalogue.parse_entry({**GOOD, **change})
     assert message in str(error.value)
@@ -205,7 +205,7 @@ def test_a_later_entry_replaces_an_earlier_one_of_the_same_name():
     assert catalogue.resolve(known, "server", RELEASE).advisories == ()
 
 
-def test_an_unknown_release_is_refused_with_those_that_are_known():
+def test_unknown_release_error_lists_the_known_releases():
     known = catalogue.parse([GOOD, {**GOOD, "component": "client", "release": "RELEASE.client"}])
     with pytest.raises(catalogue.ReleaseError) as error:
         catalogue.resolve(known, "server", "RELEASE.client")
@@ -217,7 +217,7 @@ def test_an_unknown_release_is_refused_with_those_that_are_known():
     ("name", "expected"),
     [("x86_64", "amd64"), ("amd64", "amd64"), ("aarch64", "arm64"), ("arm64", "arm64")],
 )
-def test_architectures_have_gos_names(name, expected):
+def test_architecture_names_are_converted_to_go_names(name, expected):
     assert catalogue.architecture(name) == expected
 
 
@@ -258,7 +258,7 @@ def test_advisories_are_open_until_they_are_accepted(accepted, left):
     ] == left
 
 
-def test_the_table_is_aligned_and_says_what_covers_what():
+def test_advisory_table_is_aligned_and_shows_mitigations():
     assert advisories(OPEN, "server", RELEASE, DESCRIBED)["lines"] == [
         "id          severity  covered by  what",
         "CVE-2026-1  high      nothing     first",
@@ -267,6 +267,6 @@ def test_the_table_is_aligned_and_says_what_covers_what():
     ]
 
 
-def test_the_filter_refuses_an_unknown_release():
+def test_advisories_filter_rejects_an_unknown_release():
     with pytest.raises(Exception, match="unknown server release 'nope'"):
         advisories(OPEN, "server", "nope", DESCRIBED)

@@ -42,7 +42,7 @@ def nothing_kept(options) -> bool:
     ]
 
 
-def test_a_download_with_the_right_sum_is_an_executable_artifact(server, options):
+def test_download_with_a_matching_checksum_is_cached_as_an_executable(server, options):
     artifact, changed, warnings = ensure(downloaded(server.give("/minio", BODY)), NATIVE, options)
     assert changed and not warnings
     assert artifact == {
@@ -67,7 +67,7 @@ def test_a_second_run_downloads_nothing(server, options):
     assert server.seen == ["/minio"]
 
 
-def test_another_sum_in_the_catalogue_downloads_again(server, options):
+def test_changed_catalogue_checksum_triggers_a_new_download(server, options):
     ensure(downloaded(server.give("/minio", BODY)), NATIVE, options)
     other = executable(f"minio version {RELEASE} again")
     artifact, changed, _notes = ensure(
@@ -76,7 +76,7 @@ def test_another_sum_in_the_catalogue_downloads_again(server, options):
     assert changed and artifact["sha256"] == sha256(other)
 
 
-def test_addresses_are_tried_in_order(server, options):
+def test_urls_are_tried_in_order(server, options):
     urls = [
         server.give("/gone", b"", 410),
         server.url("/missing"),
@@ -99,7 +99,9 @@ def test_addresses_are_tried_in_order(server, options):
         (200, b"", "wrong content: sha256"),
     ],
 )
-def test_what_is_not_the_file_is_reported_and_never_kept(server, options, status, body, message):
+def test_http_error_or_wrong_content_is_reported_and_not_cached(
+    server, options, status, body, message
+):
     with pytest.raises(ReleaseError) as error:
         ensure(downloaded(server.give("/minio", body, status)), NATIVE, options)
     assert message in str(error.value) and server.url("/minio") in str(error.value)
@@ -113,7 +115,7 @@ def test_a_truncated_body_is_reported_with_its_length(server, options):
     assert nothing_kept(options)
 
 
-def test_a_withdrawn_release_that_can_be_built_says_so(server, options):
+def test_error_for_a_withdrawn_download_suggests_building_from_source(server, options):
     options.source = "download"
     wanted = downloaded(
         server.give("/minio", b"", 410), commit="c", build={"module": "m", "version": "v1.0.0"}
@@ -125,7 +127,7 @@ def test_a_withdrawn_release_that_can_be_built_says_so(server, options):
     )
 
 
-def test_nobody_listening_is_reported_as_not_reachable(options):
+def test_refused_connection_is_reported_without_the_url_password(options):
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         url = f"http://user:secret@127.0.0.1:{free.getsockname()[1]}/minio"
@@ -135,7 +137,7 @@ def test_nobody_listening_is_reported_as_not_reachable(options):
     assert "secret" not in str(error.value) and "secret" not in options.log_file.read_text()
 
 
-def test_a_withdrawn_download_gives_way_to_the_build_with_a_warning(server, options, tiny):
+def test_withdrawn_download_falls_back_to_a_build_with_a_warning(server, options, tiny):
     gone = {
         "architecture": NATIVE,
         "urls": [server.give("/minio", b"", 410)],
@@ -144,25 +146,25 @@ def test_a_withdrawn_download_gives_way_to_the_build_with_a_warning(server, opti
     wanted = entry(commit=tiny.commit, build=vars(tiny.build), downloads=[gone])
     artifact, changed, warnings = ensure(wanted, NATIVE, options)
     assert changed and artifact["source"] == "build"
-    assert "withdrawn by upstream" in warnings[0] and "so it comes by build" in warnings[0]
+    assert "withdrawn by upstream" in warnings[0] and "falling back to build" in warnings[0]
     assert ensure(wanted, NATIVE, options)[1] is False
     assert server.seen == ["/minio"]
 
 
-def test_a_wrong_sum_never_gives_way_to_the_build(server, options, tiny):
+def test_checksum_mismatch_never_falls_back_to_a_build(server, options, tiny):
     other = {
         "architecture": NATIVE,
         "urls": [server.give("/minio", b"other")],
         "sha256": sha256(BODY),
     }
-    with pytest.raises(ReleaseError, match="do not use them"):
+    with pytest.raises(ReleaseError, match="do not use it"):
         ensure(
             entry(commit=tiny.commit, build=vars(tiny.build), downloads=[other]), NATIVE, options
         )
     assert nothing_kept(options)
 
 
-def test_the_binary_is_taken_out_of_an_archive(server, options):
+def test_binary_is_extracted_from_a_tar_archive(server, options):
     packed = archive({"LICENSE": b"text", "./silo": BODY, "README.md": b"text"})
     artifact = ensure(
         downloaded(server.give("/silo.tar.gz", packed), packed, "silo"), NATIVE, options
@@ -179,14 +181,16 @@ def nothing_but_the_binary(options) -> bool:
 @pytest.mark.parametrize(
     ("members", "message"),
     [
-        ({"LICENSE": b"x", "other": BODY}, "no regular file 'silo'; it holds: LICENSE, other"),
+        ({"LICENSE": b"x", "other": BODY}, "no regular file 'silo'; it contains: LICENSE, other"),
         ({"silo": "/etc/passwd"}, "no regular file 'silo'"),
         ({"../silo": BODY}, "no regular file 'silo'"),
         ({"/silo": BODY}, "no regular file 'silo'"),
         ({"silo": b"#!/bin/sh\necho no\n" * 3}, "is not a 64-bit Linux executable"),
     ],
 )
-def test_an_archive_without_a_plain_binary_is_refused(server, options, members, message):
+def test_archive_without_the_binary_as_a_regular_file_is_rejected(
+    server, options, members, message
+):
     packed = archive(members)
     with pytest.raises(ReleaseError) as error:
         ensure(downloaded(server.give("/silo.tar.gz", packed), packed, "silo"), NATIVE, options)
@@ -194,7 +198,7 @@ def test_an_archive_without_a_plain_binary_is_refused(server, options, members, 
     assert nothing_kept(options)
 
 
-def test_an_archive_that_is_none_is_refused(server, options):
+def test_archive_that_is_not_a_tar_gz_is_rejected(server, options):
     with pytest.raises(ReleaseError, match="must be a .tar.gz"):
         ensure(
             downloaded(server.give("/silo.tar.gz", b"PK\x03\x04zip"), b"PK\x03\x04zip", "silo"),
@@ -213,14 +217,14 @@ def test_an_archive_that_is_none_is_refused(server, options):
         (executable(arch=FOREIGN), f"is an executable for {FOREIGN}, not for {NATIVE}"),
     ],
 )
-def test_a_binary_of_another_release_or_architecture_is_refused(server, options, content, message):
+def test_binary_of_another_release_or_architecture_is_rejected(server, options, content, message):
     with pytest.raises(ReleaseError) as error:
         ensure(downloaded(server.give("/minio", content), content), NATIVE, options)
     assert message in str(error.value)
     assert nothing_kept(options)
 
 
-def test_an_architecture_that_is_not_offered_is_refused_before_anything_is_made(server, options):
+def test_unavailable_architecture_is_rejected_before_any_download(server, options):
     raw = {
         "component": "server",
         "release": RELEASE,
@@ -232,7 +236,7 @@ def test_an_architecture_that_is_not_offered_is_refused_before_anything_is_made(
     wanted = [{"component": "server", "release": RELEASE, "architectures": [NATIVE, FOREIGN]}]
     with pytest.raises(ReleaseError) as error:
         ensure_all(wanted, [raw], options)
-    assert f"for {FOREIGN} cannot be had" in str(error.value) and f"download ({NATIVE})" in str(
+    assert f"for {FOREIGN} is not available" in str(error.value) and f"download ({NATIVE})" in str(
         error.value
     )
     assert server.seen == []
@@ -271,7 +275,7 @@ def wait_for(condition) -> None:
         time.sleep(0.05)
 
 
-def test_a_run_killed_half_way_leaves_nothing_that_the_next_run_would_take(server, options):
+def test_partial_download_from_a_killed_run_is_discarded(server, options):
     hold = threading.Event()
     url = server.give("/minio", BODY, cut=50, hold=hold)
     child = in_another_process(url, options)
@@ -288,7 +292,7 @@ def test_a_run_killed_half_way_leaves_nothing_that_the_next_run_would_take(serve
     assert not list(options.cache.rglob("*.partial")) and nothing_but_the_binary(options)
 
 
-def test_two_runs_at_once_make_an_artifact_once(server, options):
+def test_concurrent_runs_download_an_artifact_only_once(server, options):
     hold = threading.Event()
     url = server.give("/minio", BODY, cut=50, hold=hold)
     first = in_another_process(url, options)

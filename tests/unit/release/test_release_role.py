@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The role and the documented examples, run by ansible-playbook on this machine."""
+"""Run the roles' release tasks and the documented examples with ansible-playbook."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ INVENTORY = {
 
 @pytest.fixture
 def play(tmp_path):
-    """Run tasks of the role on hosts that do not exist, without facts."""
+    """Run a role's release tasks for hosts that do not exist, without gathering facts."""
 
     def run(
         variables: dict, role: str = "minio_server", *arguments: str, machines: dict | None = None
@@ -132,9 +132,7 @@ def given(tmp_path):
 
 
 @pytest.mark.nightly
-def test_every_host_learns_where_the_binaries_are_and_a_second_run_changes_nothing(
-    play, given, tmp_path
-):
+def test_every_host_gets_the_binary_paths_and_a_second_run_is_idempotent(play, given, tmp_path):
     code, output, facts = play(given)
     assert code == 0, output
     expected = {
@@ -155,7 +153,7 @@ def test_every_host_learns_where_the_binaries_are_and_a_second_run_changes_nothi
     assert re.search(r"^ok: \[minio1 -> localhost\]", output, re.MULTILINE)
 
 
-def test_check_mode_on_a_bare_controller_runs_to_its_end(play, given, tmp_path):
+def test_check_mode_succeeds_with_an_empty_cache(play, given, tmp_path):
     code, output, facts = play(given, "minio_server", "--check")
     assert code == 0, output
     assert re.search(r"^changed: \[minio1 -> localhost\]", output, re.MULTILINE)
@@ -166,7 +164,7 @@ def test_check_mode_on_a_bare_controller_runs_to_its_end(play, given, tmp_path):
     assert not (tmp_path / "cache").exists()
 
 
-def test_architectures_are_those_of_the_hosts_whose_facts_are_known(play, given):
+def test_architectures_are_taken_from_host_facts(play, given):
     for files in given["minio_release_files"].values():
         files[FOREIGN] = {"path": "/not/read/in/check/mode", "sha256": SHA256}
     code, output, facts = play(
@@ -176,14 +174,14 @@ def test_architectures_are_those_of_the_hosts_whose_facts_are_known(play, given)
     assert list(facts["minio2"]["server"]) == ["amd64", "arm64"]
 
 
-def test_a_misspelt_key_of_a_users_entry_fails_before_anything_is_done(play, given, tmp_path):
+def test_misspelt_key_in_minio_release_extra_fails_before_any_download(play, given, tmp_path):
     given["minio_release_extra"] = [{**SERVER, "sha": "x"}]
     code, output, _facts = play(given)
     assert code != 0 and "sha. Supported parameters include" in " ".join(output.split())
     assert not (tmp_path / "cache").exists()
 
 
-def test_preflight_refuses_an_unknown_release_with_those_that_are_known(play, given):
+def test_preflight_rejects_an_unknown_release_and_lists_the_known_ones(play, given):
     code, output, _facts = play(
         {**given, "minio_release": "RELEASE.2030-01-01T00-00-00Z"}, "minio_preflight"
     )
@@ -215,7 +213,7 @@ def test_preflight_is_silent_about_accepted_advisories(play, given):
 
 
 def examples() -> dict[str, dict]:
-    """The YAML blocks of docs/releases.md by the heading they stand under."""
+    """Return the first YAML block under each heading of docs/releases.md."""
     text = (ROOT / "docs" / "releases.md").read_text()
     parts = re.split(r"^##+ (.+)$", text, flags=re.MULTILINE)[1:]
     return {
@@ -225,7 +223,7 @@ def examples() -> dict[str, dict]:
     }
 
 
-def test_the_documented_entry_works_with_the_addresses_of_this_test(play, server, given):
+def test_documented_custom_release_example_works(play, server, given):
     content = archive(
         {
             "LICENSE": b"text",
@@ -246,7 +244,7 @@ def test_the_documented_entry_works_with_the_addresses_of_this_test(play, server
     assert server.seen == ["/minio/minio_linux_amd64.tar.gz"]
 
 
-def test_the_documented_air_gap_works_with_the_files_of_this_test(play, given, tmp_path):
+def test_documented_air_gapped_example_works(play, given, tmp_path):
     variables = yaml.safe_load(examples()["Use binaries that you have"])
     for component, files in variables["minio_release_files"].items():
         release = variables[

@@ -1,4 +1,4 @@
-"""Which node heals after which outage, and when."""
+"""Outage tracking in minio-healer: which node heals after an outage, and when."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def outages() -> Outages:
     return made
 
 
-def test_heal_is_due_without_a_history():
+def test_heal_is_due_if_there_is_no_saved_state():
     outages = Outages()
     see(outages, START)
     assert outages.due(START + QUIET)
@@ -49,7 +49,9 @@ def test_heal_is_due_without_a_history():
     ],
     ids=["nothing", "own restart", "own drive", "partition", "peer restart", "peer drive"],
 )
-def test_each_outage_is_healed_by_the_node_that_it_concerns(outages, during, after, heals):
+def test_outage_is_healed_by_the_node_that_restarted_or_lost_a_drive_or_peer(
+    outages, during, after, heals
+):
     see(outages, START + 3, **during)
     assert bool(outages.degraded) == bool(during) and not outages.due(START + 100)
     see(outages, START + 6, **after)
@@ -57,7 +59,7 @@ def test_each_outage_is_healed_by_the_node_that_it_concerns(outages, during, aft
     assert outages.due(START + 6 + QUIET) == heals
 
 
-def test_outage_keeps_its_start_until_a_later_heal_has_finished(outages):
+def test_outage_is_cleared_only_by_a_heal_that_started_after_it_ended(outages):
     for now in (START + 3, START + 6):
         outages.observe("own", {}, now, now)
     outages.healed(START + 5)
@@ -66,12 +68,12 @@ def test_outage_keeps_its_start_until_a_later_heal_has_finished(outages):
     assert outages.since == 0
 
 
-def test_gap_in_the_observations_counts_as_an_outage(outages):
+def test_polling_gap_counts_as_an_outage(outages):
     see(outages, START + BLIND + 1)
     assert outages.since == START
 
 
-def test_slow_response_is_no_restart(outages):
+def test_slow_response_is_not_mistaken_for_a_restart(outages):
     outages.observe("own", {"servers": [server("own", START + 3)]}, START + 3, START + 18)
     see(outages, START + 20)
     assert outages.since == 0

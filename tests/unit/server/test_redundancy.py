@@ -1,4 +1,4 @@
-"""What a rolling restart waits for, by what the nodes say about their repairs."""
+"""A rolling restart waits for the repairs that the nodes report as pending."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def new(pending: int = 0, failed: int = 0, initializing: bool = False) -> Answer
 
 @pytest.fixture
 def cluster(monkeypatch):
-    """Makes the order for minio1 from each node's liveness check. `cluster.heals` counts heals."""
+    """Build minio1's restart Order from mocked liveness checks. `cluster.heals` records heals."""
     clock = [0.0]
     monkeypatch.setattr(time, "monotonic", lambda: clock[0])
     monkeypatch.setattr(time, "sleep", lambda seconds: clock.__setitem__(0, clock[0] + seconds))
@@ -89,7 +89,7 @@ def cluster(monkeypatch):
     ],
     ids=["patched", "unpatched", "upgrade", "initializing", "stuck", "node down", "drive down"],
 )
-def test_heal_runs_only_where_the_journals_are_not_enough(cluster, live, options, heals):
+def test_heal_runs_only_if_the_repair_journals_are_not_enough(cluster, live, options, heals):
     assert readiness.restore_redundancy(cluster(*live, **options), 3600) == ""
     assert cluster.heals == heals
 
@@ -138,7 +138,9 @@ def test_update_to_the_patched_server_ends_with_a_heal(cluster, monkeypatch, bef
         "pools differ",
     ],
 )
-def test_guard_refuses_while_repairs_are_pending(cluster, live, options, refusal):
+def test_restart_is_blocked_by_pending_repairs_unless_they_cannot_finish(
+    cluster, live, options, refusal
+):
     order = cluster(*live, **options)
     if refusal:
         with pytest.raises(restart.RestartRefused, match=refusal):
@@ -155,11 +157,11 @@ def test_guard_refuses_while_repairs_are_pending(cluster, live, options, refusal
         (new(0, 1), {"failed": ["b/k: why"]}, False, "minio1: 2 objects cannot be repaired"),
         (OLD, {}, True, "no repair is pending"),
         (OLD, {"since": 60, "reason": "why"}, False, "minio1: why (since 1970-01-01 00:01:00 UTC)"),
-        (OLD, {"checked": 60}, False, "minio1: minio-healer.service does not run"),
+        (OLD, {"checked": 60}, False, "minio1: minio-healer.service is not running"),
         (OLD, None, True, "not tracked on minio1"),
     ],
 )
-def test_verify_is_red_while_objects_lack_redundancy(cluster, tmp_path, live, status, ok, detail):
+def test_verify_fails_while_objects_lack_redundancy(cluster, tmp_path, live, status, ok, detail):
     if status is not None:
         idle = {"since": 0, "reason": "", "failed": [], "checked": time.time()}
         (tmp_path / redundancy.STATUS).write_text(json.dumps({**idle, **status}))

@@ -1,4 +1,4 @@
-"""What is found out about a server that somebody else has installed."""
+"""Discovering MinIO servers that this collection did not install."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ CONTAINER = "b" * 64
         (["-S", "/certs", "/data"], {"S": "/certs"}, ["/data"]),
     ],
 )
-def test_arguments(words, flags, volumes):
+def test_command_line_is_split_into_flags_and_volumes(words, flags, volumes):
     assert running_servers.parse_arguments(words) == (flags, volumes)
 
 
@@ -43,7 +43,7 @@ def test_arguments(words, flags, volumes):
         (["/data{a...c}"], 9000, ["/dataa", "/datab", "/datac"]),
     ],
 )
-def test_paths_that_may_be_the_servers_own(volumes, port, paths):
+def test_local_drive_paths_are_selected_by_the_servers_port(volumes, port, paths):
     assert running_servers.own_paths(volumes, port) == paths
 
 
@@ -58,7 +58,7 @@ HOST = mounts("""\
 @pytest.mark.parametrize(
     "inside, path, outside",
     [
-        # A volume of a container, on a drive of its own and on the root file system.
+        # A container volume on a dedicated drive, and one on the root file system.
         (
             IMAGE + "41 40 254:16 /data/minio1 /data rw - xfs /dev/vdb rw",
             "/data",
@@ -69,17 +69,17 @@ HOST = mounts("""\
             "/data/x",
             "/var/lib/volumes/m/_data/x",
         ),
-        # A unit of systemd sees what the host sees.
+        # A systemd service sees the same mounts as the host.
         (
             "40 1 254:0 / / rw - ext4 /dev/vda1 rw\n41 40 254:32 / /mnt/disk1 rw - xfs /dev/vdc rw",
             "/mnt/disk1/minio",
             "/mnt/disk1/minio",
         ),
-        # Without a volume everything goes with the container.
+        # Without a volume, the data exists only inside the container.
         (IMAGE, "/data", ""),
     ],
 )
-def test_where_the_host_has_a_path_of_the_server(inside, path, outside):
+def test_container_path_is_translated_to_the_host_path(inside, path, outside):
     assert running_servers.outer_path(path, mounts(inside), HOST) == outside
 
 
@@ -106,12 +106,12 @@ def test_where_the_host_has_a_path_of_the_server(inside, path, outside):
         ("0::/user.slice/user-0.slice/session-1.scope", {"kind": "", "name": ""}),
     ],
 )
-def test_what_keeps_a_server_running(cgroup, found, monkeypatch):
+def test_supervisor_is_detected_from_the_cgroup_path(cgroup, found, monkeypatch):
     monkeypatch.setattr(running_servers, "_container", lambda _kind, name: name)
     assert running_servers.keeper(cgroup) == found
 
 
-def test_a_server_among_processes(tmp_path):
+def test_server_is_found_in_proc_with_its_credentials_and_drives(tmp_path):
     process = tmp_path / "proc/77"
     drive = process / "root/data/.minio.sys"
     drive.mkdir(parents=True)
@@ -139,7 +139,7 @@ def test_a_server_among_processes(tmp_path):
         "MINIO_ROOT_USER": "admin",
         "MINIO_ROOT_PASSWORD_FILE": "secret_key",
         "MINIO_SITE_REGION": "eu",
-        # Its file does not come along, and nothing else opens what the drives hold.
+        # The key is inlined: its file is not migrated, and the data is unreadable without it.
         "MINIO_KMS_SECRET_KEY": "old:KEY=",
     }
     assert [drive["format_json"]["this"] for drive in server["drives"]] == ["a"]

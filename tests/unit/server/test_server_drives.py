@@ -1,4 +1,4 @@
-"""What is to be done with a drive, what is refused, and which drives a starting server may use."""
+"""Planning how to format and mount drives, and which drives a starting server may use."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ PATH = "/mnt/d1"
 
 
 def seen(mounted: bool = False, **device: Any) -> dict[str, Any]:
-    """What host_facts finds of a drive; the device is blank unless told otherwise."""
+    """Return host_facts for one drive. The device is blank unless overridden."""
     blank = {"exists": True, "signature": "", "uuid": "", "mounted_at": [PATH] if mounted else []}
     return {"path": PATH, "mounted": mounted, "device": {**blank, **device}, "format_json": None}
 
@@ -59,7 +59,7 @@ ACCEPTED = [
         BLANK,
         {"src": "", "mounted": False, "mount": True, "make": True},
     ),
-    # After a boot the kernel calls another drive so.
+    # After a reboot, /dev/sdb is a different drive.
     (
         {"path": PATH, "device": "/dev/sdb", "format": True},
         {
@@ -100,7 +100,7 @@ REFUSED = [
 
 
 @pytest.mark.parametrize(("drive", "found", "expected"), ACCEPTED)
-def test_a_drive_is_taken(
+def test_valid_drive_gets_the_expected_format_and_mount_plan(
     drive: dict[str, Any], found: dict[str, Any], expected: dict[str, Any]
 ) -> None:
     judged = judge([drive], [found])
@@ -109,7 +109,9 @@ def test_a_drive_is_taken(
 
 
 @pytest.mark.parametrize(("drive", "found", "message"), REFUSED)
-def test_a_drive_is_refused(drive: dict[str, Any], found: dict[str, Any], message: str) -> None:
+def test_invalid_drive_is_rejected_and_never_formatted(
+    drive: dict[str, Any], found: dict[str, Any], message: str
+) -> None:
     judged = judge([drive], [found])
     assert (
         len(judged["problems"]) == 1
@@ -128,18 +130,18 @@ def test_a_drive_is_refused(drive: dict[str, Any], found: dict[str, Any], messag
         ("/", "-.mount"),
     ],
 )
-def test_the_unit_of_a_mount_point_has_the_name_that_systemd_gives_it(path: str, unit: str) -> None:
+def test_mount_unit_name_follows_systemd_escaping(path: str, unit: str) -> None:
     assert mount_unit(path) == unit
 
 
-def test_only_the_drives_of_a_whole_new_pool_are_new() -> None:
+def test_drives_count_as_new_only_if_their_whole_pool_is_empty() -> None:
     pools = [{"hosts": ["a", "b"], "drives": ["/1"]}, {"hosts": ["a", "b"], "drives": ["/2"]}]
     full, empty = {"format_json": {"this": "x"}}, {"format_json": None}
     first = {"a": [{"path": "/1", **empty}], "b": [{"path": "/1", **empty}]}
     assert new_drives(pools[:1], first, "a") == ["/1"]
-    # A node, or a drive of it, that was replaced.
+    # A replaced node or drive.
     assert new_drives(pools[:1], {**first, "b": [{"path": "/1", **full}]}, "a") == []
-    # A run that does not see the other nodes.
+    # A run that has no facts from the other nodes.
     assert new_drives(pools[:1], {"a": first["a"], "b": []}, "a") == []
     # A second pool on the same hosts.
     grown = {host: [{"path": "/1", **full}, {"path": "/2", **empty}] for host in "ab"}
@@ -149,7 +151,7 @@ def test_only_the_drives_of_a_whole_new_pool_are_new() -> None:
 
 @pytest.fixture
 def program(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Any:
-    """The unit's program; the drive is a directory, and its owner is only noted."""
+    """Load minio_drives.py, which minio.service runs. Ownership changes are only recorded."""
     spec = importlib.util.spec_from_file_location("minio_drives", PROGRAM)
     assert spec and spec.loader
     module = importlib.util.module_from_spec(spec)
@@ -163,7 +165,7 @@ def program(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Any:
 
 
 def tracker(healed: str = "", retries: bytes = b"\x00", finished: bytes = b"\xc2") -> bytes:
-    """The part of the server's record of a heal that counts, as release 2026-02-12 writes it."""
+    """Build the relevant part of MinIO's .healing.bin, in the format of release 2026-02-12."""
     return (
         b"\xadQueuedBuckets\x91\xa7reports\xadHealedBuckets\x92"
         + healed.encode()
@@ -226,7 +228,7 @@ def tracker(healed: str = "", retries: bytes = b"\x00", finished: bytes = b"\xc2
         ),
     ],
 )
-def test_a_starting_server_gets_only_drives_that_it_can_believe(
+def test_starting_server_is_denied_unmounted_empty_or_barely_healed_drives(
     program: Any,
     tmp_path: Path,
     number: str | None,
@@ -247,7 +249,7 @@ def test_a_starting_server_gets_only_drives_that_it_can_believe(
     assert said in answer and bool(said) == bool(answer)
 
 
-def test_a_mount_point_that_is_closed_to_root_is_called_unmounted(
+def test_immutable_mount_point_is_reported_as_not_mounted(
     program: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def refuse(path: str) -> None:
@@ -257,7 +259,7 @@ def test_a_mount_point_that_is_closed_to_root_is_called_unmounted(
     assert "is not mounted" in program.before("/mnt/d1", None, "minio-user", "minio-user")
 
 
-def test_the_mount_table_is_read(program: Any) -> None:
+def test_mountinfo_is_parsed_into_device_numbers_by_mount_point(program: Any) -> None:
     text = (
         "22 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw\n"
         "30 22 8:16 / /mnt/d1 rw,noatime shared:2 - xfs /dev/sdb rw\n"
@@ -276,13 +278,13 @@ def test_the_mount_table_is_read(program: Any) -> None:
         (False, ["LABEL=A", "xfs", "defaults,noatime,nofail"], True),
     ],
 )
-def test_a_drive_is_left_alone_when_it_is_mounted_as_fstab_says(mounted, line, due):
+def test_drive_needs_no_change_if_it_is_mounted_and_fstab_matches(mounted, line, due):
     found = {"path": "/mnt/a", "mounted": mounted, "mount": None, "fstab": line}
     (entry,) = judge([{"path": "/mnt/a", "label": "A"}], [found])["drives"]
     assert (entry["mount"], entry["due"]) == (True, due)
 
 
-def test_fstab_is_read_as_mount_reads_it():
+def test_fstab_parser_skips_comments_and_decodes_escapes():
     text = "# LABEL=A /mnt/a xfs ro 0 0\nLABEL=A /mnt/my\\040drive xfs noatime,nofail 0 0\nshort\n"
     assert fstab("/mnt/my drive", text) == ["LABEL=A", "xfs", "noatime,nofail"]
     assert fstab("/mnt/a", text) is None

@@ -1,4 +1,4 @@
-"""The environment file: systemd and the server read back what was written, or it is refused."""
+"""The environment file: systemd and MinIO read back each value, or the value is rejected."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ VALUES = st.text(st.characters(codec="utf-8"), max_size=40) | st.text(
     "'\"\\ $`#;=a\t\n", max_size=8
 )
 
-# What systemd 252 made of these files (systemd-run --property=EnvironmentFile=... env).
+# Expected values recorded from systemd 252 (systemd-run --property=EnvironmentFile=... env).
 SYSTEMD = [
     ("A=b", {"A": "b"}),
     ("A= b  c  ", {"A": "b  c"}),
@@ -63,17 +63,17 @@ LINES = [
 
 
 @pytest.mark.parametrize(("text", "found"), SYSTEMD)
-def test_systemd_reads(text: str, found: dict[str, str]) -> None:
+def test_parse_systemd_matches_real_systemd(text: str, found: dict[str, str]) -> None:
     assert envfile.parse_systemd(text) == found
 
 
 @pytest.mark.parametrize(("text", "found"), SERVER)
-def test_the_server_reads(text: str, found: dict[str, str]) -> None:
+def test_parse_server_strips_quotes_and_ignores_escapes(text: str, found: dict[str, str]) -> None:
     assert envfile.parse_server(text) == found
 
 
 @pytest.mark.parametrize(("value", "line"), LINES)
-def test_a_value_becomes_a_line(value: object, line: str) -> None:
+def test_value_is_rendered_with_suitable_quoting(value: object, line: str) -> None:
     assert envfile.render({"A": value}) == [line]
 
 
@@ -82,7 +82,7 @@ def test_null_is_left_out_and_order_is_kept() -> None:
 
 
 @given(st.dictionaries(st.from_regex(r"\A[A-Z][A-Z0-9_]{0,8}\Z"), VALUES, max_size=4))
-def test_both_read_back_what_was_written_or_it_is_refused(variables: dict[str, str]) -> None:
+def test_values_round_trip_through_both_parsers_or_are_rejected(variables: dict[str, str]) -> None:
     try:
         text = "\n".join(envfile.render(variables)) + "\n"
     except envfile.UnwritableError as error:
@@ -97,12 +97,12 @@ def test_both_read_back_what_was_written_or_it_is_refused(variables: dict[str, s
         st.characters(codec="ascii", exclude_categories=["Cc"], exclude_characters="'"), max_size=40
     )
 )
-def test_everything_without_a_single_quote_can_be_written(value: str) -> None:
+def test_any_printable_ascii_value_without_a_single_quote_can_be_written(value: str) -> None:
     assert envfile.parse_systemd(envfile.render({"A": value})[0]) == {"A": value}
 
 
 @pytest.mark.parametrize("value", ["line\nbreak", "it's \\$ both", "'\" first", "bell\a"])
-def test_what_cannot_be_written_is_refused_without_showing_it(value: str) -> None:
+def test_unwritable_value_is_rejected_without_being_shown(value: str) -> None:
     with pytest.raises(envfile.UnwritableError) as refused:
         envfile.render({"MINIO_SITE_NAME": value})
     assert "MINIO_SITE_NAME" in str(refused.value)
@@ -124,7 +124,7 @@ def test_secrets_are_masked_longest_first() -> None:
     )
 
 
-def test_what_the_role_writes_itself_is_refused_in_the_settings_with_all_other_faults() -> None:
+def test_reserved_and_non_minio_settings_are_reported_in_one_error() -> None:
     own = {"MINIO_ROOT_USER": "a", "MINIO_VOLUMES": None}
     settings = {"MINIO_VOLUMES": "/mnt", "MINIO_NOTIFY_NATS_ENABLE_ours": True, "_MINIO_X": "b"}
     assert envfile.lines(own, settings) == [
@@ -140,5 +140,5 @@ def test_what_the_role_writes_itself_is_refused_in_the_settings_with_all_other_f
     assert str(raised.value).split("; ")[1::2] == [
         "MINIO_ROOT_USER is written by this role",
         "MINIO_CONFIG is written by this role",
-        "PATH is no MINIO_ variable",
+        "PATH is not a MINIO_ variable",
     ]

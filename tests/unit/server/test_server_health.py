@@ -1,4 +1,4 @@
-"""Judging the server's account of the cluster, and its answers from a real socket."""
+"""Node health checks and the safety checks before a restart, against a local HTTP server."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ JUDGED = [
 
 
 @pytest.mark.parametrize(("servers", "waiting", "wrong"), JUDGED)
-def test_what_is_wrong_with_the_cluster(
+def test_offline_nodes_failed_drives_and_mixed_versions_are_reported(
     servers: list[dict[str, Any]], waiting: list[str], wrong: list[str]
 ) -> None:
     assert health.judge({"servers": servers}, waiting) == wrong
@@ -81,7 +81,7 @@ def order(endpoint: str, **other: Any) -> restart.Order:
     return restart.Order("minio.service", endpoint, None, "/absent", "/absent", None, 1, 0, **other)
 
 
-def test_the_guard_asks_for_maintenance_and_lets_pass() -> None:
+def test_restart_is_allowed_if_the_maintenance_check_passes() -> None:
     with listener(200, {}) as (endpoint, asked):
         restart.guard(order(endpoint), process.Unit("minio.service"))
     assert asked == ["/minio/health/cluster?maintenance=true"]
@@ -91,10 +91,15 @@ def test_the_guard_asks_for_maintenance_and_lets_pass() -> None:
     ("headers", "reason"),
     [
         ({}, "restarting 127.0.0.1 would lose write quorum: .*HTTP 412.*Bring the other"),
-        ({"X-Minio-Healing-Drives": "2"}, "while other nodes heal 2 of their drives: .*HTTP 412"),
+        (
+            {"X-Minio-Healing-Drives": "2"},
+            "while other nodes are healing 2 of their drives: .*HTTP 412",
+        ),
     ],
 )
-def test_the_guard_refuses_with_the_reason(headers: dict[str, str], reason: str) -> None:
+def test_restart_is_rejected_for_lost_quorum_or_healing_drives(
+    headers: dict[str, str], reason: str
+) -> None:
     with (
         listener(412, headers) as (endpoint, _asked),
         pytest.raises(restart.RestartRefused, match=reason),
@@ -103,7 +108,7 @@ def test_the_guard_refuses_with_the_reason(headers: dict[str, str], reason: str)
 
 
 @pytest.mark.parametrize("known, account", [(True, ("alice", "hers")), (False, ("root", "its"))])
-def test_root_is_asked_only_where_the_administrator_is_unknown(
+def test_root_credentials_are_used_only_if_the_admin_keys_are_rejected(
     known: bool, account: tuple[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(restart.Node, "knows", lambda *_arguments: known)
@@ -112,24 +117,24 @@ def test_root_is_asked_only_where_the_administrator_is_unknown(
     assert asked.account == account
 
 
-def test_the_guard_refuses_when_nobody_can_be_asked(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_restart_is_rejected_if_no_node_responds(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(restart.Order, "account", ("root", "its"))
     with pytest.raises(restart.RestartRefused, match="ConnectionRefusedError"):
         restart.guard(order("http://127.0.0.1:1", waiting=["a"]), process.Unit("minio.service"))
 
 
-def test_an_answer_says_why() -> None:
+def test_response_text_includes_the_server_status_header() -> None:
     with listener(503, {"X-Minio-Server-Status": "offline"}) as (endpoint, _asked):
         assert health.Node(endpoint).cluster().text == "HTTP 503 (offline)"
 
 
-def test_no_proxy_stands_between(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_health_check_ignores_http_proxy(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("http_proxy", "http://127.0.0.1:1")
     with listener(200, {}) as (endpoint, _asked):
         assert health.Node(endpoint).cluster().status == 200
 
 
-def test_an_https_address_without_certificates_is_refused_with_the_remedy(tmp_path: Any) -> None:
+def test_https_endpoint_without_certificates_is_rejected_with_the_fix(tmp_path: Any) -> None:
     wanted = restart.Order(
         "minio.service", "https://minio1:9000", None, "/absent", "/absent", str(tmp_path), 1, 0
     )
@@ -143,7 +148,7 @@ def test_an_https_address_without_certificates_is_refused_with_the_remedy(tmp_pa
 ENDED = [
     (process.Unit("u", load="loaded", active="active", pid=1), 0, ""),
     (process.Unit("u", load="loaded", active="activating", pid=1), 1, ""),
-    (process.Unit("u", load="loaded", active="activating"), 2, "again and again"),
+    (process.Unit("u", load="loaded", active="activating"), 2, "keeps exiting"),
     (
         process.Unit("u", load="loaded", active="failed", result="exit-code"),
         0,
@@ -153,13 +158,15 @@ ENDED = [
     (
         process.Unit("u", load="loaded", active="inactive", assertion_failed=True),
         0,
-        "the program is missing",
+        "binary is missing",
     ),
     (process.Unit("u"), 0, "does not exist"),
 ]
 
 
 @pytest.mark.parametrize(("unit", "restarts", "expected"), ENDED)
-def test_waiting_ends_when_it_is_in_vain(unit: process.Unit, restarts: int, expected: str) -> None:
+def test_waiting_stops_early_if_the_unit_cannot_come_up(
+    unit: process.Unit, restarts: int, expected: str
+) -> None:
     fault = restart.ended(unit, restarts)
     assert fault == "" if not expected else expected in fault

@@ -1,4 +1,4 @@
-"""Why a restart is due."""
+"""Detecting whether the running server needs a restart, and why."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ AssertResult=yes
 
 
 @pytest.mark.parametrize(("wanted", "other", "expected"), REASONS)
-def test_a_restart_is_due(
+def test_changed_binary_unit_or_environment_requires_a_restart(
     wanted: dict[str, str | None], other: dict[str, object], expected: list[str]
 ) -> None:
     every = {
@@ -72,14 +72,14 @@ def test_a_restart_is_due(
     assert process.reasons(LIVE, every, **arguments) == expected  # type: ignore[arg-type]
 
 
-def test_values_are_never_reasons() -> None:
+def test_restart_reasons_name_variables_but_not_values() -> None:
     found = process.reasons(
         {"MINIO_ROOT_PASSWORD": "old-word"}, {"MINIO_ROOT_PASSWORD": "new-word"}, True, None, False
     )
     assert found == ["environment:MINIO_ROOT_PASSWORD"]
 
 
-def test_systemds_answer_is_read() -> None:
+def test_systemctl_show_output_is_parsed() -> None:
     unit = process.parse_show("minio.service", SHOW)
     assert (unit.active, unit.pid, unit.restarts, unit.needs_reload, unit.enabled, unit.job) == (
         "activating",
@@ -94,18 +94,18 @@ def test_systemds_answer_is_read() -> None:
     assert unit.running and not unit.assertion_failed
 
 
-def test_a_unit_that_does_not_exist_is_down() -> None:
+def test_missing_unit_is_not_running() -> None:
     unit = process.parse_show(
         "minio.service", "LoadState=not-found\nActiveState=inactive\nMainPID=0\nEnvironment=\n"
     )
     assert not unit.running and not unit.enabled and unit.environment_files == []
 
 
-def test_a_unit_between_two_attempts_is_down() -> None:
+def test_unit_waiting_for_an_automatic_restart_is_not_running() -> None:
     assert not process.parse_show("minio.service", SHOW.replace("MainPID=42", "MainPID=0")).running
 
 
-def test_later_files_win_and_drop_in_variables_count(tmp_path: Path) -> None:
+def test_environment_files_override_unit_variables_and_later_files_win(tmp_path: Path) -> None:
     first, second = tmp_path / "first", tmp_path / "second"
     first.write_text("MINIO_A=1\nMINIO_B=1\n")
     second.write_text("MINIO_B=2\n")
@@ -121,8 +121,8 @@ def test_later_files_win_and_drop_in_variables_count(tmp_path: Path) -> None:
     }
 
 
-def test_the_files_of_a_unit_that_others_made_do_not_count(tmp_path: Path) -> None:
-    """Else a cluster that is taken over gets its new root one node at a time, and falls apart."""
+def test_environment_files_of_a_foreign_unit_are_ignored(tmp_path: Path) -> None:
+    """Otherwise an adopted cluster would get new root credentials node by node, and split."""
     theirs, ours = tmp_path / "theirs", tmp_path / "ours"
     theirs.write_text("MINIO_ROOT_USER=old\n")
     ours.write_text("MINIO_ROOT_USER=new\n")
@@ -130,10 +130,10 @@ def test_the_files_of_a_unit_that_others_made_do_not_count(tmp_path: Path) -> No
     assert process.wanted_environment(unit, str(ours)) == {"MINIO_ROOT_USER": "new"}
 
 
-def test_check_mode_names_the_variables_of_a_file_that_is_not_written_yet(
+def test_check_mode_lists_changed_variables_before_the_file_is_written(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    """Without names a new root password looks like a change for one node at a time."""
+    """Without the names, a new root password would be planned as a rolling restart."""
     file = tmp_path / "minio"
     file.write_text("MINIO_ROOT_PASSWORD=old-word\nMINIO_SITE_NAME=a\n")
     unit = process.Unit(
@@ -160,7 +160,7 @@ def test_check_mode_names_the_variables_of_a_file_that_is_not_written_yet(
     ] and "new-word" not in str(found)
 
 
-def test_the_live_environment_and_executable_are_those_of_the_process() -> None:
+def test_environment_and_executable_are_read_from_proc() -> None:
     assert (process.read_environ(os.getpid()) or {}).get("PATH") is not None
     assert process.same_executable(os.getpid(), os.readlink("/proc/self/exe"))
     assert not process.same_executable(os.getpid(), "/bin/sh")
@@ -176,7 +176,7 @@ def test_the_revision_is_read_from_the_unit_on_disk(tmp_path: Path) -> None:
     assert process.revision_on_disk(process.Unit("minio.service", fragment=str(fragment))) is None
 
 
-def test_the_release_is_the_directory_behind_the_link(tmp_path: Path) -> None:
+def test_release_name_is_the_directory_of_the_symlink_target(tmp_path: Path) -> None:
     binary = tmp_path / "RELEASE.X" / "minio"
     binary.parent.mkdir()
     binary.write_text("")
@@ -189,7 +189,7 @@ def test_the_release_is_the_directory_behind_the_link(tmp_path: Path) -> None:
     ("path", "expected"),
     [("/opt/minio/new/minio", True), ("/opt/minio/old/minio", False), ("/usr/bin/qemu", True)],
 )
-def test_an_emulated_program_is_what_its_emulator_has_mapped(path: str, expected: bool) -> None:
+def test_emulated_binary_is_found_in_the_process_memory_map(path: str, expected: bool) -> None:
     maps = (
         "00400000-05a7f000 r-xp 00000000 00:4a 1311 /opt/minio/new/minio\n"
         "05b7f000-05c7f000 r--p 00000000 00:4a 1310 /opt/minio/old/minio (deleted)\n"
@@ -199,10 +199,10 @@ def test_an_emulated_program_is_what_its_emulator_has_mapped(path: str, expected
     assert process.mapped(maps, path) == expected
 
 
-# The unit is shown so many times before systemctl fails: at once, and when it is asked to start the
-# server.
+# `shown` is the number of systemctl calls that succeed: with 0 the first query fails, with 1 the
+# start of the server fails.
 @pytest.mark.parametrize("shown", [0, 1])
-def test_a_systemctl_that_fails_is_an_error_in_words(
+def test_systemctl_failure_is_reported_as_a_module_error(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, shown: int
 ) -> None:
     (tmp_path / "systemctl").write_text(

@@ -1,4 +1,4 @@
-"""What a throw-away server gets to see, and what its output says."""
+"""The smoke test before a restart: the test server's environment, and parsing its output."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def seen(more: dict[str, str], drives: list[int] | None = None) -> dict[str, str
     return trial.environment({**WANTED, **more}, "/tmp/t", drives or [3])
 
 
-def test_what_is_tried_is_what_is_wanted_on_drives_of_its_own() -> None:
+def test_smoke_test_uses_the_desired_settings_with_temporary_drives() -> None:
     found = seen({})
     assert {name: value for name, value in found.items() if name not in OWN} == {
         "MINIO_ROOT_USER": "root",
@@ -69,31 +69,31 @@ def test_what_is_tried_is_what_is_wanted_on_drives_of_its_own() -> None:
     assert found["MINIO_VOLUMES"] == "/tmp/t/pool1/drive{1...3}" and found["MINIO_UPDATE"] == "off"
 
 
-def test_each_pool_is_one_erasure_set() -> None:
+def test_smoke_test_has_one_erasure_set_per_pool() -> None:
     assert trial.volumes("/t", [4, 1]) == ["/t/pool1/drive{1...4}", "/t/pool2/drive1"]
 
 
 @pytest.mark.parametrize("name", REACHES_OUT)
-def test_what_reaches_out_takes_no_effect(name: str) -> None:
+def test_settings_with_external_side_effects_are_left_out(name: str) -> None:
     assert name not in seen({name: "value"})
 
 
 @pytest.mark.parametrize("name", STAYS)
-def test_what_stays_on_the_node_is_tried(name: str) -> None:
+def test_local_settings_are_included_in_the_smoke_test(name: str) -> None:
     assert seen({name: "value"})[name] == "value"
 
 
 @pytest.mark.parametrize(
     ("value", "kept"), [("env://a:9/x", False), (" env+tls://a:9/x", False), ("envoy", True)]
 )
-def test_a_value_that_is_fetched_is_not_tried(value: str, kept: bool) -> None:
+def test_remote_env_url_values_are_left_out(value: str, kept: bool) -> None:
     assert ("MINIO_SITE_NAME" in seen({"MINIO_SITE_NAME": value})) == kept
 
 
 @pytest.mark.parametrize(
     "name", ["MINIO_KMS_KES_ENDPOINT", "MINIO_KMS_SERVER", "MINIO_KMS_SSE_KEY"]
 )
-def test_a_static_key_stands_in_for_external_key_management(name: str) -> None:
+def test_static_key_replaces_an_external_kms(name: str) -> None:
     found = seen({name: "value", "MINIO_KMS_AUTO_ENCRYPTION": "on"})
     assert name not in found and found["MINIO_KMS_AUTO_ENCRYPTION"] == "on"
     label, _colon, key = found["MINIO_KMS_SECRET_KEY"].partition(":")
@@ -101,7 +101,7 @@ def test_a_static_key_stands_in_for_external_key_management(name: str) -> None:
     assert "MINIO_KMS_SECRET_KEY" not in seen({})
 
 
-def test_the_last_words_begin_where_the_server_gives_up() -> None:
+def test_failure_output_starts_at_the_fatal_line() -> None:
     assert (
         trial.last_words(EXITED, 20)[0]
         == "FATAL Unable to initialize backend: Invalid storage class value"
@@ -110,12 +110,12 @@ def test_the_last_words_begin_where_the_server_gives_up() -> None:
     assert trial.last_words("one\n\n      12: logger.LogIf()\ntwo\nthree\n", 2) == ["two", "three"]
 
 
-def test_a_setting_that_is_dropped_is_a_complaint_and_other_errors_are_not() -> None:
+def test_only_config_errors_count_as_ignored_settings() -> None:
     assert trial.complaints(GOES_ON) == [
         'Error: Invalid api configuration: strconv.Atoi: parsing "abc": invalid syntax'
     ]
     assert trial.complaints(EXITED) == []
 
 
-def test_every_exception_has_a_reason() -> None:
+def test_every_excluded_variable_has_a_documented_reason() -> None:
     assert all(name.startswith("MINIO_") and why for name, why in trial.NOT_TRIED)

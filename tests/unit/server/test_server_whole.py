@@ -1,4 +1,4 @@
-"""Which drives a node has in use, read from an encrypted inspection."""
+"""Waiting after a restart: connected drives, read from the inspect-data API, and healing."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node.restart import
 
 
 def answer(drives: list[str], other: bytes = b"x") -> bytes:
-    """As the server writes it: version, key, a zip in sealed pieces."""
+    """Build an inspect-data response as MinIO does: version, key, then a zip in encrypted chunks."""
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w", zipfile.ZIP_STORED) as archive:
         archive.writestr("cluster.info", other)
@@ -34,7 +34,7 @@ def answer(drives: list[str], other: bytes = b"x") -> bytes:
 
 @pytest.mark.parametrize("count", [1, 3, 60])
 @pytest.mark.parametrize("size", [1, 16384, 40_000])
-def test_the_drives_of_an_inspection_are_read_wherever_its_pieces_end(count, size):
+def test_drives_are_parsed_from_inspect_data_at_any_chunk_boundary(count, size):
     drives = [f"minio{number}:9000/mnt/drive1" for number in range(count)]
     assert inspection.drives(answer(drives, os.urandom(size))) == set(drives)
 
@@ -42,8 +42,8 @@ def test_the_drives_of_an_inspection_are_read_wherever_its_pieces_end(count, siz
 @pytest.mark.parametrize(
     ("scheme", "drive"), [("https://", "minio1:9000/mnt/drive1"), ("", "/mnt/drive1")]
 )
-def test_the_account_of_drives_and_the_inspection_name_them_alike(monkeypatch, scheme, drive):
-    """A cluster of one host has no address in the names of its drives."""
+def test_server_info_and_inspect_data_use_the_same_drive_names(monkeypatch, scheme, drive):
+    """In a single-node cluster, drive names have no host and port."""
     info = {"servers": [{"drives": [{"endpoint": scheme + drive, "state": "ok"}]}]}
     bodies = {True: answer([drive]), False: json.dumps(info).encode()}
     monkeypatch.setattr(
@@ -58,8 +58,8 @@ def test_the_account_of_drives_and_the_inspection_name_them_alike(monkeypatch, s
 @pytest.mark.parametrize(
     "wrong", [b"", b"<Error/>", b"\2" + bytes(100), b"\1" + bytes(32), b"\1" + bytes(500)]
 )
-def test_another_answer_is_no_set_of_drives(wrong):
-    with pytest.raises(ValueError, match="inspection"):
+def test_invalid_inspect_data_response_raises_value_error(wrong):
+    with pytest.raises(ValueError, match="inspect-data"):
         inspection.drives(wrong)
 
 
@@ -71,13 +71,13 @@ SEEN = {"minio1": {A, B}, "minio2": {A, B, C}, "minio3": {A, B, C}}
     ("good", "seen", "judged", "found"),
     [
         ({A, B, C}, SEEN, list(SEEN), [f"minio1 does not use {C}"]),
-        # minio1 has just started, has not heard from minio3 yet, and takes its drive for offline.
+        # minio1 has just started and still reports minio3's drive as offline.
         ({A, B}, SEEN, list(SEEN), [f"minio1 does not use {C}"]),
         ({A, B}, SEEN, ["minio1"], [f"minio1 does not use {C}"]),
         ({A, B, C}, SEEN, ["minio2"], []),
-        # minio3 is down: nobody uses its drive, and it is not good.
+        # minio3 is down: its drive is offline, and no node is connected to it.
         ({A, B}, {"minio1": {A, B}, "minio2": {A, B}}, ["minio1", "minio2"], []),
-        # A drive that was replaced is good, and nobody uses it yet.
+        # A replaced drive is online, but no node is connected to it yet.
         ({A, B, C}, {"minio1": {A, B}, "minio2": {A, B}}, ["minio1"], [f"minio1 does not use {C}"]),
     ],
     ids=[
@@ -89,11 +89,11 @@ SEEN = {"minio1": {A, B}, "minio2": {A, B, C}, "minio3": {A, B, C}}
         "drive new",
     ],
 )
-def test_a_node_lacks_what_is_good_or_used_by_another(good, seen, judged, found):
+def test_node_must_connect_to_drives_that_are_online_or_used_by_a_peer(good, seen, judged, found):
     assert whole.lacking(good, seen, judged) == found
 
 
-def test_a_node_that_is_about_to_go_may_lack_drives_and_its_own_drives_are_not_missed():
+def test_node_about_to_stop_and_its_drives_are_excluded_from_the_connection_check():
     assert whole.lacking(
         {A, B, C},
         {"minio1": {A}, "minio2": {B, C}, "minio3": {C}},
@@ -106,15 +106,13 @@ def test_a_node_that_is_about_to_go_may_lack_drives_and_its_own_drives_are_not_m
     ("rounds", "left"),
     [
         ([{}], []),
-        # Locked in the first round; another one, written since, in the second.
+        # One object is locked during the first heal, and a newer object during the second.
         ([{"b/one": "locked"}, {"b/two": "locked"}], []),
         ([{"b/one": "damaged"}] * whole.HEALS, ["b/one: damaged"]),
     ],
     ids=["nothing failed", "failed once", "fails always"],
 )
-def test_what_could_not_be_healed_is_tried_again_and_named_when_it_fails_each_time(
-    monkeypatch, rounds, left
-):
+def test_object_is_reported_only_if_every_heal_attempt_fails(monkeypatch, rounds, left):
     answers = iter(rounds)
     monkeypatch.setattr(whole, "heal_once", lambda *_order: next(answers))
     monkeypatch.setattr(whole.time, "sleep", lambda seconds: None)
@@ -122,7 +120,7 @@ def test_what_could_not_be_healed_is_tried_again_and_named_when_it_fails_each_ti
     assert next(answers, None) is None
 
 
-def test_a_server_that_has_started_with_its_host_is_healed_too(monkeypatch):
+def test_server_started_by_a_reboot_is_also_healed(monkeypatch):
     healed = []
     monkeypatch.setattr(whole.restart, "wait", lambda *_order: "serving")
     monkeypatch.setattr(
@@ -141,10 +139,12 @@ def test_a_server_that_has_started_with_its_host_is_healed_too(monkeypatch):
         (["minio1"], (set(), "HTTP 503"), ["minio1 does not use the drives of minio4"]),
         ([], ({"minio1"}, ""), ["minio1 does not use the drives of minio4"]),
     ],
-    ids=["not known", "known", "not to be asked", "same list"],
+    ids=["not known", "known", "query fails", "same list"],
 )
-def test_a_node_that_a_peer_does_not_know_is_not_missed_there(monkeypatch, behind, members, found):
-    """`minio4` is of a new pool and waits; `minio1` serves with either list of pools."""
+def test_peer_with_the_old_pool_list_need_not_connect_to_a_new_node(
+    monkeypatch, behind, members, found
+):
+    """minio4 is in a new pool and waits for peers. minio1 has the old or the new pool list."""
     monkeypatch.setattr(Order, "account", ("name", "secret"))
     monkeypatch.setattr(Node, "used", lambda *_: ({A}, Answer(200)))
     monkeypatch.setattr(Node, "members", lambda *_: members)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a pool's drives hold, what moving it would damage, and when a pool is empty."""
+"""Scanning a pool's drives: objects that are unsafe to move, and whether the pool is empty."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def binary(content: bytes) -> bytes:
 
 
 def meta(*versions: tuple[bool, int, int, int]) -> bytes:
-    """An xl.meta of (null, milliseconds, type, flags), as the server writes it."""
+    """Build an xl.meta file in MinIO's format from (null, milliseconds, type, flags) tuples."""
     body = b"\x03\x03" + bytes([len(versions)])
     for null, moment, kind, flags in versions:
         identity = bytes(16) if null else bytes(range(16))
@@ -41,7 +41,7 @@ def meta(*versions: tuple[bool, int, int, int]) -> bytes:
 
 
 def drive(root: Path, objects: dict[str, bytes] | None = None) -> str:
-    """A drive with these objects in a bucket."""
+    """Create a drive that has these objects in one bucket."""
     (root / ".minio.sys/tmp").mkdir(parents=True)
     (root / ".minio.sys/format.json").touch()
     for name, content in (objects or {}).items():
@@ -51,7 +51,7 @@ def drive(root: Path, objects: dict[str, bytes] | None = None) -> str:
     return str(root)
 
 
-def test_versions_are_read_from_an_objects_metadata():
+def test_versions_are_parsed_from_xl_meta():
     found = xl.versions(meta((False, 9, 1, 4), (True, 8, 2, 0), (True, 7, 1, 1)))
     assert found == [xl.Version(False, 9, False), xl.Version(True, 8, True)]
 
@@ -59,20 +59,20 @@ def test_versions_are_read_from_an_objects_metadata():
 @pytest.mark.parametrize(
     ("content", "problem"),
     [
-        (b"{}", "its format"),
-        (b"XL2 1   \xc4\x00", "its format"),
-        (meta((True, 1, 1, 0))[:60], "cut off"),
-        (b"XL2 \x01\x00\x03\x00\xc4\x01\x03", "cut off"),
-        (b"XL2 \x01\x00\x03\x00\xa0", "0xa0 is not expected"),
-        (b"XL2 \x01\x00\x03\x00\xc4\x08\x03\x03\x01\xc4\x01\x80\xc4\x00", "no array"),
+        (b"{}", "unknown format"),
+        (b"XL2 1   \xc4\x00", "unknown format"),
+        (meta((True, 1, 1, 0))[:60], "truncated"),
+        (b"XL2 \x01\x00\x03\x00\xc4\x01\x03", "truncated"),
+        (b"XL2 \x01\x00\x03\x00\xa0", "unexpected byte 0xa0"),
+        (b"XL2 \x01\x00\x03\x00\xc4\x08\x03\x03\x01\xc4\x01\x80\xc4\x00", "not an array"),
     ],
 )
-def test_what_is_no_metadata_is_refused(content, problem):
+def test_invalid_xl_meta_is_rejected(content, problem):
     with pytest.raises(ValueError, match=problem):
         xl.versions(content)
 
 
-def test_objects_are_counted_and_those_below_other_objects_named(tmp_path):
+def test_objects_are_counted_and_nested_objects_are_listed(tmp_path):
     one = meta((True, 1, 1, 0))
     where = drive(tmp_path, {"a": one, "a/below": one, "folder__XLDIR__": one, "other/b": one})
     found, nested = pool.objects([where])
@@ -80,7 +80,7 @@ def test_objects_are_counted_and_those_below_other_objects_named(tmp_path):
     assert sorted(found.names) == ["bucket/a", "bucket/a/below", "bucket/folder/", "bucket/other/b"]
 
 
-def test_key_that_looks_like_a_data_directory_is_found_and_never_set_aside(tmp_path):
+def test_nested_key_named_like_a_data_directory_is_found_and_protects_its_parent(tmp_path):
     one, key = meta((True, 1, 1, 0)), "a/00000000-0000-4000-8000-000000000001"
     where = drive(tmp_path, {"a": one, key: one})
     assert pool.objects([where])[1].names == [f"bucket/{key}"]
@@ -88,14 +88,14 @@ def test_key_that_looks_like_a_data_directory_is_found_and_never_set_aside(tmp_p
     assert pool.may_be_set_aside(where, f"bucket/{key}")
 
 
-def test_no_more_names_are_kept_than_anybody_reads():
+def test_name_list_is_capped_but_the_count_is_not():
     names = pool.Names()
     for number in range(pool.NAMES + 1):
         names.add(str(number))
     assert (names.count, len(names.names)) == (pool.NAMES + 1, pool.NAMES)
 
 
-def test_settings_are_told_with_their_times_but_not_what_the_server_makes_anew(tmp_path):
+def test_settings_are_listed_with_timestamps_except_usage_caches(tmp_path):
     where = drive(tmp_path)
     for path, moment in (
         ("config/iam/users/u/identity.json", 5),
@@ -112,11 +112,11 @@ def test_settings_are_told_with_their_times_but_not_what_the_server_makes_anew(t
     assert pool.objects([where])[0].count == 0
 
 
-def test_an_unknown_drive_and_unknown_metadata_end_the_look(tmp_path):
+def test_unmounted_drive_or_invalid_xl_meta_raises_unreadable(tmp_path):
     with pytest.raises(pool.Unreadable, match="not mounted"):
         pool.folders([str(tmp_path)])
     where = drive(tmp_path, {"a": b"something else"})
-    with pytest.raises(pool.Unreadable, match="a/xl.meta: its format"):
+    with pytest.raises(pool.Unreadable, match="a/xl.meta: unknown format"):
         pool.read(where, "bucket/a")
     assert pool.read(where, "bucket/b") == pool.read(where, "bucket/a/xl.meta/c") == []
 
@@ -147,12 +147,12 @@ def listed(*versions: xl.Version) -> list[pool.Listed]:
         ([xl.Version(False, 1, True)], [NEW, xl.Version(False, 1, True)], ""),
     ],
 )
-def test_what_moving_an_object_would_do(held, seen, fault):
+def test_superseded_copies_and_lone_delete_markers_are_unsafe_to_move(held, seen, fault):
     assert pool.fault(held, listed(*seen)) == fault
 
 
 class Served:
-    """A server that lists what it is given."""
+    """A fake S3 server that lists the given versions."""
 
     def __init__(self, versions: dict[str, list[xl.Version]]) -> None:
         self.keys = {
@@ -167,7 +167,7 @@ class Served:
         return iter([version for found in self.keys.values() for version in found])
 
 
-def test_superseded_copies_are_set_aside_and_nothing_else(tmp_path):
+def test_only_superseded_copies_are_set_aside(tmp_path):
     old = meta((True, 1, 1, 0))
     where = drive(
         tmp_path,
@@ -226,7 +226,7 @@ def test_superseded_copies_are_set_aside_and_nothing_else(tmp_path):
 @pytest.mark.parametrize(
     ("stamp", "expected"), [("1970-01-01T00:00:01.234Z", 1234), ("1970-01-01T00:00:01Z", 1000)]
 )
-def test_times_as_s3_writes_them(stamp, expected):
+def test_s3_timestamps_are_converted_to_milliseconds(stamp, expected):
     assert pool.milliseconds(stamp) == expected
 
 
@@ -253,7 +253,7 @@ def content(**found: Any) -> dict[str, Any]:
         ("markers", "would come back"),
     ],
 )
-def test_what_would_be_damaged_is_a_problem_with_its_remedy(kind, problem):
+def test_objects_unsafe_to_move_are_reported_with_the_consequence_or_fix(kind, problem):
     contents = {
         "minio1": content(),
         "minio4": content(**{kind: ["bucket/key"]}),
@@ -278,7 +278,7 @@ def test_nested_objects_are_moved_only_by_a_server_with_both_fixes(fixed, proble
     assert len(found["problems"]) == problems
 
 
-def test_settings_are_compared_between_pools_and_only_a_decommission_moves_them():
+def test_superseded_settings_block_a_decommission_but_not_a_rebalance():
     contents = {
         "minio1": content(settings={"a": 2, "b": 1, "d": 1}),
         "minio2": content(settings={"a": 3}),
@@ -301,7 +301,7 @@ def test_settings_are_compared_between_pools_and_only_a_decommission_moves_them(
     }
 
 
-def test_uploads_are_spoken_of():
+def test_incomplete_multipart_uploads_are_mentioned_in_the_note():
     assert (
         "2 multipart uploads have begun there"
         in pool_content.moving({"minio4": content(uploads=2)}, ["minio4"], "decommission")["note"]
@@ -340,14 +340,14 @@ def test_uploads_are_spoken_of():
         "more than are named",
     ],
 )
-def test_when_a_pool_is_empty(contents, left):
+def test_pool_is_empty_only_if_no_readable_object_or_setting_is_left(contents, left):
     found = pool_content.left(
         {"minio1": content(objects=["b/elsewhere"]), **contents}, list(contents)
     )
     assert found["left"] == left
 
 
-def test_what_cannot_be_read_is_spoken_of():
+def test_objects_left_on_only_one_drive_are_reported_as_unreadable():
     note = pool_content.left(
         {"minio4": content(objects=["b/k"]), "minio5": content()}, ["minio4", "minio5"]
     )["note"]
