@@ -13,8 +13,7 @@ from typing import Any, NoReturn
 
 from ansible.module_utils.basic import AnsibleModule
 
-from . import accounts, files, packages, sysctl
-from . import units as host_units
+from . import accounts, files, packages, sysctl, units
 
 UNIT_FILES = "/etc/systemd/"
 
@@ -73,9 +72,9 @@ class Part:
 
     def __init__(self, module: AnsibleModule) -> None:
         self._module = module
-        self._wish = dict(module.params)
+        self._desired = dict(module.params)
         # Ansible echoes the parameters in the result, so keep only the paths of the files.
-        module.params["files"] = [item["path"] for item in self._wish["files"]]
+        module.params["files"] = [item["path"] for item in self._desired["files"]]
         self._diff: list[dict[str, Any]] = []
         self._done: dict[str, Any] = {
             **dict.fromkeys(("missing", "accounts", "paths"), []),
@@ -89,14 +88,14 @@ class Part:
 
         Stops early if packages are missing: the action plugin installs them.
         """
-        self._ask_packages()
+        self._check_packages()
         if not self._done["missing"] or self._module.check_mode:
-            units = self._wish["units"]
+            specs = self._desired["units"]
             self._make_accounts()
-            self._tune()
-            self._stop([unit for unit in units if unit["state"] == "stopped"])
-            self._keep_files()
-            self._start([unit for unit in units if unit["state"] == "started"])
+            self._apply_sysctls()
+            self._stop([unit for unit in specs if unit["state"] == "stopped"])
+            self._ensure_files()
+            self._start([unit for unit in specs if unit["state"] == "started"])
         return self._result()
 
     def _result(self) -> dict[str, Any]:
@@ -118,25 +117,27 @@ class Part:
                 {"before": before, "after": after, "before_header": what, "after_header": what}
             )
 
-    def _ask_packages(self) -> None:
+    def _check_packages(self) -> None:
         missing = packages.missing(
-            lambda command: self._module.run_command(command)[1], self._wish["packages"]
+            lambda command: self._module.run_command(command)[1], self._desired["packages"]
         )
         if missing:
             self._done |= {"missing": missing, "apt": packages.for_apt()}
             self._note("packages", {"missing": missing}, {"missing": []})
 
     def _make_accounts(self) -> None:
-        for name, command in accounts.commands(self._wish["groups"], self._wish["users"]).items():
+        for name, command in accounts.commands(
+            self._desired["groups"], self._desired["users"]
+        ).items():
             if not self._module.check_mode:
                 self._run(command)
             self._done["accounts"] = [*self._done["accounts"], name]
             self._note(name, {"state": "absent"}, {"state": "present"})
 
-    def _tune(self) -> None:
+    def _apply_sysctls(self) -> None:
         wanted = {
-            self._wish["sysctl_file"]: self._wish["sysctl"],
-            self._wish["tmpfiles_file"]: self._wish["kernel_files"],
+            self._desired["sysctl_file"]: self._desired["sysctl"],
+            self._desired["tmpfiles_file"]: self._desired["kernel_files"],
         }
         for path, values in wanted.items():
             if values is not None:
@@ -146,9 +147,9 @@ class Part:
                     key: self._done["kernel"].get(key, []) + names for key, names in found.items()
                 }
 
-    def _keep_files(self) -> None:
-        shared = {key: self._wish[key] for key in ("owner", "group")}
-        for item in self._wish["files"]:
+    def _ensure_files(self) -> None:
+        shared = {key: self._desired[key] for key in ("owner", "group")}
+        for item in self._desired["files"]:
             item = {**item, **{key: item[key] or shared[key] for key in shared}}
             try:
                 found = files.ensure(self._module, item)
@@ -158,35 +159,35 @@ class Part:
                 self._done["paths"] = [*self._done["paths"], item["path"]]
                 self._diff += found
 
-    def _stop(self, units: Sequence[Mapping[str, Any]]) -> None:
-        if not units:
+    def _stop(self, specs: Sequence[Mapping[str, Any]]) -> None:
+        if not specs:
             return
-        due = host_units.due(units, host_units.show(self._run, [unit["name"] for unit in units]))
+        due = units.due(specs, units.show(self._run, [unit["name"] for unit in specs]))
         for verb in ("stop", "disable"):
             if due[verb] and not self._module.check_mode:
                 self._run(["systemctl", verb, "--", *due[verb]])
         self._done["stopped"] = sorted({*due["stop"], *due["disable"]})
         self._note("units", {"not stopped": self._done["stopped"]}, {"not stopped": []})
 
-    def _start(self, units: Sequence[Mapping[str, Any]]) -> None:
+    def _start(self, specs: Sequence[Mapping[str, Any]]) -> None:
         # Reload even if this run changed nothing, because an interrupted run may have left a new
         # file. NeedDaemonReload is not reliable: it misses a unit's first drop-in, because systemd
         # only checks the drop-in directories that it already knows.
         changed = any(path.startswith(UNIT_FILES) for path in self._done["paths"])
-        if (units or changed) and not self._module.check_mode:
+        if (specs or changed) and not self._module.check_mode:
             self._run(["systemctl", "daemon-reload"])
-        if not units:
+        if not specs:
             return
-        names = [unit["name"] for unit in units]
-        found = host_units.show(self._run, names)
-        due = host_units.due(units, found)
+        names = [unit["name"] for unit in specs]
+        found = units.show(self._run, names)
+        due = units.due(specs, found)
         if not self._module.check_mode:
-            found = self._start_now(names, due, host_units.sockets(units, found))
+            found = self._start_now(names, due, units.sockets(specs, found))
         # Check this after the start, because a starting service updates its stamp file. Check mode
         # starts nothing, so skip the units that it would have started.
         stale = [
             item
-            for item in host_units.stale(units, found)
+            for item in units.stale(specs, found)
             if not (self._module.check_mode and item["unit"] in due["start"])
         ]
         self._done |= {"enabled": due["enable"], "started": due["start"], "stale": stale}
@@ -195,8 +196,8 @@ class Part:
         if stale or any(open_points.values()):
             self._diff.append(
                 {
-                    "before": {**open_points, "on old files": left},
-                    "after": {**dict.fromkeys(open_points, []), "on old files": left},
+                    "before": {**open_points, "stale": left},
+                    "after": {**dict.fromkeys(open_points, []), "stale": left},
                     "before_header": "units",
                     "after_header": "units",
                 }
@@ -216,11 +217,11 @@ class Part:
             if due["start"]
             else ""
         )
-        found, ended = host_units.settle(self._run, names)
+        found, ended = units.settle(self._run, names)
         if ended:
             logs = [
                 f"{name} does not stay running. Last lines of its log:\n"
-                f"{host_units.log(self._run, name)}"
+                f"{units.log(self._run, name)}"
                 for name in ended
             ]
             self._fail("\n".join([*logs, complaint.strip()]).strip())

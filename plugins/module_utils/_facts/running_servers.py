@@ -30,7 +30,7 @@ _SWITCHES = frozenset("json quiet anonymous no-compat strict-s3-compat".split())
 _ENDPOINT = re.compile(r"^https?://(?P<host>\[[^]]+\]|[^/:]+)(?::(?P<port>\d+))?(?P<path>/.*)$")
 _RANGE = re.compile(r"\{([0-9a-fA-F]+)\.\.\.([0-9a-fA-F]+)\}")
 # Patterns that identify a process's supervisor from its cgroup path. The innermost match wins.
-_KEEPERS = (
+_SUPERVISORS = (
     ("podman", re.compile(r"libpod-([0-9a-f]{64})")),
     ("docker", re.compile(r"docker[-/]([0-9a-f]{64})")),
     ("kubernetes", re.compile(r"(kubepods)")),
@@ -82,7 +82,7 @@ def _describe(
             )
     return {
         "pid": pid,
-        "kept_by": keeper(read_text(os.path.join(directory, "cgroup"))),
+        "kept_by": supervisor(read_text(os.path.join(directory, "cgroup"))),
         "volumes": volumes,
         "port": port,
         "console_port": int(flags.get("console-address", "").rpartition(":")[2] or 0),
@@ -226,12 +226,12 @@ def _join(directory: str, below: str) -> str:
     return os.path.normpath(os.path.join(directory, below))
 
 
-def keeper(cgroup: str) -> dict[str, str]:
+def supervisor(cgroup: str) -> dict[str, str]:
     """Return the kind of a process's supervisor, and the unit or container name to stop."""
     found = [
         (match.start(), kind, match.group(1))
         for line in cgroup.splitlines()[-1:]
-        for kind, pattern in _KEEPERS
+        for kind, pattern in _SUPERVISORS
         for match in pattern.finditer(line)
     ]
     if not found:

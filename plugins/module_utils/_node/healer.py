@@ -24,7 +24,7 @@ from xml.etree import ElementTree
 from .._api import heals
 from .._api.errors import Problem
 from . import bucket_settings, redundancy
-from .health import Node, judge
+from .health import Node, find_problems
 from .outages import Outages
 
 # Seconds between two polls of the cluster, and between two writes of an unchanged state.
@@ -141,11 +141,11 @@ class Healer:
         if not self.settings.repair or redundancy.of_server(self.node.live()):
             self.state.outages = Outages(checked=asked)
             return
-        info = self._sign_in()
+        info = self._select_account()
         outages.observe(self.node.netloc, info, asked, time.time())
         outages.healed(redundancy.last_heal(self.settings.directory))
 
-    def _sign_in(self) -> dict[str, Any]:
+    def _select_account(self) -> dict[str, Any]:
         """Select the first account that works. Return the server info, or {} if none does."""
         for access_key, secret_key in self.settings.accounts:
             info, error = self.node.info(access_key, secret_key)
@@ -180,7 +180,7 @@ class Healer:
                 self.job = Job(SCRUB, state.unscrubbed[:1])
 
     def _buckets(self) -> list[str]:
-        self._sign_in()
+        self._select_account()
         answer = self.node.s3("GET", "", {}, self.account)
         if answer.status != 200:
             raise Problem(answer.text, attempt="list the buckets")
@@ -207,9 +207,9 @@ class Healer:
     def _advance(self, job: Job) -> None:
         """Read the next results of the job's heal."""
         if job.heal is None:
-            info = self._sign_in()
-            if not info or judge(info):
-                raise Problem("; ".join(judge(info)) or "the server does not respond")
+            info = self._select_account()
+            if not info or find_problems(info):
+                raise Problem("; ".join(find_problems(info)) or "the server does not respond")
             bucket = job.paths[0].partition("/")[0]
             if bucket and self.node.s3("HEAD", bucket, {}, self.account).status == 404:
                 self._next_path(job)

@@ -138,7 +138,7 @@ class Node:
     ) -> tuple[list[str], str]:
         """Return the node and drive problems that this node reports, and the query's error."""
         info, error = self.info(access_key, secret_key)
-        return judge(info, waiting), error
+        return find_problems(info, waiting), error
 
     def present(self, access_key: str, secret_key: str) -> tuple[set[str], str]:
         """Return the drives that their own nodes report as ok, and the query's error.
@@ -223,7 +223,7 @@ class Node:
             return {}, f"{INFO}: the response is not JSON"
 
 
-def judge(info: Mapping[str, Any], waiting: Collection[str] = ()) -> list[str]:
+def find_problems(info: Mapping[str, Any], waiting: Collection[str] = ()) -> list[str]:
     """List the offline nodes, failed drives and version mismatches in the server info.
 
     A node that waits for peers with the same settings reports "initializing" and fails every health

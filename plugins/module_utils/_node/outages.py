@@ -42,10 +42,10 @@ class Outages:
     def observe(self, own: str, info: Mapping[str, Any], asked: float, answered: float) -> None:
         """Record one poll of the local server, `own` (host:port). `info` is empty if it failed."""
         if asked - self.checked > BLIND:
-            self._owe(asked, asked)
+            self._record_outage(asked, asked)
         servers = {server["endpoint"]: server for server in info.get("servers") or []}
         if not _healthy(servers.get(own, {})):
-            self._owe(asked, asked)
+            self._record_outage(asked, asked)
         for name, server in servers.items():
             if server.get("state") != "online":
                 if name != own:
@@ -57,16 +57,16 @@ class Outages:
             self.started[name] = answered - uptime
             lost = self.lost.pop(name, 0)
             if name == own and restarted:
-                self._owe(asked, self.started[name])
+                self._record_outage(asked, self.started[name])
             elif lost and not restarted:
-                self._owe(lost, asked)
+                self._record_outage(lost, asked)
         if servers:
             self.lost = {name: since for name, since in self.lost.items() if name in servers}
         whole = bool(servers) and all(_healthy(server) for server in servers.values())
         self.degraded = 0.0 if whole else self.degraded or asked
         self.checked = answered
 
-    def _owe(self, began: float, ended: float) -> None:
+    def _record_outage(self, began: float, ended: float) -> None:
         self.since = self.since or min(began, self.checked or began)
         self.ended = max(self.ended, ended)
 

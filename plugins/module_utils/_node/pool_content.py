@@ -26,7 +26,7 @@ from typing import Any
 from urllib.parse import unquote_plus
 from xml.etree import ElementTree
 
-from . import xl_meta as xl
+from . import xl_meta
 from .health import Node
 
 SYSTEM = ".minio.sys"
@@ -94,7 +94,7 @@ def walk(top: str) -> Iterator[tuple[str, str]]:
         except FileNotFoundError:
             # The directory was moved or deleted during the scan.
             continue
-        is_object = any(name == xl.NAME and not folder for name, folder in names)
+        is_object = any(name == xl_meta.NAME and not folder for name, folder in names)
         if is_object:
             yield relative, above
         for name, folder in names:
@@ -147,15 +147,15 @@ def settings(drives: Sequence[str]) -> dict[str, int]:
     return found
 
 
-def read(drive: str, path: str) -> list[xl.Version]:
+def read(drive: str, path: str) -> list[xl_meta.Version]:
     """Return an object's versions on a drive, or [] if the drive does not have the object.
 
     Raises Unreadable if xl.meta has an unknown format.
     """
-    name = os.path.join(drive, path, xl.NAME)
+    name = os.path.join(drive, path, xl_meta.NAME)
     try:
         with open(name, "rb") as file:
-            return xl.versions(file.read())
+            return xl_meta.versions(file.read())
     except (FileNotFoundError, NotADirectoryError):
         return []
     except ValueError as error:
@@ -207,7 +207,7 @@ def milliseconds(stamp: str) -> int:
     )
 
 
-def fault(held: Sequence[xl.Version], listed: Sequence[Listed]) -> str:
+def fault(held: Sequence[xl_meta.Version], listed: Sequence[Listed]) -> str:
     """Compare an object's versions on one drive (`held`) with the S3 listing (`listed`).
 
     Returns "superseded" if moving them would restore old content, "marker" if it would lose the

@@ -78,13 +78,13 @@ def reach(
 
 
 def make(
-    order: Order, reached: str, judged: str, settle: float, heal_timeout: float, full: bool = False
+    order: Order, reached: str, scope: str, settle: float, heal_timeout: float, full: bool = False
 ) -> str:
     """Wait until drives are connected (`settle`) and healed (`heal_timeout`). 0 skips a step.
 
     `full` heals everything, even if all nodes have a repair journal. Returns a warning or "".
     """
-    if settle and check_use(order, reached, judged):
+    if settle and check_use(order, reached, scope):
         seconds = min(settle, CONNECTED) if journaled(order) else settle
         time.sleep(unsettled(process.show(order.unit), seconds))
     return restore_redundancy(order, heal_timeout, full) if heal_timeout else ""
@@ -137,7 +137,7 @@ def await_repairs(order: Order, timeout: float) -> int:
         time.sleep(POLL_INTERVAL)
 
 
-def check_use(order: Order, reached: str, judged: str = "all") -> str:
+def check_use(order: Order, reached: str, scope: str = "all") -> str:
     """Wait until the nodes in `scope` are connected to all healthy drives.
 
     `scope` is `all` (every responding node), `own` (this node) or `others` (its peers, ignoring
@@ -149,19 +149,19 @@ def check_use(order: Order, reached: str, judged: str = "all") -> str:
     """
     deadline = time.monotonic() + order.timeout
     while True:
-        wrong, error = unused_by_peers(order) if reached == "joined" else _unused(order, judged)
+        wrong, error = unused_by_peers(order) if reached == "joined" else _unused(order, scope)
         if error or not wrong:
             return error
         if time.monotonic() + POLL_INTERVAL > deadline:
             raise NotServing(
-                f"{order.node.host} {'is safe to stop' if judged == 'others' else 'is serving'}, "
+                f"{order.node.host} {'is safe to stop' if scope == 'others' else 'is serving'}, "
                 f"but {'; '.join(wrong)}. See `journalctl -u {order.unit}` on that node. "
                 "Restarting a server reconnects it to a healthy drive that it has lost"
             )
         time.sleep(POLL_INTERVAL)
 
 
-def _unused(order: Order, judged: str) -> tuple[list[str], str]:
+def _unused(order: Order, scope: str) -> tuple[list[str], str]:
     """Return a message for each node in `scope` with unconnected drives, and any query error."""
     who, asked = order.account, order.nodes
     for node in asked:
@@ -170,8 +170,8 @@ def _unused(order: Order, judged: str) -> tuple[list[str], str]:
             break
     else:
         return [], error
-    hosts = {node.host for node in {"all": asked, "own": asked[:1], "others": asked[1:]}[judged]}
-    excused = {*order.behind, *(order.waiting if judged == "others" else [])}
+    hosts = {node.host for node in {"all": asked, "own": asked[:1], "others": asked[1:]}[scope]}
+    excused = {*order.behind, *(order.waiting if scope == "others" else [])}
     seen: dict[str, set[str]] = {}
     found: list[str] = []
     for node in asked:
@@ -186,7 +186,7 @@ def _unused(order: Order, judged: str) -> tuple[list[str], str]:
         # Ignore a peer that does not respond at all: it is down, so it serves no clients.
         elif answer.status and node.host in hosts - excused:
             found.append(f"{node.host} returns {answer.text}")
-    without = order.node.netloc if judged == "others" else ""
+    without = order.node.netloc if scope == "others" else ""
     return found + lacking(good, seen, hosts, without), ""
 
 

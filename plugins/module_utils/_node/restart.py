@@ -16,7 +16,7 @@ from typing import Any
 
 from .._common import envfile
 from . import process, redundancy, trial
-from .health import Answer, Node, judge
+from .health import Answer, Node, find_problems
 
 # Poll slowly: each failed maintenance check writes a stack trace to MinIO's log.
 GUARD_INTERVAL = 3.0
@@ -198,8 +198,7 @@ def guard(order: Order, unit: process.Unit) -> None:
                 return
             said += f"; {'; '.join(wrong)}"
         if time.monotonic() + GUARD_INTERVAL > deadline:
-            # MinIO returns HTTP 412 both for healing drives and lost quorum. This header tells
-            # which.
+            # HTTP 412 means lost quorum or healing drives. Only this header tells them apart.
             healing = answer.headers.get("x-minio-healing-drives")
             if healing:
                 raise RestartRefused(
@@ -260,7 +259,11 @@ def _only_own_drives_fail(order: Order) -> bool:
     own = [server for server in servers if server.get("endpoint") == order.node.netloc]
     others = [server for server in servers if server not in own]
     healing = any(drive.get("healing") for server in others for drive in server.get("drives") or [])
-    return bool(judge({"servers": own})) and not judge({"servers": others}) and not healing
+    return (
+        bool(find_problems({"servers": own}))
+        and not find_problems({"servers": others})
+        and not healing
+    )
 
 
 def _wrong_elsewhere(order: Order) -> list[str]:

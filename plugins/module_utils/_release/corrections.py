@@ -95,8 +95,8 @@ def read(path: Path) -> Correction:
             said[header[1]] = header[2]
         elif line and not line.startswith("  "):
             raise ReleaseError(
-                f"{path}, line {number} (not counting replacement text): expected a header, 'after "
-                f"N' or 'replace N-M', got {line!r}"
+                f"{path}, line {number} (not counting replacement text): expected a header, "
+                f"'after N' or 'replace N-M', got {line!r}"
             )
     if not edits or any(not _PLACE.fullmatch(place) for place, _checksum in edits):
         raise ReleaseError(

@@ -367,7 +367,7 @@ def _download(
     return answer
 
 
-def _refuse_replacements(
+def _reject_replacements(
     go: Go, build: Build, work: Path, environment: dict[str, str], cache: Path
 ) -> None:
     """Reject a release whose go.mod has `replace` lines.
@@ -383,7 +383,9 @@ def _refuse_replacements(
         )
 
 
-def _correct(go: Go, build: Build, work: Path, environment: dict[str, str], cache: Path) -> None:
+def _apply_patches(
+    go: Go, build: Build, work: Path, environment: dict[str, str], cache: Path
+) -> None:
     """Point go.mod at patched copies of the modules. Fail if the build uses other versions."""
     found = [corrections.read(Path(path)) for path in build.corrections]
     wanted = corrections.modules(found)
@@ -411,9 +413,9 @@ def _correct(go: Go, build: Build, work: Path, environment: dict[str, str], cach
 def prepare(go: Go, build: Build, work: Path, environment: dict[str, str], cache: Path) -> None:
     """Set up `work` as a Go module that requires the release, its libraries and its patches."""
     (work / "go.mod").write_text(go_mod(build))
-    _refuse_replacements(go, build, work, environment, cache)
+    _reject_replacements(go, build, work, environment, cache)
     if build.corrections:
-        _correct(go, build, work, environment, cache)
+        _apply_patches(go, build, work, environment, cache)
 
 
 def build(

@@ -108,7 +108,7 @@ def test_container_path_is_translated_to_the_host_path(inside, path, outside):
 )
 def test_supervisor_is_detected_from_the_cgroup_path(cgroup, found, monkeypatch):
     monkeypatch.setattr(running_servers, "_container", lambda _kind, name: name)
-    assert running_servers.keeper(cgroup) == found
+    assert running_servers.supervisor(cgroup) == found
 
 
 def test_server_is_found_in_proc_with_its_credentials_and_drives(tmp_path):

@@ -24,7 +24,7 @@ def server(
     }
 
 
-JUDGED = [
+SERVER_INFOS = [
     ([server("a"), server("b")], [], []),
     ([server("a"), server("b", "offline")], [], ["node b:9000 is offline"]),
     (
@@ -48,11 +48,11 @@ JUDGED = [
 ]
 
 
-@pytest.mark.parametrize(("servers", "waiting", "wrong"), JUDGED)
+@pytest.mark.parametrize(("servers", "waiting", "wrong"), SERVER_INFOS)
 def test_offline_nodes_failed_drives_and_mixed_versions_are_reported(
     servers: list[dict[str, Any]], waiting: list[str], wrong: list[str]
 ) -> None:
-    assert health.judge({"servers": servers}, waiting) == wrong
+    assert health.find_problems({"servers": servers}, waiting) == wrong
 
 
 @contextlib.contextmanager

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._node import pool_content as pool
-from ansible_collections.oracle1.minio.plugins.module_utils._node import xl_meta as xl
+from ansible_collections.oracle1.minio.plugins.module_utils._node import xl_meta
 from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import pool_content
 
 DATA = "0f0e0d0c-0b0a-0908-0706-050403020100"
@@ -52,8 +52,8 @@ def drive(root: Path, objects: dict[str, bytes] | None = None) -> str:
 
 
 def test_versions_are_parsed_from_xl_meta():
-    found = xl.versions(meta((False, 9, 1, 4), (True, 8, 2, 0), (True, 7, 1, 1)))
-    assert found == [xl.Version(False, 9, False), xl.Version(True, 8, True)]
+    found = xl_meta.versions(meta((False, 9, 1, 4), (True, 8, 2, 0), (True, 7, 1, 1)))
+    assert found == [xl_meta.Version(False, 9, False), xl_meta.Version(True, 8, True)]
 
 
 @pytest.mark.parametrize(
@@ -69,7 +69,7 @@ def test_versions_are_parsed_from_xl_meta():
 )
 def test_invalid_xl_meta_is_rejected(content, problem):
     with pytest.raises(ValueError, match=problem):
-        xl.versions(content)
+        xl_meta.versions(content)
 
 
 def test_objects_are_counted_and_nested_objects_are_listed(tmp_path):
@@ -121,11 +121,15 @@ def test_unmounted_drive_or_invalid_xl_meta_raises_unreadable(tmp_path):
     assert pool.read(where, "bucket/b") == pool.read(where, "bucket/a/xl.meta/c") == []
 
 
-OLD, NEW, ID = xl.Version(True, 1, False), xl.Version(True, 2, False), xl.Version(False, 2, False)
-MARKER = xl.Version(False, 3, True)
+OLD, NEW, ID = (
+    xl_meta.Version(True, 1, False),
+    xl_meta.Version(True, 2, False),
+    xl_meta.Version(False, 2, False),
+)
+MARKER = xl_meta.Version(False, 3, True)
 
 
-def listed(*versions: xl.Version) -> list[pool.Listed]:
+def listed(*versions: xl_meta.Version) -> list[pool.Listed]:
     return [
         pool.Listed("key", version.null, version.milliseconds, version.marker)
         for version in versions
@@ -144,7 +148,7 @@ def listed(*versions: xl.Version) -> list[pool.Listed]:
         ([MARKER], [MARKER], ""),
         ([MARKER, ID], [MARKER, ID, OLD], ""),
         ([ID], [MARKER, ID], ""),
-        ([xl.Version(False, 1, True)], [NEW, xl.Version(False, 1, True)], ""),
+        ([xl_meta.Version(False, 1, True)], [NEW, xl_meta.Version(False, 1, True)], ""),
     ],
 )
 def test_superseded_copies_and_lone_delete_markers_are_unsafe_to_move(held, seen, fault):
@@ -154,7 +158,7 @@ def test_superseded_copies_and_lone_delete_markers_are_unsafe_to_move(held, seen
 class Served:
     """A fake S3 server that lists the given versions."""
 
-    def __init__(self, versions: dict[str, list[xl.Version]]) -> None:
+    def __init__(self, versions: dict[str, list[xl_meta.Version]]) -> None:
         self.keys = {
             key: [pool.Listed(key, v.null, v.milliseconds, v.marker) for v in found]
             for key, found in versions.items()

@@ -10,7 +10,7 @@ import stat
 from pathlib import Path
 
 import pytest
-from test_host_modules import run
+from test_converge import run
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import ownership
 

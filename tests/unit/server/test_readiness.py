@@ -10,8 +10,7 @@ import zipfile
 import pytest
 from Crypto.Cipher import AES
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import inspection
-from ansible_collections.oracle1.minio.plugins.module_utils._node import readiness as whole
+from ansible_collections.oracle1.minio.plugins.module_utils._node import inspection, readiness
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Answer, Node
 from ansible_collections.oracle1.minio.plugins.module_utils._node.restart import Order
 
@@ -68,7 +67,7 @@ SEEN = {"minio1": {A, B}, "minio2": {A, B, C}, "minio3": {A, B, C}}
 
 
 @pytest.mark.parametrize(
-    ("good", "seen", "judged", "found"),
+    ("good", "seen", "hosts", "found"),
     [
         ({A, B, C}, SEEN, list(SEEN), [f"minio1 does not use {C}"]),
         # minio1 has just started and still reports minio3's drive as offline.
@@ -89,12 +88,12 @@ SEEN = {"minio1": {A, B}, "minio2": {A, B, C}, "minio3": {A, B, C}}
         "drive new",
     ],
 )
-def test_node_must_connect_to_drives_that_are_online_or_used_by_a_peer(good, seen, judged, found):
-    assert whole.lacking(good, seen, judged) == found
+def test_node_must_connect_to_drives_that_are_online_or_used_by_a_peer(good, seen, hosts, found):
+    assert readiness.lacking(good, seen, hosts) == found
 
 
 def test_node_about_to_stop_and_its_drives_are_excluded_from_the_connection_check():
-    assert whole.lacking(
+    assert readiness.lacking(
         {A, B, C},
         {"minio1": {A}, "minio2": {B, C}, "minio3": {C}},
         ["minio2", "minio3"],
@@ -108,26 +107,26 @@ def test_node_about_to_stop_and_its_drives_are_excluded_from_the_connection_chec
         ([{}], []),
         # One object is locked during the first heal, and a newer object during the second.
         ([{"b/one": "locked"}, {"b/two": "locked"}], []),
-        ([{"b/one": "damaged"}] * whole.HEALS, ["b/one: damaged"]),
+        ([{"b/one": "damaged"}] * readiness.HEALS, ["b/one: damaged"]),
     ],
     ids=["nothing failed", "failed once", "fails always"],
 )
 def test_object_is_reported_only_if_every_heal_attempt_fails(monkeypatch, rounds, left):
     answers = iter(rounds)
-    monkeypatch.setattr(whole, "heal_once", lambda *_order: next(answers))
-    monkeypatch.setattr(whole.time, "sleep", lambda seconds: None)
-    assert whole.heal(None, 1) == left
+    monkeypatch.setattr(readiness, "heal_once", lambda *_order: next(answers))
+    monkeypatch.setattr(readiness.time, "sleep", lambda seconds: None)
+    assert readiness.heal(None, 1) == left
     assert next(answers, None) is None
 
 
 def test_server_started_by_a_reboot_is_also_healed(monkeypatch):
     healed = []
-    monkeypatch.setattr(whole.restart, "wait", lambda *_order: "serving")
+    monkeypatch.setattr(readiness.restart, "wait", lambda *_order: "serving")
     monkeypatch.setattr(
-        whole, "restore_redundancy", lambda _order, timeout, _full: healed.append(timeout) or ""
+        readiness, "restore_redundancy", lambda _order, timeout, _full: healed.append(timeout) or ""
     )
     wanted = {"state": "started", "settle": 0, "heal_timeout": 9, "log_lines": 0}
-    assert whole.reach(None, None, None, wanted) == ("serving", "")
+    assert readiness.reach(None, None, None, wanted) == ("serving", "")
     assert healed == [9]
 
 
@@ -160,4 +159,4 @@ def test_peer_with_the_old_pool_list_need_not_connect_to_a_new_node(
         peers=["https://minio1:9000"],
         behind=behind,
     )
-    assert whole.unused_by_peers(order) == (found, "")
+    assert readiness.unused_by_peers(order) == (found, "")
