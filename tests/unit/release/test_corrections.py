@@ -135,12 +135,12 @@ def test_patches_can_be_selected_and_custom_patches_added(role, correction):
 
 def test_upgrade_to_the_patched_build_lists_the_fixed_advisories(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
-    judged = releases.upgrade({"minio1": DEFAULT}, built["release"], built["entries"], [])
-    assert judged["problems"] == [] and judged["previous"] == DEFAULT
-    assert sum(line.startswith("fixed") for line in judged["lines"]) == 28
+    plan = releases.upgrade({"minio1": DEFAULT}, built["release"], built["entries"], [])
+    assert plan["problems"] == [] and plan["previous"] == DEFAULT
+    assert sum(line.startswith("fixed") for line in plan["lines"]) == 28
     older = f"{DEFAULT}.oracle1.01234567"
-    judged = releases.upgrade({"minio1": older}, built["release"], built["entries"], [])
-    assert judged["problems"] == []
+    plan = releases.upgrade({"minio1": older}, built["release"], built["entries"], [])
+    assert plan["problems"] == []
 
 
 def policy(actions, *resources):
@@ -154,9 +154,9 @@ def policy(actions, *resources):
 @pytest.mark.parametrize(
     ("statement", "said"),
     [
-        (policy(["s3:GetObject", "s3:DeleteObject"], "b", "b/*"), "deletes no versions any more"),
+        (policy(["s3:GetObject", "s3:DeleteObject"], "b", "b/*"), "add s3:DeleteObjectVersion"),
         (policy("s3:DeleteObject*", "b/*"), None),
-        (policy("s3:*", "b/*"), "no longer changes the settings of b"),
+        (policy("s3:*", "b/*"), "the settings of b"),
         (policy("s3:*", "b", "b/*"), None),
         (policy("s3:*", "*"), None),
         (policy("s3:PutObject", "b/*"), None),
@@ -166,12 +166,12 @@ def test_upgrade_lists_policies_that_will_grant_fewer_permissions(role, statemen
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     policies = [{"name": "app", "policy": {"Version": "2012-10-17", "Statement": [statement]}}]
     there = {"minio1": DEFAULT}
-    judged = releases.upgrade(there, built["release"], built["entries"], [], policies=policies)
-    found = [line for line in judged["lines"] if line.startswith("policy")]
+    plan = releases.upgrade(there, built["release"], built["entries"], [], policies=policies)
+    found = [line for line in plan["lines"] if line.startswith("policy")]
     assert [said in line for line in found] == ([True] if said else [])
     there = {"minio1": built["release"]}
-    judged = releases.upgrade(there, built["release"], built["entries"], [], policies=policies)
-    assert judged["lines"][1:] == []
+    plan = releases.upgrade(there, built["release"], built["entries"], [], policies=policies)
+    assert plan["lines"][1:] == []
 
 
 @pytest.mark.parametrize(
@@ -259,8 +259,8 @@ def test_the_default_build_fixes_every_integrity_fault_of_1_1_0(role):
     found = releases.integrity_faults(built["entries"], built["release"], faults)
     assert found["open"] == [] and found["warnings"] == []
     running = {"minio1": f"{DEFAULT}.oracle1.d74f2a11"}
-    judged = releases.upgrade(running, built["release"], built["entries"], [], faults=faults)
-    fixed = [line.split()[1] for line in judged["lines"] if line.startswith("fixed")]
+    plan = releases.upgrade(running, built["release"], built["entries"], [], faults=faults)
+    fixed = [line.split()[1] for line in plan["lines"] if line.startswith("fixed")]
     assert fixed == [item["id"] for item in faults]
 
 

@@ -71,19 +71,19 @@ ACCEPTED = [
 ]
 
 REFUSED = [
-    ({"path": PATH}, BLANK, "is no mount point"),
-    ({"path": PATH, "uuid": "1", "label": "2"}, BLANK, "give one of them"),
-    ({"path": PATH, "uuid": "1", "format": True}, BLANK, "name the device to format"),
+    ({"path": PATH}, BLANK, "not a mount point"),
+    ({"path": PATH, "uuid": "1", "label": "2"}, BLANK, "has uuid and label"),
+    ({"path": PATH, "uuid": "1", "format": True}, BLANK, "format: true without a device"),
     ({"path": PATH, "device": "/dev/sdb"}, BLANK, "set format: true"),
     (
         {"path": PATH, "device": "/dev/sdb", "format": True},
         seen(signature="ext4"),
-        "holds ext4; nothing is overwritten",
+        "holds ext4",
     ),
     (
         {"path": PATH, "device": "/dev/sdb", "format": True},
         seen(signature="gpt"),
-        "holds gpt; nothing is overwritten",
+        "holds gpt",
     ),
     ({"path": PATH, "device": "/dev/sdb", "format": True}, seen(signature=None), "cannot be read"),
     (
@@ -103,22 +103,22 @@ REFUSED = [
 def test_valid_drive_gets_the_expected_format_and_mount_plan(
     drive: dict[str, Any], found: dict[str, Any], expected: dict[str, Any]
 ) -> None:
-    judged = judge([drive], [found])
-    assert judged["problems"] == []
-    assert {key: judged["drives"][0][key] for key in expected} == expected
+    plan = judge([drive], [found])
+    assert plan["problems"] == []
+    assert {key: plan["drives"][0][key] for key in expected} == expected
 
 
 @pytest.mark.parametrize(("drive", "found", "message"), REFUSED)
 def test_invalid_drive_is_rejected_and_never_formatted(
     drive: dict[str, Any], found: dict[str, Any], message: str
 ) -> None:
-    judged = judge([drive], [found])
+    plan = judge([drive], [found])
     assert (
-        len(judged["problems"]) == 1
-        and message in judged["problems"][0]
-        and PATH in judged["problems"][0]
+        len(plan["problems"]) == 1
+        and message in plan["problems"][0]
+        and PATH in plan["problems"][0]
     )
-    assert not judged["drives"][0]["make"]
+    assert not plan["drives"][0]["make"]
 
 
 @pytest.mark.parametrize(

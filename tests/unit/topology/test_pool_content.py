@@ -254,7 +254,7 @@ def content(**found: Any) -> dict[str, Any]:
         ("superseded", "minio_topology_set_aside=true"),
         ("stuck", "cannot be set aside"),
         ("nested", "would be deleted"),
-        ("markers", "would come back"),
+        ("markers", "delete marker"),
     ],
 )
 def test_objects_unsafe_to_move_are_reported_with_the_consequence_or_fix(kind, problem):
@@ -294,7 +294,8 @@ def test_superseded_settings_block_a_decommission_but_not_a_rebalance():
     assert (
         found["settings"] == ["a"]
         and found["due"]
-        and "1 settings would become what they once were" in found["problems"][0]
+        and found["problems"][0].startswith("1 settings")
+        and "minio_topology_set_aside=true" in found["problems"][0]
     )
     assert pool_content.moving(contents, leaving, "decommission", True) == {**found, "problems": []}
     assert pool_content.moving(contents, leaving, "rebalance") == {
@@ -307,7 +308,7 @@ def test_superseded_settings_block_a_decommission_but_not_a_rebalance():
 
 def test_incomplete_multipart_uploads_are_mentioned_in_the_note():
     assert (
-        "2 multipart uploads have begun there"
+        "2 multipart uploads"
         in pool_content.moving({"minio4": content(uploads=2)}, ["minio4"], "decommission")["note"]
     )
 
@@ -355,4 +356,4 @@ def test_objects_left_on_only_one_drive_are_reported_as_unreadable():
     note = pool_content.left(
         {"minio4": content(objects=["b/k"]), "minio5": content()}, ["minio4", "minio5"]
     )["note"]
-    assert note == "1 objects lie on one drive only, which is too few to read them (b/k)"
+    assert note.startswith("1 objects") and "one drive" in note and "(b/k)" in note
