@@ -235,19 +235,6 @@ def known_variables() -> frozenset[str]:
     return frozenset(name for role in repository.roles() for name in options(role))
 
 
-def certified(authority: str, *names: str) -> dict[str, Any]:
-    """A host that needs minio1 in its certificate, and has one with these names."""
-    return {
-        "__minio_tls_needed": ["DNS:minio1"],
-        "__minio_tls_authority": {"identifier": "aa"},
-        "__minio_tls_current_lasts": True,
-        "__minio_tls_current_info": {
-            "authority_key_identifier": authority,
-            "subject_alt_name": list(names),
-        },
-    }
-
-
 @pytest.mark.parametrize(
     ("variable", "changed", "expected"),
     [
@@ -313,23 +300,6 @@ def certified(authority: str, *names: str) -> dict[str, Any]:
             {"minio_api_proxy_command": "ssh -W %h:%p minio1", "minio_address": "2001:db8::1"},
             ["https://[2001:db8::1]:9000"],
         ),
-        # A certificate with more names than needed, such as addresses of containers, is not replaced for that. The next one has what is needed.
-        (
-            "__minio_tls_subject_alt_name",
-            certified("aa", "DNS:minio1", "IP:172.17.0.1"),
-            ["DNS:minio1", "IP:172.17.0.1"],
-        ),
-        ("__minio_tls_subject_alt_name", certified("aa", "IP:172.17.0.1"), ["DNS:minio1"]),
-        (
-            "__minio_tls_subject_alt_name",
-            certified("bb", "DNS:minio1", "IP:172.17.0.1"),
-            ["DNS:minio1"],
-        ),
-        (
-            "__minio_tls_subject_alt_name",
-            {**certified("aa", "DNS:minio1", "IP:172.17.0.1"), "__minio_tls_current_lasts": False},
-            ["DNS:minio1"],
-        ),
         ("__minio_prometheus_bin", {}, "/usr/bin"),
         ("__minio_prometheus_bin", {"ansible_facts": ROCKY}, "/usr/local/lib/oracle1-minio/bin"),
         (
@@ -346,11 +316,11 @@ def certified(authority: str, *names: str) -> dict[str, Any]:
         ),
         ("__minio_lb_domains", {}, []),
         ("__minio_lb_domains", DOMAIN, ["s3.example.com"]),
-        ("__minio_tls_dns | select('search', 's3')", {}, []),
+        ("__minio_tls_needed | select('search', 's3')", {}, []),
         (
-            "__minio_tls_dns | select('search', 's3')",
+            "__minio_tls_needed | select('search', 's3')",
             DOMAIN,
-            ["*.s3.example.com", "s3.example.com"],
+            ["DNS:*.s3.example.com", "DNS:s3.example.com"],
         ),
     ],
 )

@@ -16,17 +16,16 @@ __minio_backup_files:
   - path: "{{ __minio_backup_program_dir }}/backup.py"
     content: "{{ lookup('ansible.builtin.file', 'backup.py', rstrip=false) }}"
   - path: "{{ __minio_backup_program_dir }}/signature.py"
-    content: "{{ lookup('ansible.builtin.file', __minio_backup_signature_dir ~ '/signature.py', rstrip=false) }}"
+    content: "{{ lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/_api/signature.py', rstrip=false) }}"
   - path: "{{ __minio_backup_settings_file | dirname }}/recipient.crt"
     content: "{{ minio_backup_recipient }}"
   - path: "{{ __minio_backup_settings_file }}"
-    secret: "{{ (__minio_backup_settings | to_nice_json ~ '\n') | string }}"
+    secret: "{{ __minio_backup_settings | combine({'offsite': minio_backup_offsite} if minio_backup_offsite else {}) | to_nice_json }}\n"
     mode: "0600"
   - path: /etc/systemd/system/{{ __minio_backup_unit }}.service
     content: "{{ lookup('oracle1.minio.template', 'service.j2') }}"
   - path: "{{ __minio_backup_timer_file }}"
     content: "{{ lookup('oracle1.minio.template', 'timer.j2') }}"
-__minio_backup_signature_dir: "{{ role_path }}/../../plugins/module_utils/_api"
 # Where node_exporter reads text files; nothing is written where that directory does not exist.
 __minio_backup_metrics_dir: /var/lib/prometheus/node-exporter
 # On the controller, encrypted as it is.
@@ -44,12 +43,16 @@ __minio_backup_manifest:
   policies: [{name: "{{ __minio_backup_account }}", policy: "{{ __minio_backup_policy }}"}]
   users: [{name: "{{ __minio_backup_account }}", policies: ["{{ __minio_backup_account }}"], update_secret: when_different}]
 
-__minio_backup_settings: >-
-  {{ {
-  'name': 'cluster', 'cluster': minio_cluster_name, 'keep': minio_backup_keep | int, 'keep_days': minio_backup_keep_days | int,
-  'directory': minio_backup_dir, 'recipient': __minio_backup_settings_file | dirname ~ '/recipient.crt',
-  'endpoints': [inventory_hostname] | union(__minio_nodes) | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) | list,
-  'ca_file': __minio_ca_file if __minio_tls else '',
-  'access_key': __minio_backup_account, 'secret_key': lookup('oracle1.minio.secret', 'user:' ~ __minio_backup_account),
-  'paths': minio_backup_paths, 'metrics': __minio_backup_metrics_dir ~ '/oracle1_minio_backup.prom'}
-  | combine({'offsite': minio_backup_offsite} if minio_backup_offsite else {}) }}
+__minio_backup_settings:
+  name: cluster
+  cluster: "{{ minio_cluster_name }}"
+  keep: "{{ minio_backup_keep | int }}"
+  keep_days: "{{ minio_backup_keep_days | int }}"
+  directory: "{{ minio_backup_dir }}"
+  recipient: "{{ __minio_backup_settings_file | dirname }}/recipient.crt"
+  endpoints: "{{ [inventory_hostname] | union(__minio_nodes) | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) }}"
+  ca_file: "{{ __minio_ca_file if __minio_tls else '' }}"
+  access_key: "{{ __minio_backup_account }}"
+  secret_key: "{{ lookup('oracle1.minio.secret', 'user:' ~ __minio_backup_account) }}"
+  paths: "{{ minio_backup_paths }}"
+  metrics: "{{ __minio_backup_metrics_dir }}/oracle1_minio_backup.prom"

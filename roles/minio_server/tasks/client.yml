@@ -11,4 +11,4 @@
   oracle1.minio.host:
     owner: root
     group: root
-    files: "{{ __minio_client_files }}"
+    files: "{{ __minio_client_files | flatten }}"

@@ -3,7 +3,7 @@
   ansible.builtin.include_tasks: release.yml
   vars:
     __minio_release_components: [server]
-  when: __minio_server_whole | length == 0
+  when: __minio_server_majority.holders | length == 0
 
 - name: copy_binary | Copy the binary
   when: __minio_server_lacks_binary
@@ -13,12 +13,12 @@
         src: "{{ __minio_server_release_binary }}"
         dest: "{{ __minio_server_fetched }}"
         flat: true
-      delegate_to: "{{ __minio_server_holders | first | default(inventory_hostname) }}"
+      delegate_to: "{{ __minio_server_majority.holders | first | default(inventory_hostname) }}"
       # As root it would be sent as text inside of the module's answer.
       vars:
         ansible_become: false
       throttle: 1
-      when: __minio_server_whole | length > 0
+      when: __minio_server_majority.holders | length > 0
 
     - name: copy_binary | Show which binary would be copied
       # In check mode neither the file nor its directory may be there yet.
@@ -38,7 +38,7 @@
 
     - name: copy_binary | Copy the binary
       ansible.builtin.copy:
-        src: "{{ __minio_server_fetched if __minio_server_whole | length > 0 else __minio_server_artifact.path }}"
+        src: "{{ __minio_server_fetched if __minio_server_majority.holders else __minio_server_artifact.path }}"
         dest: "{{ __minio_server_release_binary }}"
         owner: root
         group: root

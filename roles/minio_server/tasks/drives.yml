@@ -8,7 +8,7 @@
     users: "{{ [__minio_server_account] }}"
     owner: root
     group: root
-    files: "{{ __minio_server_drive_files }}"
+    files: "{{ __minio_server_drive_files | flatten }}"
 
 - name: drives | Give them to a server that runs
   ansible.builtin.import_tasks: give_drives.yml

@@ -6,6 +6,6 @@
   register: __minio_server_given
   changed_when: __minio_server_given.stdout | length > 0
   when:
-    - __minio_server_empty_drives | length > 0
-    - __minio_server_new_drives | length == 0
+    - __minio_server_empty_drives.mounted | length > 0
+    - __minio_server_empty_drives.new | length == 0
     - not ansible_check_mode

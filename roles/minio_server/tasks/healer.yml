@@ -3,7 +3,7 @@
   oracle1.minio.host:
     owner: root
     group: root
-    files: "{{ __minio_healer_files if __minio_healer_wanted else __minio_healer_removed }}"
+    files: "{{ __minio_healer_files | flatten if __minio_healer_wanted else __minio_healer_removed }}"
     units:
       - name: "{{ __minio_healer_unit }}"
         state: "{{ 'started' if __minio_healer_wanted else 'stopped' }}"

@@ -13,7 +13,7 @@
     kernel_files: "{{ __minio_server_kernel_files if minio_server_tuning | bool else {} }}"
     owner: root
     group: root
-    files: "{{ __minio_server_files }}"
+    files: "{{ __minio_server_files | flatten }}"
   register: __minio_server_kept
 
 - name: prepare | Give new drives to a server that runs

@@ -40,4 +40,6 @@
     minio_lb_drained: "{{ __minio_server_drained }}"
   when:
     - inventory_hostname == __minio_server_play_nodes[0]
-    - __minio_server_plan.rounds | length > 0 or not __minio_server_is_asked
+    - >-
+      __minio_server_plan.rounds | length > 0
+      or not __minio_balancers | oracle1.minio.server_routing_is_current(__minio_down, hostvars, __minio_server_drained)

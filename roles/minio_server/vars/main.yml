@@ -32,30 +32,19 @@ __minio_server_artifact: "{{ (__minio_artifacts.server | default({}))[__minio_ar
 __minio_server_release_dir: "{{ __minio_server_install_dir }}/{{ __minio_server_artifact.release | default('', true) or __minio_release }}"
 __minio_server_release_binary: "{{ __minio_server_release_dir }}/minio"
 
-# What the nodes have, as it came: lines as sha256sum writes them.
-__minio_server_whole: >-
-  {{ ansible_play_hosts | map('extract', hostvars, ['__minio_server_found', 'results']) | flatten
-  | selectattr('rc', 'defined') | selectattr('rc', 'eq', 0) }}
-__minio_server_builds: "{{ __minio_server_whole | groupby('stdout') }}"
-# The one that most nodes have, else the controller's, which in check mode may not have been built yet.
+# The build that most nodes have. Its `checksum` and `holders` are empty if no node has the release.
+__minio_server_majority: "{{ ansible_play_hosts | oracle1.minio.server_binary(hostvars) }}"
+# A line of sha256sum: that of the majority, else that of the controller's binary, which may not exist yet in check mode.
 __minio_server_checksum: >-
-  {{ (__minio_server_builds | map('last') | map('length') | zip(__minio_server_builds | map('first')) | max | last)
-  if __minio_server_whole | length > 0 else (__minio_server_artifact.sha256 | default('', true)) ~ '  ' ~ __minio_server_release_binary }}
-__minio_server_holders: >-
-  {{ __minio_server_whole | selectattr('stdout', 'eq', __minio_server_checksum) | map(attribute='__minio_server_node') }}
+  {{ __minio_server_majority.checksum or (__minio_server_artifact.sha256 | default('', true)) ~ '  ' ~ __minio_server_release_binary }}
 __minio_server_lacks_binary: "{{ __minio_server_found.results[0].stdout | default('') != __minio_server_checksum }}"
 __minio_server_fetched: "{{ minio_release_cache_dir }}/nodes/{{ __minio_server_checksum | split | first }}"
 
 __minio_server_judged: "{{ minio_server_drives | oracle1.minio.server_drives(__minio_server_seen.facts.drives) }}"
-__minio_server_paths: "{{ minio_server_drives | map(attribute='path') | map('regex_replace', '/+$', '') | list }}"
+__minio_server_paths: "{{ minio_server_drives | map(attribute='path') | map('regex_replace', '/+$', '') }}"
 __minio_server_drives_program: "{{ __minio_server_install_dir }}/minio_drives.py"
 __minio_server_empty_drives: >-
-  {{ __minio_server_seen.facts.drives | selectattr('mounted') | rejectattr('format_json') | map(attribute='path') | list }}
-# Those of pools that have never held data: only they may be empty when the server starts.
-__minio_server_new_drives: "{{ minio_server_pools | oracle1.minio.new_drives(__minio_server_seen_drives, inventory_hostname) }}"
-__minio_server_seen_drives: >-
-  {{ dict(__minio_nodes | zip(__minio_nodes | map('extract', hostvars)
-  | map(attribute='__minio_server_seen', default={'facts': {'drives': []}}) | map(attribute='facts.drives'))) }}
+  {{ __minio_server_seen.facts.drives | oracle1.minio.server_empty_drives(minio_server_pools, inventory_hostname, hostvars) }}
 
 # Certificates on an http address are fatal for the server, so there it looks into an empty directory.
 __minio_server_served_certs_dir: "{{ minio_tls_dir if __minio_tls else '/run/minio/certs' }}"
@@ -123,14 +112,8 @@ __minio_server_plan: >-
   allow_down=minio_server_allow_down | bool, defer=__minio_is_frozen,
   allow_outage=not __minio_server_restart_all | default(false) or minio_server_allow_outage | bool) }}
 __minio_server_blocked: "{{ __minio_server_state.reasons | oracle1.minio.blocking_changes }}"
-# Before the first restart what earlier outages left is healed; before the others it has just been.
-__minio_server_looks: >-
-  {{ __minio_server_action != 'spared' or (__minio_server_round.first | default(true) and __minio_server_again is not defined) }}
-# Whether every load balancer, as preflight found it, sends requests to all nodes that are to get them.
-__minio_server_is_asked: >-
-  {{ __minio_balancers | reject('in', __minio_down) | map('extract', hostvars)
-  | map(attribute='__minio_preflight_host.facts.load_balancer', default={}) | unique | list
-  == [{'drained': __minio_server_drained, 'held': false}] }}
+__minio_server_checks: >-
+  {{ __minio_server_round | default({}) | oracle1.minio.server_checks(__minio_server_action, repeated=__minio_server_again is defined) }}
 __minio_server_drained: "{{ hostvars[(__minio_balancers + __minio_nodes)[0]].minio_lb_drained | default([]) }}"
 
 # Only what still helps on kernels since 5.10; docs/hosts.md says what is left out of the vendor's list, and why.
@@ -157,20 +140,22 @@ __minio_server_verbs:
   restarted: Restart the server when the others can do without it
   serving: Wait until the server serves and sees all drives
 
-# What the role keeps on a node, in this order.
-__minio_server_files: >-
-  {{ __minio_server_names + __minio_server_drive_files + [
-    {'path': __minio_server_binary, 'state': 'link', 'target': __minio_server_release_binary}]
-  + (__minio_server_config_files if __minio_server_uses_config else [])
-  + (__minio_server_key_files if __minio_server_has_key else []) + [
-    {'path': __minio_server_environment_file, 'secret': lookup('oracle1.minio.template', 'environment.j2'),
-     'group': minio_server_group, 'mode': '0640'},
-    {'path': __minio_server_unit_file, 'content': lookup('oracle1.minio.template', 'minio.service.j2'),
-     'validate': __minio_server_unit_check},
-  ] }}
-__minio_server_unit_check: >-
-  sh -c 'd=$(mktemp -d) && cp %s $d/{{ __minio_server_unit }} && systemd-analyze verify $d/{{ __minio_server_unit }};
-  r=$?; rm -r $d; exit $r'
+# The files of a node, in the order in which they are written. Tasks flatten the list.
+__minio_server_files:
+  - "{{ __minio_server_names }}"
+  - "{{ __minio_server_drive_files }}"
+  - {path: "{{ __minio_server_binary }}", state: link, target: "{{ __minio_server_release_binary }}"}
+  - "{{ __minio_server_config_files if __minio_server_uses_config else [] }}"
+  - "{{ __minio_server_key_files if __minio_server_has_key else [] }}"
+  - path: "{{ __minio_server_environment_file }}"
+    secret: "{{ lookup('oracle1.minio.template', 'environment.j2') }}"
+    group: "{{ minio_server_group }}"
+    mode: "0640"
+  - path: "{{ __minio_server_unit_file }}"
+    content: "{{ lookup('oracle1.minio.template', 'minio.service.j2') }}"
+    validate: >-
+      sh -c 'd=$(mktemp -d) && cp %s $d/{{ __minio_server_unit }} && systemd-analyze verify $d/{{ __minio_server_unit }};
+      r=$?; rm -r $d; exit $r'
 # The server opens it without updating its access time, which only the owner may. The unit makes /etc read-only.
 __minio_server_config_files:
   - {path: "{{ __minio_server_config_file | dirname }}", state: directory}
@@ -209,21 +194,14 @@ __minio_server_removed:
   - {path: /var/lib/minio-queue, state: absent}
   - {path: "{{ __minio_server_unit_file }}", state: absent}
 
-# `stopped`: somebody has started the server by hand after stop.yml.
-__minio_server_drive_files: >-
-  {{ [
-    {'path': __minio_server_install_dir, 'state': 'directory'},
-    {'path': __minio_server_drives_program, 'content': lookup('ansible.builtin.file', 'minio_drives.py', rstrip=false)},
-    {'path': __minio_server_install_dir ~ '/new-drives', 'state': 'file' if __minio_server_new_drives else 'absent',
-     'content': __minio_server_new_drives | map('regex_replace', '$', '\n') | join},
-    {'path': __minio_server_install_dir ~ '/stopped', 'state': 'absent'},
-  ] + __minio_server_bucket_directories }}
-# A server that gets a drive without a bucket's directory says that there is no such bucket. The playbooks that replace drives and nodes
-# name the cluster's buckets.
-__minio_server_bucket_directories: >-
-  {{ __minio_server_empty_drives | product(__minio_server_new_drive_buckets | default([])) | map('join', '/')
-  | map('community.general.dict_kv', 'path')
-  | map('combine', {'state': 'directory', 'mode': '0750', 'owner': minio_server_user, 'group': minio_server_group}) | list }}
+__minio_server_drive_files:
+  - {path: "{{ __minio_server_install_dir }}", state: directory}
+  - {path: "{{ __minio_server_drives_program }}", content: "{{ lookup('ansible.builtin.file', 'minio_drives.py', rstrip=false) }}"}
+  # The marker of stop.yml is still there if the server was started by hand afterwards.
+  - {path: "{{ __minio_server_install_dir }}/stopped", state: absent}
+  - >-
+    {{ __minio_server_empty_drives | oracle1.minio.server_drive_files(__minio_server_install_dir ~ '/new-drives',
+    buckets=__minio_server_new_drive_buckets | default([]), owner=minio_server_user, group=minio_server_group) }}
 
 # --- The healer --------------------------------------------------------------------------------------------------------
 
@@ -256,22 +234,17 @@ __minio_healer_sources:
   - _node/redundancy.py
   - _node/xl_meta.py
 __minio_healer_package: "{{ __minio_healer_program_dir }}/module_utils"
-__minio_healer_files: >-
-  {%- set files = [] -%}
-  {%- for name in __minio_healer_sources -%}
-  {%- set _ = files.append({'path': __minio_healer_package ~ '/' ~ name,
-  'content': lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/' ~ name, rstrip=false)}) -%}
-  {%- endfor -%}
-  {{ __minio_healer_directories + files + __minio_healer_configuration }}
-__minio_healer_directories:
+# Tasks flatten the list.
+__minio_healer_files:
   - {path: "{{ __minio_healer_package }}/_api", state: directory}
   - {path: "{{ __minio_healer_package }}/_node", state: directory}
   - {path: "{{ __minio_healer_settings_file | dirname }}", state: directory}
-__minio_healer_configuration:
+  - "{{ __minio_healer_sources | oracle1.minio.healer_files(__minio_healer_package) }}"
   - {path: "{{ __minio_healer_settings_file }}", secret: "{{ (__minio_healer_settings | to_nice_json ~ '\n') | string }}", mode: "0600"}
   - {path: "{{ __minio_healer_unit_file }}", content: "{{ lookup('oracle1.minio.template', 'minio-healer.service.j2') }}"}
+# The healer restarts when one of these files changes.
 __minio_healer_read: >-
-  {{ [__minio_healer_settings_file, __minio_healer_unit_file] + [__minio_healer_package] | product(__minio_healer_sources) | map('join', '/') | list }}
+  {{ [__minio_healer_settings_file, __minio_healer_unit_file] + [__minio_healer_package] | product(__minio_healer_sources) | map('join', '/') }}
 __minio_healer_removed:
   - {path: "{{ __minio_healer_unit_file }}", state: absent}
   - {path: "{{ __minio_healer_settings_file }}", state: absent}
@@ -294,7 +267,7 @@ __minio_client_url: >-
   {{ (minio_lb_address if minio_lb_address and __minio_balancers else hostvars[__minio_client_host] | oracle1.minio.peer_address)
   | oracle1.minio.url(__minio_scheme, __minio_entry_port) }}
 
-__minio_client_wanted:
+__minio_client_alias:
   url: "{{ __minio_client_url }}"
   accessKey: "{{ minio_api_access_key }}"
   secretKey: "{{ minio_api_secret_key }}"
@@ -302,18 +275,20 @@ __minio_client_wanted:
   path: auto
 
 __minio_client_ca_file: "{{ __minio_client_config_dir }}/certs/CAs/{{ minio_cluster_name }}.crt"
-__minio_client_config:
-  path: "{{ __minio_client_config_dir }}/config.json"
-  state: json
-  mode: "0600"
-__minio_client_files: >-
-  {{ [
-    {'path': __minio_client_link, 'state': 'link', 'target': __minio_client_release_dir ~ '/mc'},
-    {'path': __minio_client_ca_file | dirname, 'state': 'directory', 'mode': '0700'}]
-  + ([{'path': __minio_client_ca_file, 'content': __minio_ca}] if __minio_ca else [])
-  + [__minio_client_config | combine({'secret': {'version': '10', 'aliases': {minio_cluster_name: __minio_client_wanted}} | to_json})] }}
+# Tasks flatten the list.
+__minio_client_files:
+  - {path: "{{ __minio_client_link }}", state: link, target: "{{ __minio_client_release_dir }}/mc"}
+  - {path: "{{ __minio_client_ca_file | dirname }}", state: directory, mode: "0700"}
+  - "{{ [{'path': __minio_client_ca_file, 'content': __minio_ca}] if __minio_ca else [] }}"
+  - path: "{{ __minio_client_config_dir }}/config.json"
+    state: json
+    mode: "0600"
+    secret: "{{ {'version': '10', 'aliases': {minio_cluster_name: __minio_client_alias}} | to_json }}"
 __minio_client_removed:
   - {path: "{{ __minio_client_link }}", state: absent}
   - {path: "{{ __minio_client_install_dir }}", state: absent}
   - {path: "{{ __minio_client_ca_file }}", state: absent}
-  - "{{ __minio_client_config | combine({'content': {'aliases': {minio_cluster_name: none}} | to_json}) }}"
+  - path: "{{ __minio_client_config_dir }}/config.json"
+    state: json
+    mode: "0600"
+    content: "{{ {'aliases': {minio_cluster_name: none}} | to_json }}"

@@ -12,4 +12,4 @@
   ansible.builtin.include_tasks: install.yml
   when: >-
     minio_tls_source == 'files'
-    or (minio_tls_source == 'private_ca' and not (__minio_tls_is_certified and __minio_tls_is_installed))
+    or (minio_tls_source == 'private_ca' and not __minio_tls_status.up_to_date)

@@ -19,7 +19,7 @@
     privatekey_path: "{{ minio_tls_dir }}/node.key"
     common_name: "{{ inventory_hostname[:64] }}"
     use_common_name_for_san: false
-    subject_alt_name: "{{ __minio_tls_subject_alt_name }}"
+    subject_alt_name: "{{ __minio_tls_status.subject_alt_name }}"
     key_usage: [digitalSignature]
     key_usage_critical: true
     extended_key_usage: [serverAuth, clientAuth]
@@ -30,7 +30,7 @@
 - name: private_ca | Sign on the controller
   community.crypto.x509_certificate_pipe:
     provider: ownca
-    content: "{{ __minio_tls_current.certificate if __minio_tls_current_lasts else omit }}"
+    content: "{{ __minio_tls_current.certificate if __minio_tls_status.lasts else omit }}"
     csr_content: "{{ __minio_tls_csr.csr }}"
     ownca_content: "{{ __minio_tls_authority.certificate }}"
     ownca_privatekey_content: "{{ __minio_tls_authority.key }}"

@@ -8,18 +8,21 @@ __minio_watchdog_balancer: /etc/nginx/minio_lb.json
 __minio_watchdog_run_dir: /run/nginx_minio_returning
 __minio_watchdog_packages: [nftables, "{{ {'RedHat': 'iproute'}[ansible_facts.os_family] | default('iproute2') }}"]
 
-# Seconds that a server may take to answer that it lives. It is asked every second, or as soon as it has failed to answer.
-__minio_watchdog_timeout: 1.5
-# Times in a row, five times a second, that a host must have taken no connection until the others fence its server.
-__minio_watchdog_gone_after: 5
-# Times in a row that a server must have been silent until its own node kills it, and until the others fence it where they may.
-__minio_watchdog_kill_after: 3
-__minio_watchdog_fence_after: 4
-# Times in a row that a fenced server must have answered until nodes speak with it again. Its own node kills it before.
-__minio_watchdog_lift_after: 5
-# Times in a row, once a second, that a server that was fenced or has refused must have said that it has its write quorum until a
-# balancer sends it requests again. The patched server needs 5.
-__minio_watchdog_settle: 17
-# Seconds by which the clock of one server may differ from all others' until balancers send it no requests; 0 for any. Not below 5: the
-# answers' dates have whole seconds, and some arrive late.
-__minio_watchdog_clock_seconds: 10
+__minio_watchdog_limits:
+  # Timeout of a liveness probe in seconds. Each server is probed once a second, and again at once after a timeout.
+  timeout: 1.5
+  # Consecutive failed TCP connections to a host, at five a second, before the other hosts fence its server.
+  gone_after: 5
+  # Consecutive probe timeouts before the server's own node kills it.
+  kill_after: 3
+  # Consecutive probe timeouts before the other hosts fence the server, with minio_watchdog_fence.
+  fence_after: 4
+  # Consecutive successful probes before a node lifts a fence. Higher than kill_after, so that the kill comes first.
+  # Hosts that are only load balancers use `settle` instead.
+  lift_after: 5
+  # Consecutive probes, one a second, in which a returning server must report write quorum before load balancers use it again.
+  # For the patched server 5 are enough.
+  settle: 17
+  # Clock skew in seconds, against all other servers, at which load balancers stop using a server. 0 disables the check.
+  # Use at least 5: the Date header has whole seconds, and responses can be late.
+  clock: 10

@@ -1,0 +1,128 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decisions of the role minio_server, made from the results that its tasks have registered."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from ._topology import drive_plan
+
+HostVars = Mapping[str, Mapping[str, Any]]
+
+MODULE_UTILS = Path(__file__).parents[1] / "module_utils"
+
+
+def majority_binary(hosts: Iterable[str], hostvars: HostVars) -> dict[str, Any]:
+    """Pick the build of a release that most nodes have, from the results of tasks/stage.yml.
+
+    Returns its `checksum` as a line of sha256sum, and the nodes that have it as `holders`. Both are
+    empty if no node has an intact binary. In a tie, every host picks the highest checksum.
+    """
+    holders: dict[str, list[str]] = {}
+    for host in hosts:
+        for result in hostvars[host].get("__minio_server_found", {}).get("results", ()):
+            # An unreachable node has no exit status.
+            if result.get("rc") == 0:
+                holders.setdefault(result["stdout"], []).append(result["__minio_server_node"])
+    checksum = max(holders, key=lambda line: (len(holders[line]), line), default="")
+    return {"checksum": checksum, "holders": holders.get(checksum, [])}
+
+
+def empty_drives(
+    drives: Sequence[Mapping[str, Any]],
+    pools: Sequence[Mapping[str, Any]],
+    host: str,
+    hostvars: HostVars,
+) -> dict[str, list[str]]:
+    """The paths of a node's drives that MinIO has not formatted yet.
+
+    `mounted` has those that are mounted. `new` has those in a pool that has never held data: only
+    they may be empty when the server starts.
+
+    `drives`: the node's drives, as host_facts returns them.
+    """
+    empty = [drive for drive in drives if not drive["format_json"]]
+    if not empty:
+        # The usual case. It avoids reading the variables of all other nodes.
+        return {"mounted": [], "new": []}
+    seen = {
+        node: hostvars[node].get("__minio_server_seen", {}).get("facts", {}).get("drives", [])
+        for pool in pools
+        for node in pool["hosts"]
+        if node in hostvars
+    }
+    return {
+        "mounted": [drive["path"] for drive in empty if drive["mounted"]],
+        "new": drive_plan.new_drives(pools, seen, host),
+    }
+
+
+def drive_files(
+    empty: Mapping[str, Sequence[str]],
+    list_path: str,
+    buckets: Sequence[str],
+    owner: str,
+    group: str,
+) -> list[dict[str, str]]:
+    """The files that prepare empty drives, as entries for the module host.
+
+    The file at `list_path` names the new drives for files/minio_drives.py. Each empty drive also
+    gets a directory for each bucket, because MinIO would otherwise answer NoSuchBucket.
+
+    `empty`: the result of `empty_drives`.
+    """
+    listing = {
+        "path": list_path,
+        "state": "file" if empty["new"] else "absent",
+        "content": "".join(f"{path}\n" for path in empty["new"]),
+    }
+    directory = {"state": "directory", "mode": "0750", "owner": owner, "group": group}
+    paths = [f"{drive}/{bucket}" for drive in empty["mounted"] for bucket in buckets]
+    return [listing, *({"path": path, **directory} for path in paths)]
+
+
+def restart_checks(step: Mapping[str, Any], action: str, repeated: bool) -> dict[str, bool]:
+    """Decide which checks the module server_restart makes for one action on a node.
+
+    `guard`: check that the cluster keeps write quorum without the node.
+    `trial`: smoke-test the new settings before anything is restarted.
+    `settle`: wait until every node uses all drives.
+    `heal`: wait until missed writes are healed.
+
+    `step`: a round of the restart plan, or the part of one that a caller has set.
+    `repeated`: whether the action `spared` has already run for this node.
+    """
+    kind = step.get("kind", "alone")
+    first_check = action == "spared" and not repeated
+    # Earlier outages are healed before the first restart. Later restarts directly follow a heal.
+    settle = action != "spared" or (first_check and step.get("first", True))
+    return {
+        "guard": step.get("guard", kind != "together"),
+        "trial": first_check and step.get("trial", False),
+        "settle": settle,
+        "heal": settle and kind == "alone",
+    }
+
+
+def routing_is_current(
+    balancers: Iterable[str], down: Collection[str], hostvars: HostVars, drained: Sequence[str]
+) -> bool:
+    """Whether preflight saw every load balancer drain exactly `drained` and hold no requests."""
+    found = [
+        hostvars[host].get("__minio_preflight_host", {}).get("facts", {}).get("load_balancer")
+        for host in balancers
+        if host not in down
+    ]
+    return bool(found) and all(state == {"drained": drained, "held": False} for state in found)
+
+
+def healer_files(sources: Iterable[str], package: str) -> list[dict[str, str]]:
+    """Entries for the module host that copy files of plugins/module_utils into `package`."""
+    return [
+        {"path": f"{package}/{name}", "content": (MODULE_UTILS / name).read_text(encoding="utf-8")}
+        for name in sources
+    ]

@@ -1,0 +1,97 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decisions of the role minio_tls: the names in a host's certificate, and when to issue it."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+_IP_ADDRESS = re.compile(r"([0-9]+\.){3}[0-9]+$|.*:")
+
+
+def subject_alt_names(
+    own: Iterable[str],
+    addresses: Iterable[str],
+    *,
+    is_server: bool,
+    is_balancer: bool,
+    shared_name: str,
+    vip: str,
+    domain: str,
+    extra: Iterable[str],
+) -> list[str]:
+    """The names that a host's certificate needs, as DNS:name and IP:address.
+
+    They are sorted, because their order is compared with the installed certificate.
+
+    `own`: the host's names. `addresses`: those of its interfaces, which may include the VIP.
+    """
+    names = [*own, *(address for address in addresses if address != vip)]
+    names += [shared_name] if is_server else []
+    names += [vip] if is_balancer and vip else []
+    names += [domain, f"*.{domain}"] if domain and (is_server or is_balancer) else []
+    # Names are case-insensitive. The first spelling stays.
+    unique: dict[str, str] = {}
+    for name in map(str, [*names, *extra]):
+        unique.setdefault(name.lower(), name)
+    ordered = [unique[key] for key in sorted(unique)]
+    return [f"DNS:{name}" for name in ordered if not _IP_ADDRESS.match(name)] + [
+        f"IP:{name}" for name in ordered if _IP_ADDRESS.match(name)
+    ]
+
+
+def certificate_status(
+    installed: Mapping[str, Any],
+    info: Mapping[str, Any],
+    *,
+    host: str,
+    needed: Sequence[str],
+    ca: Mapping[str, Any],
+    extra_cas: str,
+    group: str,
+    renew_before_days: int,
+) -> dict[str, Any]:
+    """Compare a host's TLS files with what the private CA would install.
+
+    `up_to_date`: nothing differs, so the role can skip its slow tasks.
+    `lasts`: the certificate is not due for renewal.
+    `subject_alt_name`: the names for the signing request. A valid certificate with more names than
+    needed keeps them, so that it is not replaced for that reason alone.
+
+    `installed`: the `certificates` of host_facts.
+    `info`: the result of x509_certificate_info, empty without a certificate.
+    `ca`: the result of the lookup oracle1.minio.authority.
+    """
+    renew_at = time.gmtime(time.time() + renew_before_days * 86400)
+    lasts = info.get("not_after", "") > time.strftime("%Y%m%d%H%M%SZ", renew_at)
+    valid = (
+        lasts
+        and info["authority_key_identifier"] == ca["identifier"]
+        and set(needed) <= set(info["subject_alt_name"] or ())
+    )
+    return {
+        "lasts": lasts,
+        "subject_alt_name": info["subject_alt_name"] if valid else needed,
+        "up_to_date": valid
+        and info["subject"].get("commonName") == host[:64]
+        and installed["files"] == _layout(group)
+        and not installed["key_is_newer"]
+        and installed["ca"] == ca["bundle"]
+        and installed["extra"] == extra_cas,
+    }
+
+
+def _layout(group: str) -> list[list[str]]:
+    """Name, mode, owner and group of each file in minio_tls_dir; name and target of each link."""
+    return [
+        ["CAs", "0750", "root", group],
+        ["CAs/ca.crt", "0644", "root", group],
+        ["node.crt", "0644", "root", group],
+        ["node.key", "0640", "root", group],
+        ["private.key", "node.key"],
+        ["public.crt", "node.crt"],
+    ]

@@ -1,0 +1,119 @@
+"""The filters behind the variables of the role minio_server."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils import _server as server
+
+NODES = ["minio1", "minio2", "minio3"]
+DRIVE = "/mnt/minio/drive1"
+POOLS = [{"hosts": NODES, "drives": [DRIVE]}]
+A, B = {"rc": 0, "stdout": "aa  minio"}, {"rc": 0, "stdout": "bb  minio"}
+DAMAGED, UNREACHABLE = {"rc": 1, "stdout": "cc  minio"}, {"unreachable": True}
+FORMATTED = {"path": DRIVE, "mounted": True, "format_json": True}
+EMPTY = {**FORMATTED, "format_json": False}
+UNMOUNTED = {**EMPTY, "mounted": False}
+
+
+@pytest.mark.parametrize(
+    ("results", "checksum", "holders"),
+    [
+        ((A, B, A), "aa  minio", ["minio1", "minio3"]),
+        ((A, B, UNREACHABLE), "bb  minio", ["minio2"]),
+        ((B, A, UNREACHABLE), "bb  minio", ["minio1"]),
+        ((DAMAGED, DAMAGED, A), "aa  minio", ["minio3"]),
+        ((DAMAGED, DAMAGED, UNREACHABLE), "", []),
+    ],
+)
+def test_most_common_intact_binary_wins(results, checksum, holders):
+    hostvars = {
+        node: {"__minio_server_found": {"results": [{**result, "__minio_server_node": node}]}}
+        for node, result in zip(NODES, results)
+    }
+    assert server.majority_binary(NODES, hostvars) == {"checksum": checksum, "holders": holders}
+
+
+@pytest.mark.parametrize(
+    ("drives", "mounted", "new"),
+    [
+        ((FORMATTED, EMPTY, EMPTY), [], []),
+        ((EMPTY, EMPTY, EMPTY), [DRIVE], [DRIVE]),
+        ((UNMOUNTED, EMPTY, EMPTY), [], [DRIVE]),
+        ((EMPTY, FORMATTED, EMPTY), [DRIVE], []),
+        # The run has not read minio3, which may hold data.
+        ((EMPTY, EMPTY, None), [DRIVE], []),
+    ],
+)
+def test_drive_is_new_only_if_its_whole_pool_is_known_to_be_empty(drives, mounted, new):
+    hostvars = {
+        node: {"__minio_server_seen": {"facts": {"drives": [drive]}}} if drive else {}
+        for node, drive in zip(NODES, drives)
+    }
+    found = server.empty_drives(drives[:1], POOLS, "minio1", hostvars)
+    assert found == {"mounted": mounted, "new": new}
+
+
+def test_replacement_drive_gets_a_directory_for_each_bucket():
+    listing, *directories = server.drive_files(
+        {"mounted": [DRIVE], "new": []}, "/new-drives", ["logs", "photos"], "user", "group"
+    )
+    assert listing["state"] == "absent"
+    assert [(item["path"], item["owner"]) for item in directories] == [
+        (f"{DRIVE}/logs", "user"),
+        (f"{DRIVE}/photos", "user"),
+    ]
+
+
+def test_drives_of_a_new_pool_are_listed_one_per_line():
+    assert server.drive_files({"mounted": [], "new": ["/a", "/b"]}, "/new-drives", [], "", "") == [
+        {"path": "/new-drives", "state": "file", "content": "/a\n/b\n"}
+    ]
+
+
+@pytest.mark.parametrize(
+    ("step", "action", "repeated", "checks"),
+    [
+        ({}, "serving", False, "guard settle heal"),
+        ({}, "spared", False, "guard settle heal"),
+        ({"guard": False}, "spared", False, "settle heal"),
+        ({"first": True, "trial": True}, "spared", False, "guard trial settle heal"),
+        ({"first": True, "trial": True}, "spared", True, "guard"),
+        ({"first": False}, "spared", False, "guard"),
+        ({"first": False, "trial": True}, "restarted", False, "guard settle heal"),
+        ({"kind": "together"}, "restarted", False, "settle"),
+        ({"kind": "start"}, "started", False, "guard settle"),
+    ],
+)
+def test_restart_checks_depend_on_the_step_and_the_action(step, action, repeated, checks):
+    found = server.restart_checks(step, action, repeated)
+    assert [name for name, wanted in found.items() if wanted] == checks.split()
+
+
+def balancer(*drained: str, held: bool = False) -> dict[str, Any]:
+    state = {"drained": list(drained), "held": held}
+    return {"__minio_preflight_host": {"facts": {"load_balancer": state}}}
+
+
+@pytest.mark.parametrize(
+    ("second", "down", "current"),
+    [
+        (balancer("minio3"), [], True),
+        (balancer(), [], False),
+        (balancer("minio3", held=True), [], False),
+        ({}, [], False),
+        ({}, ["lb2"], True),
+        ({}, ["lb1", "lb2"], False),
+    ],
+)
+def test_routing_is_current_if_every_reachable_load_balancer_agrees(second, down, current):
+    hostvars = {"lb1": balancer("minio3"), "lb2": second}
+    assert server.routing_is_current(hostvars, down, hostvars, ["minio3"]) is current
+
+
+def test_healer_sources_keep_their_package_layout():
+    (found,) = server.healer_files(["_node/healer.py"], "/lib/module_utils")
+    assert found["path"] == "/lib/module_utils/_node/healer.py"
+    assert "def main(" in found["content"]
