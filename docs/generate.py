@@ -1,7 +1,7 @@
-"""Write the reference: docs/reference from the plugins' documentation, roles/*/README.md from the argument specs; and the dashboards.
+"""Generate docs/reference from the plugins' documentation, roles/*/README.md from the argument specs, and the dashboards.
 
-.venv/bin/python docs/generate.py            write what has changed
-.venv/bin/python docs/generate.py --check    write nothing, name what differs, and fail if anything does
+.venv/bin/python docs/generate.py            write the files that have changed
+.venv/bin/python docs/generate.py --check    write nothing, and fail with a list of the outdated files
 """
 
 from __future__ import annotations
@@ -25,9 +25,9 @@ REFERENCE = Path("docs/reference")
 COLLECTION = "oracle1.minio"
 WIDTH = 160
 
-# Ansible's markup for documentation, in the order in which it is replaced. A name or value reads best as code.
+# Conversions from Ansible's documentation markup to Markdown, applied in this order.
 MARKUP = (
-    # An option of another plugin: its name is enough beside that of the plugin.
+    # Drop the plugin prefix from a reference to another plugin's option.
     (re.compile(r"\b(O|RV)\([\w.]+#\w+:"), r"\1("),
     (re.compile(r"\bL\(([^,()]+),\s*([^()\s]+)\)"), r"[\1](\2)"),
     (re.compile(r"\bU\(([^()\s]+)\)"), r"<\1>"),
@@ -38,10 +38,10 @@ MARKUP = (
 )
 
 
-# What all modules share stands on a page of its own.
+# The connection options, which all modules share, get a page of their own.
 CONNECTION_SOURCE = "plugins/doc_fragments/connection.py"
 CONNECTION = {
-    "short_description": "How a module reaches the server",
+    "short_description": "How the modules connect to MinIO",
     "description": "All modules take these options.",
     **yaml.safe_load(run_path(str(ROOT / CONNECTION_SOURCE))["ModuleDocFragment"].DOCUMENTATION),
 }
@@ -58,7 +58,7 @@ def paragraphs(text: str | list[str] | None) -> list[str]:
 
 
 def literal(value: Any) -> str:
-    """A value as one would write it in YAML, on one line."""
+    """Format a value as one line of YAML."""
     return (
         value.strip() or '""' if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
     )
@@ -82,7 +82,7 @@ def type_name(spec: dict[str, Any]) -> str:
 
 
 def entry(name: str, spec: dict[str, Any], defaults: dict[str, Any], depth: int) -> list[str]:
-    """One option or return value, with what it holds below it."""
+    """The Markdown lines for one option or return value, with its nested entries."""
     facts = [
         type_name(spec),
         *(["required"] if spec.get("required") else []),
@@ -103,7 +103,7 @@ def entry(name: str, spec: dict[str, Any], defaults: dict[str, Any], depth: int)
         said += [f"Default: `{literal(default)}`."]
     lines = wrap(f"- **`{name}`** ({', '.join(facts)}): {' '.join(said)}", indent) + block
     inner = spec.get("suboptions") or spec.get("options") or spec.get("contains") or {}
-    # The page of that module has them.
+    # Do not repeat nested options that are documented on another module's page.
     if not re.search(rf"\boptions of M\({re.escape(COLLECTION)}\.", str(spec.get("description"))):
         for child, child_spec in inner.items():
             lines += entry(child, child_spec, {}, depth + 1)
@@ -134,7 +134,7 @@ def plugin_page(fqcn: str, source: str, found: dict[str, Any]) -> str:
     body = [line for part in paragraphs(doc.get("description")) for line in [*wrap(part, ""), ""]]
     if doc.get("requirements"):
         body += [
-            "Needs, where it runs:",
+            "Requirements on the host that runs it:",
             "",
             *(f"- {part}" for part in paragraphs(doc["requirements"])),
             "",
@@ -156,7 +156,10 @@ def plugin_page(fqcn: str, source: str, found: dict[str, Any]) -> str:
 
 
 def module_page(fqcn: str, source: str, found: dict[str, Any], names: list[str]) -> str:
-    """Without what the pages of the connection and of other modules say, and with links to them. names: the modules with a page."""
+    """A module's page. It links to the connection options and other modules instead of repeating them.
+
+    `names`: the modules that have a page.
+    """
     doc = found["doc"]
     for part in ("notes", "requirements"):
         doc[part] = [said for said in doc.get(part) or [] if said not in CONNECTION[part]]
@@ -176,7 +179,7 @@ def role_defaults(role: str) -> dict[str, Any]:
     for path in [*folder.glob("main.yml"), *folder.glob("main/*.yml")]:
         defaults |= yaml.safe_load(path.read_text()) or {}
     for name, value in list(defaults.items()):
-        # Without the variable's former name (roles/minio_cluster/files/former.yml).
+        # Show the default without the fallback to the variable's former name (roles/minio_cluster/files/former.yml).
         usual = re.fullmatch(r"{{ (?!ansible_)\w+ \| default\((.*)\) }}", str(value))
         if usual:
             literal = re.match(r"[\[{'\"\d]|true$|false$", usual[1])
@@ -203,10 +206,10 @@ def role_page(role: str, plays: list[tuple[str, dict[str, Any]]]) -> str:
             f"`{COLLECTION}.{name}`" for name in sorted({name for name, play in users})
         )
         play = users[0][1]
-        # The first choice of a template.
+        # If `hosts` is a template, show its first alternative.
         hosts = re.sub(r"^{{ '([^']+)'.*", r"\1", play["hosts"])
         body += [
-            f"Used by {names}. By itself:",
+            f"Used by {names}. To run the role on its own:",
             "",
             "```yaml",
             f"- name: {play['name']}",
@@ -256,7 +259,7 @@ def ansible_doc(*arguments: str) -> dict[str, Any]:
 
 
 def ordered(value: Any, written: Any) -> Any:
-    """The same with its keys as in the source, which puts together what belongs together. ansible-doc sorts them."""
+    """Restore the key order of the source, which groups related options. ansible-doc sorts them alphabetically."""
     if not isinstance(value, dict) or not isinstance(written, dict):
         return value
     names = [name for name in written if name in value]
@@ -309,7 +312,7 @@ def coverage_page(names: list[str]) -> str:
                 f"| {row['feature']} | {'; '.join(ours)} | {terraform or '-'} | `{row['mc']}` |"
             )
         body.append("")
-    return page("Coverage", "docs/coverage.yml", "What of MinIO you can manage", body)
+    return page("Coverage", "docs/coverage.yml", "The MinIO features that you can manage", body)
 
 
 def default_cell(name: str, spec: dict[str, Any], defaults: dict[str, Any]) -> str:
@@ -350,10 +353,10 @@ def pages() -> dict[Path, str]:
     """Every page that belongs to the reference, by its path in the repository."""
     result: dict[Path, str] = dashboards.files()
     index = [
-        "See also [one list of all variables](variables.md), [how the modules connect to a cluster](connection.md) and [what of MinIO is covered](coverage.md).",
+        "See also [one list of all variables](variables.md), [how the modules connect to a cluster](connection.md) and [which MinIO features are covered](coverage.md).",
         "",
     ]
-    # What only the roles use has no page.
+    # Internal plugins get no page.
     modules = yaml.safe_load((ROOT / "meta/runtime.yml").read_text())["action_groups"]["minio"]
     for kind, folder, names in (
         ("module", "modules", modules),
@@ -399,7 +402,7 @@ def pages() -> dict[Path, str]:
     result[REFERENCE / "coverage.md"] = coverage_page(modules)
     result[REFERENCE / "variables.md"] = variables_page()
     result[REFERENCE / "README.md"] = page(
-        "Reference", "the plugins and roles", "What each module, lookup and role takes", index
+        "Reference", "the plugins and roles", "The options of each module, lookup and role", index
     )
     return result
 
@@ -411,7 +414,7 @@ def main() -> int:
     parser.add_argument(
         "--check",
         action="store_true",
-        help="write nothing; fail if a page differs from what it would be",
+        help="write nothing; fail if a page is out of date",
     )
     check = parser.parse_args().check
     wanted = pages()

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The private CA, derived from the master secret, and how far hosts are to its next generation.
+"""The private CA, derived from the master secret, and the progress of a CA rotation.
 
-Nothing is kept on a controller: which generations are trusted, and which one signs, is read from
-the hosts' own files.
+A generation is one version of the CA. Nothing is stored on the controller: the files on the hosts
+show which generations are trusted, and which one signs.
 """
 
 from __future__ import annotations
@@ -35,17 +35,14 @@ P384_ORDER = int(
     "C7634D81F4372DDF581A0DB248B0A77AECEC196ACCC52973",
     16,
 )
-# Fixed, because the certificate must be the same to the byte whenever and wherever it is made.
+# Fixed dates, so that every controller derives a byte-identical certificate at any time.
 SINCE, UNTIL = dt.datetime(2026, 1, 1), dt.datetime(2049, 12, 31)
 PHASES = ("keep", "trust", "issue", "drop")
 
 
 @dataclass(frozen=True)
 class KeyPair:
-    """A certificate that signs itself, with its key, as texts in PEM.
-
-    The key identifier is written as it is shown (aa:bb:...).
-    """
+    """A self-signed certificate and its key in PEM, and the key identifier as aa:bb:..."""
 
     certificate: str
     key: str
@@ -54,10 +51,10 @@ class KeyPair:
 
 @functools.lru_cache(maxsize=16)
 def key_pair(master: str, cluster: str, purpose: str, name: str, generation: int) -> KeyPair:
-    """A P-384 key and its certificate for `name`; with the purpose `ca` it may sign others."""
+    """Derive a P-384 key and a self-signed certificate. With the purpose `ca` it is a CA."""
     if MISSING:
         raise ValueError(MISSING)
-    # FIPS 186-5, A.2.1: from 64 bits more than the order has, no number is likelier than another.
+    # FIPS 186-5, A.2.1: 64 more bits than the curve order make the modulo bias negligible.
     number = int.from_bytes(derive.octets(master, 56, cluster, purpose, "key", generation), "big")
     key = ec.derive_private_key(number % (P384_ORDER - 1) + 1, ec.SECP384R1())
     identifier = x509.SubjectKeyIdentifier.from_public_key(key.public_key())
@@ -83,7 +80,7 @@ def key_pair(master: str, cluster: str, purpose: str, name: str, generation: int
 def authority(master: str, cluster: str, generation: int) -> KeyPair:
     """One generation of the cluster's CA.
 
-    Each has its own name: of two with the same one some clients take the wrong one.
+    Each generation has its own subject, because some clients confuse two CAs with the same name.
     """
     return key_pair(
         master,
@@ -95,21 +92,21 @@ def authority(master: str, cluster: str, generation: int) -> KeyPair:
 
 
 def kept(certificate: str, key: str, passphrase: str) -> KeyPair | None:
-    """The CA that release 0.1.0 has left on the controller, if any."""
+    """The CA that release 0.1.0 stored on the controller, if any."""
     certificates = _certificates(certificate)
     if not certificates:
         return None
     if len(certificates) > 1:
         raise ValueError(
-            "ca.crt in minio_tls_ca_dir (.pki beside the inventory) holds two CAs, of which one "
-            "replaces the other. End that with the release that began it: rotate_ca.yml -e "
-            "minio_tls_rotation_until=dropped"
+            "ca.crt in minio_tls_ca_dir (.pki beside the inventory) holds two CAs, so a CA "
+            "rotation is unfinished. Finish it with the collection version that started it: "
+            "rotate_ca.yml -e minio_tls_rotation_until=dropped"
         )
     private = _opened(key, passphrase, "ca.key in minio_tls_ca_dir (.pki beside the inventory)")
     if private.public_key() != certificates[0].public_key():
         raise ValueError(
             "ca.key and ca.crt in minio_tls_ca_dir (.pki beside the inventory) do not belong "
-            "together; bring back both from a backup"
+            "together; restore both from a backup"
         )
     identifier = x509.SubjectKeyIdentifier.from_public_key(private.public_key())
     return KeyPair(_pem(certificates[0]), _plain(private), identifier.digest.hex(":"))
@@ -118,10 +115,10 @@ def kept(certificate: str, key: str, passphrase: str) -> KeyPair | None:
 def recipient(
     master: str, cluster: str, generation: int, former: tuple[str, str, str] = ("", "", "")
 ) -> KeyPair:
-    """Who opens the backups.
+    """The key pair that encrypts and decrypts backups.
 
-    `former`: certificate, key and passphrase that release 0.1.0 has left. They stay the first
-    generation. Its key may lie in a safe.
+    `former`: the certificate, key and passphrase from release 0.1.0, which remain generation 1. The
+    key may be missing because it is stored offline.
     """
     own = key_pair(master, cluster, "backup", f"{cluster} MinIO backups", generation)
     certificate, key, passphrase = former
@@ -132,12 +129,12 @@ def recipient(
 
 
 def _opened(key: str, passphrase: str, place: str) -> Any:
-    """The private key in this text. Neither it nor the passphrase is part of an error."""
+    """Load a PEM private key. Errors contain neither the key nor the passphrase."""
     try:
         return serialization.load_pem_private_key(key.encode(), passphrase.encode() or None)
     except (TypeError, ValueError):
         raise ValueError(
-            f"{place} cannot be read: bring it back from a backup, or correct its passphrase"
+            f"{place} cannot be read: restore it from a backup, or correct its passphrase"
         ) from None
 
 
@@ -150,9 +147,9 @@ def _plain(private: Any) -> str:
 
 @dataclass(frozen=True)
 class Host:
-    """Generations that a host trusts, and the one that issued its certificate.
+    """The CA generations that a host trusts, and the one that issued its certificate.
 
-    `foreign` has the names of CAs that are not ours.
+    `foreign`: the names of the other CAs that it trusts.
     """
 
     trusted: frozenset[int]
@@ -163,7 +160,7 @@ class Host:
 def host_certificates(
     hosts: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]]
 ) -> dict[str, Any]:
-    """The certificates of each host as this run has last read them, if it has."""
+    """The certificates that this run last read from each host. Unread hosts are left out."""
     found = {}
     for host in hosts:
         variables = hostvars[host]
@@ -181,23 +178,24 @@ def plan(
     phase: str = "keep",
     former: KeyPair | None = None,
 ) -> dict[str, Any]:
-    """What hosts should trust and who signs. Documented in plugins/lookup/authority.py.
+    """Decide which CAs the hosts trust and which one signs. See plugins/lookup/authority.py.
 
-    `hosts` has the texts `ca` and `certificate` of each host, "" for a file that is not there.
-    `former` is generation 0.
+    `hosts`: the PEM texts `ca` and `certificate` of each host, "" for a missing file.
+    `former`: the CA of release 0.1.0, which counts as generation 0.
     """
 
     def make(number: int) -> KeyPair:
         return former if former and number == 0 else authority(master, cluster, number)
 
     seen = {name: _host(files, make, generation) for name, files in (hosts or {}).items()}
-    # Whoever asks without the hosts is a client: it trusts both while one follows the other.
+    # A caller that passes no hosts is a client. It trusts the previous generation too, in case a
+    # rotation is in progress.
     trusted = set().union(*(host.trusted for host in seen.values())) or {
         generation,
         generation if hosts else 0 if former and generation < 3 else max(generation - 1, 1),
     }
     issuers = {host.issuer for host in seen.values() if host.issuer is not None}
-    # Everybody trusts the newest that has signed anything, because nothing is signed before that.
+    # Sign with the newest CA that has issued a certificate. All hosts trusted it before it did so.
     signs = max(issuers or ({generation} if generation in trusted else trusted))
     problems = _problems(seen, cluster, generation, phase)
     if phase == "trust":
@@ -216,9 +214,9 @@ def plan(
         "bundle": "".join(make(number).certificate for number in sorted(trusted)),
         "trusted": sorted(trusted),
         "signs": signs,
-        # A killed run may have installed files that the services have not read. So a phase is
-        # repeated until the next one has begun on some host: servers that do not trust the new CA
-        # would refuse each other, and load balancers must show its certificates.
+        # An interrupted run may have installed files that the services have not loaded. So a phase
+        # is repeated until the next one has started on some host. Otherwise servers might reject
+        # each other's certificates, or load balancers might still present old ones.
         "due": {
             "trust": late or any(generation not in host.trusted for host in seen.values()),
             "issue": late or (bool(seen) and not started),
@@ -236,16 +234,16 @@ def _problems(seen: Mapping[str, Host], cluster: str, generation: int, phase: st
             foreign.setdefault(other, []).append(name)
     for other, names in foreign.items():
         found.append(
-            f"{', '.join(names)} trust another CA than this inventory's: {other}. With a new one "
-            "every certificate would be replaced, and the nodes would no longer trust each other. "
+            f"{', '.join(names)} trust another CA than this inventory's: {other}. Continuing "
+            "would replace every certificate, and the nodes would no longer trust each other. "
             f"Correct {derive.MASTER} or {derive.CLUSTER} ({cluster}); for a cluster of release "
-            "0.1.0 bring back ca.crt and ca.key into .pki beside the inventory"
+            "0.1.0, restore ca.crt and ca.key to .pki beside the inventory"
         )
     if generation == 1 and phase != "keep" and any(0 in host.trusted for host in seen.values()):
         found.append(
-            "the hosts have the CA of release 0.1.0, whose name is that of generation 1, and of "
-            "two with one name some clients take the wrong one; set minio_tls_ca_generation: 2 "
-            "(it is 1)"
+            "the hosts have the CA of release 0.1.0, which has the same name as generation 1, "
+            "and some clients confuse two CAs with the same name; set minio_tls_ca_generation: "
+            "2 (it is 1)"
         )
     newest = max((number for host in seen.values() for number in host.trusted), default=0)
     if newest > generation:
@@ -285,7 +283,7 @@ def _host(files: Mapping[str, str], make: Callable[[int], KeyPair], newest: int)
 
 
 def _generation(certificate: Any, make: Callable[[int], KeyPair]) -> int | None:
-    """Which generation of our CA this is; its name says which one it would be, but for 0."""
+    """The generation of this CA certificate, or None if it is not ours."""
     if make(0).certificate == _pem(certificate):
         return 0
     names = certificate.subject.get_attributes_for_oid(x509.NameOID.COMMON_NAME)

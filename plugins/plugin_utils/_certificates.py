@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Certificates and keys that an operator hands over, judged as the servers will read them.
+"""Validate user-supplied certificates and keys by the rules that MinIO applies.
 
-The server's rules are in internal/config/certs.go of github.com/minio/minio at 7aac2a2c5b7c.
+Those rules are in internal/config/certs.go of github.com/minio/minio at 7aac2a2c5b7c.
 """
 
 from __future__ import annotations
@@ -32,8 +32,8 @@ _BLOCK = re.compile(
 )
 
 
-class Unfit(ValueError):
-    """Why a file cannot be used, and what to do."""
+class UnusableFile(ValueError):
+    """A file is unusable. The message has the reason and the fix."""
 
 
 def judge(
@@ -42,12 +42,12 @@ def judge(
     other_names: Mapping[str, str] | None = None,
     now: dt.datetime | None = None,
 ) -> tuple[list[str], list[str]]:
-    """Problems and warnings.
+    """Validate a host's certificate, key and CA bundle, and return problems and warnings.
 
-    `files`: path and content by variable, None for what is no file, a text says why it cannot be
-    read.
-    `names`: what the certificate must cover, each with who asks for it. Without `other_names` the
-    cluster works, but not all of it.
+    `files`: path and content by variable. The content is None for a missing file, or a string with
+    the error for an unreadable one.
+    `names`: the names that the certificate must cover, each with the reason.
+    `other_names`: names whose absence only causes a warning.
     """
     if MISSING:
         return [MISSING], []
@@ -57,25 +57,25 @@ def judge(
         path, content = files[variable]
         try:
             read[variable] = reader(_text(variable, path, content))
-        except Unfit as error:
+        except UnusableFile as error:
             problems.append(f"{variable}: {path} {error}" if path else f"{variable} {error}")
     if problems:
         return problems, []
     paths = {variable: path for variable, (path, _content) in files.items()}
     chain, now = read[CERTIFICATE], now or dt.datetime.now(dt.timezone.utc)
-    problems += _judge_pair(paths, chain, read[KEY])
+    problems += _check_key_pair(paths, chain, read[KEY])
     if problems:
         return problems, []
     own = f"{CERTIFICATE}: {paths[CERTIFICATE]}"
-    signers, warnings = _judge_chain(paths, chain, read[AUTHORITIES], problems)
-    problems += _judge_dates(own, [chain[0], *signers], now)
-    problems += _judge_use(own, chain[0])
+    signers, warnings = _check_chain(paths, chain, read[AUTHORITIES], problems)
+    problems += _check_dates(own, [chain[0], *signers], now)
+    problems += _check_usage(own, chain[0])
     covered = _names(chain[0])
-    problems += _judge_names(own, covered, names)
-    warnings += _judge_names(own, covered, other_names or {})
+    problems += _check_names(own, covered, names)
+    warnings += _check_names(own, covered, other_names or {})
     end = min(one.not_valid_after_utc for one in [chain[0], *signers])
     if now < end < now + SOON:
-        warnings.append(f"{own} ends on {end:%Y-%m-%d}; replace it soon")
+        warnings.append(f"{own} expires on {end:%Y-%m-%d}; replace it soon")
     return problems, warnings
 
 
@@ -88,7 +88,7 @@ def asked(
     floating: str = "",
     domain: str = "",
 ) -> tuple[dict[str, str], dict[str, str]]:
-    """What the host's certificate must cover, and what it should, each with who asks for it.
+    """The names that the host's certificate must cover and should cover, each with the reason.
 
     `shared`, `endpoints`, `floating` and `domain` are minio_tls_shared_name, minio_api_endpoint,
     minio_lb_address and minio_domain.
@@ -99,11 +99,11 @@ def asked(
     names: dict[str, str] = {}
     others: dict[str, str] = {}
     if host in nodes:
-        names[host] = "for which the other nodes ask; get a certificate that has it"
+        names[host] = "which the other nodes connect to; get a certificate that has it"
         if balancers or monitors:
             names[shared] = (
-                "for which load balancers and Prometheus ask; set minio_tls_shared_name to a name "
-                "that the certificates of all nodes have"
+                "which load balancers and Prometheus verify; set minio_tls_shared_name to a "
+                "name that the certificates of all nodes have"
             )
     if host in (balancers or nodes):
         own = {entry_address(hostvars[host]), peer_address(hostvars[host], True), host, floating}
@@ -112,8 +112,9 @@ def asked(
             if place in own - {""}:
                 names.setdefault(
                     place,
-                    "where this computer asks (minio_api_endpoint); get a certificate that has it, "
-                    "or set minio_api_endpoint to https:// with a name that it has",
+                    "which the controller connects to (minio_api_endpoint); get a certificate "
+                    "that has it, or set minio_api_endpoint to an https:// URL with a name that "
+                    "the certificate has",
                 )
         for name in (domain, f"*.{domain}") if domain else ():
             names.setdefault(
@@ -123,95 +124,103 @@ def asked(
             )
     if host in balancers + monitors:
         others[peer_address(hostvars[host])] = (
-            "where other hosts ask; mc on the nodes or Prometheus get no answer"
+            "which other hosts connect to; mc on the nodes or Prometheus will fail to connect"
         )
     return names, {name: why for name, why in others.items() if name not in names}
 
 
 def _text(variable: str, path: str, content: bytes | str | None) -> bytes:
-    """The content, if it is in PEM."""
+    """Return the content if it is PEM, else raise UnusableFile."""
     if not path:
-        raise Unfit("is empty; with minio_tls_source: files it names a file on this computer")
+        raise UnusableFile(
+            "is empty; with minio_tls_source: files, set it to a path on the controller"
+        )
     if content is None:
-        raise Unfit("is no file on this computer; correct the path")
+        raise UnusableFile("is not a file on the controller; correct the path")
     if isinstance(content, str):
-        raise Unfit(f"cannot be read: {content}")
+        raise UnusableFile(f"cannot be read: {content}")
     if not content.strip():
-        raise Unfit("is empty; copy it again")
+        raise UnusableFile("is empty; copy it again")
     if content.startswith((b"\xff\xfe", b"\xfe\xff")):
-        raise Unfit("is saved as UTF-16; save it as plain text")
+        raise UnusableFile("is saved as UTF-16; save it as plain text")
     if content.startswith(b"\xef\xbb\xbf"):
-        raise Unfit(
+        raise UnusableFile(
             "begins with a byte order mark, which the server does not read; save it as UTF-8 "
             "without one"
         )
     if b"-----BEGIN " not in content:
         what = "pkey" if variable == KEY else "x509"
-        raise Unfit(
+        raise UnusableFile(
             f"is not in PEM; convert it with `openssl {what} -inform DER -in {path} -out NEW`, or "
             f"a .pfx or .p12 with `openssl pkcs12 -in {path} -nodes`"
             if content.startswith(b"\x30")
-            else "is neither a certificate nor a key; give the text from -----BEGIN on"
+            else "is neither a certificate nor a key; use a PEM file that starts with -----BEGIN"
         )
     return content
 
 
 def _certificates(content: bytes) -> list[Any]:
     if b"-----BEGIN PKCS7-----" in content:
-        raise Unfit("is in PKCS #7; convert it with `openssl pkcs7 -print_certs`")
+        raise UnusableFile("is in PKCS #7; convert it with `openssl pkcs7 -print_certs`")
     try:
         return x509.load_pem_x509_certificates(content)
     except ValueError as error:
-        raise Unfit(f"has no certificate that can be read ({error}); copy it again") from None
+        raise UnusableFile(f"has no readable certificate ({error}); copy it again") from None
 
 
 def _chain(content: bytes) -> list[Any]:
     blocks = list(_BLOCK.finditer(content))
     others = {str(block[1], "ascii") for block in blocks} - {"CERTIFICATE"}
     if others:
-        raise Unfit(f"has more than certificates ({join(sorted(others))}); take that out")
+        raise UnusableFile(
+            f"has more than certificates ({join(sorted(others))}); remove the other blocks"
+        )
     found = _certificates(content)
     if len(blocks) != len(found):
-        raise Unfit("has blanks before -----BEGIN; remove them, because the server skips the line")
+        raise UnusableFile(
+            "has spaces before -----BEGIN; remove them, because the server skips the line"
+        )
     if content[blocks[-1].end() :].strip():
-        raise Unfit("has text after the last certificate, which the server refuses; remove it")
+        raise UnusableFile(
+            "has text after the last certificate, which the server rejects; remove it"
+        )
     return found
 
 
 def _key(content: bytes) -> Any:
     if b"ENCRYPTED" in content:
-        raise Unfit(
-            "has a passphrase, and nobody is there to type it; remove it with `openssl pkey`"
+        raise UnusableFile(
+            "has a passphrase, which the server cannot prompt for; remove it with `openssl pkey`"
         )
     blocks = list(_BLOCK.finditer(content))
     if len(blocks) != 1 or content[blocks[0].end() :]:
-        raise Unfit(
-            "has more than one key in it, or lines after it, which the server refuses; keep what "
-            "is from -----BEGIN to -----END of the private key"
+        raise UnusableFile(
+            "has more than one key in it, or lines after the key, which the server rejects; "
+            "keep only the block from -----BEGIN to -----END of the private key"
         )
     try:
         return serialization.load_pem_private_key(content, None)
     except (ValueError, TypeError, UnsupportedAlgorithm):
-        raise Unfit("has no private key that can be read; copy it again") from None
+        raise UnusableFile("has no readable private key; copy it again") from None
 
 
 def _authorities(content: bytes) -> list[Any]:
     try:
         content.decode()
     except UnicodeDecodeError:
-        # Modules get it as a text.
-        raise Unfit(
-            "has notes that are not in UTF-8; keep only what is from -----BEGIN to -----END"
+        # The CA bundle is passed to modules as a string, so it must be valid UTF-8.
+        raise UnusableFile(
+            "has comments that are not in UTF-8; keep only the blocks from -----BEGIN to -----END"
         ) from None
     return _certificates(content)
 
 
-def _judge_pair(paths: Mapping[str, str], chain: Sequence[Any], key: Any) -> list[str]:
+def _check_key_pair(paths: Mapping[str, str], chain: Sequence[Any], key: Any) -> list[str]:
     fits = [one for one in chain if one.public_key() == key.public_key()]
     if not fits:
         return [
-            f"{KEY}: {paths[KEY]} is the key of another certificate than {paths[CERTIFICATE]} "
-            f"({_name(chain[0])}); give the two that were made together"
+            f"{KEY}: {paths[KEY]} does not match the certificate {paths[CERTIFICATE]} "
+            f"({_name(chain[0])}); use the key that belongs to that certificate"
         ]
     if fits[0] != chain[0]:
         return [
@@ -236,10 +245,10 @@ def _may_sign(certificate: Any) -> bool:
         return certificate.version == x509.Version.v1
 
 
-def _judge_chain(
+def _check_chain(
     paths: Mapping[str, str], chain: Sequence[Any], trusted: Sequence[Any], problems: list[str]
 ) -> tuple[list[Any], list[str]]:
-    """Who signed the certificate, up to a trusted one that signed itself; and warnings."""
+    """Return the chain of issuers up to a trusted root CA, and warnings."""
     signers: list[Any] = []
     last = chain[0]
     while not (last in trusted and _signed(last, last)):
@@ -249,16 +258,17 @@ def _judge_chain(
         )
         if signer is None or signer == last:
             problems.append(
-                f"{CERTIFICATE}: {paths[CERTIFICATE]} does not lead to {paths[AUTHORITIES]} "
-                f"({AUTHORITIES}): {_name(last)} was signed by {_name(last, 'issuer')}; add the "
-                "certificate of that one, to the first file if others signed it, else to the second"
+                f"{CERTIFICATE}: {paths[CERTIFICATE]} does not chain to {paths[AUTHORITIES]} "
+                f"({AUTHORITIES}): {_name(last)} was signed by {_name(last, 'issuer')}; add that "
+                "issuer's certificate to the first file if it is an intermediate CA, or to the "
+                "second if it is a root CA"
             )
             return signers, []
         if not _may_sign(signer):
             problems.append(
-                f"{CERTIFICATE}: {paths[CERTIFICATE]} was signed by {_name(signer)}, which is no "
-                "authority (CA:TRUE is missing in it), so every client refuses it; make that one "
-                "again with openssl's basicConstraints=critical,CA:TRUE"
+                f"{CERTIFICATE}: {paths[CERTIFICATE]} was signed by {_name(signer)}, which is "
+                "not a CA (it lacks CA:TRUE), so every client rejects it; reissue the signing "
+                "certificate with openssl's basicConstraints=critical,CA:TRUE"
             )
             return signers, []
         signers.append(signer)
@@ -267,25 +277,26 @@ def _judge_chain(
     if sent == list(chain[1 : len(sent) + 1]):
         return signers, []
     return signers, [
-        f"{CERTIFICATE}: {paths[CERTIFICATE]} lacks a certificate between the host's own and the "
-        f"authority's, or has them in another order, which some clients refuse; append "
+        f"{CERTIFICATE}: {paths[CERTIFICATE]} lacks an intermediate certificate, or has the "
+        "chain in the wrong order, which some clients reject; append "
         f"{join(_name(one) for one in sent)}, in this order"
     ]
 
 
-def _judge_dates(place: str, certificates: Sequence[Any], now: dt.datetime) -> list[str]:
+def _check_dates(place: str, certificates: Sequence[Any], now: dt.datetime) -> list[str]:
     found = []
     for one in certificates:
         if one.not_valid_after_utc < now:
-            found.append(f"{place}: {_name(one)} ended on {one.not_valid_after_utc:%Y-%m-%d}")
+            found.append(f"{place}: {_name(one)} expired on {one.not_valid_after_utc:%Y-%m-%d}")
         elif one.not_valid_before_utc > now:
             found.append(
-                f"{place}: {_name(one)} begins on {one.not_valid_before_utc:%Y-%m-%d %H:%M} UTC"
+                f"{place}: {_name(one)} is not valid before "
+                f"{one.not_valid_before_utc:%Y-%m-%d %H:%M} UTC"
             )
-    return [f"{text}; give one that is valid now" for text in found]
+    return [f"{text}; use a certificate that is valid now" for text in found]
 
 
-def _judge_use(place: str, certificate: Any) -> list[str]:
+def _check_usage(place: str, certificate: Any) -> list[str]:
     try:
         usage = certificate.extensions.get_extension_for_class(x509.ExtendedKeyUsage).value
     except x509.ExtensionNotFound:
@@ -296,11 +307,11 @@ def _judge_use(place: str, certificate: Any) -> list[str]:
     }
     if allowed & set(usage):
         return []
-    return [f"{place} is not made for servers; ask for one with the usage serverAuth"]
+    return [f"{place} is not a server certificate; get one with the extended key usage serverAuth"]
 
 
 def _names(certificate: Any) -> set[str]:
-    """Names and addresses in small letters. Clients no longer look at the common name."""
+    """The subject alternative names in lower case. Clients ignore the common name."""
     try:
         found = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     except x509.ExtensionNotFound:
@@ -311,7 +322,7 @@ def _names(certificate: Any) -> set[str]:
 
 
 def covers(covered: set[str], name: str) -> bool:
-    """Whether clients that ask for the name or address accept the certificate."""
+    """Whether a certificate with the names `covered` is valid for this name or address."""
     try:
         return str(ipaddress.ip_address(name)) in covered
     except ValueError:
@@ -319,7 +330,7 @@ def covers(covered: set[str], name: str) -> bool:
         return plain in covered or f"*.{plain.partition('.')[2]}" in covered
 
 
-def _judge_names(place: str, covered: set[str], names: Mapping[str, str]) -> list[str]:
+def _check_names(place: str, covered: set[str], names: Mapping[str, str]) -> list[str]:
     return [
         f"{place} does not cover {name}, {why} (it covers {join(sorted(covered)) or 'nothing'})"
         for name, why in names.items()

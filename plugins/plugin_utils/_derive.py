@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One master secret gives every generated credential.
+"""Derive all generated credentials from one master secret.
 
-It is the same on every controller, so none has to keep a file. Changing what is in here changes
-every credential of every cluster.
+Every controller gets the same results, so none has to store them. Any change to the derivation
+changes every credential of every cluster.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from typing import Any
 from ._former import Files
 
 ALPHABET = string.ascii_letters + string.digits
-# The server takes 8 to 40 characters for a service account.
+# MinIO accepts 8 to 40 characters for the secret key of a service account.
 LENGTH = 40
 MASTER, CLUSTER, GENERATIONS = (
     "minio_master_secret",
@@ -29,7 +29,7 @@ MASTER, CLUSTER, GENERATIONS = (
 def octets(master: str, length: int, *label: Any) -> bytes:
     """HKDF-SHA512 (RFC 5869) of the master secret.
 
-    Labels are kept apart by their lengths: ("a", "bc") is not ("ab", "c").
+    Label parts are length-prefixed, so ("a", "bc") differs from ("ab", "c").
     """
     parts = [str(part).encode() for part in ("oracle1.minio/1", *label)]
     info = b"".join(len(part).to_bytes(2, "big") + part for part in parts)
@@ -42,7 +42,7 @@ def octets(master: str, length: int, *label: Any) -> bytes:
 
 
 def secret(master: str, cluster: str, name: str, generation: int = 1, length: int = LENGTH) -> str:
-    """Letters and digits. From 16 bits for each character, the bias towards some is below 0.1 %."""
+    """Derive an alphanumeric secret. With 16 bits per character, modulo bias is below 0.1 %."""
     raw = octets(master, 2 * length, cluster, "secret", name, generation)
     return "".join(
         ALPHABET[int.from_bytes(raw[at : at + 2], "big") % len(ALPHABET)]
@@ -51,7 +51,7 @@ def secret(master: str, cluster: str, name: str, generation: int = 1, length: in
 
 
 class Secrets:
-    """What the variables of a host give: secrets by name, such as "root" or "user:ocr"."""
+    """The secrets of one cluster by name, such as "root" or "user:ocr"."""
 
     def __init__(
         self,
@@ -62,14 +62,13 @@ class Secrets:
     ) -> None:
         if not master:
             raise ValueError(
-                f"{MASTER} is not set. Put a random text of at least 32 characters into the vault, "
-                "for example from `openssl rand -base64 36`; every generated credential comes from "
-                "it"
+                f"{MASTER} is not set. Put a random string of at least 32 characters into the "
+                "vault, for example from `openssl rand -base64 36`; all generated credentials "
+                "are derived from it"
             )
         if not isinstance(master, str):
             raise ValueError(
-                f"{MASTER} is a number to YAML, which may write it otherwise than you did; put it "
-                "in quotes"
+                f"{MASTER} is a number to YAML, which may change its digits; put it in quotes"
             )
         self.master, self.cluster, self.generations = master, str(cluster), generations or {}
         self.former = former
@@ -84,10 +83,10 @@ class Secrets:
 
 
 def from_variables(variables: Mapping[str, Any], templar: Any, loader: Any) -> Secrets:
-    """The secrets of the host or play whose variables these are; their templates are resolved."""
+    """Build the secrets from the variables of a host or play, and resolve their templates."""
     master, cluster, generations = (
         templar.template(variables.get(name)) for name in (MASTER, CLUSTER, GENERATIONS)
     )
-    # Outside of the roles their defaults are not there.
+    # Outside the roles, role defaults are undefined, so the default cluster name is repeated below.
     former = Files(variables, templar, loader)
     return Secrets(master, cluster or "oracle1", generations, former)

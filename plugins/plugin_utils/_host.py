@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Parts of a host's description, as the module host takes them."""
+"""Build options for the module host."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from collections.abc import Mapping
 def files_in(
     texts: Mapping[str, object], folder: str, kind: str, mode: str
 ) -> list[dict[str, str]]:
-    """A file in the folder for each name. `kind` is content, or secret to keep it out of diffs."""
+    """One file entry for each name. `kind` is "content", or "secret" to hide it from diffs."""
     return [
         {"path": posixpath.join(folder, name), kind: str(text), "mode": mode}
         for name, text in texts.items()

@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Text as one word of an nginx, systemd or YAML file.
+"""Quote a value as one token of an nginx, systemd or YAML file.
 
-Ordinary text stays as it is, so that no file changes and no service restarts for it.
+Values that need no quotes stay unchanged, so that existing files do not change and no service
+restarts.
 """
 
 from __future__ import annotations
@@ -15,18 +16,19 @@ _PLAIN = re.compile(r"[\w/.,:=@+%$*\[\]-]+", re.ASCII)
 
 
 def quoted(value: object, syntax: str) -> str:
-    """The value as one word.
+    """Quote the value as one token.
 
     `syntax`: nginx; systemd for a list of paths; command for an argument of ExecStart; yaml.
     nginx has no escape for a dollar: preflight rejects it where nginx would expand a variable.
     """
     text = str(value)
     if syntax == "yaml":
-        # As JSON, but without its surrogate pairs, which YAML rejects.
+        # Escape as in JSON, but without surrogate pairs, which YAML rejects.
         inner = re.sub(r"[\x00-\uffff]+", lambda part: json.dumps(part[0])[1:-1], text)
         return f'"{inner}"'
     if syntax == "nginx":
-        # nginx keeps every other backslash, as regular expressions need.
+        # Escape only the backslashes that nginx interprets. It keeps the others, as regular
+        # expressions need.
         escaped = re.sub(r"""\\(?=["'\\trn]|\Z)|["]""", r"\\\g<0>", text)
     else:
         text = re.sub({"systemd": "%", "command": "[%$]"}[syntax], r"\g<0>\g<0>", text)

@@ -1,8 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which build of a release is installed, what is known to be wrong with it, and whether a cluster
-may go to it."""
+"""Select the build of a release, list its known issues, and check whether an upgrade is safe."""
 
 from __future__ import annotations
 
@@ -24,7 +23,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._resources.strict im
     read_more_strictly,
 )
 
-# A folder of files for each release that has corrections.
+# Has one directory of patch files for each patched release.
 CORRECTIONS = Path(__file__).parents[2] / "roles/minio_cluster/files/corrections"
 
 
@@ -41,7 +40,7 @@ def _sets(release: str) -> dict[str, list[str]]:
 
 
 def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> list[Path]:
-    """The patch files, and those of the collection that they need, directly or not."""
+    """The chosen patch files, plus their transitive dependencies among the collection's patches."""
     found = list(dict.fromkeys(chosen))
     # The loop also visits what it appends.
     for path in found:
@@ -72,21 +71,21 @@ def _chosen(release: str, wanted: Iterable[str]) -> list[Path]:
             found += sorted(path.glob("*.txt")) if path.is_dir() else [path]
         else:
             raise ReleaseError(
-                f"minio_release_corrections: '{name}' is neither a file nor a correction of "
+                f"minio_release_corrections: '{name}' is neither a file nor a patch of "
                 f"{release}, which has: {', '.join([*sets, *own]) if own else 'none'}"
             )
     return _with_needed(found, own)
 
 
 def _corrected(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any]:
-    """The entry of a build with corrections, which has a name and known faults of its own."""
+    """The catalogue entry of a patched build, with its own name and without the fixed issues."""
     found = [corrections.read(path) for path in files]
     mark = corrections.MARK + corrections.digest(found)
     closed = {name for one in found for name in one.closes}
     return {
         **entry,
         "release": entry["release"] + mark,
-        # What a running server tells of its build.
+        # A running server reports this commit, which identifies its build.
         "commit": entry["commit"] + mark,
         "build": {**entry["build"], "corrections": [str(path) for path in files]},
         "downloads": [],
@@ -104,11 +103,10 @@ def builds(
     source: str = "auto",
     files: Mapping[str, Any] | None = None,
 ) -> dict[str, Any]:
-    """The catalogue with corrected builds as `entries`, and the `release` that is installed.
+    """Return the catalogue plus patched builds as `entries`, and the `release` to install.
 
-    `wanted`: `all`, an earlier version of the collection for the patches that it had, names of the
-    release's patches, and files or folders with others.
-    `source`, `files`: as the module release takes them. Only a build can have corrections.
+    `wanted`: the value of minio_release_corrections.
+    `source`, `files`: as in the module release. Only a build from source can be patched.
     """
     servers = {item["release"]: item for item in catalogue if item.get("component") == "server"}
     made: dict[str, dict[str, Any]] = {}
@@ -116,7 +114,8 @@ def builds(
     for name, entry in servers.items():
         if not entry.get("build"):
             continue
-        # Clusters still run the builds of earlier versions: an upgrade must know their faults.
+        # Include the builds of earlier collection versions, so that an upgrade from them knows
+        # their faults.
         shipped = [_chosen(name, [version]) for version in ("all", *_sets(name))]
         here = _chosen(name, wanted) if name == release else []
         for paths in filter(None, (*shipped, here)):
@@ -139,21 +138,22 @@ def rules(
     hosts: Mapping[str, Mapping[str, Any]],
     asked: Iterable[Mapping[str, Any]] = (),
 ) -> list[Mapping[str, Any]]:
-    """The load balancer's rules that the release needs, or one that a node has.
+    """The nginx rules that are needed by the wanted release or by any release on a node.
 
-    An unknown one needs all, and so does a node that does not answer.
-    `asked`: results with the paths of the binaries on nodes that preflight has not seen.
+    An unknown release needs all rules, and so does an unreachable node.
+    `asked`: task results with the paths of the binaries on nodes that preflight has not read.
     """
     entries, releases = parse(catalogue), {release}
     links = {answer["__minio_lb_node"]: answer.get("stdout_lines") for answer in asked}
     for node in nodes:
-        # Only the server's role leaves a release here, and it ends when the node runs that one.
+        # Only minio_server registers this result, and it finishes only when the node runs that
+        # release.
         state = hosts[node].get("__minio_server_state") or {}
         facts = (hosts[node].get("__minio_preflight_host") or {}).get("facts") or {}
         if state.get("release"):
             releases.add(state["release"])
         elif facts.get("release"):
-            # They differ after an upgrade that was interrupted.
+            # The installed and the running release differ after an interrupted upgrade.
             releases |= {facts["release"], facts.get("running_release") or facts["release"]}
         else:
             releases |= {Path(link).parent.name for link in links.get(node) or [""]}
@@ -175,11 +175,11 @@ def advisories(
     accepted: Sequence[str] = (),
     exceptions: Sequence[str] = (),
 ) -> dict[str, Any]:
-    """The advisories that are `open` for a release, described, and `lines`, the same as a table.
+    """Return the advisories that affect a release as `open`, and as a table in `lines`.
 
-    `described`: each with id, aliases, severity, title, fixed_in and covered_by.
-    `accepted`: identifiers or aliases to leave out.
-    `exceptions`: names of the load balancer's rules that do not hold for everybody.
+    `described`: all advisories, with id, aliases, severity, title, fixed_in and covered_by.
+    `accepted`: IDs or aliases to leave out.
+    `exceptions`: names of the nginx rules from which some clients are exempt.
     """
     entry = resolve(parse(catalogue), component, release)
     found = describe(entry.advisories, described, accepted, exceptions)
@@ -192,11 +192,11 @@ def integrity_faults(
     described: Sequence[Mapping[str, Any]],
     accepted: Sequence[str] = (),
 ) -> dict[str, Any]:
-    """Like `advisories`, for the integrity faults of a server; and `warnings` for preflight."""
+    """Like `advisories`, but for data integrity faults. Also returns `warnings` for preflight."""
     entry = resolve(parse(catalogue), "server", release)
     names = [item["id"] for item in described if entry.is_affected(item["id"])]
     found = describe(names, described, accepted)
-    # No protection from outside the server is complete, so covered faults are named as well.
+    # Mitigations outside the server are never complete, so mitigated faults are listed too.
     warning = (
         f"{release} has no known fix for the data integrity faults "
         f"{', '.join(item['id'] for item in found)}: it can lose acknowledged writes or return "
@@ -211,7 +211,7 @@ def _changes(
     described: Sequence[Mapping[str, Any]],
     faults: Sequence[Mapping[str, Any]],
 ) -> list[str]:
-    """A line for each advisory and integrity fault that is open in one of two releases."""
+    """One line for each advisory and integrity fault that affects either release."""
     names = [*sorted({*before.advisories, *after.advisories}), *(item["id"] for item in faults)]
     states = {"fixed": (True, False), "new": (False, True), "still open": (True, True)}
     return [
@@ -233,13 +233,13 @@ def upgrade(
     policies: Sequence[Mapping[str, Any]] = (),
     faults: Sequence[Mapping[str, Any]] = (),
 ) -> dict[str, Any]:
-    """Why the nodes must not change to this release as `problems`, and what it brings as `lines`.
+    """Check an upgrade. Returns the `problems` that forbid it, and its effects as `lines`.
 
-    `previous` is the release to go back to, empty where the nodes run the wanted one already.
+    `previous` is the release for a rollback, or empty if all nodes already run the wanted one.
 
-    `running`: the release by node, null where none runs.
-    `policies`: of the cluster, to say which will mean less.
-    `faults`: the integrity faults, described like the advisories.
+    `running`: the release by node, or None for a stopped node.
+    `policies`: the cluster's IAM policies, to report those that will grant less afterwards.
+    `faults`: the integrity faults, in the same form as the advisories.
     """
     entries = parse(catalogue)
     wanted = resolve(entries, "server", release)
@@ -260,16 +260,16 @@ def upgrade(
         )
     lines = []
     for name in others:
-        # A build with corrections of another version of this collection is judged as without any.
+        # A patched build that the catalogue does not know is treated as the unpatched release.
         before = entries.get(("server", name)) or entries.get(
             ("server", corrections.upstream(name))
         )
         if before is None:
             if not allow_unknown:
                 problems.append(
-                    f"{name} runs, which is not in the catalogue, so nobody knows whether its data "
-                    f"can be read by {release}; describe it in minio_release_extra, or set "
-                    "minio_upgrade_allow_unknown: true"
+                    f"the running release {name} is not in the catalogue, so it is unknown "
+                    f"whether {release} can read its data; describe it in minio_release_extra, "
+                    "or set minio_upgrade_allow_unknown: true"
                 )
             continue
         if before.distribution != wanted.distribution and not migrate:
@@ -279,8 +279,9 @@ def upgrade(
             )
         if wanted.version < before.version and not allow_downgrade and not migrate:
             problems.append(
-                f"{release} is older than {name}; data that the newer one has written may not be "
-                "readable for it. Set minio_upgrade_allow_downgrade: true to go back all the same"
+                f"{release} is older than {name}, and may not be able to read data that the "
+                "newer release wrote. Set minio_upgrade_allow_downgrade: true to downgrade "
+                "anyway"
             )
         fixed = set(before.advisories) - set(wanted.advisories)
         documents = {item["name"]: item["policy"] for item in policies if item.get("policy")}
@@ -294,7 +295,7 @@ def upgrade(
 
 
 def upgrades(catalogue: Sequence[Mapping[str, Any]], release: str) -> list[str]:
-    """The releases to which one that runs can change, itself among them; the newest first."""
+    """The releases that a cluster on `release` can switch to, including itself, newest first."""
     names = {str(name) for component, name in parse(catalogue) if component == "server"}
     return [
         name

@@ -1,15 +1,15 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""In which rounds nodes are started and restarted, from what server_info saw on all of them.
+"""Plan the order in which nodes start and restart, from the results of server_info.
 
-Pure functions, no I/O. There are two orders. In both a node whose settings changed waits for peers
-with the same settings, and its drives are in use meanwhile.
+Pure functions, no I/O. A restarted node with new settings becomes ready only when enough peers have
+the same settings. Its drives are already in use while it waits. There are two strategies:
 
-- In turn: nodes with old and new settings serve side by side.
-- By sides: a node with another list of pools than its peers' is no part of their cluster for
-  requests, although they use its drives. It does not find an object in a pool that it does not
-  know. So requests go either to nodes with the old list or to nodes with the new one.
+Rolling restart (`_in_turn`): nodes with old and new settings serve requests side by side.
+
+Pool change (`_by_sides`): a node cannot find objects in a pool that it does not know. So requests
+go either to the nodes with the old pool list or to those with the new one, never to both.
 """
 
 from __future__ import annotations
@@ -27,8 +27,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node.process import
 
 States = Mapping[str, Mapping[str, Any]]
 
-# Nodes with different values of these do not form one cluster. Those with different lists of pools
-# can change over by sides.
+# Nodes cannot form a cluster if one of the variables below differs. A change in LISTS can still be
+# made without downtime by `_by_sides`, and one in NOT_BRIDGED cannot.
 LISTS = {
     "MINIO_VOLUMES": "the volume list changes",
     "MINIO_ARGS": "the volume list changes",
@@ -37,8 +37,8 @@ LISTS = {
     "ORACLE1_CONFIG_REVISION": "the volume list changes",
 }
 NOT_BRIDGED = {
-    "MINIO_ROOT_USER": "the root credentials change, with which nodes trust each other",
-    "MINIO_ROOT_PASSWORD": "the root credentials change, with which nodes trust each other",
+    "MINIO_ROOT_USER": "the root credentials change, and nodes authenticate with them",
+    "MINIO_ROOT_PASSWORD": "the root credentials change, and nodes authenticate with them",
     **dict.fromkeys(
         itertools.chain(*SERVICES.values()),
         "nodes without the new key cannot read what the others encrypt",
@@ -48,14 +48,14 @@ NOT_BRIDGED = {
 
 @dataclass
 class Round:
-    """Nodes that are started or restarted before others are touched, and `text` for people.
+    """One step of the plan: the nodes to start or restart, and a `text` for the operator.
 
-    `kind`: start, alone for one node that restarts while the others serve, or together for an
-    outage.
-    `drained`: who gets no requests meanwhile; with `resumes` until the end of the round.
-    `changes_sides`: requests go over to the nodes with the new list of pools in this round.
-    `first`: no node was restarted before.
-    `trial`: the nodes first try the settings and the binary in a throw-away server.
+    `kind`: start; alone, for one node while the others serve; or together, with downtime.
+    `drained`: the nodes that get no requests during the step.
+    `resumes`: the drained nodes get requests again at the end of the step.
+    `changes_sides`: requests switch to the nodes with the new pool list in this step.
+    `first`: this is the first restart of the plan.
+    `trial`: smoke-test the settings and the binary in a temporary server first.
     `waiting`, `behind`, `pools_differ` and `wait_for` are options of server_restart.
     """
 
@@ -85,17 +85,17 @@ def plan(
     allow_outage: bool = True,
     defer: bool = False,
 ) -> dict[str, Any]:
-    """The `rounds` in which nodes are started and restarted, and `problems` that forbid them.
+    """Return the steps of the restart as `rounds`, and the `problems` that forbid it.
 
-    `states`: of server_info by node. A node without one is missing.
-    `topology`: of oracle1.minio.topology.
-    `added`: nodes that the cluster does not have yet, where the list of pools may change by sides.
-    `drained`: nodes that get no requests anyway.
-    `restart_all`: whether a restart is due or not.
-    `together`: why all must restart at once, where the nodes do not show it.
+    `states`: the result of server_info by node. A node without one counts as missing.
+    `topology`: the result of oracle1.minio.topology.
+    `added`: the nodes of new pools. Anything but None allows a pool change without downtime.
+    `drained`: nodes that the inventory drains.
+    `restart_all`: also restart nodes that do not need it.
+    `together`: a reason to restart all nodes at once that `states` does not show.
     `allow_down`: restart nodes although others are missing.
-    `allow_outage`: otherwise a restart of all nodes at once is a problem.
-    `defer`: only start nodes; those that are due for a restart are returned as `deferred`.
+    `allow_outage`: if false, a restart of all nodes at once is a problem.
+    `defer`: only start nodes, and return those that need a restart as `deferred`.
     """
     here = [node for node in nodes if (states.get(node) or {}).get("active_state")]
     missing = [node for node in nodes if node not in here]
@@ -131,7 +131,7 @@ def plan(
     serving = set(nodes) - set(added or ())
     for item in rounds:
         both = [node for node in drained if node not in item.drained] + item.drained
-        # Somebody must serve.
+        # Never drain all nodes.
         item.drained = both if serving - set(both) else item.drained
     alone = [item for item in rounds if item.kind == "alone"]
     for number, item in enumerate(alone, start=1):
@@ -139,18 +139,18 @@ def plan(
         item.text = (
             f"{item.nodes[0]} restarts, {number} of {len(alone)}, without requests to "
             f"{', '.join(item.drained)}; meanwhile write quorum survives the loss of "
-            f"{survives - 1 - len(missing)} further nodes"
+            f"{survives - 1 - len(missing)} more nodes"
         )
-    # All nodes get the same environment and binary, so what one has tried the others need not.
+    # All nodes get the same environment and binary, so one smoke test is enough.
     for item in [item for item in alone if settings_change(states[item.nodes[0]]["reasons"])][:1]:
         item.trial = True
     return {"rounds": [asdict(item) for item in rounds], "problems": problems, "deferred": deferred}
 
 
 def blocking(reasons: Iterable[str], joining: bool = False) -> list[str]:
-    """The changed variables that load balancers, clients or other nodes must follow at once.
+    """The changed variables that cannot be deferred, because other hosts depend on them.
 
-    `joining`: instead those that keep a new node with the change from joining.
+    With `joining`, return instead the changed variables that would keep a new node from joining.
     """
     if joining:
         return sorted(name for name in variables(reasons) if compared([f"environment:{name}"]))
@@ -162,7 +162,7 @@ def variables(reasons: Iterable[str]) -> set[str]:
 
 
 def compared(reasons: Collection[str]) -> bool:
-    """Whether nodes with and without this change refuse each other when they start."""
+    """Whether MinIO's startup check rejects peers that differ in this change."""
     return "binary" in reasons or any(
         name.startswith("MINIO_") and name not in NOT_COMPARED for name in variables(reasons)
     )
@@ -198,7 +198,7 @@ def _at_once(nodes: Sequence[str], why: str) -> Round:
 def _in_turn(
     states: States, here: Sequence[str], down: Sequence[str], due: Sequence[str], count: int
 ) -> list[Round]:
-    """One node after the other; those that are down first, and together."""
+    """Plan a rolling restart. Stopped nodes start first, all at once."""
     reasons = [reason for node in due for reason in states[node]["reasons"]]
     # A node becomes ready when half of the others have its settings (verifyServerSystemConfig in
     # the server).
@@ -212,7 +212,7 @@ def _in_turn(
     )
     if not ready:
         waiting += [node for node in down if node not in waiting]
-    # With enough of their kind those that waited serve too.
+    # Once enough nodes have the new settings, the waiting nodes serve too.
     drained = list(waiting) if not (down and ready) else []
     for place, node in enumerate(due):
         ready = alike >= needed
@@ -242,7 +242,7 @@ def _by_sides(
     due: Sequence[str],
     pools: Sequence[Mapping[str, Any]],
 ) -> list[Round]:
-    """The new nodes together, then the others one after the other."""
+    """Plan a pool change: start the new nodes together, then restart the others one by one."""
     old_pools = [pool for pool in pools if added and not set(pool["hosts"]) & set(added)]
     nodes = _interleaved(nodes, old_pools)
     due = [node for node in nodes if node in due]
@@ -253,25 +253,25 @@ def _by_sides(
     waiting = [] if _have_quorum(old_pools, changed) else list(changed)
     switched = len(changed) > 0 and len(changed) >= len(old) // 2 and alike > needed and not waiting
     told = False
-    # They serve when the other pools have nodes that know them, which those that run do not yet.
+    # New nodes cannot serve until old nodes know their pool, so only wait until they have joined.
     rounds = _start([node for node in nodes if node in added and node in down], "joined", nodes)
     for place, node in enumerate(due):
-        # The new nodes start when they reach a quorum of each old pool.
-        # A node with the new list serves when the new nodes have started.
+        # The new nodes become ready once they reach a quorum of each old pool. Only then can an old
+        # node with the new pool list serve.
         ready = alike >= needed and _have_quorum(old_pools, [*changed, node])
         rounds.append(
             Round(
                 "alone",
                 [node],
-                # Requests go to those that have not changed, until half of the nodes have and
-                # serve; then to those.
+                # Requests go to nodes with the old pool list until half of the nodes serve with the
+                # new one. Then they switch over.
                 drained=[name for name in old if name in due[place:]]
                 if switched
                 else [*changed, node],
                 changes_sides=switched and not told,
                 waiting=list(waiting),
-                # Nodes with different lists do not reach each other's drives before the last one
-                # has changed.
+                # Nodes with different pool lists cannot reach each other's drives until the last
+                # node has restarted.
                 behind=[name for name in nodes if name != node] if due[place + 1 :] else [],
                 pools_differ=bool(changed),
                 wait_for="serving" if ready else "joined",
@@ -312,22 +312,22 @@ def pool_switch(
 
 
 def _stopped(nodes: Sequence[str]) -> list[str]:
-    """Problems of a change of pools while these nodes are down."""
+    """The error for a pool change while these nodes are down."""
     text = f"{', '.join(nodes)} {'does' if len(nodes) == 1 else 'do'} not run"
     return [f"{text}; bring the servers up before the pools change"] if nodes else []
 
 
 def _interleaved(nodes: Sequence[str], pools: Sequence[Mapping[str, Any]]) -> list[str]:
-    """The first node of each of the pools, then the second ones, then the others.
+    """Order the nodes round-robin across the pools, with all other nodes last.
 
-    So all pools have a quorum of changed nodes early.
+    This gives every pool a quorum of restarted nodes early.
     """
     place = {host: index for pool in pools for index, host in enumerate(pool["hosts"])}
     return sorted(nodes, key=lambda node: place.get(node, len(nodes)))
 
 
 def _have_quorum(pools: Sequence[Mapping[str, Any]], nodes: Collection[str]) -> bool:
-    """Whether these nodes have enough drives of each set for a node that reaches no others."""
+    """Whether these nodes alone have write quorum in every erasure set."""
     return all(
         sum(place["host"] in nodes for place in layout) >= pool["write_quorum"]
         for pool in pools

@@ -1,4 +1,4 @@
-"""The house's rules that no linter knows, as pure functions: each returns what it objects to, in words."""
+"""Project conventions that no linter checks. Each is a pure function that returns a list of violations."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from ansible.playbook.handler import Handler
 from jinja2 import Environment, nodes
 from repository import COLLECTION, Task
 
-# What remains of a task is the module.
+# The key of a task that is not one of these keywords is its module.
 KEYWORDS = {*Handler.fattributes, *Block.fattributes, "local_action"}
 RUNS_ROLE = {f"ansible.builtin.{name}" for name in ("import_role", "include_role")}
 
-# Variables that Ansible sets whatever inject_facts_as_vars says; any other ansible_* name is an injected fact.
+# Variables that Ansible sets regardless of inject_facts_as_vars. Any other ansible_* name is an injected fact.
 MAGIC = {
     *constants.INTERNAL_STATIC_VARS,
     *itertools.chain(*constants.MAGIC_VARIABLE_MAPPING.values()),
@@ -64,7 +64,7 @@ PLAINER = {
 }
 FORBIDDEN = {
     "unfinished work": re.compile(r"\b(?:TODO|FIXME|XXX|HACK)\b"),
-    "path of somebody's machine": re.compile(r"(?<![\w.$}{-])/(?:work|Users)/\w+"),
+    "path on a developer's machine": re.compile(r"(?<![\w.$}{-])/(?:work|Users)/\w+"),
 }
 DATE = re.compile(
     r"ansible_date_time|template_run_date|strftime|\bnow\(|\bpipe['\"], *['\"]date|\.date_time\b"
@@ -102,7 +102,7 @@ def loops_with_a_label(task: Task) -> list[str]:
 
 
 def lets_one_module_install_packages(task: Task) -> list[str]:
-    """host knows whether the host has lists of packages; others fail on a new virtual machine."""
+    """oracle1.minio.host refreshes missing package lists. Other modules fail on a new virtual machine."""
     module = module_of(task.data) or ""
     installs = (
         module.rpartition(".")[2] in ("package", "apt", "dnf")
@@ -112,34 +112,34 @@ def lets_one_module_install_packages(task: Task) -> list[str]:
 
 
 def reads_english(task: Task) -> list[str]:
-    """Programs speak the language of their host. Modules, which say `msg`, speak English, but for what mount passes on."""
-    judged = str([task.data.get(key) for key in ("failed_when", "changed_when", "until")])
-    reads = "search(" in judged and (
-        "stderr" in judged or (module_of(task.data) or "").endswith(".mount")
+    """Commands print errors in the host's locale. Module messages are English, except those that mount passes through."""
+    conditions = str([task.data.get(key) for key in ("failed_when", "changed_when", "until")])
+    reads = "search(" in conditions and (
+        "stderr" in conditions or (module_of(task.data) or "").endswith(".mount")
     )
     return (
-        ["it looks for English words: say LC_ALL: C in its environment"]
+        ["it matches English output: set LC_ALL: C in its environment"]
         if reads and (task.data.get("environment") or {}).get("LC_ALL") != "C"
         else []
     )
 
 
 def asks_hosts_directly(task: Task) -> list[str]:
-    """A proxy in /etc/environment is for the internet: it would get the addresses of hosts, and their passwords."""
+    """A proxy in /etc/environment must not receive requests to the cluster's hosts, or their passwords."""
     module = module_of(task.data) or ""
     asks = module == "ansible.builtin.uri" and "use_proxy" not in task.data[module]
     return (
-        ["say use_proxy: false for an address of the cluster, or true for one outside"]
+        ["set use_proxy: false for an address of the cluster, or true for one outside"]
         if asks
         else []
     )
 
 
 def is_nobody_else_on_the_controller(task: Task) -> list[str]:
-    """Variables of an inventory beat keywords of a task: `ansible_become: true` for all hosts is for the controller, too."""
+    """Inventory variables override task keywords, so `ansible_become: true` for all hosts also applies to the controller."""
     given = task.data.get("vars") or {}
     found = (
-        ["an inventory's ansible_become wins over become: false; say ansible_become: false in vars"]
+        ["an inventory's ansible_become overrides become: false; set ansible_become: false in vars"]
         if task.data.get("become") is False
         else []
     )
@@ -149,7 +149,7 @@ def is_nobody_else_on_the_controller(task: Task) -> list[str]:
             "ansible_python_interpreter": "{{ ansible_playbook_python }}",
         }
         found += [
-            f"on the controller its vars need {name}: {value}"
+            f"it runs on the controller, so its vars need {name}: {value}"
             for name, value in wanted.items()
             if given.get(name) != value
         ]
@@ -159,7 +159,7 @@ def is_nobody_else_on_the_controller(task: Task) -> list[str]:
 def runs_roles_by_their_full_names(task: Task) -> list[str]:
     module = module_of(task.data)
     return (
-        ["a role is run without its full name"]
+        ["a role is called without its FQCN"]
         if module in RUNS_ROLE and str((task.data[module] or {}).get("name", "")).count(".") != 2
         else []
     )
@@ -175,7 +175,7 @@ def needs_a_declared_collection(task: Task, declared: Collection[str]) -> list[s
 
 
 def keeps_results_internal(task: Task) -> list[str]:
-    """Registered and set variables are no part of the interface."""
+    """Registered variables and facts must be private, because they are not part of the interface."""
     if task.role is None:
         return []
     names = [task.data["register"]] if "register" in task.data else []
@@ -224,16 +224,16 @@ def forbidden_words(text: str) -> list[str]:
 
 
 def template_faults(text: str) -> list[str]:
-    found = ["a date makes each run a change"] if DATE.search(text) else []
+    found = ["contains a date, so every run would change the file"] if DATE.search(text) else []
     found += (
-        ["ansible_managed is another text on each computer, use __minio_managed"]
+        ["ansible_managed can differ between controllers: use __minio_managed"]
         if "ansible_managed" in text
         else []
     )
     return (
         found
         if "__minio_managed" in text
-        else [*found, "does not say that it is managed (__minio_managed | comment)"]
+        else [*found, "lacks the managed-file header (__minio_managed | comment)"]
     )
 
 
@@ -247,8 +247,8 @@ def stiff_words(text: str, plainer: Mapping[str, str] = PLAINER) -> list[str]:
 
 
 def broken_links(path: str, text: str, known: Collection[str]) -> list[str]:
-    """Links of a Markdown file into this repository that lead nowhere, by a relative path or by the address where it is hosted."""
-    # The changelog has a backslash before every mark, which Markdown drops.
+    """Broken links from a Markdown file into this repository, whether relative or by its hosted URL."""
+    # The generated changelog escapes punctuation with backslashes.
     text = re.sub(r"\\([:._-])", r"\1", text)
     found = [
         f"{address} is not the address of this repository"
@@ -274,7 +274,7 @@ def broken_links(path: str, text: str, known: Collection[str]) -> list[str]:
 
 
 def absent_documents(text: str, known: Iterable[str]) -> list[str]:
-    """Documents that are mentioned in capitals (README.md) and are nowhere in the repository."""
+    """Mentions of upper-case documents, such as README.md, that are not in the repository."""
     mentioned = sorted(set(re.findall(r"\b[A-Z]{3,}\.md\b", text)))
     return [
         f"{name} is mentioned and does not exist"
@@ -287,7 +287,7 @@ def absent_documents(text: str, known: Iterable[str]) -> list[str]:
 
 
 def untyped_options(options: dict[str, Any], free: Collection[str], prefix: str = "") -> list[str]:
-    """Options whose type does not reach down to the inside of lists and dictionaries, or that say nothing."""
+    """Options without a description, or without types for the contents of their lists and dictionaries."""
     found = []
     for name, option in options.items():
         full = f"{prefix}{name}"
@@ -297,9 +297,9 @@ def untyped_options(options: dict[str, Any], free: Collection[str], prefix: str 
         if not option.get("description"):
             found.append(f"{full} has no description")
         if option.get("type") == "list" and "elements" not in option:
-            found.append(f"{full} does not say what its elements are")
+            found.append(f"{full} has no type for its elements")
         if kind == "dict" and "options" not in option and full not in free:
-            found.append(f"{full} does not say what its dictionaries hold")
+            found.append(f"{full} has no options for its dictionary keys")
         if option.get("required") and "default" in option:
             found.append(f"{full} is required and has a default")
         found += untyped_options(option.get("options") or {}, free, f"{full}.")
@@ -307,9 +307,9 @@ def untyped_options(options: dict[str, Any], free: Collection[str], prefix: str 
 
 
 def defaults_unlike_specs(defaults: dict[str, Any], options: dict[str, Any]) -> list[str]:
-    """Where defaults/main.yml and the argument specs disagree.
+    """Differences between defaults/main.yml and the argument specs.
 
-    The specs may put a default that is a template into words, repeat it, or leave it out.
+    For a templated default, the spec may repeat the template, describe it in words, or omit it.
     """
     found = [
         f"{name} has a default and no argument spec" for name in defaults if name not in options
@@ -328,7 +328,7 @@ def defaults_unlike_specs(defaults: dict[str, Any], options: dict[str, Any]) -> 
                 "{{" in said or not isinstance(option.get("default", ""), str)
             ):
                 found.append(
-                    f"{name}: repeat the template in the specs to the letter, put it into words, or leave it out"
+                    f"{name}: repeat the template in the specs exactly, describe it in words, or omit it"
                 )
         elif (option.get("default"), type(option.get("default"))) != (
             defaults[name],
@@ -341,7 +341,7 @@ def defaults_unlike_specs(defaults: dict[str, Any], options: dict[str, Any]) -> 
 
 
 def _parse(template: str) -> nodes.Template:
-    """A template; the first line of one may name marks of its own, as Ansible has it."""
+    """Parse a template. As in Ansible, a #jinja2: header may override the delimiters."""
     head, _, rest = template.partition("\n")
     if not head.startswith("#jinja2:"):
         return JINJA.parse(template)
@@ -349,10 +349,10 @@ def _parse(template: str) -> nodes.Template:
 
 
 def unconverted_switches(value: Any, switches: Collection[str], key: str = "") -> list[str]:
-    """Switches that a task, a variable or a template reads without `| bool`.
+    """Boolean variables that a task, variable or template reads without `| bool`.
 
-    A survey, -e and many inventories give the text "false", which is true to Jinja and to Python. The argument specs
-    accept that text and do not convert it.
+    AWX surveys, -e and many inventories pass the string "false", which is truthy in Jinja and Python. Argument specs
+    accept that string but do not convert it.
     """
     if isinstance(value, dict):
         return [
@@ -397,7 +397,7 @@ def documentation_blocks(source: str) -> dict[str, str]:
 
 
 def does_the_engines_work(source: str) -> list[str]:
-    """Uses of check mode, diff and the exits, which belong to the engine."""
+    """Uses of check mode, diff, exit_json and fail_json, which only the engine may handle."""
     found = []
     for node in ast.walk(ast.parse(source)):
         if isinstance(node, ast.Attribute) and node.attr in ENGINE_ONLY:
@@ -406,7 +406,7 @@ def does_the_engines_work(source: str) -> list[str]:
             found.append(f"line {node.value.lineno}: diff=")
         elif isinstance(node, ast.Dict):
             found += [
-                f"line {key.lineno}: a diff of its own"
+                f"line {key.lineno}: builds its own diff"
                 for key in node.keys
                 if isinstance(key, ast.Constant) and key.value == "diff"
             ]
@@ -431,7 +431,7 @@ def imports(source: str, path: str = "") -> set[str]:
 
 
 def foreign_imports(names: Iterable[str]) -> set[str]:
-    """What neither the standard library nor ansible.module_utils nor this collection provides."""
+    """The imports that are not from the standard library, ansible.module_utils or this collection's module_utils."""
     return {
         name
         for name in names

@@ -1,4 +1,4 @@
-"""Roles and playbooks keep the house's rules, task by task."""
+"""Roles and playbooks follow the project's conventions."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from repository import Task, agree, faults
 
 GALAXY = repository.load("galaxy.yml")
 
-# What is put between marks in a file of others.
+# Templates of blocks that are inserted between markers in files that we do not own.
 BLOCKS = {"hosts.j2"}
 
 TASK_RULES: list[Callable[[Task], list[str]]] = [
@@ -36,13 +36,13 @@ def rule_name(rule: Callable[[Task], list[str]]) -> str:
 
 
 @pytest.mark.parametrize("rule", TASK_RULES, ids=rule_name)
-def test_every_task_keeps(rule: Callable[[Task], list[str]]) -> None:
+def test_every_task_follows_the_rule(rule: Callable[[Task], list[str]]) -> None:
     assert repository.tasks(), "no tasks were found: the walk over roles and playbooks is broken"
     agree([f"{task}: {fault}" for task in repository.tasks() for fault in rule(task)])
 
 
-def test_the_tests_of_hosts_name_tasks_that_exist() -> None:
-    """They wait for a task, or kill the run there; without it they fail only at night, after a whole run."""
+def test_task_names_in_molecule_tests_exist() -> None:
+    """Molecule tests wait for tasks by name. A renamed task would otherwise fail only in the nightly run."""
     titles = {task.name for task in repository.tasks()}
     named = [
         (path, title)
@@ -53,10 +53,11 @@ def test_the_tests_of_hosts_name_tasks_that_exist() -> None:
     agree([f"{path}: no task is called {title!r}" for path, title in named if title not in titles])
 
 
-def test_a_template_says_who_manages_it_and_not_when() -> None:
+def test_templates_have_the_managed_header_and_no_date() -> None:
     templates = [path for path in repository.under("roles/") if "/templates/" in path]
     agree([f"{path} does not end in .j2" for path in templates if not path.endswith(".j2")])
-    # JSON has no comments, a block has marks around it, and what is in a folder is part of another one.
+    # These need no header: JSON has no comments, a block has markers, and templates in subdirectories are included by
+    # others.
     bare = {
         path
         for path in templates
@@ -87,7 +88,7 @@ def test_facts_are_read_from_ansible_facts() -> None:
 
 
 @pytest.mark.parametrize("role", repository.roles())
-def test_a_role_is_complete(role: str) -> None:
+def test_role_has_its_required_files_and_metadata(role: str) -> None:
     present = {path.removeprefix(f"roles/{role}/") for path in repository.under(f"roles/{role}/")}
     shared = role == "minio_cluster"
     assert {
@@ -102,7 +103,7 @@ def test_a_role_is_complete(role: str) -> None:
     )
     assert info["galaxy_info"]["license"] == "GPL-3.0-or-later"
     assert info["galaxy_info"]["min_ansible_version"] == "2.19"
-    # EL has no packages of Prometheus, and the role refuses it in words.
+    # EL has no Prometheus packages, so that role does not list it.
     wanted = {"Debian", "Ubuntu"} | (set() if role == "minio_prometheus" else {"EL"})
     assert {platform["name"] for platform in info["galaxy_info"]["platforms"]} >= wanted
 
@@ -171,13 +172,13 @@ def test_entry_point_specs_have_a_task_file_and_typed_options(role: str) -> None
     agree(wrong)
 
 
-def test_plays_list_roles_by_their_full_names() -> None:
+def test_plays_list_roles_by_fqcn() -> None:
     wrong = []
     for path, play in repository.plays():
         for item in play.get("roles") or []:
             name = item if isinstance(item, str) else item.get("role", "")
             if name.removeprefix(f"{repository.COLLECTION}.") not in repository.roles():
-                wrong.append(f"{path}: {name} is not the full name of a role of ours")
+                wrong.append(f"{path}: {name} is not the FQCN of a role in this collection")
     agree(wrong)
 
 
@@ -191,23 +192,23 @@ def test_a_play_has_roles_or_tasks_and_not_both() -> None:
     agree(both)
 
 
-# They tell what is wrong: a host that is away must not stop them.
-TELLING = {"playbooks/diagnose.yml", "playbooks/report.yml"}
+# These playbooks report problems, so an unreachable host must not abort them.
+REPORTING = {"playbooks/diagnose.yml", "playbooks/report.yml"}
 
 
-def test_a_play_on_the_nodes_stops_as_one() -> None:
+def test_plays_on_the_nodes_set_any_errors_fatal() -> None:
     """A node that fails must stop the others before they go on to the next step."""
     wrong = [
         f"{path}: {play.get('name')}"
         for path, play in repository.plays()
         if "minio_server" in str(play["hosts"])
-        and (play.get("any_errors_fatal") is True) == (path in TELLING)
+        and (play.get("any_errors_fatal") is True) == (path in REPORTING)
     ]
     agree(wrong)
 
 
-def test_hosts_go_through_a_play_in_step() -> None:
-    """Roles read what other hosts have found, whatever strategy an ansible.cfg prefers."""
+def test_plays_use_the_linear_strategy() -> None:
+    """Roles read the results of other hosts, so plays must override any strategy in ansible.cfg."""
     free = [
         f"{path}: {play.get('name')}"
         for path, play in repository.plays()

@@ -1,4 +1,4 @@
-"""Variables: one owner each, typed to the inside, and known to whoever reads them."""
+"""Each variable belongs to one role, is fully typed, and is defined wherever it is read."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from ansible.template import Templar, trust_as_template
 from jinja2 import Environment, nodes
 from repository import agree
 
-# Dictionaries whose keys are the operator's or architectures, and the manifest, which the module apply types and preflight checks.
+# Dictionaries with free-form keys, and the manifest, which the module apply and preflight validate.
 FREE_FORM = {
     "minio_awx_notification",
     "minio_awx_secrets",
@@ -31,7 +31,7 @@ FREE_FORM = {
     "minio_server_settings",
 }
 
-# What an operator must set, and what Ansible sets.
+# Sample values for the required variables, and for Ansible's magic variables and facts.
 REQUIRED: dict[str, Any] = {
     "minio_server_drives": [{"path": "/mnt/minio/drive1", "device": "/dev/sdb", "label": "minio1"}],
     "minio_master_secret": "a-master-secret-of-the-sample-0123456789",
@@ -79,7 +79,7 @@ MAGIC: dict[str, Any] = {
 }
 
 JINJA = Environment()
-# What names a variable in a file that is not only templates: one of ours, and not part of a path, a unit or a longer name.
+# Matches one of our variable names in raw text, but not as part of a path, a unit or a longer name.
 VARIABLE = re.compile(r"(?<![\w./-])_{0,2}minio_[a-z0-9_]+\b(?![./-])")
 
 
@@ -140,11 +140,11 @@ def test_argument_specs_equal_the_defaults(role: str) -> None:
 
 
 @pytest.mark.parametrize("role", repository.roles())
-def test_argument_specs_are_typed_to_the_inside(role: str) -> None:
+def test_argument_specs_type_all_nested_values(role: str) -> None:
     agree(rules.untyped_options(options(role), FREE_FORM))
 
 
-def test_a_dictionary_that_is_exempt_exists() -> None:
+def test_every_free_form_exemption_names_an_existing_option() -> None:
     def free(options: dict[str, Any], prefix: str = "") -> Iterator[str]:
         for name, option in options.items():
             yield f"{prefix}{name}"
@@ -156,13 +156,13 @@ def test_a_dictionary_that_is_exempt_exists() -> None:
 
 
 def internal(role: str) -> dict[str, Any]:
-    """Its own; ansible_* is told to Ansible."""
+    """The role's private variables, without the ansible_* settings."""
     found = repository.variables(role, "vars")
     return {name: value for name, value in found.items() if not name.startswith("ansible_")}
 
 
-def test_a_variable_has_one_owner() -> None:
-    """Names say what a variable is about, not which role reads it; so no name may be in two roles."""
+def test_each_variable_is_defined_by_one_role_and_has_the_right_prefix() -> None:
+    """Variable names have no role prefix, so two roles could define the same name by accident."""
     owners: dict[str, list[str]] = {}
     for role in repository.roles():
         for name in [*options(role), *internal(role)]:
@@ -187,8 +187,8 @@ def test_a_variable_has_one_owner() -> None:
 
 
 @pytest.mark.parametrize("role", repository.roles())
-def test_a_role_reads_what_it_has_or_is_given(role: str) -> None:
-    """Its own variables and those of minio_cluster. Others only with a default, because their roles may not be there."""
+def test_role_reads_only_its_own_or_shared_variables(role: str) -> None:
+    """A role may read its own variables and minio_cluster's. Those of other roles need a default, because they may not be loaded."""
     texts = {
         path: re.sub(r"(^|\s)#(?!jinja2).*", "", repository.text(path))
         for path in repository.under(f"roles/{role}/")
@@ -211,7 +211,7 @@ def test_a_role_reads_what_it_has_or_is_given(role: str) -> None:
     }
     with_default = set(re.findall(r"(\w+) \| default\(", code))
     names = {name for name in read if re.match(r"_{0,2}minio_", name)} - known - with_default
-    # Tags, groups and topics have such names, too.
+    # Tags, groups and handler topics also start with minio_, so only known variable names count.
     agree(
         [
             f"{role} reads {name}"
@@ -243,10 +243,10 @@ def known_variables() -> frozenset[str]:
             {"minio_lb_health_path": "/alive", "minio_lb_port": 443},
             "https://127.0.0.1:443/alive",
         ),
-        # AWX deletes the files of a job, and takes a workflow for a success if its last job is one.
+        # AWX deletes a job's files, so under AWX reports are kept in a directory of their own.
         ("minio_report_keep_dir", {}, ""),
         ("minio_report_keep_dir", {"awx_job_id": 7}, "/var/lib/oracle1-minio/reports"),
-        # Jobs run in pods, or on instances.
+        # AWX runs jobs in pods only if the instance group is a container group.
         (
             "__minio_awx_pods",
             {"__minio_awx_found": {"groups": [{"name": "default", "is_container_group": False}]}},
@@ -324,7 +324,7 @@ def known_variables() -> frozenset[str]:
         ),
     ],
 )
-def test_a_variable_follows_what_it_is_made_of(
+def test_computed_variable_has_the_expected_value(
     variable: str, changed: dict[str, Any], expected: Any
 ) -> None:
     every = {
@@ -335,7 +335,7 @@ def test_a_variable_follows_what_it_is_made_of(
     assert render(variable, {**every, **changed}, "lb1") == expected
 
 
-def test_what_differs_between_distributions_is_there_for_each() -> None:
+def test_per_distribution_variables_cover_debian_and_red_hat() -> None:
     both = {"Debian", "RedHat"}
     families = {
         name: value
@@ -344,7 +344,7 @@ def test_what_differs_between_distributions_is_there_for_each() -> None:
         if isinstance(value, dict) and both & value.keys()
     }
     assert len(families) > 3
-    # Red Hat and its clones get the publisher's archives.
+    # Red Hat and its clones get upstream's archives instead of packages.
     assert {
         name: both - value.keys() for name, value in families.items() if both - value.keys()
     } == {"__minio_prometheus_packages": {"RedHat"}}
@@ -360,9 +360,9 @@ def switches(options: dict[str, Any], prefix: str = "") -> Iterator[str]:
 SWITCHES = {name for role in repository.roles() for name in switches(options(role))}
 
 
-def judge_inside(name: str, value: Any) -> Any:
-    """What Python makes of a switch inside of a list, which goes to it as it is."""
-    # Ansible's loader of collections must be there first.
+def evaluate_nested(name: str, value: Any) -> Any:
+    """The result of the Python code that receives this nested boolean option unconverted."""
+    # Import here, because Ansible's collection loader must be initialised first.
     from ansible_collections.oracle1.minio.plugins.module_utils._release import argspec
     from ansible_collections.oracle1.minio.plugins.plugin_utils import _prometheus as prometheus
     from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import drive_plan
@@ -396,7 +396,7 @@ def judge_inside(name: str, value: Any) -> Any:
                 "routes": [],
             }
         )
-    assert name == "minio_prometheus_routes.continue", f"say here what is made of {name}"
+    assert name == "minio_prometheus_routes.continue", f"add a case for {name} to this function"
     return prometheus.alertmanager(
         {
             **given,
@@ -406,8 +406,8 @@ def judge_inside(name: str, value: Any) -> Any:
     )
 
 
-def test_every_switch_takes_text() -> None:
-    """A survey's "false" is false: wherever a switch is read it is made one first, and Python makes the same of it."""
+def test_boolean_variables_accept_the_strings_true_and_false() -> None:
+    """AWX surveys pass booleans as strings, so Jinja must apply `| bool`, and Python code must convert them too."""
     top = {name for name in SWITCHES if "." not in name}
     assert len(top) > 20, "the walk over the argument specs is broken"
     found = []
@@ -418,8 +418,8 @@ def test_every_switch_takes_text() -> None:
     agree(found)
     for name in SWITCHES - top:
         assert (
-            judge_inside(name, "false")
-            == judge_inside(name, False)
-            != judge_inside(name, True)
-            == judge_inside(name, "true")
+            evaluate_nested(name, "false")
+            == evaluate_nested(name, False)
+            != evaluate_nested(name, True)
+            == evaluate_nested(name, "true")
         ), name

@@ -1,31 +1,31 @@
 ---
-# The one host that makes the scheduled backups. A node by default: it holds the root credentials anyway, so the backups'
-# account gives it nothing new.
+# The host that makes the scheduled backups. The default is a node, because nodes already have the root credentials, so the backup account adds no
+# exposure.
 minio_backup_host: "{{ minio_server_hosts | first }}"
 
-# On that host: where the backups are.
+# Directory for the backups on that host.
 minio_backup_dir: /var/backups/minio
 
-# When the timer makes one (systemd's OnCalendar).
+# Backup schedule, in systemd's OnCalendar format.
 minio_backup_schedule: "*-*-* 02:30:00"
 
-# A backup goes when it is older than keep_days and not one of the newest keep.
+# Retention. A backup is deleted once it is older than minio_backup_keep_days, but the newest minio_backup_keep backups always stay.
 minio_backup_keep: 14
 minio_backup_keep_days: 30
 
-# Files and directories of the host that are saved with the cluster's settings.
+# Files and directories of the backup host to include in each backup.
 minio_backup_paths: [/etc/default/minio, /etc/minio/config.yml]
 
-# A bucket of another server for a copy of every backup: endpoint, access_key, secret_key, bucket, and perhaps prefix and
-# ca_file (on the host). Empty: no copy.
+# Off-site bucket that gets a copy of every backup: endpoint, access_key, secret_key, bucket, and optionally prefix and ca_file (a path on the backup
+# host). Empty means no copy.
 minio_backup_offsite: {}
 
-# The certificate that backups are encrypted for, in PEM. By default it comes from the master secret, which then opens them; with one of
-# your own, whose key lies in a safe, they outlive the loss of the vault.
+# Certificate (PEM) that backups are encrypted to. By default its key is derived from the master secret. If you use your own and store its key
+# offline, you can still restore after losing the vault.
 minio_backup_recipient: "{{ lookup('oracle1.minio.authority', 'backup').certificate }}"
 
-# For a restore: the backup, a file on the controller or the name of one in minio_backup_dir; the recipient's private key, in PEM; the
-# cluster's name; and whether to write into a cluster that is not empty.
+# Options of restore.yml: the backup (a path on the controller, or a file name in minio_backup_dir), the private key that decrypts it (PEM), the
+# cluster name as confirmation, and whether to restore into a cluster that is not empty.
 minio_backup_restore_archive: ""
 minio_backup_restore_key: "{{ lookup('oracle1.minio.authority', 'backup').key }}"
 minio_backup_restore_confirm: ""

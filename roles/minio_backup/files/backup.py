@@ -1,15 +1,18 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Make one encrypted backup of a MinIO cluster's settings and of files, keep the newest, and say so to Prometheus.
+"""Make one encrypted backup of a MinIO cluster's settings, delete old backups, and write Prometheus metrics.
 
-    backup.py SETTINGS.json        or - for standard input
+Usage: backup.py SETTINGS.json, or - for standard input.
 
-Settings: name, cluster, directory, recipient (a certificate), keep, keep_days; and, where they apply: endpoints, access_key,
-secret_key, ca_file (the cluster is saved, by the first of its nodes that serves), paths (files and directories), metrics (a textfile),
-offsite ({endpoint, access_key, secret_key, ca_file, bucket, prefix}).
-A backup is two files: NAME.tar.cms, a tar archive under AES-256-GCM whose key only the recipient's private key opens, and NAME.json with
-its checksum and its contents. Plain text never reaches a drive. Standard library and openssl only: it runs on nodes, with Python 3.9.
+Required settings: name, cluster, directory, recipient (a certificate), keep, keep_days.
+Optional: endpoints, access_key, secret_key and ca_file (to export the cluster from the first healthy node), paths
+(files and directories to include), metrics (a textfile), offsite ({endpoint, access_key, secret_key, ca_file, bucket,
+prefix}).
+
+A backup is two files. NAME.tar.cms is a tar archive, encrypted with AES-256-GCM to the recipient. NAME.json has its
+checksum and table of contents. Plaintext is never written to disk. The script runs on nodes, so it needs only Python
+3.9 and openssl.
 """
 
 from __future__ import annotations
@@ -33,8 +36,8 @@ from urllib.parse import urlsplit
 import signature
 
 FORMAT = 1
-# What the cluster is asked for: the name in the archive, and the request. The configuration comes encrypted under the secret key of the
-# account that asks; the identities hold that key, so the archive opens itself.
+# File name in the archive, and the admin API call that exports it. MinIO encrypts the configuration with the caller's
+# secret key. That key is in iam.zip, so the archive is self-contained.
 CLUSTER = {"iam.zip": "export-iam", "buckets.zip": "export-bucket-metadata", "config.enc": "config"}
 ADMIN = "/minio/admin/v3/"
 TIMEOUT = 120
@@ -42,7 +45,7 @@ SUFFIX = ".tar.cms"
 
 
 class Failed(Exception):
-    """Why there is no backup, in one line without secrets."""
+    """The backup failed. The message is one line and contains no secrets."""
 
 
 def request(
@@ -53,9 +56,9 @@ def request(
     seconds: float = TIMEOUT,
     region: str = "us-east-1",
 ) -> bytes:
-    """One signed request; the answer's body. where has endpoint, access_key, secret_key and perhaps ca_file.
+    """Send a signed request and return the response body. Retries if the server names another region.
 
-    A server of another region says which.
+    `where`: endpoint, access_key, secret_key and optionally ca_file.
     """
     parts = urlsplit(where["endpoint"])
     context = (
@@ -98,7 +101,7 @@ def request(
 
 
 def serving(settings: t.Mapping[str, t.Any]) -> str:
-    """The first node whose cluster is healthy: within an upgrade this host's own may be waiting for the others."""
+    """The first endpoint that reports a healthy cluster. During an upgrade the local node may not be ready."""
     errors = []
     for endpoint in settings["endpoints"]:
         try:
@@ -111,7 +114,7 @@ def serving(settings: t.Mapping[str, t.Any]) -> str:
 
 
 def whole(name: str, content: bytes) -> bytes:
-    """An answer that is complete. The server writes an error halfway into an archive that began with status 200."""
+    """Return the export if it is complete. MinIO can write an error into the middle of an archive after status 200."""
     if not content:
         raise Failed(f"{name} is empty")
     if not name.endswith(".zip"):
@@ -122,12 +125,12 @@ def whole(name: str, content: bytes) -> bytes:
     except (zipfile.BadZipFile, ValueError) as error:
         raise Failed(f"{name} is damaged: {error}") from None
     if damaged or not content.startswith(b"PK"):
-        raise Failed(f"{name} is damaged: {damaged or 'it begins with something else'}")
+        raise Failed(f"{name} is damaged: {damaged or 'it is not a ZIP file'}")
     return content
 
 
 def collect(settings: t.Mapping[str, t.Any]) -> dict[str, bytes]:
-    """Everything that goes into the archive, by its name there."""
+    """The contents of the archive, by file name."""
     found = {}
     if settings.get("endpoints"):
         where = {**settings, "endpoint": serving(settings)}
@@ -149,7 +152,7 @@ def collect(settings: t.Mapping[str, t.Any]) -> dict[str, bytes]:
 
 
 def pack(contents: t.Mapping[str, bytes], about: t.Mapping[str, t.Any]) -> bytes:
-    """A tar archive that begins with manifest.json, which names the rest."""
+    """Build a tar archive whose first member, manifest.json, lists the others."""
     packed = io.BytesIO()
     with tarfile.open(fileobj=packed, mode="w") as archive:
         for name, content in {
@@ -163,7 +166,8 @@ def pack(contents: t.Mapping[str, bytes], about: t.Mapping[str, t.Any]) -> bytes
 
 
 def encrypt(plain: bytes, recipient: str) -> bytes:
-    # AES-256-GCM makes it CMS AuthEnvelopedData: what was altered does not open. The plain text goes through a pipe.
+    # AES-256-GCM produces CMS AuthEnvelopedData, so a modified backup fails to decrypt. The plaintext is passed through
+    # a pipe.
     done = subprocess.run(
         ["openssl", "cms", "-encrypt", "-binary", "-aes-256-gcm", "-outform", "DER", recipient],
         input=plain,
@@ -172,13 +176,13 @@ def encrypt(plain: bytes, recipient: str) -> bytes:
     )
     if done.returncode != 0 or not done.stdout:
         raise Failed(
-            f"openssl does not encrypt for {recipient}: {done.stderr.decode('utf-8', 'replace').strip()[-300:]}"
+            f"openssl cannot encrypt for {recipient}: {done.stderr.decode('utf-8', 'replace').strip()[-300:]}"
         )
     return done.stdout
 
 
 def write(path: str, content: bytes, mode: int = 0o600) -> None:
-    """The file appears whole or not at all, and is on the drive when this returns."""
+    """Write a file atomically, and sync it to disk."""
     draft = f"{path}.part"
     with open(os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, mode), "wb") as stream:
         os.fchmod(stream.fileno(), mode)
@@ -192,7 +196,7 @@ def write(path: str, content: bytes, mode: int = 0o600) -> None:
 
 
 def said(path: str) -> dict[str, t.Any]:
-    """What a JSON file says of a backup; nothing if somebody else has put it there."""
+    """Read a backup's metadata file. Returns {} for any other file."""
     try:
         with open(path, encoding="utf-8") as stream:
             about = json.load(stream)
@@ -203,7 +207,7 @@ def said(path: str) -> dict[str, t.Any]:
 
 
 def backups(directory: str) -> dict[str, list[dict[str, t.Any]]]:
-    """What is said of the backups by their name, the newest first, copies of other hosts' included. One without its archive is none."""
+    """Metadata of the backups by name, newest first. Includes copies from other hosts, and skips entries without an archive."""
     found: dict[str, list[dict[str, t.Any]]] = {}
     for path in glob.glob(os.path.join(glob.escape(directory), "*.json")):
         about = said(path)
@@ -218,12 +222,12 @@ def backups(directory: str) -> dict[str, list[dict[str, t.Any]]]:
 def expired(
     kept: t.Sequence[t.Mapping[str, t.Any]], keep: int, keep_days: float, now: float
 ) -> list[str]:
-    """Archives that may go: older than keep_days, and not one of the newest keep. kept has the newest first."""
+    """The archives that are older than keep_days and not among the newest `keep`. `kept` is sorted newest first."""
     return [about["archive"] for about in kept[keep:] if about["created"] < now - keep_days * 86400]
 
 
 def prune(settings: t.Mapping[str, t.Any], now: float) -> None:
-    """Remove the old backups, and archives that nothing is said of: their run was ended halfway."""
+    """Delete expired backups, and archives that an interrupted run left without a metadata file."""
     kept = {name for name in os.listdir(settings["directory"]) if name.endswith(SUFFIX)}
     gone = {
         archive
@@ -235,13 +239,13 @@ def prune(settings: t.Mapping[str, t.Any], now: float) -> None:
         about = path.replace(SUFFIX, ".json")
         if archive in gone:
             os.unlink(about)
-        # A copy of another host's may still be on its way.
+        # Wait a day before deleting an archive without metadata: a copy from another host may be in progress.
         if archive in gone or not os.path.exists(about) and os.path.getmtime(path) < now - 86400:
             os.unlink(path)
 
 
 def make(settings: t.Mapping[str, t.Any], now: float) -> dict[str, t.Any]:
-    """Make the backup and return what its JSON file says of it."""
+    """Make the backup and return its metadata."""
     contents = collect(settings)
     about: dict[str, t.Any] = {
         "format": FORMAT,
@@ -282,7 +286,7 @@ def described(about: t.Mapping[str, t.Any]) -> bytes:
 
 
 def metrics(settings: t.Mapping[str, t.Any], failed: bool) -> str:
-    """The text for node_exporter. The last success is read from the directory, so a failure does not forget it."""
+    """Metrics for node_exporter. The last success is read from the directory, so a failed run does not reset it."""
     newest = next(
         iter(backups(settings["directory"]).get(settings["name"], [])), {"created": 0, "size": 0}
     )

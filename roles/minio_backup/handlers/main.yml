@@ -1,5 +1,5 @@
 ---
-- name: Restart the timer of the backups
+- name: Restart the backup timer
   ansible.builtin.systemd_service:
     name: "{{ __minio_backup_unit }}.timer"
     state: restarted

@@ -3,79 +3,81 @@ argument_specs:
   main:
     short_description: Make encrypted backups of the cluster's settings on a schedule
     description:
-      - Installs a program, a settings file that only root reads, and a systemd timer on one host.
-      - A backup holds identities with their secret keys, buckets' settings, the server's configuration and files of the host. It is
-        encrypted for a recipient whose private key the host does not have, so the host that makes backups cannot read them.
-      - Objects are not part of it. Their place is a replication to another site.
+      - Installs a backup script, a settings file that only root can read, and a systemd timer on one host.
+      - A backup contains IAM data including secret keys, bucket settings, the server configuration, and files of the host. It is encrypted to a
+        public key, so the backup host cannot read it.
+      - Objects are not backed up. Protect them with replication to another site.
     options:
       minio_backup_host:
-        description: The one host that makes the scheduled backups. The first node by default. The other nodes lose their timer, and keep their backups.
+        description: >-
+          The host that makes the scheduled backups, by default the first node. The timer is removed from the other nodes, but their backups are kept.
         type: str
       minio_backup_dir:
-        description: Directory for the backups on their host.
+        description: Directory for the backups on the backup host.
         type: str
         default: /var/backups/minio
       minio_backup_schedule:
-        description: When backups are made, in the form of systemd's OnCalendar.
+        description: Backup schedule, in systemd's OnCalendar format.
         type: str
         default: "*-*-* 02:30:00"
       minio_backup_keep:
-        description: How many of the newest backups are kept, however old they are.
+        description: Number of most recent backups that are kept regardless of their age.
         type: int
         default: 14
       minio_backup_keep_days:
-        description: Days after which all other backups are removed.
+        description: Age in days at which backups are deleted, except the newest O(minio_backup_keep).
         type: int
         default: 30
       minio_backup_paths:
-        description: Files and directories on the host that are saved, too. What does not exist is left out.
+        description: Files and directories of the backup host to include in each backup. Missing paths are skipped.
         type: list
         elements: str
         default: [/etc/default/minio, /etc/minio/config.yml]
       minio_backup_offsite:
-        description: A bucket of another server for a copy of every backup of the cluster. Empty for none.
+        description: Off-site bucket that gets a copy of every backup. Empty means no copy.
         type: dict
         default: {}
         options:
           endpoint:
-            description: Address of that server.
+            description: URL of the off-site S3 server.
             type: str
           access_key:
-            description: Access key there.
+            description: Access key for the off-site server.
             type: str
             no_log: false
           secret_key:
-            description: Secret key there.
+            description: Secret key for the off-site server.
             type: str
             no_log: true
           bucket:
-            description: Bucket there.
+            description: Name of the off-site bucket.
             type: str
           prefix:
-            description: Begin of the objects' names.
+            description: Prefix for the object keys.
             type: str
           ca_file:
-            description: File on the host with the authorities to trust.
+            description: Path on the backup host of the CA bundle that verifies the off-site server.
             type: str
       minio_backup_recipient:
         description:
-          - Certificate that backups are encrypted for, in PEM. The host that makes backups cannot read them.
-          - By default it comes from the master secret. With one of your own, whose key lies in a safe, backups outlive the loss of the vault.
+          - Certificate (PEM) that backups are encrypted to. The backup host cannot decrypt them.
+          - By default its key is derived from the master secret. If you use your own and store its key offline, you can still restore after losing
+            the vault.
         type: str
       minio_backup_restore_archive:
-        description: 'For a restore: the backup C(NAME.tar.cms), a file on the controller or the name of one in O(minio_backup_dir) on O(minio_backup_host).'
+        description: The backup C(NAME.tar.cms) to restore. Give a path on the controller, or a file name in O(minio_backup_dir) on O(minio_backup_host).
         type: str
         default: ''
       minio_backup_restore_key:
-        description: 'For a restore: the recipient''s private key, in PEM. By default it comes from the master secret.'
+        description: Private key (PEM) that decrypts the backup in a restore. By default it is derived from the master secret.
         type: str
         no_log: true
       minio_backup_restore_confirm:
-        description: 'For a restore: the name of the cluster, as your confirmation.'
+        description: Set this to the cluster name to confirm a restore.
         type: str
         default: ""
       minio_backup_restore_overwrite:
-        description: 'For a restore: whether to write into a cluster that has buckets, users or groups already.'
+        description: Whether to restore into a cluster that already has buckets, users or groups.
         type: bool
         default: false
 

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The oracle1.minio maintainers
-  description: Encrypted backups of identities, bucket settings, configuration and the state on the controller
+  description: Encrypted backups of IAM data, bucket settings and server configuration
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

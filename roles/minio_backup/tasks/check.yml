@@ -1,5 +1,5 @@
 ---
-- name: check | Require a known host and a complete off-site bucket
+- name: check | Validate the backup settings
   ansible.builtin.assert:
     that:
       - __minio_backup_host in ansible_play_hosts_all

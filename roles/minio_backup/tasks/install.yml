@@ -1,5 +1,5 @@
 ---
-- name: install | Keep OpenSSL, the program, its settings and its timer
+- name: install | Install OpenSSL, the backup script, its settings and its timer
   oracle1.minio.host:
     packages: "{{ __minio_backup_packages[ansible_facts.os_family] }}"
     owner: root

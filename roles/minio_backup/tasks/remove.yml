@@ -1,5 +1,5 @@
 ---
-- name: remove | Stop the timer, and remove all but the backups
+- name: remove | Remove the backup script and timer, and keep the backups
   oracle1.minio.host:
     units:
       - {name: "{{ __minio_backup_unit }}.timer", state: stopped}

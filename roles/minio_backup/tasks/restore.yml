@@ -1,11 +1,11 @@
 ---
-- name: restore | Compare the confirmation with the cluster's name
+- name: restore | Require a backup name and a confirmation
   ansible.builtin.assert:
     that:
       - minio_backup_restore_confirm == minio_cluster_name
       - minio_backup_restore_archive | length > 0
     fail_msg: >-
-      Nothing was touched. Name the backup with -e minio_backup_restore_archive=<NAME.tar.cms, a file here or in {{ minio_backup_dir }} of
+      Nothing was touched. Name the backup with -e minio_backup_restore_archive=<NAME.tar.cms, a file on the controller or in {{ minio_backup_dir }} of
       {{ __minio_backup_host }}>, and confirm with -e minio_backup_restore_confirm={{ minio_cluster_name }}: minio_backup_restore_confirm is
       {{ minio_backup_restore_confirm | to_json }}, minio_backup_restore_archive is {{ minio_backup_restore_archive | to_json }}.
     quiet: true
@@ -17,7 +17,7 @@
     dest: "{{ __minio_backup_fetched }}"
     flat: true
   changed_when: false
-  # Check mode says what is in it.
+  # Check mode also needs the file, to show its contents.
   check_mode: false
   become: true
   when:

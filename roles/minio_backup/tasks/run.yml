@@ -1,6 +1,6 @@
 ---
-- name: run | Make the backup of the cluster, where one is scheduled
-  # The unit of the timer, so that what a person starts is what the schedule does; the module waits for its end.
+- name: run | Make a backup now, if scheduled backups are installed
+  # Start the same unit as the timer does, so that manual and scheduled backups are identical. The module waits until it finishes.
   ansible.builtin.systemd_service:
     name: "{{ __minio_backup_unit }}.service"
     state: started

@@ -1,5 +1,6 @@
 ---
-# The default is the cluster's first node, whatever order the inventory has today. hostvars has no defaults of roles.
+# By default, use the cluster's first node, regardless of the current inventory order. hostvars has no role defaults, so it shows whether the
+# inventory sets minio_backup_host.
 __minio_backup_host: >-
   {{ minio_backup_host if 'minio_backup_host' in hostvars[inventory_hostname] or minio_backup_host != minio_server_hosts | first
   else __minio_nodes | select('in', minio_server_hosts) | first | default(minio_backup_host) }}
@@ -26,13 +27,13 @@ __minio_backup_files:
     content: "{{ lookup('oracle1.minio.template', 'service.j2') }}"
   - path: "{{ __minio_backup_timer_file }}"
     content: "{{ lookup('oracle1.minio.template', 'timer.j2') }}"
-# Where node_exporter reads text files; nothing is written where that directory does not exist.
+# Directory of node_exporter's textfile collector. No metrics are written if it does not exist.
 __minio_backup_metrics_dir: /var/lib/prometheus/node-exporter
-# On the controller, encrypted as it is.
+# Path on the controller to which a restore fetches the backup, still encrypted.
 __minio_backup_fetched: >-
   {{ minio_release_cache_dir | default('~/.cache/oracle1.minio') }}/backups/{{ minio_cluster_name }}/{{ minio_backup_restore_archive | basename }}
 
-# The account that reads what is saved, and what it may do. The server has no right for reading its configuration alone.
+# The backup account and its policy. It needs admin:ConfigUpdate, because MinIO has no read-only permission for its configuration.
 __minio_backup_account: oracle1-backup
 __minio_backup_policy:
   Version: "2012-10-17"

@@ -1,7 +1,7 @@
 ---
-# Variables of release 0.1.0 that have gone, and what counts today. Preflight reads this, and so does every playbook without it.
+# Variables of release 0.1.0 that were renamed or removed. Preflight checks the inventory against this file, and so do playbooks without preflight.
 
-# Old name: today's. Where an inventory has the old one alone, the default of today's takes its value.
+# Old name: new name. If an inventory sets only the old variable, its value becomes the default of the new one.
 renamed:
   minio_server_cluster_name: minio_cluster_name
   minio_lb_admin_networks: minio_admin_networks
@@ -35,7 +35,7 @@ renamed:
   minio_prometheus_backup_hours: minio_prometheus_limits
   minio_prometheus_drift_hours: minio_prometheus_limits
 
-# Where the private CA, the secrets and the key of backups of a cluster are that 0.1.0 installed. They still say it.
+# Still supported. They locate the private CA, the secrets and the backup key of a cluster that 0.1.0 installed.
 kept:
   - minio_configure_secrets_dir
   - minio_tls_ca_dir
@@ -44,32 +44,32 @@ kept:
   - minio_backup_recipient_key_file
   - minio_backup_recipient_passphrase
 
-# What cannot be kept as it was. These are refused, with the way across.
+# No longer supported. Playbooks fail on these variables and print `fix`.
 refused:
   - names: [minio_care_endpoint, minio_backup_admin_endpoint, minio_backup_endpoint, minio_client_url, minio_diagnose_endpoint, minio_prometheus_endpoint,
             minio_report_endpoint, minio_topology_endpoint, minio_upgrade_endpoint, minio_verify_endpoint]
-    fix: all roles ask the cluster at minio_api_endpoint
+    fix: all roles connect to the cluster at minio_api_endpoint
   - names: [minio_care_access_key, minio_care_secret_key, minio_backup_admin_access_key, minio_backup_admin_secret_key, minio_client_access_key,
             minio_client_secret_key, minio_diagnose_access_key, minio_diagnose_secret_key, minio_prometheus_access_key, minio_prometheus_secret_key,
             minio_report_access_key, minio_report_secret_key, minio_topology_access_key, minio_topology_secret_key, minio_upgrade_access_key,
             minio_upgrade_secret_key, minio_verify_access_key, minio_verify_secret_key]
-    fix: all roles sign in with minio_api_access_key and minio_api_secret_key
+    fix: all roles log in with minio_api_access_key and minio_api_secret_key
   - names: [minio_care_ca_file, minio_backup_admin_ca_file, minio_backup_ca_file, minio_client_ca_file, minio_configure_ca_file, minio_diagnose_ca_file,
             minio_prometheus_ca_file, minio_report_ca_file, minio_topology_ca_file, minio_upgrade_ca_file, minio_verify_ca_file, minio_lb_server_ca,
             minio_report_prometheus_ca]
-    fix: put the text of further authorities into minio_tls_extra_authorities
+    fix: put additional CA certificates (PEM) into minio_tls_extra_authorities
   - names: [minio_care_secrets_dir, minio_grafana_secrets_dir, minio_prometheus_secrets_dir]
-    fix: put the files into one folder, and name it in minio_configure_secrets_dir
+    fix: move the files into one directory, and set minio_configure_secrets_dir to it
   - names: [minio_lb_server_addresses, minio_prometheus_addresses, minio_watchdog_addresses]
     fix: give each of these hosts the variable minio_address
   - names: [minio_lb_servers, minio_prometheus_servers, minio_prometheus_balancers, minio_prometheus_monitors, minio_watchdog_servers]
-    fix: the groups minio_server, minio_lb and minio_monitoring of the inventory say it
+    fix: use the inventory groups minio_server, minio_lb and minio_monitoring
   - names: [minio_server_api_address, minio_server_console_address]
-    fix: the server listens on all addresses, and minio_server_networks says who may connect
+    fix: the server listens on all addresses, and minio_server_networks limits who may connect
   - names: [minio_lb_metrics_networks]
-    fix: use minio_admin_networks, which is for the admin API and metrics
+    fix: use minio_admin_networks, which covers the admin API and metrics
   - names: [minio_lb_tls, minio_lb_server_tls, minio_prometheus_tls, minio_prometheus_web_tls, minio_watchdog_tls]
-    fix: minio_tls_source decides for clients, nodes and monitoring alike whether there is TLS
+    fix: use minio_tls_source, which turns TLS on or off for clients, nodes and monitoring together
   - names: [minio_lb_server_port, minio_prometheus_server_port, minio_watchdog_port]
     fix: use minio_server_api_port
   - names: [minio_lb_server_tls_name]
@@ -85,7 +85,7 @@ refused:
   - names: [minio_upgrade_release, minio_client_release]
     fix: use minio_release and minio_release_client
 
-# Without effect: the collection decides it.
+# Ignored. These settings are no longer configurable.
 fixed:
   - minio_backup_access_key
   - minio_backup_controller_dir

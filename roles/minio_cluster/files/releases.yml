@@ -1,7 +1,8 @@
 ---
-# What the collection can install. docs/releases.md says how to read, check and extend it; the variable minio_release_extra adds to it.
-# A release that is "tagged: false" is a commit of the upstream repository that nobody announced as a release: its name
-# and version are made from the commit's time, the way upstream makes them.
+# The releases that the collection can install. docs/releases.md explains how to verify and extend this list; users add to it with
+# minio_release_extra.
+# "tagged: false" marks an upstream commit that was never published as a release. Its name and version are derived from the commit time, in upstream's
+# format.
 catalogue:
   - component: server
     distribution: minio
@@ -16,7 +17,7 @@ catalogue:
       module: github.com/minio/minio
       version: v0.0.0-20260212201848-7aac2a2c5b7c
       go: "1.26.12"
-      # Newer than the source asks for, and without the flaws that were known in December 2026. docs/releases.md says how to look for new ones.
+      # Dependencies upgraded to fix the vulnerabilities known in December 2026. docs/releases.md explains how to scan for new ones.
       libraries: &libraries
         filippo.io/edwards25519: v1.1.1
         github.com/Azure/go-ntlmssp: v0.1.1
@@ -133,8 +134,8 @@ catalogue:
     version: "2026-09-16T00:00:00Z"
     tagged: true
     note: >-
-      The maintained fork, with the same data format and environment. Its module has replace lines, so it is downloaded,
-      not built. Policies are judged more strictly; a cluster that has run it cannot go back by itself.
+      The maintained fork, with the same data format and environment. Its go.mod has replace directives, so it is downloaded,
+      not built. It evaluates policies more strictly, and a cluster that has run it cannot simply be downgraded.
     commit: 2a4d51406b7e
     downloads:
       - architecture: amd64
@@ -164,7 +165,7 @@ catalogue:
     release: RELEASE.2026-11-12T00-00-00Z
     version: "2026-11-12T00:00:00Z"
     tagged: true
-    note: The maintained fork, with every advisory below fixed. What its entry above says holds for it, too.
+    note: The maintained fork, with every advisory below fixed. The note on the previous Silo release also applies.
     commit: 44e848fedf8c
     downloads:
       - architecture: amd64
@@ -251,9 +252,9 @@ catalogue:
         member: mcli
     advisories: []
 
-# What is known about the advisories above. SN numbers are the silo fork's own, for flaws that have no CVE.
-# fixed_in names the first release with the fix as far as it is published; covered_by names what in this collection keeps
-# the flaw from being used; roles/minio_lb/files/rules.yml has the load balancer's rules.
+# Details of the advisories above. SN numbers are the Silo fork's IDs for vulnerabilities without a CVE.
+# fixed_in: the first release known to have the fix.
+# covered_by: the mitigations in this collection. The load balancer's rules are in roles/minio_lb/files/rules.yml.
 advisories:
   - id: CVE-2025-62506
     aliases: [GHSA-jjjj-jwhf-8rgr]
@@ -460,9 +461,10 @@ advisories:
     fixed_in: [silo RELEASE.2026-09-03T13-18-01Z or earlier]
     covered_by: []
 
-# Faults by which a server loses acknowledged data or answers wrongly; the DATA numbers are this collection's own. Each is open in every
-# release that does not list it in fixed_faults; a patch adds what its header "closes" names. Silo's entries follow its release notes and
-# were not tested, and a fix of a part does not count. What covered_by names makes a fault rarer or shorter, but does not remove it.
+# Bugs that make a server lose acknowledged data or return wrong data. The DATA numbers are this collection's own.
+# A fault affects every release that does not list it in fixed_faults. A patch adds the faults in its "closes" header to that list.
+# Silo's entries follow its release notes and were not tested. Partial fixes do not count.
+# covered_by: mitigations that make a fault rarer or shorter, but do not remove it.
 integrity_faults:
   - id: DATA-1
     severity: critical

@@ -1,55 +1,60 @@
 ---
 argument_specs:
   cluster:
-    short_description: What every role needs to know about the cluster
-    description:
-      - Has no tasks. All other roles depend on it, so that each of these variables is set once and read everywhere.
+    short_description: Variables that all roles share
+    description: This role has no tasks. All other roles depend on it, so that you set each of these variables only once.
     options:
       minio_cluster_name:
-        description: Name of the cluster. All credentials and certificates are made from it, so it cannot change.
+        description: Name of the cluster. All generated credentials and certificates depend on it, so it cannot be changed later.
         type: str
         default: oracle1
       minio_master_secret:
         description:
-          - Random text of at least 32 characters, in the vault. Every credential that is not set and the private CA come from it.
-          - It gives control over the cluster. If you lose it, you must set every credential again, and cannot open backups that were encrypted
-            for it.
+          - Random string of at least 32 characters, stored in Ansible Vault. The private CA and all credentials that you do not set are derived from
+            it.
+          - It gives full control over the cluster. If you lose it, you must set every credential again, and cannot decrypt backups that use the
+            derived key.
         type: str
         required: true
         no_log: true
       minio_secret_generations:
         description:
-          - 'Generations of credentials by name, from 1. A higher one is a new secret, for example V({root: 2, "user:ocr": 3}).'
-          - The names are those of P(oracle1.minio.secret#lookup).
+          - >-
+            Key version of each generated credential, starting at 1. Raise a number to rotate that credential, for example V({root: 2, "user:ocr":
+            3}).
+          - The keys are the names that P(oracle1.minio.secret#lookup) takes.
         type: dict
         default: {}
       minio_secret_update:
-        description: Whether users and service accounts that exist get the secret keys that come from the master secret, too. For the run after
-          a change of it.
+        description: >-
+          Whether to reset the secret keys of existing users and service accounts to the derived ones. Set it for one run after you change the master
+          secret.
         type: bool
         default: false
       minio_server_root_user:
         description: Name of the root user.
         type: str
       minio_server_root_password:
-        description: Password of the root user. Changing it or the name restarts all nodes at once, because nodes trust each other by it.
+        description: >-
+          Password of the root user. Changing the root name or password restarts all nodes at once, because the nodes authenticate to each other with
+          them.
         type: str
         no_log: true
       minio_server_drives:
         description:
-          - The node's drives. Paths are the same on all nodes of a pool.
-          - Without O(minio_server_drives[].device), O(minio_server_drives[].uuid) or O(minio_server_drives[].label) the path must
-            be a mount point already, and stays the operator's.
+          - The drives (disks) of the node. The paths must be the same on all nodes of a pool.
+          - Without O(minio_server_drives[].device), O(minio_server_drives[].uuid) or O(minio_server_drives[].label), the path must already be
+            mounted, and the role does not manage the mount.
         type: list
         elements: dict
         required: true
         options:
           path:
-            description: Mount point. While nothing is mounted there, nobody can write into it.
+            description: Mount point. The role write-protects the directory, so that nothing can be written to it while the drive is not mounted.
             type: path
             required: true
           device:
-            description: Block device with an XFS file system. It is mounted by the UUID found on it.
+            description: Block device with an XFS file system. The role reads its UUID and mounts it by that.
             type: path
           uuid:
             description: UUID of the XFS file system.
@@ -59,24 +64,27 @@ argument_specs:
             type: str
           format:
             description:
-              - Make XFS on the device when it has no signature of any kind. Nothing is ever overwritten.
-              - Needs O(minio_server_drives[].device).
+              - Whether to create XFS on the device if it is blank, with no signature of any kind. Existing data is never overwritten.
+              - Requires O(minio_server_drives[].device).
             type: bool
             default: false
       minio_address:
-        description:
-          - 'Set for one host: the address at which the others reach it. Empty: C(ansible_host) where that is an address, else the inventory name.'
+        description: >-
+          The address at which the other hosts reach this host. If empty, C(ansible_host) is used if it is an IP address, else the inventory name. Set
+          it per host.
         type: str
         default: ""
       minio_server_hosts:
-        description: Nodes of the first pool. Peers use their inventory names. Their order counts at the first installation; then the cluster keeps it.
+        description: >-
+          Nodes of the first pool. They reach each other by inventory name. The order matters only at the first installation; the cluster then keeps
+          it.
         type: list
         elements: str
         default: all hosts of the group C(minio_server).
       minio_server_pools:
         description:
-          - Server pools in order. Append, never reorder or remove.
-          - By default one pool of O(minio_server_hosts) with the paths of O(minio_server_drives).
+          - The server pools. Append new pools, and never reorder or remove entries.
+          - The default is one pool of O(minio_server_hosts) with the paths of O(minio_server_drives).
         type: list
         elements: dict
         options:
@@ -91,38 +99,41 @@ argument_specs:
             elements: str
             required: true
           parity:
-            description: Parity EC:n. The server has one for all pools, so it must be the same everywhere.
+            description: Erasure coding parity (EC:n). MinIO has one setting for the whole cluster, so it must be the same in all pools.
             type: int
       minio_server_parity:
-        description: How many drives of an erasure set may fail. Without it, the server chooses, which for some layouts does not survive the loss of a node.
+        description: >-
+          Erasure coding parity, the number of drives per erasure set that may fail. If unset, MinIO's default applies, which in some layouts does not
+          survive the loss of a node.
         type: int
       minio_server_settings:
-        description: Further C(MINIO_*) variables, the same on all nodes. Booleans become V(on) and V(off).
+        description: Additional C(MINIO_*) environment variables. They must be the same on all nodes. Booleans become V(on) and V(off).
         type: dict
         default: {}
       minio_server_encryption:
         description:
-          - Which new objects are encrypted on the drives. With V(buckets) those in buckets whose manifest has C(encryption), or whose writer asks for it.
-          - Once it is on, it stays on. A key service in O(minio_server_settings) is used in the place of O(minio_server_encryption_key).
+          - Encryption at rest for new objects. V(buckets) encrypts only in buckets with C(encryption) in the manifest, and when a client requests it.
+          - It cannot be turned off again. If O(minio_server_settings) configures a KMS, that replaces O(minio_server_encryption_key).
         type: str
         choices: [none, buckets, all]
         default: none
       minio_server_encryption_key:
         description:
-          - Key that encrypts objects on the drives, as C(NAME:KEY). The second part is 32 bytes in base64.
-          - By default it comes from the master secret. Before that changes, write the old key here, because nothing else opens what it has encrypted.
+          - Key for encryption at rest, as C(NAME:KEY), where KEY is 32 bytes in base64.
+          - By default it is derived from the master secret. Set the old key here before you change that secret, or existing objects become
+            unreadable.
         type: str
         no_log: true
       minio_lb_port:
-        description: Port where clients find S3.
+        description: S3 port of the load balancers.
         type: int
         default: 9000
       minio_lb_console_port:
-        description: Port where people find the console.
+        description: Port of the web console on the load balancers.
         type: int
         default: 9010
       minio_server_api_port:
-        description: Port of each node's S3 API, also between the nodes.
+        description: S3 port of each node. Traffic between the nodes also uses it.
         type: int
         default: 9001
       minio_server_console_port:
@@ -131,55 +142,55 @@ argument_specs:
         default: 9011
       minio_lb_address:
         description:
-          - A free address that one of the load balancers always holds, so that clients need a single one. It moves within seconds when its host
-            is lost.
-          - It is part of the load balancers' certificates. Empty for none; clients may use any load balancer then.
+          - Virtual IP (VIP), an unused address that one load balancer holds at a time. It fails over within seconds when that host is lost.
+          - It is added to the certificates of the load balancers. If empty, there is no VIP, and clients may use any load balancer.
         type: str
         default: ''
       minio_watchdog_vote_port:
         description:
-          - Port on which a node's watchdog tells the other nodes' which servers it cannot reach.
-          - Nothing is read from who connects, and nothing else is told.
+          - Port on which each watchdog reports unreachable servers to the other watchdogs.
+          - The watchdog reads no input on this port, and sends nothing else.
         type: int
         default: 9146
       minio_domain:
         description:
-          - Domain for virtual-host style requests, such as C(s3.example.com) for C(BUCKET.s3.example.com). Empty for path style only.
-          - The certificates get the domain and its wildcard, the servers get C(MINIO_DOMAIN), and the load balancers follow.
-          - No node or load balancer may have a name below it.
+          - Domain for virtual-host style requests, such as C(s3.example.com) for C(BUCKET.s3.example.com). If empty, only path style works.
+          - The domain and its wildcard are added to the certificates, MinIO gets C(MINIO_DOMAIN), and the load balancers are configured for it.
+          - No node or load balancer may have a host name in this domain.
         type: str
         default: ""
         version_added: 1.2.0
       minio_lb_health_path:
         description:
-          - Path of the load balancer's health answer. 200 says that a node confirmed write quorum just now, 503 that none did.
-          - A bucket of that name can be used, but a listing without a slash after its name gets the health answer.
+          - URL path of the load balancer's health check. It returns 200 if a node has just confirmed write quorum, else 503.
+          - A bucket with the same name still works, but listing it needs a slash after the name.
         type: str
         default: /health
       minio_firewall:
         description:
-          - Whether every host closes its ports of the cluster to strangers (C(docs/firewall.md)). S3 through the load balancers stays open to all clients.
-          - V(record) lets them in, and preflight names the addresses that V(enforce) would refuse. V(none) has no rules.
+          - Firewall mode. V(enforce) blocks untrusted clients from the cluster's ports (C(docs/firewall.md)). S3 on the load balancers stays open to
+            all clients.
+          - V(record) blocks nothing, and preflight lists the addresses that V(enforce) would block. V(none) installs no rules.
         type: str
         choices: [enforce, record, none]
         default: enforce
       minio_admin_networks:
         description:
-          - Networks from which people use the consoles, the admin API, Prometheus, Alertmanager and Grafana, beside the cluster's own hosts.
-          - Preflight tells you if your computer is in none of them. V(0.0.0.0/0) and V(::/0) are everybody.
+          - CIDRs that may use the consoles, the admin API, Prometheus, Alertmanager and Grafana. The cluster's own hosts always may.
+          - Preflight tells you if the controller is in none of them. V(0.0.0.0/0) and V(::/0) allow any address.
         type: list
         elements: str
         default: the host's own network.
       minio_server_networks:
-        description: Networks that may reach the nodes themselves, past the load balancers, beside the cluster's own hosts.
+        description: CIDRs that may connect directly to the nodes, bypassing the load balancers. The cluster's own hosts always may.
         type: list
         elements: str
         default: []
       minio_vpn:
         description:
-          - Whether the hosts talk to each other through an encrypted network of their own, which WireGuard makes. Clients do not use it.
+          - Whether traffic between the hosts goes through a WireGuard VPN. Clients do not use it.
           - UDP port O(minio_vpn_port) must be open between the hosts.
-          - After V(false) the tunnel stays up until you stop C(wg-quick@minio) (docs/firewall.md).
+          - After you set it back to V(false), the tunnel stays up until you stop C(wg-quick@minio) (docs/firewall.md).
         type: bool
         default: false
       minio_vpn_port:
@@ -188,66 +199,65 @@ argument_specs:
         default: 51820
       minio_tls_source:
         description:
-          - Where certificates come from. V(private_ca) makes and renews them with a certificate authority that comes from C(minio_master_secret).
-          - V(files) installs the certificate, key and CA that lie on the controller.
-          - V(none) touches nothing; the cluster speaks plain HTTP.
+          - Source of the TLS certificates. V(private_ca) issues and renews them with a CA that is derived from C(minio_master_secret).
+          - V(files) installs your own certificate, key and CA bundle from the controller.
+          - V(none) installs nothing, and the cluster uses plain HTTP.
         type: str
         choices: [private_ca, files, none]
         default: private_ca
       minio_tls_ca_generation:
-        description: Generation of the private CA. Raise it, then run C(playbooks/rotate_ca.yml); no other playbook changes the CA of a cluster.
+        description: Version of the private CA. To rotate the CA, raise it and run C(playbooks/rotate_ca.yml). No other playbook changes the CA.
         type: int
         default: 1
       minio_tls_ca_file:
-        description: With V(files), what signed the hosts' certificates, a PEM file on the controller.
+        description: Path on the controller of the CA bundle (PEM) that signed your certificates. Only for O(minio_tls_source=files).
         type: str
         default: ''
       minio_tls_dir:
         description:
-          - Directory on the host that holds C(public.crt), C(private.key) and C(CAs/ca.crt).
-          - C(public.crt) and C(private.key) are symbolic links, because the server polls links and thereby also notices
-            a certificate that was replaced by renaming.
+          - Directory on the host for C(public.crt), C(private.key) and C(CAs/ca.crt).
+          - C(public.crt) and C(private.key) are symbolic links. MinIO polls links, so it also notices a certificate that was replaced by a rename.
         type: path
         default: /etc/minio/certs
       minio_tls_shared_name:
         description:
-          - DNS name in the certificates of all hosts in C(minio_server). The load balancer verifies nodes by this name.
-          - It need not resolve.
+          - DNS name that is in the certificates of all nodes. The load balancers verify each node against it.
+          - The name does not have to resolve.
         type: str
         default: "{{ minio_cluster_name }}.minio.internal"
       minio_release:
-        description: Release of the server, by its name in the catalogue.
+        description: Release of the MinIO server. It must be in the release catalogue.
         type: str
         default: RELEASE.2026-02-12T20-18-48Z
       minio_release_client:
-        description: Release of the client, by its name in the catalogue.
+        description: Release of the client mc. It must be in the release catalogue.
         type: str
         default: RELEASE.2025-03-13T08-02-18Z
       minio_release_corrections:
         description:
-          - The patches with which the server is built. C(all) are the collection's patches for this release, and C(1.1.0) those of that version
-            of the collection. Other items are names of patches, or your own files and folders on the controller.
-          - A patch pulls in the patches that it needs. An empty list builds upstream's source unchanged.
+          - Security and data integrity patches to build the server with. C(all) selects all that the collection has for this release, and C(1.1.0)
+            those of that collection version. Other items are patch names, or paths of your own patch files or directories on the controller.
+          - Patches that a selected patch depends on are added. An empty list builds the unpatched upstream source.
         type: list
         elements: str
         default: [all]
       minio_release_extra:
-        description: Releases beside those the collection knows. One with the same component and name replaces the collection's own.
+        description: Additional entries for the release catalogue. An entry replaces a built-in one with the same component and release name.
         type: list
         elements: dict
         default: []
         options:
           component:
-            description: What the release is.
+            description: Whether this is a release of the server or of the client.
             type: str
             choices: [server, client]
             required: true
           release:
-            description: Name of the release. The binary must report it by C(--version).
+            description: Name of the release, as the binary prints it with C(--version).
             type: str
             required: true
           distribution:
-            description: Who publishes it.
+            description: The upstream project, MinIO or its fork Silo.
             type: str
             choices: [minio, silo]
             default: minio
@@ -256,17 +266,17 @@ argument_specs:
             type: str
             required: true
           tagged:
-            description: Whether the publisher tagged this commit as a release.
+            description: Whether upstream tagged this commit as a release.
             type: bool
             default: true
           note:
-            description: What a reader of the catalogue should know.
+            description: Free-text comment on the release.
             type: str
           commit:
-            description: Commit that is stamped into a build, at least 12 digits.
+            description: Git commit hash to embed in the binary, at least 12 digits.
             type: str
           build:
-            description: How to build it.
+            description: Settings for building the release from source.
             type: dict
             options:
               module:
@@ -274,17 +284,17 @@ argument_specs:
                 type: str
                 required: true
               version:
-                description: Version of the Go module. A pseudo-version for a commit.
+                description: Version of the Go module. Use a pseudo-version for an untagged commit.
                 type: str
                 required: true
               go:
-                description: Go version to build it with, so that every controller makes the same bytes. C(1.26.12) by default.
+                description: Go version to build with, pinned for reproducible builds. The default is C(1.26.12).
                 type: str
               libraries:
-                description: Go modules to build it with in a newer version than it asks for, because the old one has known flaws.
+                description: Go dependencies to upgrade because of known vulnerabilities, as a mapping of module path to version.
                 type: dict
               corrections:
-                description: Files on the controller that correct its source. The release's name must tell such a build from others.
+                description: Patch files on the controller to apply to the source. Give a patched build a release name of its own.
                 type: list
                 elements: path
                 default: []
@@ -300,46 +310,45 @@ argument_specs:
                 choices: [amd64, arm64]
                 required: true
               urls:
-                description: Addresses of the same file, tried in order.
+                description: URLs of the file, tried in order.
                 type: list
                 elements: str
                 required: true
               sha256:
-                description: SHA-256 of the file at these addresses. Of the archive if it is one.
+                description: SHA-256 of the downloaded file. For an archive, that of the archive.
                 type: str
                 required: true
               member:
-                description: Name of the binary inside, if the file is a C(.tar.gz) archive.
+                description: Name of the binary in the archive, if the download is a C(.tar.gz).
                 type: str
           advisories:
-            description: Identifiers of the security advisories that are open for this release.
+            description: IDs of the security advisories that affect this release.
             type: list
             elements: str
             default: []
           fixed_faults:
-            description: Identifiers of the data integrity faults that are known to be fixed in this release. All others count as open.
+            description: IDs of the data integrity faults that are fixed in this release. All others count as unfixed.
             type: list
             elements: str
             default: []
       minio_packages:
-        description: On the controller, packages of the distribution for hosts that reach no mirror, as C(make bundle) writes them.
+        description: Path on the controller of a bundle of OS packages for air-gapped hosts. C(make bundle) creates it.
         type: str
         default: ""
       minio_http_proxy:
-        description: Proxy through which hosts fetch packages, as C(http://NAME:PORT). Empty where they need none, or have it in C(/etc/environment).
+        description: HTTP proxy for package downloads, as C(http://NAME:PORT). Leave it empty if the hosts need none, or have it in C(/etc/environment).
         type: str
         default: ""
       minio_no_proxy:
-        description: Names, domains and addresses from which hosts fetch packages without C(minio_http_proxy).
+        description: Host names, domains and addresses that bypass C(minio_http_proxy).
         type: list
         elements: str
         default: []
       minio_api_endpoint:
-        description:
-          - Where the controller reaches the S3 and admin APIs, several to be tried one after the other.
+        description: Endpoints at which the controller reaches the S3 and admin APIs, tried in order.
         type: list
         elements: str
-        default: the shared address, else all load balancers, else all nodes.
+        default: the VIP, else all load balancers, else all nodes.
       minio_api_access_key:
         description: Access key with which the controller uses the S3 and admin APIs.
         type: str
@@ -349,13 +358,13 @@ argument_specs:
         no_log: true
       minio_api_proxy_command:
         description:
-          - Command that connects the controller to C(%h) and C(%p), host and port, where it reaches the hosts only by SSH, for example
-            V(ssh -W %h:%p ops@minio1). Its standard input and output are the connection, as with OpenSSH's C(ProxyCommand).
+          - Command that tunnels a connection to host C(%h) and port C(%p), for a controller that can reach the hosts only by SSH.
+          - For example V(ssh -W %h:%p ops@minio1). It works like OpenSSH's C(ProxyCommand), through standard input and output.
         type: str
         default: ""
       minio_lock:
         description:
-          - Whether a run that changes something locks the cluster. The lock is a file on two nodes.
+          - Whether playbooks that make changes lock the cluster against concurrent runs. The lock is a file on two nodes.
           - With V(false), C(configure.yml) makes no SSH connection unless a node must restart.
         type: bool
         default: true
@@ -366,7 +375,7 @@ argument_specs:
         default: 60
         version_added: 1.2.0
       minio_forget_hosts:
-        description: Former members that are gone for good. One run of C(site.yml) with their names ends the reminders about them.
+        description: Removed hosts that will never be reachable again. Run C(site.yml) once with their names here to stop the reminders about them.
         type: list
         elements: str
         default: []
@@ -388,7 +397,7 @@ argument_specs:
         type: int
         default: 3001
       minio_prometheus_web_user:
-        description: Name with which you sign in to Prometheus and Alertmanager.
+        description: User name for logging in to Prometheus and Alertmanager.
         type: str
         default: oracle1
       minio_prometheus_web_password:

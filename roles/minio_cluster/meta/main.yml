@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The oracle1.minio maintainers
-  description: What all roles of the collection need to know about a MinIO cluster
+  description: Variables that all roles of the collection share
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

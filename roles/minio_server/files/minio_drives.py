@@ -3,16 +3,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Decide which drives a MinIO server may use while it starts. Runs as root on the node.
 
-    minio_drives.py before USER GROUP PATH...   before the server starts (by the unit)
-    minio_drives.py after  USER GROUP PATH...   when the server is ready (by the unit)
-    minio_drives.py now    USER GROUP PATH...   give new drives to a server that is ready (by the role)
+    minio_drives.py before USER GROUP PATH...   before the server starts (run by the unit)
+    minio_drives.py after  USER GROUP PATH...   when the server is ready (run by the unit)
+    minio_drives.py now    USER GROUP PATH...   hand new drives to a running server (run by the role)
 
-A server that starts with an empty drive may believe it: buckets lose their versioning, policies and
+MinIO may trust an empty drive at startup. Buckets then lose their versioning, policies and
 lifecycle rules, and the cluster's configuration is overwritten with defaults. So a drive without
-these settings belongs to root until the server has read them from its peers. Then the server gets
-the drive and heals it by itself.
+these settings is owned by root until MinIO has read them from its peers. Then MinIO gets
+the drive and heals it.
 
-In a new pool all drives are empty. The role minio_server names them in the file NEW.
+In a new pool all drives are empty. The role minio_server lists them in the file new-drives, next to this script.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ import subprocess
 import sys
 
 NEW = os.path.join(os.path.dirname(os.path.abspath(__file__)), "new-drives")
-# There while playbooks/move.yml copies another cluster's data to this node.
+# This file exists while playbooks/move.yml copies another cluster's data to this node.
 MOVING = os.path.join(os.path.dirname(NEW), "moving")
 FORMAT = ".minio.sys/format.json"
 HEALING = ".minio.sys/buckets/.healing.bin"
@@ -33,7 +33,7 @@ UNIT = "minio.service"
 
 
 def mounts(mountinfo: str) -> dict[str, str]:
-    """Device number by mount point, from the text of /proc/self/mountinfo; the topmost mount counts."""
+    """Parse mountinfo into device numbers by mount point. Of stacked mounts, the topmost wins."""
     found = {}
     for line in mountinfo.splitlines():
         _id, _parent, number, _subtree, point = line.split()[:5]
@@ -51,23 +51,23 @@ def new_drives() -> list[str]:
 
 
 def has_settings(tracker: bytes) -> bool:
-    """Whether a drive that is being healed holds the settings of buckets and cluster; they are healed first.
+    """Whether a healing drive already has the bucket and cluster settings, which MinIO heals first.
 
-    `tracker`: the server's record of the heal, in MessagePack. It stays on the drive afterwards.
+    `tracker`: MinIO's heal progress file, in MessagePack. It stays on the drive after the heal.
     """
     healed = tracker.partition(b"HealedBuckets")[2].partition(b"HealID")[0]
     return (
-        # A format that is not known.
+        # Unknown format.
         not healed
         or b"Finished\xc3" in tracker
-        # In the second round all has been healed once.
+        # A retry means that everything has been healed once.
         or b"RetryAttempts\x00" not in tracker
         or (b".minio.sys/config" in healed and b".minio.sys/buckets" in healed)
     )
 
 
 def is_healing(path: str) -> bool:
-    """Whether the server has begun to heal the drive, and has not brought the settings to it yet."""
+    """Whether MinIO has started to heal the drive, but has not restored its settings yet."""
     try:
         with open(os.path.join(path, HEALING), "rb") as file:
             return not has_settings(file.read())
@@ -88,7 +88,7 @@ def withhold(path: str) -> None:
 
 
 def fail_fast(number: str) -> None:
-    """Let XFS report the errors of a failing drive at once; by default it repeats some for ever."""
+    """Make XFS report errors of a failing drive at once. By default it retries some forever."""
     device = os.path.basename(os.path.realpath(f"/sys/dev/block/{number}"))
     errors = f"/sys/fs/xfs/{device}/error/metadata"
     for kind in os.listdir(errors) if os.path.isdir(errors) else []:
@@ -99,13 +99,13 @@ def fail_fast(number: str) -> None:
 
 
 def before(path: str, number: str | None, user: str, group: str) -> str:
-    """Prepare a drive for a start; `number` is its device, None when nothing is mounted there.
+    """Prepare a drive for MinIO's start, and return a log message or "".
 
-    Returns what an operator should know, empty when there is nothing.
+    `number`: the device number, or None if the drive is not mounted.
     """
     if number is None:
-        # What the server wrote here would fill the root file system, and hide below the drive.
-        # The role has made the directory immutable, where the file system can do that.
+        # Data written here would fill the root file system, and be hidden once the drive is mounted. The role has made
+        # the directory immutable if the file system supports that.
         with contextlib.suppress(PermissionError):
             withhold(path)
         return "is not mounted: the server starts without it"
@@ -114,22 +114,22 @@ def before(path: str, number: str | None, user: str, group: str) -> str:
         if path not in new_drives():
             withhold(path)
             return (
-                "is empty: the server gets it after it has started from its peers. "
+                "is empty: the server gets it after loading the settings from its peers. "
                 "If the whole cluster is new, start it with playbooks/deploy.yml"
             )
     elif is_healing(path):
         withhold(path)
-        return "has no settings yet: the server gets it after it has started from its peers"
+        return "has no settings yet: the server gets it after loading them from its peers"
     give(path, user, group)
     return ""
 
 
 def after(path: str, number: str | None, user: str, group: str) -> str:
-    """Give a drive to a server that is ready."""
+    """Hand a withheld drive to the running server, and return a log message or ""."""
     if number is None or os.stat(path).st_uid:
         return ""
     give(path, user, group)
-    return "is the server's now, which heals it"
+    return "was handed to the server, which will heal it"
 
 
 def main(action: str, user: str, group: str, *paths: str) -> None:
@@ -137,22 +137,22 @@ def main(action: str, user: str, group: str, *paths: str) -> None:
         action == "now"
         and subprocess.run(["systemctl", "is-active", "--quiet", UNIT], check=False).returncode
     ):
-        # The start decides.
+        # MinIO is not running. The unit handles the drives at the next start.
         return
     if action == "before" and os.path.exists(MOVING):
         sys.exit(
             f"The drives have only a part of the old cluster's data. playbooks/move.yml with -e minio_move_switch=true copies the rest "
-            f"and starts the server. To do without that data, empty the drives and remove {MOVING}."
+            f"and starts the server. To discard that data, empty the drives and remove {MOVING}."
         )
-    # Not our own mounts: in the unit's sandbox, ReadWritePaths= makes every drive a mount point.
+    # Read the mounts of PID 1. In the unit's sandbox, ReadWritePaths= makes every drive path look mounted.
     with open("/proc/1/mountinfo", encoding="utf-8") as file:
         mounted = mounts(file.read())
     for path in paths:
         try:
             said = (before if action == "before" else after)(path, mounted.get(path), user, group)
         except OSError as error:
-            # A dead drive, or a mount point that is closed to root, too.
-            said = f"is left as it is: {error.strerror}"
+            # The drive has failed, or the mount point is immutable.
+            said = f"was skipped: {error.strerror}"
         if said:
             print(f"{path} {said}", flush=True)
     if action == "after" and os.path.exists(NEW):

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The oracle1.minio maintainers
-  description: MinIO nodes, from drives to a serving cluster, restarted one at a time
+  description: Installs and configures MinIO nodes, with rolling restarts
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

@@ -1,10 +1,10 @@
 ---
-- name: client_copy | Get the release
+- name: client_copy | Download or build mc
   ansible.builtin.include_tasks: release.yml
   vars:
     __minio_release_components: [client]
 
-- name: client_copy | Create its directory
+- name: client_copy | Create the directory for the mc release
   oracle1.minio.host:
     owner: root
     group: root
@@ -12,7 +12,7 @@
       - {path: "{{ __minio_client_release_dir }}", state: directory}
   register: __minio_client_directory
 
-- name: client_copy | Copy the binary
+- name: client_copy | Copy the mc binary
   ansible.builtin.copy:
     src: "{{ __minio_client_binary }}"
     dest: "{{ __minio_client_release_dir }}/mc"
@@ -21,7 +21,7 @@
     mode: "0755"
   register: __minio_client_copied
   changed_when: __minio_client_copied is changed or __minio_client_copied is failed
-  # In check mode before the first run the directory is not there yet.
+  # In check mode before the first installation, the directory does not exist.
   failed_when:
     - __minio_client_copied is failed
     - not (ansible_check_mode and __minio_client_directory is changed)

@@ -1,6 +1,6 @@
 ---
-# After preflight: why the running server would have to restart for the inventory's environment.
-- name: compare | Read the host
+# Finds the differences between the running server and the inventory that need a restart. Requires preflight.
+- name: compare | Read the state of the host
   ansible.builtin.import_tasks: facts.yml
   vars:
     __minio_server_known: "{{ __minio_preflight_host.facts }}"

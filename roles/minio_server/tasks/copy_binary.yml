@@ -1,5 +1,5 @@
 ---
-- name: copy_binary | Get a release that no node has
+- name: copy_binary | Download or build the release if no node has it
   ansible.builtin.include_tasks: release.yml
   vars:
     __minio_release_components: [server]
@@ -14,14 +14,14 @@
         dest: "{{ __minio_server_fetched }}"
         flat: true
       delegate_to: "{{ __minio_server_majority.holders | first | default(inventory_hostname) }}"
-      # As root it would be sent as text inside of the module's answer.
+      # With become, fetch would transfer the whole binary as base64 in the module result.
       vars:
         ansible_become: false
       throttle: 1
       when: __minio_server_majority.holders | length > 0
 
     - name: copy_binary | Show which binary would be copied
-      # In check mode neither the file nor its directory may be there yet.
+      # In check mode the source file and the target directory may not exist yet.
       ansible.builtin.debug:
         msg: "{{ __minio_server_release_binary }} would be copied"
       changed_when: true
@@ -43,11 +43,11 @@
         owner: root
         group: root
         mode: "0755"
-        # What SELinux lets systemd run.
+        # SELinux lets systemd execute files of this type.
         setype: bin_t
       when: not ansible_check_mode
 
-- name: copy_binary | Remember the binary's checksum
+- name: copy_binary | Store the checksum of the binary
   ansible.builtin.copy:
     content: "{{ __minio_server_checksum }}\n"
     dest: "{{ __minio_server_release_binary }}.sha256"

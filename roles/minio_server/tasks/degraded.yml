@@ -1,12 +1,12 @@
 ---
-# Part of preflight while a node is down. No node may restart then, and the other roles cannot wait for changes like these.
+# Runs in preflight while a node is down. Restarts are deferred then, but some changes cannot be, because other roles would apply them at once.
 - name: degraded | Compare the running server with the inventory
   ansible.builtin.import_tasks: compare.yml
 
-- name: degraded | Refuse changes that need all nodes
+- name: degraded | Reject changes that need all nodes
   ansible.builtin.fail:
     msg: >-
       Nothing was changed. {{ __minio_down | intersect(__minio_nodes) | join(', ') }} is down, and a change of
-      {{ __minio_server_blocked | join(', ') }} needs a restart of every node. Bring the host back, or take this change out of the
-      inventory until then. For new root credentials, -e minio_server_allow_down=true restarts the other nodes together.
+      {{ __minio_server_blocked | join(', ') }} needs a restart of every node. Bring the host back, or revert this change in the
+      inventory until then. To change the root credentials anyway, -e minio_server_allow_down=true restarts the other nodes together.
   when: __minio_server_blocked | length > 0

@@ -1,14 +1,14 @@
 ---
-# New drives for a node that is there.
+# Adds replacement drives to an installed node.
 - name: drives | Mount the drives
   ansible.builtin.import_tasks: mount.yml
 
-- name: drives | Tell the server which drives are new
+- name: drives | Mark the new drives and create their bucket directories
   oracle1.minio.host:
     users: "{{ [__minio_server_account] }}"
     owner: root
     group: root
     files: "{{ __minio_server_drive_files | flatten }}"
 
-- name: drives | Give them to a server that runs
+- name: drives | Hand the new drives to the running server
   ansible.builtin.import_tasks: give_drives.yml

@@ -1,5 +1,5 @@
 ---
-- name: facts | Read mounts, devices, authorities and releases
+- name: facts | Read mounts, devices, CA certificates and installed releases
   oracle1.minio.host_facts:
     drives: "{{ minio_server_drives }}"
     certs_dir: "{{ __minio_server_served_certs_dir }}"

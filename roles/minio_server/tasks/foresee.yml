@@ -1,6 +1,6 @@
 ---
-# Instead of prepare.yml while a node is down. A server that restarted with new files could not join the others.
-- name: foresee | Read mounts, devices, authorities and releases
+# Replaces prepare.yml while a node is down. It only reports changes, because a server that restarted with new files could not rejoin the cluster.
+- name: foresee | Read mounts, devices, CA certificates and installed releases
   ansible.builtin.import_tasks: facts.yml
   vars:
     __minio_server_known: "{{ __minio_server_read }}"
@@ -14,7 +14,7 @@
   changed_when: false
   register: __minio_server_deferred
 
-- name: foresee | Show which files wait
+- name: foresee | Show the deferred file changes
   ansible.builtin.debug:
     msg: >-
       Pending: {{ inventory_hostname }} gets {{ __minio_server_deferred.paths | join(', ') }} and a rolling restart when all nodes are back.

@@ -1,11 +1,11 @@
 ---
 - name: format | Show which devices would be formatted
   ansible.builtin.debug:
-    msg: XFS would be made on {{ __minio_server_judged.drives | selectattr('make') | map(attribute='device') | join(', ') }}
+    msg: XFS would be created on {{ __minio_server_judged.drives | selectattr('make') | map(attribute='device') | join(', ') }}
   changed_when: true
   when: ansible_check_mode
 
-- name: format | Install the tools for XFS
+- name: format | Install xfsprogs
   oracle1.minio.host:
     packages: [xfsprogs]
 

@@ -1,5 +1,5 @@
 ---
-- name: healer | Install the service that heals after outages and scrubs
+- name: healer | Install the minio-healer service
   oracle1.minio.host:
     owner: root
     group: root
@@ -10,7 +10,7 @@
         reads: "{{ [{'files': __minio_healer_read}] if __minio_healer_wanted else [] }}"
   register: __minio_healer_kept
 
-- name: healer | Restart it if its files have changed
+- name: healer | Restart minio-healer if its files changed
   ansible.builtin.systemd_service:
     name: "{{ __minio_healer_unit }}"
     state: restarted

@@ -1,5 +1,5 @@
 ---
-# For a node whose pool was removed. Its files and drives stay.
+# Stops a node whose pool was removed. Its configuration and data are kept.
 - name: leave | Stop the server
   ansible.builtin.import_tasks: stop.yml
 

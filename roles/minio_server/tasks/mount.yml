@@ -4,17 +4,17 @@
   vars:
     __minio_server_known: "{{ __minio_server_read | default({}) }}"
 
-- name: mount | Refuse drives that cannot be used
+- name: mount | Reject unusable drives
   ansible.builtin.assert:
     that: __minio_server_judged.problems | length == 0
     fail_msg: "{{ __minio_server_judged.problems | join('; ') }}"
     quiet: true
 
-- name: mount | Make file systems
+- name: mount | Create file systems
   ansible.builtin.include_tasks: format.yml
   when: __minio_server_judged.drives | selectattr('make') | length > 0
 
-- name: mount | Protect the mount points
+- name: mount | Write-protect the mount points
   ansible.builtin.include_tasks: mount_point.yml
   loop: "{{ __minio_server_judged.drives | rejectattr('mounted') }}"
   loop_control:

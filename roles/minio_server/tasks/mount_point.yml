@@ -5,7 +5,7 @@
     state: directory
     mode: u=rwX,go+rX
 
-- name: mount_point | Close the directory to everyone but root
+- name: mount_point | Remove all permissions from the mount point
   ansible.builtin.file:
     path: "{{ __minio_server_drive.path }}"
     state: directory
@@ -14,8 +14,8 @@
     mode: "0000"
 
 - name: mount_point | Make the directory immutable if the file system allows it
-  # The file module fails where the file system or a container cannot do it; the closed mode is enough for the server.
-  # 2 means that there is no chattr, as on a small Debian 13.
+  # The file module would fail where the file system or a container does not support this. Mode 0000 alone already keeps MinIO out.
+  # Exit status 2 means that chattr is not installed, as on a minimal Debian 13.
   ansible.builtin.command:
     argv: [chattr, +i, "{{ __minio_server_drive.path }}"]
   environment:

@@ -1,12 +1,12 @@
 ---
-# Everything but the service: what runs is left alone.
+# Installs and configures MinIO without starting or restarting it.
 - name: prepare | Mount the drives
   ansible.builtin.import_tasks: mount.yml
 
 - name: prepare | Copy the release to the node
   ansible.builtin.import_tasks: stage.yml
 
-- name: prepare | Keep the server's user, kernel settings, files and unit
+- name: prepare | Configure the MinIO user, sysctls, files and systemd unit
   oracle1.minio.host:
     users: "{{ [__minio_server_account] }}"
     sysctl: "{{ __minio_server_sysctl if minio_server_tuning | bool else {} }}"
@@ -16,5 +16,5 @@
     files: "{{ __minio_server_files | flatten }}"
   register: __minio_server_kept
 
-- name: prepare | Give new drives to a server that runs
+- name: prepare | Hand new drives to the running server
   ansible.builtin.import_tasks: give_drives.yml

@@ -15,13 +15,13 @@
   register: __minio_server_version
   when: __minio_server_staged.stat.exists
 
-- name: prove | Refuse a binary that is not the release
+- name: prove | Verify the checksum and version of the binary
   ansible.builtin.assert:
     that:
       - __minio_server_checksum is match(__minio_server_staged.stat.checksum)
       - __minio_release in __minio_server_version.stdout
     fail_msg: >-
       {{ __minio_server_release_binary }} on {{ inventory_hostname }} is not {{ __minio_release }} with the checksum
-      {{ __minio_server_checksum | split | first }}. Remove its directory and run again; the node was not touched otherwise.
+      {{ __minio_server_checksum | split | first }}. Remove its directory and run again. Nothing else was changed on the node.
     quiet: true
   when: not ansible_check_mode

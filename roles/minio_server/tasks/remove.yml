@@ -1,10 +1,10 @@
 ---
-- name: remove | Check whose MinIO is there
+- name: remove | Check whether this collection installed MinIO
   oracle1.minio.host_facts:
     drives: "{{ minio_server_drives }}"
   register: __minio_server_seen
 
-- name: remove | Leave what is not ours
+- name: remove | Skip a MinIO that this collection did not install
   ansible.builtin.meta: end_role
   when: not __minio_server_seen.facts.programs.minio.ours
 
@@ -12,7 +12,7 @@
   ansible.builtin.import_tasks: stop.yml
 
 - name: remove | Delete everything on the mounted drives
-  # No module empties a directory and keeps it. Nothing is deleted under a path where nothing is mounted.
+  # No module empties a directory without removing it. Paths with no mounted drive are skipped.
   ansible.builtin.command:
     argv: [find, "{{ __minio_server_drive.path }}", -mindepth, "1", -maxdepth, "1", -print, -exec, rm, -rf, --one-file-system, "{}", +]
   loop: "{{ __minio_server_judged.drives | selectattr('mounted') if minio_server_destroy_data | bool else [] }}"
@@ -29,7 +29,7 @@
     loop_var: __minio_server_drive
     label: "{{ __minio_server_drive.path }}"
 
-- name: remove | Remove the client, the kernel settings, names, configuration and binaries
+- name: remove | Remove mc, sysctls, /etc/hosts entries, configuration and binaries
   oracle1.minio.host:
     sysctl: {}
     kernel_files: {}

@@ -1,11 +1,11 @@
 ---
-- name: restart | Restart the nodes one after the other
+- name: restart | Do a rolling restart
   ansible.builtin.import_tasks: service.yml
   vars:
     __minio_server_restart_all: true
   when: not __minio_is_frozen
 
-- name: restart | Show that the restart waits
+- name: restart | Report that the restart is deferred
   ansible.builtin.debug:
     msg: "Pending: a new setting needs a rolling restart when all nodes are back."
   run_once: true # noqa: run-once[task] one cluster for all hosts

@@ -1,11 +1,11 @@
 ---
-# Every host takes part in every round, so that the rounds come one after the other.
+# One step of a rolling restart. All hosts run every step, which keeps the steps in sequence.
 - name: round | Show which node is next
   ansible.builtin.debug:
     msg: "{{ __minio_server_round.text }}"
   run_once: true
 
-# Another run may have taken the lock while the controller was cut off.
+# Another run may have taken the lock while this controller was disconnected.
 - name: round | Check that this run still has the lock
   ansible.builtin.include_role:
     name: oracle1.minio.minio_preflight
@@ -16,14 +16,14 @@
     - __minio_locked.results | default([]) | selectattr('held', 'defined') | selectattr('held') | length > 0
     - inventory_hostname == __minio_server_round.nodes[0]
 
-- name: round | Check that the cluster can do without this node
+- name: round | Check that the node is safe to stop
   ansible.builtin.import_tasks: node.yml
   vars:
     __minio_server_action: spared
   when: __minio_server_round.kind != 'start'
 
-# Where all nodes stop, requests wait: what is being written then may be lost, also what was there before.
-- name: round | Stop requests to the node
+# If all nodes restart at once, hold requests. A write in progress could otherwise be lost, along with the object that it overwrites.
+- name: round | Drain the node on the load balancers
   ansible.builtin.include_role:
     name: oracle1.minio.minio_lb
     tasks_from: drain
@@ -35,7 +35,7 @@
     - inventory_hostname == __minio_server_round.nodes[0]
 
 - name: round | Create missing buckets in the new pool
-  # What clients made on the other side after a node had started is not in its new pool; only buckets are looked at.
+  # Buckets that clients created through nodes with the old pool list are missing in the new pool. This heals only buckets, not objects.
   oracle1.minio.heal:
     recursive: false
   module_defaults:
@@ -54,8 +54,8 @@
     - inventory_hostname in __minio_server_round.nodes
     - minio_server_maintenance_tasks | length > 0
 
-# Draining and the operator's tasks may have taken long.
-- name: round | Check again that the cluster can do without this node
+# Draining and the maintenance tasks can take long, so the first check may be out of date.
+- name: round | Check again that the node is safe to stop
   ansible.builtin.import_tasks: node.yml
   vars:
     __minio_server_action: spared
@@ -66,9 +66,9 @@
 
 - name: round | Reboot the host
   ansible.builtin.reboot:
-    # The default schedules a shutdown, which Debian's SELinux policy forbids.
+    # The module's default command schedules a shutdown, which Debian's SELinux policy forbids.
     reboot_command: systemctl reboot
-    # The firmware of large machines takes ten minutes.
+    # Large servers can spend ten minutes in firmware.
     reboot_timeout: "{{ [minio_server_serve_timeout | int, 900] | max }}"
   when:
     - __minio_server_round.kind == 'alone'

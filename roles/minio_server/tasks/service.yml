@@ -5,7 +5,7 @@
     environment: "{{ __minio_server_pending_environment or omit }}"
   register: __minio_server_state
 
-- name: service | Refuse a restart while nodes are missing
+- name: service | Check that the restart plan is safe
   ansible.builtin.assert:
     that: __minio_server_plan.problems | length == 0
     fail_msg: "{{ __minio_server_plan.problems | join('; ') }}"
@@ -13,7 +13,7 @@
   any_errors_fatal: true
   run_once: true # noqa: run-once[task] one plan for all nodes
 
-- name: service | Show which restarts wait
+- name: service | Show the deferred restarts
   ansible.builtin.debug:
     msg: "Pending: {{ __minio_server_plan.deferred | join(', ') }} must restart when all nodes are back."
   run_once: true # noqa: run-once[task] one plan for all nodes
@@ -26,7 +26,7 @@
     loop_var: __minio_server_round
     label: "{{ __minio_server_round.nodes | join(', ') }}"
 
-- name: service | Wait until every node serves and sees all drives
+- name: service | Wait until every node is healthy and sees all drives
   ansible.builtin.import_tasks: node.yml
   vars:
     __minio_server_action: serving

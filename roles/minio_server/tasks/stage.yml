@@ -1,8 +1,8 @@
 ---
-# The nodes of a cluster must run the same bytes, and two builds of one release differ. So nodes keep what they have, one that
-# lacks it gets what the others have, and the controller gets only a release that no node has yet.
+# All nodes must run an identical binary, and two builds of one release can differ. So nodes keep their binary, a node without it gets a copy from its
+# peers, and the controller builds or downloads a release only if no node has it.
 - name: stage | Read the checksums of the binaries on all nodes
-  # Status 1: there is none, or one that is not as it came.
+  # Exit status 1: the binary is missing, or does not match its stored checksum.
   ansible.builtin.command:
     argv:
       - sh
@@ -21,6 +21,6 @@
   any_errors_fatal: false
   check_mode: false
 
-- name: stage | Bring the binary to nodes that lack it
+- name: stage | Copy the binary to nodes that lack it
   ansible.builtin.include_tasks: copy_binary.yml
   when: __minio_server_lacks_binary or __minio_server_found.results[0].rc != 0

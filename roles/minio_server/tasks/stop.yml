@@ -1,5 +1,5 @@
 ---
-- name: stop | Stop the server for good
+- name: stop | Stop and disable MinIO and the healer
   oracle1.minio.host:
     units:
       - {name: "{{ __minio_server_unit }}", state: stopped}

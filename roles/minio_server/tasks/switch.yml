@@ -1,5 +1,5 @@
 ---
-- name: switch | Select the release
+- name: switch | Activate the release
   ansible.builtin.import_tasks: select.yml
 
 - name: switch | Restart the nodes

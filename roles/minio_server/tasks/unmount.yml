@@ -4,8 +4,8 @@
     path: "{{ __minio_server_drive.path }}"
     state: unmounted
 
-- name: unmount | Open the mount point
-  # The file module fails where the file system or a container cannot do it. 2 means that there is no chattr.
+- name: unmount | Remove the immutable flag from the mount point
+  # The file module would fail where the file system or a container does not support this. Exit status 2 means that chattr is not installed.
   ansible.builtin.command:
     argv: [chattr, -i, "{{ __minio_server_drive.path }}"]
   environment:
@@ -16,7 +16,7 @@
     - __minio_server_chattr.rc | default(0) not in [0, 2]
     - __minio_server_chattr.stderr is not search('No such file|not permitted|not supported|Inappropriate ioctl')
 
-- name: unmount | Remove the entry of fstab and the mount point
+- name: unmount | Remove the fstab entry and the mount point
   ansible.posix.mount:
     path: "{{ __minio_server_drive.path }}"
     state: absent

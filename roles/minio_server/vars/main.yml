@@ -8,24 +8,24 @@ __minio_server_account:
   name: "{{ minio_server_user }}"
   group: "{{ minio_server_group }}"
   groups: "{{ [__minio_tls_group] if __minio_tls else [] }}"
-# Seconds the server may take to become ready and to stop, before systemd ends it. In an upgrade the first node waits for the second,
-# which is touched only when the first is healed; ended there, its drives would be missing while the second restarts.
+# systemd's start and stop timeouts, in seconds. In an upgrade the first node becomes ready only after the second has restarted, and that waits until
+# the first is healed. A shorter start timeout would kill the first node just when the second needs its drives.
 __minio_server_start_timeout: "{{ [2 * minio_server_heal_timeout | int, 600] | max }}"
 __minio_server_stop_timeout: 120
 
-# A node that is healthy may still lack a peer's drive, and looks again every 15 seconds. So before another node is touched, and
-# before a run is green, every node is asked whether it uses all drives; where that is refused, it must have been ready for
-# this many seconds, or for 2 with the patched server. 0 neither asks nor waits.
+# A healthy node may not use a peer's drive yet, because MinIO reconnects drives only every 15 seconds. So before the next restart, and at the end of
+# a run, each node is queried whether it uses all drives. If it denies the query, it must instead have been ready for this many seconds (2 on the
+# patched server). 0 disables the check.
 __minio_server_settle_seconds: 17
-# Seconds to wait for the cluster's leave to restart a node.
+# Seconds to wait until the node can stop without losing quorum.
 __minio_server_guard_timeout: 120
 
-# Those of the nodes whose facts are known, else the controller's own.
+# CPU architectures of the nodes whose facts are known. If there are none, the controller's architecture is used.
 __minio_release_architectures: "{{ groups['minio_server'] | default([]) | map('extract', hostvars, ['ansible_facts', 'architecture']) | select('defined') }}"
 __minio_release_wanted:
   - {component: server, release: "{{ __minio_release }}", architectures: "{{ __minio_release_architectures }}"}
   - {component: client, release: "{{ minio_release_client }}", architectures: "{{ __minio_release_architectures }}"}
-# Paths on the controller, by component and architecture.
+# Paths of the binaries on the controller, by component and architecture.
 __minio_artifacts: "{{ (__minio_release_found | default({})).artifacts | default({}) }}"
 
 __minio_server_artifact: "{{ (__minio_artifacts.server | default({}))[__minio_architecture] | default({}) }}"
@@ -46,7 +46,7 @@ __minio_server_drives_program: "{{ __minio_server_install_dir }}/minio_drives.py
 __minio_server_empty_drives: >-
   {{ __minio_server_seen.facts.drives | oracle1.minio.server_empty_drives(minio_server_pools, inventory_hostname, hostvars) }}
 
-# Certificates on an http address are fatal for the server, so there it looks into an empty directory.
+# MinIO exits if it finds certificates while its endpoints use http, so without TLS it gets an empty directory.
 __minio_server_served_certs_dir: "{{ minio_tls_dir if __minio_tls else '/run/minio/certs' }}"
 
 __minio_server_config:
@@ -54,23 +54,23 @@ __minio_server_config:
   pools: "{{ __minio_topology.config_pools }}"
 __minio_server_uses_config: "{{ __minio_topology.style == 'file' }}"
 
-# Checksums of the files; in check mode that of ca.crt is the one that would be there.
+# Checksums of the trusted CA files. In check mode, before they are installed, the checksum that ca.crt will have.
 __minio_server_trusted: >-
   {{ (__minio_server_seen.facts.certificates.authorities
   or ([__minio_ca | hash('sha1')] if ansible_check_mode and __minio_ca else [])) if __minio_tls else [] }}
 
-# The built-in key, unless the operator's settings name another or a key service.
+# The built-in encryption key is used unless minio_server_settings configures another key or a KMS.
 __minio_server_key_file: /etc/minio/encryption.key
 __minio_server_has_key: >-
   {{ minio_server_encryption != 'none'
   and minio_server_settings.keys() | select('match', 'MINIO_KMS_(SECRET_KEY|SECRET_KEY_FILE|KES_ENDPOINT|SERVER)$') | length == 0 }}
 
-# MINIO_OPTS may differ between nodes, everything else must be the same: the server compares it at boot.
+# Only MINIO_OPTS may differ between nodes. MinIO compares all other settings with its peers at startup.
 __minio_server_opts:
   - --address {{ minio_server_listen_address }}:{{ minio_server_api_port }}
   - --console-address {{ minio_server_listen_address }}:{{ minio_server_console_port }}
   - --certs-dir {{ __minio_server_served_certs_dir }}
-  # One JSON object per line in the journal, whose errors would otherwise be blocks of many lines.
+  # Log one JSON object per line. Errors would otherwise span many lines of the journal.
   - --json
   - "{{ '--config ' ~ __minio_server_config_file if __minio_server_uses_config else '' }}"
 __minio_server_own:
@@ -78,24 +78,24 @@ __minio_server_own:
   MINIO_ROOT_PASSWORD: "{{ minio_server_root_password }}"
   MINIO_VOLUMES: "{{ none if __minio_server_uses_config else __minio_topology.volumes | join(' ') }}"
   MINIO_OPTS: "{{ __minio_server_opts | select | join(' ') }}"
-  # Always set: the environment overrides `mc admin config set storage_class`.
+  # Always set the parity here, because the environment overrides `mc admin config set storage_class`.
   MINIO_STORAGE_CLASS_STANDARD: "{{ 'EC:' ~ __minio_topology.parity if __minio_topology.drives > 1 else none }}"
   MINIO_STORAGE_CLASS_INLINE_BLOCK: "{{ none if minio_server_inline_objects is not none and minio_server_inline_objects | bool else '0' }}"
-  # Only builds with the fix of DATA-5 read it, and then ignore that 0. So a rollback switches inline data off by itself.
+  # Only builds with the DATA-5 patch read this variable, and they then ignore the 0 above. So a rollback disables inline data automatically.
   ORACLE1_INLINE_OBJECTS: "{{ 'on' if minio_server_inline_objects is none or minio_server_inline_objects | bool else 'off' }}"
   MINIO_KMS_SECRET_KEY_FILE: "{{ __minio_server_key_file if __minio_server_has_key else none }}"
   MINIO_KMS_AUTO_ENCRYPTION: >-
     {{ 'on' if minio_server_encryption == 'all' and 'MINIO_KMS_AUTO_ENCRYPTION' not in minio_server_settings else none }}
   MINIO_DOMAIN: "{{ minio_domain if minio_domain and 'MINIO_DOMAIN' not in minio_server_settings else none }}"
-  # Longer than nginx waits for a client, so that nginx alone ends a pause. The server's default is 30 seconds.
+  # Longer than nginx's client timeout, so that only nginx ends an idle transfer. MinIO's default is 30 seconds.
   MINIO_IDLE_TIMEOUT: "{{ none if 'MINIO_IDLE_TIMEOUT' in minio_server_settings else (__minio_client_timeout | int + 30) ~ 's' }}"
   MINIO_UPDATE: "off"
-  # Not read by the server: shows in the process which configuration file it was started with.
+  # MinIO ignores this variable. It records in the process which version of the configuration file was loaded.
   ORACLE1_CONFIG_REVISION: "{{ __minio_server_config | to_json | hash('sha256') if __minio_server_uses_config else none }}"
-  # Not read either: the server reads its authorities when it starts, and here the process shows which.
+  # MinIO ignores this variable. It records which CA certificates were loaded, which happens only at startup.
   ORACLE1_CA_REVISION: "{{ __minio_server_trusted | join | hash('sha256') if __minio_server_trusted else none }}"
 
-# What check mode has not written, so that it shows the plan that the run will make.
+# Files that check mode would have changed. They count as changed, so that check mode shows the same restart plan as a real run.
 __minio_server_foreseen: "{{ (__minio_server_kept | default({})).paths | default([]) if ansible_check_mode else [] }}"
 __minio_server_pending: >-
   {{ (['binary'] if __minio_server_binary in __minio_server_foreseen or __minio_server_copy | default({}) is changed else [])
@@ -116,7 +116,7 @@ __minio_server_checks: >-
   {{ __minio_server_round | default({}) | oracle1.minio.server_checks(__minio_server_action, repeated=__minio_server_again is defined) }}
 __minio_server_drained: "{{ hostvars[(__minio_balancers + __minio_nodes)[0]].minio_lb_drained | default([]) }}"
 
-# Only what still helps on kernels since 5.10; docs/hosts.md says what is left out of the vendor's list, and why.
+# Only settings that still help on kernel 5.10 and later. docs/hosts.md explains which of MinIO's recommendations are left out.
 __minio_server_sysctl:
   vm.swappiness: 1
   vm.vfs_cache_pressure: 50
@@ -135,10 +135,10 @@ __minio_server_kernel_files:
   /sys/kernel/mm/transparent_hugepage/khugepaged/max_ptes_none: 0
 
 __minio_server_verbs:
-  started: Start the server where it is down
-  spared: Wait until the others can do without the server
-  restarted: Restart the server when the others can do without it
-  serving: Wait until the server serves and sees all drives
+  started: Start MinIO if it is stopped
+  spared: Wait until the node is safe to stop
+  restarted: Restart MinIO once the node is safe to stop
+  serving: Wait until MinIO is healthy and sees all drives
 
 # The files of a node, in the order in which they are written. Tasks flatten the list.
 __minio_server_files:
@@ -156,7 +156,7 @@ __minio_server_files:
     validate: >-
       sh -c 'd=$(mktemp -d) && cp %s $d/{{ __minio_server_unit }} && systemd-analyze verify $d/{{ __minio_server_unit }};
       r=$?; rm -r $d; exit $r'
-# The server opens it without updating its access time, which only the owner may. The unit makes /etc read-only.
+# MinIO must own this file, because it opens it with O_NOATIME. It still cannot change it: the unit makes /etc read-only.
 __minio_server_config_files:
   - {path: "{{ __minio_server_config_file | dirname }}", state: directory}
   - path: "{{ __minio_server_config_file }}"
@@ -171,7 +171,7 @@ __minio_server_key_files:
     owner: "{{ minio_server_user }}"
     group: "{{ minio_server_group }}"
     mode: "0400"
-    # Never replaced: nothing else opens what is encrypted.
+    # Never overwrite the key, or the encrypted objects become unreadable.
     validate: test ! -e {{ __minio_server_key_file }}
 # Names of the nodes in /etc/hosts.
 __minio_server_name_block:
@@ -181,15 +181,15 @@ __minio_server_name_block:
 __minio_server_names: >-
   {{ [__minio_server_name_block | combine({'content': lookup('oracle1.minio.template', 'hosts.j2')})]
   if minio_server_manage_hosts_file | bool else [__minio_server_name_block | combine({'content': ''})] if __minio_server_block_is_unused else [] }}
-# Switched off, the block goes as soon as every node's name resolves without it.
+# With minio_server_manage_hosts_file off, the block is removed once every node's name resolves without it.
 __minio_server_block_is_unused: "{{ __minio_preflight_host.facts.only_in_block | default(none) == [] }}"
-# What destroy.yml removes. The mark of whose MinIO it is goes last, so that a run that was interrupted is finished by the next.
+# Files that destroy.yml removes. The unit marks the installation as ours and goes last, so that the next run can complete an interrupted one.
 __minio_server_removed:
   - "{{ __minio_server_name_block | combine({'content': ''}) }}"
   - {path: "{{ __minio_server_environment_file }}", state: absent}
   - {path: "{{ __minio_server_config_file | dirname }}", state: absent}
   - {path: "{{ __minio_server_binary }}", state: absent}
-  # Somebody may have had something there before.
+  # Keep the directory if it existed before our installation.
   - {path: "{{ __minio_server_install_dir }}", state: "{{ 'directory' if __minio_server_seen.facts.programs.minio.before else 'absent' }}"}
   - {path: /var/lib/minio-queue, state: absent}
   - {path: "{{ __minio_server_unit_file }}", state: absent}
@@ -209,19 +209,19 @@ __minio_healer_unit: minio-healer.service
 __minio_healer_unit_file: /etc/systemd/system/{{ __minio_healer_unit }}
 __minio_healer_program_dir: /usr/local/lib/minio_healer
 __minio_healer_settings_file: /etc/minio/healer.json
-# A single drive has nothing to heal from.
+# A single drive has no redundancy to heal from.
 __minio_healer_wanted: "{{ __minio_topology.drives > 1 and (minio_server_auto_heal | bool or __minio_healer_scrub_days | int > 0) }}"
 __minio_healer_scrub_days: "{{ minio_server_scrub_days if inventory_hostname == __minio_nodes[0] else 0 }}"
 __minio_healer_settings:
   endpoint: "{{ inventory_hostname | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}"
   peers: "{{ __minio_nodes | reject('eq', inventory_hostname) | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) | list }}"
   ca_path: "{{ __minio_ca_file if __minio_tls else none }}"
-  # Root may have no access, and the other administrator may not exist yet.
+  # The healer tries both accounts: root access may be disabled, and the other admin account may not exist yet.
   accounts: "{{ [[minio_api_access_key, minio_api_secret_key], [minio_server_root_user, minio_server_root_password]] | unique }}"
   repair: "{{ minio_server_auto_heal | bool }}"
   scrub_days: "{{ __minio_healer_scrub_days | int }}"
   scrub_mib_per_second: "{{ [minio_server_scrub_mib_per_second | int, 1] | max }}"
-# The program is these files of plugins/module_utils.
+# The healer consists of these files from plugins/module_utils.
 __minio_healer_sources:
   - _api/errors.py
   - _api/heals.py
@@ -253,14 +253,14 @@ __minio_healer_removed:
 
 # --- The client mc -----------------------------------------------------------------------------------------------------
 
-# Releases in one directory each, the link that selects one, and the configuration that only root reads.
+# Each release of mc has its own directory, and a symlink selects the active one. Only root can read the configuration.
 __minio_client_install_dir: /opt/minio/client
 __minio_client_link: /usr/local/bin/mc
 __minio_client_config_dir: /root/.mc
 __minio_client_binary: "{{ ((__minio_artifacts.client | default({}))[__minio_architecture] | default({})).path | default('', true) }}"
 __minio_client_release_dir: "{{ __minio_client_install_dir }}/{{ minio_release_client }}"
 
-# The floating address, the balancer on this node, another balancer, or the node itself.
+# mc connects to the first that exists of: the VIP, the load balancer on this node, another load balancer, the node itself.
 __minio_client_host: >-
   {{ inventory_hostname if __minio_is_balancer or not __minio_balancers else __minio_balancers | first }}
 __minio_client_url: >-

@@ -1,18 +1,18 @@
 ---
-# Days that a certificate is valid, and how long before its end a run replaces it.
+# Validity of a new certificate in days, and how many days before it expires a run renews it.
 minio_tls_validity_days: 365
 minio_tls_renew_before_days: 60
 
-# Names and addresses for the certificates beside each host's own, the virtual IP and minio_domain.
+# Additional DNS names and IP addresses for the certificates. The host's own, the VIP and minio_domain are always included.
 minio_tls_extra_names: []
 
-# Certificates of other authorities that MinIO trusts, as text: of the site to which it replicates, of a tier, of a service for its audit log.
+# Additional CA certificates (PEM text) for MinIO to trust, such as those of a replication peer, a tier or an audit log webhook.
 minio_tls_extra_authorities: ""
 
-# With `files`, on the controller and usually per host: the certificate with its chain, and its private key.
+# With minio_tls_source `files`: paths on the controller of the certificate with its chain, and of its private key. Usually set per host.
 minio_tls_cert_file: ""
 minio_tls_key_file: ""
 
-# How far rotate_ca.yml goes: until every host trusts the new CA too, or until it has issued every certificate and the old one is dropped.
-# Clients outside must trust the new one before that.
+# Where rotate_ca.yml stops. `trusted`: all hosts trust both CAs. `dropped`: all certificates are reissued and the old CA is removed.
+# External clients must trust the new CA before you use `dropped`.
 minio_tls_rotation_until: trusted

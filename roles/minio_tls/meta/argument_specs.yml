@@ -3,48 +3,50 @@ argument_specs:
   main:
     short_description: Certificates for MinIO nodes, load balancers and monitoring hosts
     description:
-      - Gives every host a certificate of the private CA, or installs the operator's own files. The CA comes from C(minio_master_secret);
-        nothing is kept on the controller.
-      - A node's private key is made on the node and never leaves it; the controller only sees the signing request.
-      - A run within the renewal window issues a new certificate. MinIO reads it within a minute without a restart, nginx is reloaded by
-        the C(minio_lb) role.
-      - Run it on all hosts in one play. Needs gathered facts (C(min) and C(network)).
+      - Issues a certificate from the private CA for every host, or installs your own files. The CA is derived from C(minio_master_secret), so nothing
+        is stored on the controller.
+      - Each host generates its own private key, which never leaves it. The controller sees only the signing request.
+      - A run within the renewal window issues a new certificate. MinIO loads it within a minute without a restart, and the C(minio_lb) role reloads
+        nginx.
+      - Run it on all hosts in one play. It needs gathered facts (C(min) and C(network)).
     options:
       minio_tls_validity_days:
         description: Days that a newly issued certificate is valid.
         type: int
         default: 365
       minio_tls_renew_before_days:
-        description: A run replaces a certificate that has fewer days than this left.
+        description: A run renews a certificate that expires in fewer than this many days.
         type: int
         default: 60
       minio_tls_extra_names:
         description:
-          - DNS names and IP addresses for the certificate, beside the inventory name, its short form, C(ansible_host),
-            the host's IPv4 addresses, C(localhost) and C(127.0.0.1).
-          - Name a virtual address here for all hosts that may carry it, or each move would change their certificates.
+          - Additional DNS names and IP addresses for the certificate. The inventory name, its short form, C(ansible_host), the host's IPv4 addresses,
+            C(localhost) and C(127.0.0.1) are always included.
+          - If you manage a VIP yourself, list it for all hosts that may hold it. Otherwise each failover would change their certificates.
         type: list
         elements: str
         default: []
       minio_tls_extra_authorities:
         description:
-          - Certificates of other authorities that MinIO trusts, in PEM, for example those of the site to which it replicates.
-          - The nodes restart one by one when it changes.
+          - Additional CA certificates (PEM text) for MinIO to trust, such as that of a replication peer.
+          - A change causes a rolling restart.
         type: str
         default: ""
       minio_tls_cert_file:
-        description: With V(files), the host's certificate followed by its chain, a PEM file on the controller.
+        description: Path on the controller of the host's certificate followed by its chain (PEM). Only if C(minio_tls_source) is V(files).
         type: str
         default: ""
       minio_tls_key_file:
-        description: With V(files), the host's unencrypted private key, a PEM file on the controller (vault files work).
+        description: >-
+          Path on the controller of the host's private key (PEM). It must have no passphrase, but may be encrypted with Ansible Vault. Only if
+          C(minio_tls_source) is V(files).
         type: str
         default: ""
       minio_tls_rotation_until:
         description:
-          - How far C(playbooks/rotate_ca.yml) goes. V(trusted) lets every host trust the new CA, too. V(dropped) also issues every certificate
-            again and drops the old CA.
-          - Clients outside must trust the new one before that.
+          - Where C(playbooks/rotate_ca.yml) stops. With V(trusted), all hosts trust both CAs. V(dropped) also reissues all certificates and removes
+            the old CA.
+          - External clients must trust the new CA before you use V(dropped).
         type: str
         choices:
           - trusted

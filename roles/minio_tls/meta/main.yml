@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The oracle1.minio maintainers
-  description: Private CA and node certificates for a MinIO cluster, or the operator's own files
+  description: TLS certificates for a MinIO cluster, from a private CA or from your own files
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

@@ -9,11 +9,11 @@
     __minio_tls_files: "{{ lookup('oracle1.minio.certificate_files') }}"
   when: minio_tls_source == 'files'
 
-- name: check | Check the settings
+- name: check | Check the renewal window
   ansible.builtin.assert:
     that: minio_tls_renew_before_days | int < minio_tls_validity_days | int
     fail_msg: >-
-      Certificates cannot be made for {{ inventory_hostname }}. Keep minio_tls_renew_before_days ({{ minio_tls_renew_before_days }}) below
+      Certificates cannot be issued for {{ inventory_hostname }}. Keep minio_tls_renew_before_days ({{ minio_tls_renew_before_days }}) below
       minio_tls_validity_days ({{ minio_tls_validity_days }}).
-    success_msg: The settings of minio_tls fit together
+    success_msg: The TLS settings are valid
     quiet: true

@@ -1,5 +1,5 @@
 ---
-# Copied byte for byte: notes before a certificate may be in any encoding.
+# The files are copied as bytes, because comments before a certificate may have any encoding.
 - name: files | Install the private key
   ansible.builtin.copy:
     src: "{{ minio_tls_key_file | expanduser | realpath }}"

@@ -1,10 +1,10 @@
 ---
-- name: install | Refuse to replace the CA of a cluster
+- name: install | Check that the hosts trust the CA of this inventory
   ansible.builtin.assert:
     that: __minio_tls_authority.problems | length == 0
     quiet: true
     success_msg: The hosts trust no other CA
-    fail_msg: "Nothing was touched. {{ __minio_tls_authority.problems | join('. ') }}. docs/tls.md says more."
+    fail_msg: "Nothing was touched. {{ __minio_tls_authority.problems | join('. ') }}. See docs/tls.md."
   when: minio_tls_source == 'private_ca'
 
 - name: install | Prepare the host
@@ -13,7 +13,7 @@
 - name: install | Install the key and the certificate
   ansible.builtin.include_tasks: "{{ minio_tls_source }}.yml"
 
-- name: install | Link the names that the server reads
+- name: install | Install the CA bundle and the symlinks for MinIO
   ansible.builtin.import_tasks: publish.yml
 
 - name: install | Check the installed certificate

@@ -1,9 +1,9 @@
 ---
-- name: Refuse settings that cannot work
+- name: Validate the TLS settings
   ansible.builtin.import_tasks: check.yml
   when: __minio_tls
 
-- name: Prepare the host, unless that was done
+- name: Prepare the host if this run has not done so
   ansible.builtin.include_role:
     name: oracle1.minio.minio_host
   when: __minio_host_state.facts is not defined

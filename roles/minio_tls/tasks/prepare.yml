@@ -1,10 +1,10 @@
 ---
-- name: prepare | Keep the package for certificates, the group that reads the key, and the directories
+- name: prepare | Install python3-cryptography, and create the TLS group and directories
   oracle1.minio.host:
     packages: "{{ __minio_tls_packages[ansible_facts.os_family] if minio_tls_source == 'private_ca' else [] }}"
     groups: ["{{ __minio_tls_group }}"]
     files:
-      # Another role may have closed it, and Prometheus has to pass.
+      # Another role may have restricted this directory, and Prometheus must be able to traverse it.
       - {path: "{{ minio_tls_dir | dirname }}", state: directory, mode: a+x}
       - {path: "{{ minio_tls_dir }}/CAs", state: directory, owner: root, group: "{{ __minio_tls_group }}", mode: "0750"}
   register: __minio_tls_prepared

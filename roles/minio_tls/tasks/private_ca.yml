@@ -9,7 +9,7 @@
     mode: "0640"
   register: __minio_tls_key
   changed_when: __minio_tls_key is changed or __minio_tls_key is failed
-  # On a bare host in check mode neither library nor directory is there yet.
+  # In check mode on a new host, the cryptography library and the directory do not exist yet.
   failed_when:
     - __minio_tls_key is failed
     - not (ansible_check_mode and __minio_tls_prepared is changed)
@@ -27,7 +27,7 @@
   changed_when: false
   when: not (ansible_check_mode and __minio_tls_key is changed)
 
-- name: private_ca | Sign on the controller
+- name: private_ca | Sign the certificate on the controller
   community.crypto.x509_certificate_pipe:
     provider: ownca
     content: "{{ __minio_tls_current.certificate if __minio_tls_status.lasts else omit }}"

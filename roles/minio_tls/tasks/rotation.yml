@@ -1,15 +1,15 @@
 ---
-# Before a change of the CA: what is left of it to do, told by the hosts' own files. So an interrupted run is finished by the next one.
+# Finds the remaining phases of a CA rotation from the files on the hosts, so that the next run completes an interrupted one.
 - name: rotation | Require the private CA and every host
   ansible.builtin.assert:
     that: __minio_tls_problems | select | length == 0
     fail_msg: "Nothing was touched. {{ __minio_tls_problems | select | join('; ') }}"
-    success_msg: The CA can be changed
+    success_msg: The CA can be rotated
     quiet: true
   vars:
     __minio_tls_missing: "{{ __minio_hosts | difference(ansible_play_hosts) | join(', ') }}"
     __minio_tls_problems:
-      - "{{ 'minio_tls_source is ' ~ minio_tls_source ~ ' and must be private_ca: with files, put both authorities into minio_tls_ca_file yourself'
+      - "{{ 'minio_tls_source is ' ~ minio_tls_source ~ ' and must be private_ca: with files, put both CAs into minio_tls_ca_file yourself'
         if minio_tls_source != 'private_ca' else '' }}"
       - "{{ __minio_tls_missing ~ ' missing: every host must take part' if __minio_tls_missing else '' }}"
       - "{{ 'minio_tls_rotation_until is ' ~ minio_tls_rotation_until ~ '; use one of trusted, dropped'
@@ -22,13 +22,13 @@
   register: __minio_host_state
   become: true
 
-- name: rotation | Remember which hosts are left
+- name: rotation | Record which phases are still to do
   ansible.builtin.set_fact:
     __minio_tls_due: "{{ __minio_tls_authority.due }}"
 
 - name: rotation | Show the progress
   ansible.builtin.debug:
     msg: >-
-      {{ 'Every host is at generation ' ~ minio_tls_ca_generation ~ ' of the CA. For another one raise minio_tls_ca_generation in the inventory.'
-      if not __minio_tls_due.values() | select else 'The hosts go to generation ' ~ minio_tls_ca_generation ~ ' of the CA' }}
+      {{ 'Every host is at generation ' ~ minio_tls_ca_generation ~ ' of the CA. To rotate it, raise minio_tls_ca_generation in the inventory.'
+      if not __minio_tls_due.values() | select else 'Rotating to generation ' ~ minio_tls_ca_generation ~ ' of the CA' }}
   run_once: true # noqa: run-once[task] one CA for all hosts

@@ -1,5 +1,5 @@
 ---
-# Before the old CA is dropped: a server reads a new certificate every ten seconds, the first time after a minute.
+# Runs before the old CA is removed. MinIO checks for a new certificate every ten seconds, starting one minute after its start.
 - name: served | Wait until every service uses a certificate of the new CA
   community.crypto.get_certificate:
     host: "{{ __minio_tls_service | split(':') | first }}"

@@ -18,7 +18,7 @@ __minio_tls_status: >-
   host=inventory_hostname, needed=__minio_tls_needed, ca=__minio_tls_authority, extra_cas=minio_tls_extra_authorities,
   group=__minio_tls_group, renew_before_days=minio_tls_renew_before_days | int) }}
 
-# What this host serves with its certificate.
+# The services on this host that present its certificate, as host:port.
 __minio_tls_services: >-
   {{ ([inventory_hostname ~ ':' ~ minio_server_api_port] if __minio_is_server else [])
   + (['127.0.0.1:' ~ minio_lb_port] if __minio_is_balancer else [])

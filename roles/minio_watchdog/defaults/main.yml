@@ -1,7 +1,7 @@
 ---
-# Whether a frozen server is killed on its node and fenced by the others, and load balancers keep requests from servers that come back.
-# false removes what an earlier run installed.
+# Whether to run the watchdog. It kills a hung MinIO server, fences unreachable hosts, and keeps requests away from a returning server until it is
+# ready. false uninstalls it.
 minio_watchdog_enabled: true
 
-# Whether the other hosts also cut off a server that says nothing while its host takes connections. docs/resilience.md says more.
+# Whether to also fence a server that does not respond although its host still accepts TCP connections (docs/resilience.md).
 minio_watchdog_fence: false

@@ -1,28 +1,35 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Turns a server that says nothing into a dead one, because a MinIO cluster waits for the silent and goes on without the dead.
+"""Kill or fence a hung MinIO server. A cluster stalls while one server hangs, but works on when that server is dead.
 
-Runs on every node and balancer and asks every server for its liveness, each on a connection of its own. A server is silent when it
-neither answers nor refuses. Five times a second the other nodes' watchdogs say what they see. A host that says nothing and does not even
-take connections is gone: without power, or cut off. When exactly one server is silent and all others answer,
+The watchdog runs on every node and load balancer, and probes the liveness of every server on a separate connection.
+Five times a second, the watchdogs on the nodes also publish their view: the servers that they cannot reach.
 
-- the silent server's own node kills it, so that systemd starts another one, unless it is at work: a server that has too little
-  processor or waits for a drive is slow, not frozen;
-- every other node fences a server whose host is gone, and with `fence` any silent one: it resets the connections with it and refuses new
-  ones, until it answers again. More than half of the cluster's nodes must see the same before;
-- the fenced server's own node kills it as soon as it can speak with the others again: the server still has writes that clients had sent to
-  it. The balancers have repeated them on other nodes, and their objects may have been overwritten or deleted since;
-- a balancer fences it without asking, because that parts no nodes.
+Terms: a server is "silent" if it neither responds nor refuses the connection. A host is "gone" if it does not even
+accept TCP connections, after a power loss or in a network partition. To "fence" a server is to reset all connections
+to it and reject new ones, until it responds again.
 
-Nothing is done while a second server does not answer, and never to two at once.
+If exactly one server is silent and all others respond:
 
-On a balancer it also keeps requests from servers that come back: one that has refused gets none until it has said for long enough that
-it has its write quorum. A server that starts looks for its peers' drives once, and those of peers that start with it only seconds later;
-until then it takes objects for missing that are on them. The patched server connects them at once,
-and waits less. It keeps requests from servers that cannot reach a peer while another server
-reaches all, because they wait for that peer. And it keeps requests from the one server whose clock differs from all others', by the dates
-of its answers: such a server refuses signed requests, or gives its writes a time that makes them older than what they replace.
+- Its own node kills it, and systemd restarts it. A server that is busy, short of CPU or waiting for a drive, is slow
+  rather than hung, and is not killed.
+- The other nodes fence it if its host is gone, or in any case with the setting `fence`. More than half of all nodes
+  must agree first.
+- Load balancers fence it without a vote, because that cannot partition the nodes.
+- Its own node kills a fenced server as soon as the network is back. The server still has pending writes, which the
+  load balancers have retried on other nodes. Those objects may have been overwritten or deleted since.
+
+Nothing is done while a second server does not respond, and never to two servers at once.
+
+On a load balancer, the watchdog also keeps requests away from:
+
+- A returning server, until it has reported write quorum for long enough. A starting server connects to its peers'
+  drives once, and to those of peers that start with it only seconds later. Until then it reports objects on them as
+  missing. The patched server connects at once, so it waits less.
+- Servers that cannot reach a peer, if another server reaches all. They would stall on that peer.
+- The one server whose clock differs from all others, according to its Date header. It would reject signed requests,
+  or timestamp its writes as older than the versions that they replace.
 
 Settings (argv 1) are a JSON file:
 
@@ -30,10 +37,10 @@ Settings (argv 1) are a JSON file:
      "unit": "minio.service", "tls": true, "fence": true, "timeout": 1.5, "gone_after": 5, "kill_after": 3, "fence_after": 4,
      "lift_after": 3, "settle": 17, "clock": 10, "balancer": "/etc/nginx/minio_lb.json" or null, "returning": "/run/nginx_minio_returning"}
 
-timeout and clock are in seconds, gone_after is a number of connections in a row, the others are numbers of questions. `balancer` is what
-the role minio_lb says of itself, and in `returning` nginx looks for a file with the name of each server that gets no requests. Whoever
-connects to the vote_port of a node is told whom it cannot reach, and whom it fences; nothing is read from there. When its settings file or
-program changes, the process starts the program again. Standard library and Python 3.9 only; needs nft and ss.
+timeout and clock are in seconds. gone_after counts consecutive connection attempts, and the other numbers count probes.
+`balancer` is the settings file of the role minio_lb. nginx avoids each server that has a file in `returning`.
+On vote_port a node publishes the servers that it cannot reach and that it fences. It reads no input there.
+The script re-executes itself when it or its settings change. It needs only Python 3.9, nft and ss.
 """
 
 from __future__ import annotations
@@ -59,39 +66,44 @@ from email.utils import parsedate_to_datetime
 from typing import Any, NamedTuple
 
 INTERVAL = 1.0
-# Seconds between two kills, and that a server must have been ready before the first: it may be busy with its start, and has no old writes.
+# REST: minimum seconds between two kills. GRACE: seconds that a server must have been ready before it may be killed,
+# because a new process may be busy starting and has no stale writes.
 REST = 60.0
 GRACE = 20.0
-# Times in a row that a server must have been parted from a peer until it gets no requests: the others may notice later that a host is gone.
+# Consecutive rounds in which a server must miss a peer before it gets no requests. Other nodes may be slower to notice
+# a lost host.
 PARTED = 3
-# Times in a row that the patched server must have answered well, at most. It is known by a header of its liveness check.
+# The patched server needs at most this many consecutive good probes. This header of its liveness response identifies
+# it.
 PATCHED_SETTLE, PATCHED = 5, b"\nx-minio-repair-pending:"
-# Questions on one connection, because a TLS handshake costs forty times as much as a question. A server that takes no new connections is
-# ill, too, so it must not be many.
+# Probes per connection. A TLS handshake costs forty times as much as a probe, but the number must be small, to detect a
+# server that accepts no new connections.
 QUESTIONS = 10
-# Rounds that follow each other without a pause when a host has gone.
+# Number of rounds without a pause after a host has gone.
 URGENT = 5
-# Seconds between two words of a watchdog to the others, and between two connections with one that says nothing; how long these may take.
+# Seconds between two view updates to the other watchdogs. Also the interval and timeout for reconnecting to one.
 PULSE = 0.2
-# Whom a watchdog speaks to at once: fewer than it may have open files.
+# Maximum number of connected listeners. It must be below the limit on open files.
 LISTENERS = 500
-# Seconds for which a node's view counts, two rounds: one that thaws tells its old view first.
+# Seconds for which a node's view is valid (two rounds). A node that was frozen first sends its stale view.
 FRESH = 7.0
 LIVE, CLUSTER = "/minio/health/live", "/minio/health/cluster"
 TABLE = "inet minio_watchdog"
-# The watchdog's own questions pass the fence by this mark.
+# Packet mark that lets the watchdog's own probes through the fence.
 MARK = 0x6D696E
-# An open connection, and how often the server was asked on it.
+# An open connection, and the number of probes sent on it.
 Link = tuple[socket.socket, int]
 ANSWERS, REFUSES, SILENT, GONE, UNKNOWN = "answers", "refuses", "silent", "gone", "unknown"
-# The kernel's words for a host that is gone.
+# Errors that mean that the host is gone.
 UNREACHABLE = (errno.EHOSTUNREACH, errno.ENETUNREACH, errno.EHOSTDOWN, errno.ETIMEDOUT)
 
 
 class Answer(NamedTuple):
-    """What a server says: its kind, its HTTP status (0: none), and the seconds by which its clock is ahead of this host's monotonic one.
+    """The result of one probe.
 
-    `patched`: whether it is the patched server; None if this answer cannot tell.
+    `status`: the HTTP status, or 0.
+    `ahead`: seconds by which the server's clock is ahead of this host's monotonic clock.
+    `patched`: whether it is the patched server, or None if this response does not show that.
     """
 
     kind: str
@@ -102,8 +114,13 @@ class Answer(NamedTuple):
 
 @dataclass
 class Track:
-    """A server's last answer, and how often in a row it was silent, its host was gone, it was silent while all others answered, it
-    answered well, and it could not reach a peer while another server reached all."""
+    """A server's last probe result, and counters of consecutive rounds.
+
+    `silent`, `gone`: it was silent, or its host was gone.
+    `alone`: it was silent while all others responded.
+    `good`: it responded with status 200.
+    `parted`: it could not reach a peer while another server reached all.
+    """
 
     last: str = UNKNOWN
     silent: int = 0
@@ -111,23 +128,24 @@ class Track:
     alone: int = 0
     good: int = 0
     parted: int = 0
-    # None until the process that runs now has answered a liveness check.
+    # None until the current server process has answered a liveness probe.
     patched: bool | None = None
 
     def has_answered(self, times: int) -> bool:
-        """Whether it has answered well so often in a row, or often enough for the patched server."""
+        """Whether the server passed `times` consecutive probes. The patched server needs fewer."""
         return self.good >= (min(times, PATCHED_SETTLE) if self.patched else times)
 
 
 @dataclass
 class Watch:
-    """What is known and what has been done.
+    """The state of the watchdog.
 
-    `spared`: the own server is silent but at work, and this has been said.
-    `agreed`: in this round a majority cannot reach the suspect; `doubted`: rounds without it.
-    `away`: servers that have refused, or had another time, and have not been of use for long enough since.
-    `left_out`: those that get no requests for it. `astray`: the one whose clock differs in this round.
-    `links`: the connections on which the servers are asked.
+    `spared`: the local server is silent but busy, and this has been logged.
+    `agreed`: in this round a majority cannot reach the suspect. `doubted`: consecutive rounds without a majority.
+    `away`: servers that were down or had clock skew, and have not been healthy for long enough since.
+    `left_out`: the servers in `away` that nginx avoids.
+    `astray`: the server with clock skew in this round.
+    `links`: open probe connections, by server.
     """
 
     settings: Mapping[str, Any]
@@ -143,7 +161,7 @@ class Watch:
     links: dict[str, list[Link]] = field(default_factory=lambda: defaultdict(list))
 
     def note(self, answers: Mapping[str, Answer], drained: Collection[str] = ()) -> None:
-        """Keep one round's answers. Who drained a server sees to it himself that it is of use again."""
+        """Record one round of probes. Drained servers never count as away: the playbook that drained them waits for them."""
         quiet = [name for name, answer in answers.items() if answer.kind != ANSWERS]
         self.spared = self.spared and self.settings["own"] in quiet
         self.astray = astray(answers, self.settings["clock"])
@@ -154,10 +172,10 @@ class Watch:
                 track.patched = answer.patched
             track.silent = track.silent + 1 if answer.kind in (SILENT, GONE) else 0
             track.gone = track.gone + 1 if answer.kind == GONE else 0
-            # Only while all others answer: else this host may be the one that is cut off.
+            # Count only while all others respond. Otherwise this host may be the isolated one.
             track.alone = track.alone + 1 if track.silent and quiet == [name] else 0
             track.good = track.good + 1 if answer.status == 200 and name != self.astray else 0
-            # A host that lost its power is silent, and may be back before anybody has heard it refuse.
+            # A host without power is silent, and may be back before any probe was refused.
             down = answer.kind == REFUSES or track.silent >= self.settings["kill_after"]
             if (down or name == self.astray) and name not in drained:
                 self.away.add(name)
@@ -169,7 +187,7 @@ class Watch:
 
     @property
     def unreachable(self) -> list[str]:
-        """Whom this host cannot reach: what it tells the others. A fence says so until it is lifted."""
+        """The servers that this host reports as unreachable. A fenced server counts until the fence is lifted."""
         return [
             name
             for name, track in self.tracks.items()
@@ -178,18 +196,18 @@ class Watch:
 
     @property
     def urgent(self) -> bool:
-        """Whether a host has just gone: all clients may wait for it until a majority has noticed."""
+        """Whether a host has just gone. All clients may be stalled until a majority has noticed."""
         return any(0 < track.gone < URGENT for track in self.tracks.values())
 
     def ripe(self, track: Track) -> bool:
-        """Whether a server has said nothing for long enough to be fenced, while all others answered."""
+        """Whether a server has been the only silent one for long enough to be fenced."""
         return bool(track.gone and track.alone) or (
             self.settings["fence"] and track.alone >= self.settings["fence_after"]
         )
 
     @property
     def suspect(self) -> str | None:
-        """The server about which the others must be asked before this host fences it, or goes on fencing it."""
+        """The server that this node fences or wants to fence, which needs a majority vote."""
         if not self.settings["own"]:
             return None
         return self.fenced or next(
@@ -202,14 +220,14 @@ class Watch:
         )
 
     def hear(self, views: Mapping[str, Collection[str] | None]) -> None:
-        """Keep what the other nodes say about the suspect."""
+        """Record the other nodes' votes on the suspect."""
         self.agreed = majority(self.suspect or "", self.settings["own"], self.tracks, views)
         self.doubted = 0 if self.agreed else self.doubted + 1
 
     def compare(
         self, views: Mapping[str, Collection[str] | None], drained: Collection[str] = ()
     ) -> None:
-        """Keep requests from servers that wait for a peer, as long as there is one that reaches all and that all reach."""
+        """Mark servers that cannot reach a peer as away, provided that one server is fully connected."""
         missed = {name for view in views.values() for name in view or ()}
         whole = any(
             view is not None and not view and name not in missed for name, view in views.items()
@@ -221,7 +239,7 @@ class Watch:
                 track.good = 0
 
     def returning(self, drained: Collection[str], groups: Collection[Collection[str]]) -> set[str]:
-        """The servers to keep requests from because they were away: as many as nginx is prepared for, and none when no other serves."""
+        """The servers in `away` that nginx should avoid: the largest group that it is configured for, or none if no other server is healthy."""
         kept = set(drained)
         if not any(
             track.good for name, track in self.tracks.items() if name not in self.away | kept
@@ -231,11 +249,12 @@ class Watch:
         return max(fitting, key=len, default=kept) - kept
 
     def decide(self, now: float) -> tuple[str, str]:
-        """What to do next, and to which server: ("kill" | "fence" | "lift" | "", name). Pure."""
+        """Return the next action and its server: ("kill" | "fence" | "lift" | "", name). Has no side effects."""
         own = self.settings["own"]
         if self.fenced:
             track = self.tracks[self.fenced]
-            # Nodes: one that is dead needs no fence, one that starts needs its peers, and a minority must not part the cluster.
+            # Nodes lift the fence early in two cases. The server refuses connections: it is dead, and will need its
+            # peers to start. Or the majority is lost: a minority must not partition the cluster.
             needless = own and (
                 track.last == REFUSES or self.doubted >= self.settings["lift_after"]
             )
@@ -276,9 +295,9 @@ def astray(answers: Mapping[str, Answer], limit: float) -> str | None:
 def majority(
     suspect: str, own: str, servers: Collection[str], views: Mapping[str, Collection[str] | None]
 ) -> bool:
-    """Whether more than half of the cluster's nodes cannot reach the suspect: this one, and those whose view says so.
+    """Whether more than half of all nodes, including this one, cannot reach the suspect.
 
-    `views` are the unreachable of each node that was asked, None where it did not answer. What the suspect says does not count.
+    `views`: the unreachable servers that each node reports, or None if it reports nothing. The suspect has no vote.
     """
     agreeing = {
         own,
@@ -288,14 +307,14 @@ def majority(
 
 
 def bracketed(address: str) -> str:
-    """As a URL and ss want it: an address of IPv6 in brackets."""
+    """Put an IPv6 address in brackets, as URLs and ss require."""
     return f"[{address}]" if ":" in address else address
 
 
 def ask(
     server: Mapping[str, Any], timeout: float, path: str, tls: bool, kept: list[Link]
 ) -> Answer:
-    """What the server says within `timeout` seconds. `kept` has the connection of an earlier question, if any, and takes that of this one."""
+    """Probe a server for up to `timeout` seconds. `kept` holds the keep-alive connection between calls."""
     deadline = time.monotonic() + timeout
     link, asked = kept.pop() if kept else (None, 0)
     try:
@@ -316,7 +335,7 @@ def ask(
     except (socket.timeout, TimeoutError):
         answer = Answer(SILENT)
     except OSError as error:
-        # A TLS error is an answer; a refused or reset connection is the kernel's, on behalf of a process that is gone.
+        # A TLS error proves that the server is alive. A refused or reset connection means that its process is gone.
         answer = Answer(
             ANSWERS
             if isinstance(error, ssl.SSLError)
@@ -324,31 +343,31 @@ def ask(
             if error.errno in UNREACHABLE
             else REFUSES
         )
-    # Without a body nothing is left to read.
+    # The connection can be reused only if the response has no body.
     if link and answer.status == 200 and head.endswith(b"\r\n\r\n") and asked + 1 < QUESTIONS:
         kept.append((link, asked + 1))
         return answer
     if link:
         link.close()
-    # The server may have closed no more than this connection.
+    # The server may only have closed this keep-alive connection, so retry on a new one.
     again = asked and not answer.status and answer.kind != SILENT
     return ask(server, deadline - time.monotonic(), path, tls, kept) if again else answer
 
 
 def connect(server: Mapping[str, Any], deadline: float, tls: bool) -> socket.socket:
-    """A new connection to the server, which passes the fence."""
+    """Open a connection to the server that bypasses the fence."""
     family, kind, protocol, _name, address = socket.getaddrinfo(
         server["address"], server["port"], type=socket.SOCK_STREAM
     )[0]
     link = socket.socket(family, kind, protocol)
     try:
         with contextlib.suppress(OSError):
-            # Where the kernel knows no marks (an emulated host) it knows no fence either, and the server is not to blame.
+            # A kernel without SO_MARK (an emulated host) cannot fence either. This must not count as a failed probe.
             link.setsockopt(socket.SOL_SOCKET, socket.SO_MARK, MARK)
         link.settimeout(left(deadline))
         link.connect(address)
         link.settimeout(left(deadline))
-        # Whose certificate it is does not matter: nothing secret is said, and a wrong one is a sign of life too.
+        # The certificate is not verified: the probe sends no secrets, and a wrong certificate also proves liveness.
         return ssl._create_unverified_context().wrap_socket(link) if tls else link
     except OSError:
         link.close()
@@ -356,12 +375,12 @@ def connect(server: Mapping[str, Any], deadline: float, tls: bool) -> socket.soc
 
 
 def left(deadline: float) -> float:
-    """Seconds that a socket may still wait; it takes 0 for "do not wait"."""
+    """Seconds until the deadline. Never 0, which would make a socket non-blocking."""
     return max(0.01, deadline - time.monotonic())
 
 
 def clock(head: bytes) -> float | None:
-    """By how many seconds the date of an answer is ahead of this host's monotonic clock, which nobody sets; None without a date."""
+    """Seconds by which the Date header is ahead of this host's monotonic clock, or None without a valid header."""
     date = re.search(rb"^date: *(.+?)\r?$", head, re.IGNORECASE | re.MULTILINE)
     try:
         return (
@@ -372,9 +391,10 @@ def clock(head: bytes) -> float | None:
 
 
 class Peer(threading.Thread):
-    """Another node's watchdog, listened to all the time. `missed`: how often in a row its host took no connection.
+    """A thread that listens to another node's watchdog.
 
-    Nothing is concluded before it was heard for the first time: a firewall may be in the way.
+    `missed` counts consecutive failed connection attempts. Counting starts after the first contact, because a firewall
+    may block the port.
     """
 
     def __init__(self, server: Mapping[str, Any], gone_after: int) -> None:
@@ -387,7 +407,7 @@ class Peer(threading.Thread):
         return self.missed >= self.gone_after
 
     def says(self, about: str) -> list[str] | None:
-        """Whom this node cannot reach (`unreachable`), or fences (`fenced`); None when its watchdog does not say, or said it long ago."""
+        """The peer's list `unreachable` or `fenced`, or None if its view is missing or stale."""
         view = self.view.get(about) if time.monotonic() - self.since <= FRESH else None
         return [str(name) for name in view] if isinstance(view, list) else None
 
@@ -398,11 +418,11 @@ class Peer(threading.Thread):
             time.sleep(max(0.0, PULSE - (time.monotonic() - begin)))
 
     def look(self) -> None:
-        """Connect, and listen for as long as the other one speaks."""
+        """Connect to the peer, and read its views until it stops sending."""
         try:
             link = socket.create_connection(self.address, timeout=PULSE)
         except OSError as error:
-            # One that refuses is there, and a name that is not found says nothing.
+            # A refused connection proves that the host is up, and a DNS failure proves nothing.
             timeout = isinstance(error, (socket.timeout, TimeoutError))
             self.missed = self.missed + 1 if timeout or error.errno in UNREACHABLE else 0
             return
@@ -419,15 +439,16 @@ class Peer(threading.Thread):
 
 
 class Voice(threading.Thread):
-    """Tells whoever is connected whom this host cannot reach and whom it fences: a line of JSON at once, and another one at each pulse.
+    """A thread that publishes this node's view as JSON lines: on connect, and then at every pulse.
 
-    Reads nothing, so there is nothing to be attacked with.
+    It reads no input, so clients cannot send it anything harmful.
     """
 
     def __init__(self, port: int) -> None:
         super().__init__(daemon=True)
         both = socket.has_dualstack_ipv6()
-        # While the host's programs are frozen its kernel goes on to take connections, so that it does not seem to be gone.
+        # With a large backlog the kernel keeps accepting connections while all processes are frozen, so the host does
+        # not look gone.
         self.socket = socket.create_server(
             ("", port),
             family=socket.AF_INET6 if both else socket.AF_INET,
@@ -458,7 +479,7 @@ class Voice(threading.Thread):
                 json.dumps({**self.view, "age": min(1e6, time.monotonic() - self.since)}).encode()
                 + b"\n"
             )
-            # Whoever was dropped connects again.
+            # A dropped listener reconnects.
             listeners = (listeners + [link for link in told if heard(link, line)])[-LISTENERS:]
 
 
@@ -471,9 +492,10 @@ def heard(link: socket.socket, line: bytes) -> bool:
 
 
 def rules(addresses: list[str], port: int, own: int | None) -> str:
-    """The fence: who speaks to the server's port is reset at once, but for the watchdog's questions, and so is the server at the port `own`.
+    """Build the nftables rules of a fence.
 
-    A server that thaws must not reach the other nodes' drives before its own node has killed it.
+    They reset connections to the fenced server, except probes, and its connections to the local port `own`. A server
+    that resumes must not write to other nodes' drives before its own node has killed it.
     """
     table = [
         f"add table {TABLE}",
@@ -494,9 +516,10 @@ def rules(addresses: list[str], port: int, own: int | None) -> str:
 
 
 def fence(server: Mapping[str, Any], own: int | None) -> None:
-    """Refuse the server from now on, then reset what waits for it: nothing else wakes a reader that has sent all it had to.
+    """Reject new connections to the server, then reset the open ones. Only a reset wakes a client that waits for a
+    response.
 
-    own: port of this host's own server.
+    `own`: the port of the local server.
     """
     addresses = sorted(
         {
@@ -533,18 +556,18 @@ def command(argv: list[str], text: str = "") -> None:
         timeout=5,
     )
     if done.returncode != 0:
-        say(f"{argv[0]} ended with {done.returncode}: {done.stderr.strip()}")
+        say(f"{argv[0]} exited with status {done.returncode}: {done.stderr.strip()}")
 
 
 def at_work(process: int) -> bool:
-    """Whether a thread of the process runs, wants a processor or waits for a drive, in one of ten looks within half a second."""
+    """Whether any thread of the process is runnable or waits for disk I/O, in ten samples over half a second."""
     for _look in range(10):
         for path in glob.glob(f"/proc/{process}/task/*/stat"):
             with (
                 contextlib.suppress(OSError),
                 open(path, encoding="utf-8", errors="replace") as stream,
             ):
-                # The name in brackets may hold anything.
+                # The command name in parentheses may contain any character.
                 if stream.read().rpartition(")")[2].split()[0] in ("R", "D"):
                     return True
         time.sleep(0.05)
@@ -552,7 +575,7 @@ def at_work(process: int) -> bool:
 
 
 def kill(unit: str, watch: Watch, fenced: bool = False) -> bool:
-    """Kill the unit's server, unless it is young or at work; whether it was. One that was fenced must go though it is at work."""
+    """Kill the server unless it has just started or is busy, and return whether it was killed. A fenced server is killed even if busy."""
     done = subprocess.run(
         [
             "systemctl",
@@ -580,7 +603,7 @@ def kill(unit: str, watch: Watch, fenced: bool = False) -> bool:
     if not fenced and at_work(pid):
         if not watch.spared:
             say(
-                f"process {pid} of {unit} is silent but at work: not killed. Look for what takes its processors, or for a drive that hangs"
+                f"process {pid} of {unit} does not respond but is busy: not killed. Check for CPU starvation or a hung drive"
             )
         watch.spared = True
         return False
@@ -600,7 +623,7 @@ def main() -> None:
     with open(sys.argv[1], encoding="utf-8") as stream:
         settings = json.load(stream)
     servers, before = settings["servers"], versions()
-    # Servers that the program kept requests from before it started itself again.
+    # Restore the servers that nginx was avoiding before the script re-executed itself.
     away = set(os.listdir(settings["returning"]))
     watch, voice = Watch(settings, away=away, left_out=set(away)), speak(settings)
     peers = {
@@ -613,7 +636,7 @@ def main() -> None:
     lift()
     signal.signal(signal.SIGTERM, lambda *_arguments: sys.exit(0))
     try:
-        # A question to a host that is gone may still wait when the next one is asked.
+        # A probe of an unreachable host may still be pending when the next round starts.
         with ThreadPoolExecutor(3 * len(servers)) as pool:
             while versions() == before:
                 begin = time.monotonic()
@@ -622,7 +645,7 @@ def main() -> None:
     finally:
         if watch.fenced:
             lift()
-    # For systemd the process goes on: one that ends and is started again looks like one that does not stay up.
+    # Use exec to keep the PID. To systemd, an exit and restart would look like a crash.
     os.execv(sys.executable, [sys.executable, *sys.argv])
 
 
@@ -631,16 +654,17 @@ def versions() -> list[float]:
 
 
 def speak(settings: Mapping[str, Any]) -> Voice | None:
-    """What tells the other nodes; None on a balancer."""
+    """Start publishing this node's view. Returns None on a host that is only a load balancer."""
     if not settings["own"]:
         return None
     port = settings["servers"][settings["own"]]["vote_port"]
     try:
         voice = Voice(port)
     except OSError as error:
-        # Killing must go on; without this node's view the others fence less, not more.
+        # Keep running, so that a hung server is still killed. Without this node's vote the others only fence less
+        # often.
         say(
-            f"cannot tell the other nodes what this one sees, port {port}: {error}. Free it or set minio_watchdog_vote_port"
+            f"cannot publish this node's view on port {port}: {error}. Free the port or set minio_watchdog_vote_port"
         )
         return None
     voice.start()
@@ -650,14 +674,14 @@ def speak(settings: Mapping[str, Any]) -> Voice | None:
 def look(
     watch: Watch, pool: ThreadPoolExecutor, peers: Mapping[str, Peer], voice: Voice | None = None
 ) -> None:
-    """One round of questions, and what follows from it."""
+    """Probe all servers once, and act on the results."""
     settings, servers, own = watch.settings, watch.settings["servers"], watch.settings["own"]
     tell = voice.tell if voice else lambda *_view: None
     balancer = described(settings["balancer"])
     drained = os.listdir(balancer["directory"]) if balancer else []
 
     def question(name: str) -> Answer:
-        # Who is fenced or was away must be of use again, as far as this host can tell, before it gets requests.
+        # A load balancer checks write quorum instead of liveness for a server that is fenced or away.
         useful = not own if name == watch.fenced else balancer and name in watch.away
         known = watch.tracks.get(name, Track()).patched is not None
         timeout = PULSE if name in peers and peers[name].gone else settings["timeout"]
@@ -671,7 +695,7 @@ def look(
 
     asked = {name: pool.submit(question, name) for name in servers}
     watch.note({name: answered(future, peers.get(name)) for name, future in asked.items()}, drained)
-    # Before this host judges, because the others may be about to.
+    # Publish the view before deciding, because the other nodes may be about to vote.
     tell(watch.unreachable, watch.fenced)
     views = {name: peer.says("unreachable") for name, peer in peers.items()}
     if balancer:
@@ -681,7 +705,7 @@ def look(
             drained,
         )
     leave_out(watch, watch.returning(drained, balancer["groups"]) if balancer else set())
-    # A fence refuses this host's questions, too.
+    # A peer that fences this node also refuses its probes.
     if own and any(
         own in (peer.says("fenced") or [])
         for name, peer in peers.items()
@@ -696,13 +720,15 @@ def look(
             and not watch.fenced
             and watch.tracks[suspect].alone == settings["fence_after"]
         ):
-            say(f"{suspect} is silent here, but no majority of the nodes says so: not fenced")
+            say(
+                f"{suspect} does not respond to this node, but no majority of the nodes agrees: not fenced"
+            )
     act(watch, *watch.decide(time.monotonic()))
     tell(watch.unreachable, watch.fenced)
 
 
 def answered(question: Future[Answer], peer: Peer | None) -> Answer:
-    """What the server says. An answer counts in any case; a host that is gone is not waited for."""
+    """Wait for a probe's result, but stop waiting if the host is gone. A response always counts."""
     while not wait([question], PULSE).done:
         if peer and peer.gone:
             return Answer(GONE)
@@ -711,7 +737,7 @@ def answered(question: Future[Answer], peer: Peer | None) -> Answer:
 
 
 def described(path: str | None) -> dict[str, Any] | None:
-    """What nginx is prepared for; None where this host is no balancer, or not yet."""
+    """The settings of the local load balancer, or None if none is installed."""
     try:
         with open(path or os.devnull, encoding="utf-8") as stream:
             settings = json.load(stream)
@@ -721,16 +747,16 @@ def described(path: str | None) -> dict[str, Any] | None:
 
 
 def leave_out(watch: Watch, wanted: set[str]) -> None:
-    """Let nginx know. Each request looks for the files, so nothing is reloaded; systemd removes them when this process ends."""
+    """Write a marker file for each server to avoid. nginx checks them on each request, without a reload. systemd removes them on exit."""
     for name in sorted(wanted - watch.left_out):
         with open(os.path.join(watch.settings["returning"], name), "w", encoding="utf-8"):
             pass
         why = (
-            "has another time than all others"
+            "has clock skew against all other servers"
             if name == watch.astray
             else "cannot reach another server"
             if watch.tracks.get(name, Track()).parted
-            else "refuses"
+            else "is down"
         )
         say(f"{name} {why}: it gets no requests until it has had its write quorum for some seconds")
     for name in sorted(watch.left_out - wanted):
@@ -740,16 +766,14 @@ def leave_out(watch: Watch, wanted: set[str]) -> None:
 
 
 def act(watch: Watch, verb: str, name: str) -> None:
-    """Do what was decided."""
+    """Carry out a kill, fence or lift."""
     if verb.startswith("kill") and kill(
         watch.settings["unit"], watch, fenced=verb == "kill fenced"
     ):
         watch.killed = time.monotonic()
     elif verb == "fence":
         watch.fenced, watch.doubted = name, 0
-        say(
-            f"fenced {name}: it was silent {watch.tracks[name].alone} times while all others answered"
-        )
+        say(f"fenced {name}: it missed {watch.tracks[name].alone} probes while all others answered")
         own = watch.settings["own"]
         fence(
             watch.settings["servers"][name], watch.settings["servers"][own]["port"] if own else None
@@ -758,14 +782,15 @@ def act(watch: Watch, verb: str, name: str) -> None:
         watch.fenced = None
         lift()
         if watch.settings["balancer"]:
-            # The peers need it at once. Clients wait, as for any server that comes back, until it is of use again.
+            # The local server needs its peer at once. Clients must wait until it is healthy, as for any returning
+            # server.
             watch.away.add(name)
         say(
             f"lifted the fence: {name} "
             + (
-                "is not silent any more"
+                "is reachable again"
                 if not watch.tracks[name].silent
-                else "is silent for a minority only"
+                else "is unreachable for only a minority of the nodes"
             )
         )
 

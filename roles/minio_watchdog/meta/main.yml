@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The oracle1.minio maintainers
-  description: A watchdog that turns a frozen MinIO server into a dead one
+  description: A watchdog that kills or fences hung MinIO servers
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

@@ -1,6 +1,6 @@
 ---
-# A running watchdog notices a new program or new settings, and starts itself again.
-- name: install | Keep the watchdog's packages, files and unit
+# A running watchdog restarts itself when its script or settings change.
+- name: install | Install the watchdog's packages, files and systemd unit
   oracle1.minio.host:
     packages: "{{ __minio_watchdog_packages }}"
     owner: root

@@ -1,4 +1,4 @@
-"""In which rounds nodes are started and restarted, and when nothing may be touched."""
+"""The restart plan: the order of starts and restarts, and when a restart is rejected."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def pools(*hosts: list[str]) -> dict[str, Any]:
 def rounds(
     states: dict[str, Any], nodes: list[str] = NODES, survives: int = 1, **options: Any
 ) -> list[dict[str, Any]]:
-    """Of a cluster that survives the loss of so many nodes, where nothing forbids them."""
+    """The steps of a plan that has no problems, for a cluster that can lose `survives` nodes."""
     found = plan(states, nodes, {"survives_nodes": survives}, **options)
     assert found["problems"] == []
     return found["rounds"]
@@ -49,7 +49,7 @@ def cluster(*states: dict[str, Any] | None) -> dict[str, Any]:
 DOWN = node(running=False)
 SETTING = node("environment:MINIO_SITE_NAME")
 
-# What happens in each round, to whom.
+# Test ID, node states, and the expected kind and nodes of each step.
 ROUNDS = [
     ("nothing is due", cluster(node(), node(), node()), ""),
     ("first start", cluster(DOWN, DOWN, DOWN), "start minio1 minio2 minio3"),
@@ -72,7 +72,7 @@ ROUNDS = [
     ),
     ("the volume list changes", cluster(*[node(LIST)] * 3), "together minio1 minio2 minio3"),
     (
-        "it changes while one is down",
+        "the volume list changes while one is down",
         cluster(node(LIST), DOWN, node(LIST)),
         "together minio1 minio3 minio2",
     ),
@@ -87,12 +87,12 @@ ROUNDS = [
         "together minio1 minio2 minio3",
     ),
     (
-        "objects are encrypted from now on",
+        "encryption is enabled",
         cluster(*[node("environment:MINIO_KMS_SECRET_KEY_FILE", "unit")] * 3),
         "together minio1 minio2 minio3",
     ),
     (
-        "other objects are encrypted with the same key",
+        "auto-encryption changes",
         cluster(*[node("environment:MINIO_KMS_AUTO_ENCRYPTION")] * 3),
         "alone minio1, alone minio2, alone minio3",
     ),
@@ -100,7 +100,7 @@ ROUNDS = [
 
 
 @pytest.mark.parametrize(("_what", "states", "expected"), ROUNDS, ids=[row[0] for row in ROUNDS])
-def test_what_happens_in_which_order(_what: str, states: dict[str, Any], expected: str) -> None:
+def test_order_of_starts_and_restarts(_what: str, states: dict[str, Any], expected: str) -> None:
     found = rounds(states)
     assert ", ".join(" ".join([item["kind"], *item["nodes"]]) for item in found) == expected
     assert all(
@@ -116,7 +116,7 @@ def test_what_happens_in_which_order(_what: str, states: dict[str, Any], expecte
         (cluster(node("unit"), node("unit"), node("unit")), NODES, 0),
     ],
 )
-def test_where_no_node_can_be_spared_all_restart_and_it_is_said(
+def test_all_nodes_restart_together_if_the_cluster_cannot_lose_a_node(
     states: dict[str, Any], nodes: list[str], survives: int
 ) -> None:
     (found,) = rounds(states, nodes, survives)
@@ -126,7 +126,7 @@ def test_where_no_node_can_be_spared_all_restart_and_it_is_said(
     assert found["text"] in problem and "minio_server_allow_outage" in problem
 
 
-def test_nodes_with_new_settings_wait_for_the_second_one() -> None:
+def test_first_node_with_new_settings_waits_for_the_second() -> None:
     found = rounds(cluster(SETTING, SETTING, SETTING))
     assert by_node(found, "wait_for") == {
         "minio1": "joined",
@@ -135,7 +135,7 @@ def test_nodes_with_new_settings_wait_for_the_second_one() -> None:
     }
     assert by_node(found, "waiting") == {"minio1": [], "minio2": ["minio1"], "minio3": ["minio1"]}
     assert [item["drained"] for item in found] == [["minio1"], ["minio1", "minio2"], ["minio3"]]
-    # The first one does not serve before the second.
+    # The first node cannot serve until the second has restarted.
     assert [item["resumes"] for item in found] == [False, True, True]
     assert [item["first"] for item in found] == [True, False, False]
 
@@ -152,36 +152,36 @@ def test_nodes_with_new_settings_wait_for_the_second_one() -> None:
         (cluster(*[node(LIST)] * 3), NODES),
     ],
 )
-def test_new_settings_are_tried_once_and_where_all_restart_together_by_each(
+def test_smoke_test_runs_on_one_node_unless_all_restart_together(
     states: dict[str, Any], expected: list[str]
 ) -> None:
     assert [name for name, tries in by_node(rounds(states), "trial").items() if tries] == expected
 
 
-def test_five_nodes_wait_for_the_third() -> None:
+def test_five_nodes_serve_new_settings_from_the_third_restart() -> None:
     nodes = [f"minio{number}" for number in range(1, 6)]
     found = rounds({name: SETTING for name in nodes}, nodes, survives=2)
     assert [item["wait_for"] for item in found] == ["joined"] * 2 + ["serving"] * 3
 
 
-def test_what_is_not_compared_at_boot_needs_no_peer() -> None:
+def test_change_that_minio_does_not_compare_at_startup_waits_for_no_peer() -> None:
     for reason in ("unit", "environment:MINIO_OPTS"):
         found = rounds(cluster(node(reason), node(reason), node(reason)))
         assert {item["wait_for"] for item in found} == {"serving"}
 
 
-def test_an_interrupted_change_goes_on_where_it_stopped() -> None:
+def test_interrupted_rolling_restart_resumes_where_it_stopped() -> None:
     found = rounds(cluster(node(active="activating"), SETTING, SETTING))
     assert by_node(found, "wait_for") == {"minio2": "serving", "minio3": "serving"}
     assert found[0]["waiting"] == ["minio1"]
 
 
-def test_a_node_that_waits_may_itself_be_restarted() -> None:
+def test_node_that_waits_for_peers_can_be_restarted() -> None:
     waits = node("environment:MINIO_SITE_NAME", active="activating")
     assert rounds(cluster(waits, SETTING, SETTING))[0]["waiting"] == ["minio1"]
 
 
-def test_a_first_start_waits_until_all_serve() -> None:
+def test_first_start_waits_until_all_nodes_are_healthy() -> None:
     assert [item["wait_for"] for item in rounds(cluster(DOWN, DOWN, DOWN))] == ["serving"]
 
 
@@ -195,7 +195,7 @@ def test_a_first_start_waits_until_all_serve() -> None:
         (cluster(node(), DOWN, None), False, False),
     ],
 )
-def test_a_restart_needs_all_nodes_in_sight(
+def test_restart_with_a_missing_node_requires_allow_down(
     states: dict[str, Any], allowed: bool, refused: bool
 ) -> None:
     problems = plan(states, NODES, {"survives_nodes": 1}, allow_down=allowed)["problems"]
@@ -203,13 +203,13 @@ def test_a_restart_needs_all_nodes_in_sight(
     assert not refused or ("minio3" in problems[0] and "minio_server_allow_down" in problems[0])
 
 
-def test_a_node_that_waits_for_its_own_restart_is_not_waited_for_on_the_way_back():
-    """minio1 waits with a binary that minio2 does not start with; both go back."""
+def test_rollback_does_not_wait_for_a_node_that_still_needs_its_restart():
+    """Rollback: minio1 waits for peers with a new binary, which failed to start on minio2."""
     found = rounds(cluster(node("binary", active="activating"), node(running=False), node()))
     assert by_node(found, "behind") == {"minio2": ["minio1"], "minio1": []}
 
 
-def test_a_node_that_is_drained_anyway_gets_requests_only_where_no_other_is_left():
+def test_node_drained_in_the_inventory_gets_requests_only_if_no_other_is_left():
     found = rounds(cluster(SETTING, SETTING, SETTING), drained=["minio3"])
     assert [item["drained"] for item in found] == [
         ["minio3", "minio1"],
@@ -224,7 +224,7 @@ def test_a_node_that_is_drained_anyway_gets_requests_only_where_no_other_is_left
 def changing(
     old: list[str], new: list[str], done: int = 0, running: bool = False
 ) -> dict[str, Any]:
-    """Nodes of which so many have the new list already."""
+    """Node states in which the first `done` old nodes already have the new pool list."""
     states = {name: node(*[LIST][: place >= done]) for place, name in enumerate(old)}
     return {**states, **{name: node(running=running) for name in new}}
 
@@ -244,7 +244,7 @@ def switched(states: dict[str, Any], *hosts: list[str], added: list[str]) -> lis
     return found["rounds"]
 
 
-def test_old_nodes_wait_until_the_new_ones_reach_a_quorum_and_requests_change_sides_once():
+def test_expansion_starts_new_nodes_first_and_switches_requests_once():
     start, *found = switched(changing(NODES, SECOND), NODES, SECOND, added=SECOND)
     assert (start["kind"], start["nodes"], start["wait_for"]) == ("start", SECOND, "joined")
     assert set(start["behind"]) == {*NODES, *SECOND}
@@ -259,7 +259,7 @@ def test_old_nodes_wait_until_the_new_ones_reach_a_quorum_and_requests_change_si
     assert [len(item["behind"]) for item in found] == [5, 5, 0]
 
 
-def test_the_old_pools_take_turns_so_that_each_has_a_quorum():
+def test_expansion_restarts_old_pools_round_robin():
     found = switched(changing(NODES + SECOND, THIRD), NODES, SECOND, THIRD, added=THIRD)
     assert [item[:2] for item in order(found)] == [
         ("minio1", "joined"),
@@ -272,7 +272,7 @@ def test_the_old_pools_take_turns_so_that_each_has_a_quorum():
     assert order(found)[3][2] == ["minio1", "minio4", "minio2", "minio5"]
 
 
-def test_a_node_that_waits_is_known_when_an_interrupted_change_goes_on():
+def test_resumed_expansion_accounts_for_a_node_that_waits_for_peers():
     found = switched(changing(NODES, SECOND, 1, running=True), NODES, SECOND, added=SECOND)
     assert order(found) == [
         ("minio2", "serving", ["minio1", "minio2"]),
@@ -281,7 +281,7 @@ def test_a_node_that_waits_is_known_when_an_interrupted_change_goes_on():
     assert found[0]["waiting"] == ["minio1"]
 
 
-def test_without_new_nodes_the_first_one_waits_for_the_second():
+def test_first_node_waits_for_the_second_when_a_pool_is_removed():
     found = switched(changing(NODES, []), NODES, added=[])
     assert order(found) == [
         ("minio1", "joined", ["minio1"]),
@@ -292,7 +292,7 @@ def test_without_new_nodes_the_first_one_waits_for_the_second():
 
 
 @pytest.mark.parametrize("done", [1, 2, 3])
-def test_an_interrupted_change_goes_on_on_the_same_side(done):
+def test_resumed_pool_change_restarts_only_the_remaining_nodes(done):
     whole = [("minio2", "serving"), ("minio3", "serving")]
     found = switched(changing(NODES, SECOND, done, running=True), NODES, SECOND, added=[])
     assert [item[:2] for item in order(found)] == whole[done - 1 :]
@@ -302,7 +302,7 @@ def test_an_interrupted_change_goes_on_on_the_same_side(done):
 @pytest.mark.parametrize(
     ("old", "new"), [(3, 3), (4, 4), (5, 5), (6, 3), (16, 4), (3, 0), (4, 0), (7, 0), (16, 0)]
 )
-def test_requests_never_go_to_both_sides_and_always_to_somebody(old, new):
+def test_requests_always_go_to_nodes_with_one_and_the_same_pool_list(old, new):
     names = [f"minio{number + 1}" for number in range(old + new)]
     hosts = [part for part in (names[:old], names[old:]) if part]
     changed: list[str] = []
@@ -316,11 +316,11 @@ def test_requests_never_go_to_both_sides_and_always_to_somebody(old, new):
     assert changed == names[:old]
 
 
-def test_the_pools_do_not_change_while_an_old_node_is_down():
+def test_pool_change_is_rejected_while_an_old_node_is_down():
     states = {**changing(NODES, []), "minio2": DOWN}
     assert "minio2 does not run" in plan(states, NODES, pools(NODES), added=[])["problems"][0]
 
 
-def test_with_other_root_credentials_too_the_sides_cannot_use_each_others_drives():
+def test_pool_change_with_new_root_credentials_restarts_all_nodes_together():
     states = {name: node(LIST, "environment:MINIO_ROOT_PASSWORD") for name in NODES}
     assert [item["kind"] for item in switched(states, NODES, added=[])] == ["together"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which binary a node gets, played on three hosts that are directories of this machine."""
+"""Which binary a node gets. The three hosts are local directories behind a fake ssh."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ import pytest
 ROOT = Path(__file__).resolve().parents[3]
 RELEASE = "RELEASE.2026-01-02T03-04-05Z"
 NODES = ["minio1", "minio2", "minio3"]
-# Ansible gives ssh the host and the command last. All paths of the test are relative, so a host is
-# a working directory.
+# Ansible passes the host and the command as the last arguments of ssh. All paths in the test are relative, so each host
+# is just a working directory.
 SSH = """#!/bin/sh
 while [ $# -gt 2 ]; do shift; done
 cd "%s/$1" 2>/dev/null || exit 255
@@ -40,7 +40,7 @@ class Hosts:
         return self.home / node / "minio" / RELEASE / "minio"
 
     def have(self, node: str, build: str, came_as: str) -> None:
-        """Put a binary on a host, beside the checksum of what it once was."""
+        """Put the binary `build` on a host, with the stored checksum of `came_as`."""
         path = self.binary(node)
         path.parent.mkdir(parents=True)
         path.write_text(build)
@@ -51,7 +51,7 @@ class Hosts:
         return [path.read_text() if (path := self.binary(node)).exists() else "" for node in NODES]
 
     def install(self, build: str, *arguments: str) -> list[str]:
-        """Bring the controller's build to the hosts; returns those that changed."""
+        """Run stage.yml with this build on the controller, and return the hosts that changed."""
         (self.home / "build").write_text(build)
         artifact = {
             "path": f"{self.home}/build",
@@ -129,7 +129,7 @@ def hosts(tmp_path):
 
 
 @pytest.mark.nightly
-def test_nodes_keep_their_build_of_the_release_and_a_damaged_one_gets_it_again(hosts):
+def test_nodes_keep_their_binary_and_a_damaged_copy_is_restored_from_a_peer(hosts):
     for node in ("minio1", "minio2"):
         hosts.have(node, "their build", "their build")
     hosts.have("minio3", "their bui", "their build")
@@ -138,7 +138,7 @@ def test_nodes_keep_their_build_of_the_release_and_a_damaged_one_gets_it_again(h
     assert hosts.builds() == ["their build"] * 3
 
 
-def test_a_new_node_gets_what_nodes_have_that_take_no_part(hosts):
+def test_new_node_gets_the_binary_from_nodes_outside_the_limit(hosts):
     for node in ("minio1", "minio3"):
         hosts.have(node, "their build", "their build")
     assert hosts.install("the controller's build", "--limit", "minio2") == ["minio2"]

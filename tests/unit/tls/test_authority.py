@@ -1,4 +1,4 @@
-"""The derived CA, and what hosts should trust while its next generation takes over."""
+"""The derived CA, and which CAs the hosts trust during a rotation."""
 
 from __future__ import annotations
 
@@ -57,8 +57,8 @@ def plan(generation: int, hosts: dict[str, Any], phase: str = "keep") -> dict[st
     return authority.plan(MASTER, CLUSTER, generation, hosts, phase)
 
 
-def test_secrets_and_authorities_never_change() -> None:
-    """Whoever changes one of these takes every cluster's credentials away."""
+def test_derived_secrets_and_cas_never_change() -> None:
+    """A change of these values would invalidate the credentials of every existing cluster."""
     assert derive.secret(MASTER, CLUSTER, "user:ocr") == "eikbgW6ygBLkX7Po3f6y8mP9GexNi5a9GjEmb4r1"
     assert (
         x509.load_pem_x509_certificate(ca(1).encode()).fingerprint(hashes.SHA256()).hex()
@@ -66,7 +66,7 @@ def test_secrets_and_authorities_never_change() -> None:
     )
 
 
-def test_octets_are_those_of_hkdf() -> None:
+def test_key_derivation_matches_hkdf() -> None:
     label = b"".join(
         len(part).to_bytes(2, "big") + part for part in (b"oracle1.minio/1", b"a", b"bc")
     )
@@ -96,22 +96,22 @@ def test_a_missing_master_secret_is_explained() -> None:
     [
         (1, {"a": host(()), "b": host(())}, [1], 1, "trust issue drop"),
         (1, {"a": host((1,), 1), "b": host((1,), 1)}, [1], 1, ""),
-        # A new host beside old ones.
+        # A new host joins an existing cluster.
         (1, {"a": host((1,), 1), "b": host(())}, [1], 1, "trust issue drop"),
-        # The inventory is ahead: nothing changes by itself, and a new host gets what the others have.
+        # The inventory has a higher generation. Only rotate_ca.yml acts on that, so a new host gets the old CA.
         (2, {"a": host((1,), 1), "b": host(())}, [1], 1, "trust issue drop"),
-        # Interrupted while trust was spread. Servers may not have read the files that all hosts have.
+        # Interrupted in the trust phase. Servers may not have loaded the new bundle, even if all hosts have it.
         (2, {"a": host((1, 2), 1), "b": host((1,), 1)}, [1, 2], 1, "trust issue drop"),
         (2, {"a": host((1, 2), 1), "b": host((1, 2), 1)}, [1, 2], 1, "trust issue drop"),
-        # Interrupted while certificates were issued, and when load balancers may not have read theirs.
+        # Interrupted in the issue phase. Load balancers may not have loaded their new certificates.
         (2, {"a": host((1, 2), 1), "b": host((1, 2), 2)}, [1, 2], 2, "trust issue drop"),
         (2, {"a": host((1, 2), 2), "b": host((1, 2), 2)}, [1, 2], 2, "issue drop"),
-        # Interrupted while the old one was dropped.
+        # Interrupted in the drop phase.
         (2, {"a": host((2,), 2), "b": host((1, 2), 2)}, [1, 2], 2, "drop"),
         (2, {"a": host((2,), 2), "b": host((2,), 2)}, [2], 2, ""),
     ],
 )
-def test_hosts_keep_what_they_have(
+def test_normal_run_keeps_the_trusted_cas_and_reports_unfinished_phases(
     generation: int, hosts: dict[str, Any], trusted: list[int], signs: int, due: str
 ) -> None:
     found = plan(generation, hosts)
@@ -122,7 +122,7 @@ def test_hosts_keep_what_they_have(
     ] == ca(signs)
 
 
-def test_the_phases_lead_to_the_next_generation() -> None:
+def test_trust_issue_and_drop_phases_rotate_the_ca() -> None:
     hosts = {"a": host((1,), 1), "b": host((1,), 1)}
     first = plan(2, hosts, "trust")
     assert (first["trusted"], first["signs"], first["problems"]) == ([1, 2], 1, [])
@@ -135,11 +135,11 @@ def test_the_phases_lead_to_the_next_generation() -> None:
     assert (third["trusted"], third["signs"], third["problems"]) == ([2], 2, [])
 
 
-def test_a_client_trusts_the_generation_before_too() -> None:
+def test_client_also_trusts_the_previous_ca() -> None:
     assert plan(1, {})["trusted"] == [1] and plan(3, {})["trusted"] == [2, 3]
 
 
-def test_the_ca_of_another_master_secret_is_left_alone() -> None:
+def test_ca_of_another_master_secret_is_reported_as_a_problem() -> None:
     foreign = authority.authority(
         "another master secret, as long as the first", CLUSTER, 1
     ).certificate
@@ -149,17 +149,17 @@ def test_the_ca_of_another_master_secret_is_left_alone() -> None:
         and "CN=oracle1 MinIO CA" in problem
         and "minio_master_secret" in problem
     )
-    # Somebody who trusts ours beside it is no problem.
+    # A host may trust a foreign CA in addition to ours.
     assert plan(1, {"a": {"ca": foreign + ca(1), "certificate": certificate(1)}})["problems"] == []
 
 
-def test_an_inventory_that_is_behind_is_refused() -> None:
+def test_ca_generation_lower_than_on_the_hosts_is_rejected() -> None:
     assert (
         "set minio_tls_ca_generation: 2 (it is 1)" in plan(1, {"a": host((2,), 2)})["problems"][0]
     )
 
 
-def test_the_last_look_at_a_host_counts_and_hosts_without_one_do_not():
+def test_latest_facts_of_each_host_are_used_and_unread_hosts_are_skipped():
     early, late = ({"facts": {"certificates": {"ca": ca(generation)}}} for generation in (1, 2))
     hostvars = {
         "minio1": {"__minio_preflight_host": early, "__minio_host_state": late},

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Certificates that an operator hands over: what the servers would refuse is refused before they get it."""
+"""User-supplied certificates that MinIO would reject are rejected before they are installed."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ CERT, KEY, CA = certificates.CERTIFICATE, certificates.KEY, certificates.AUTHORI
 
 
 class Signed:
-    """A key and its certificate, signed by another one or by itself."""
+    """A key and its certificate, signed by `by` or self-signed."""
 
     def __init__(self, name, by=None, names=(), days=(-100, 265), usage=None, signs=False):
         self.key = ec.generate_private_key(ec.SECP256R1())
@@ -73,7 +73,7 @@ CHAIN = HOST.pem + BETWEEN.pem
 GOOD = {CERT: CHAIN, KEY: HOST.secret(), CA: AUTHORITY.pem}
 
 
-def judge(now=NOW, names=("minio1",), other_names=(), **changed):
+def validate(now=NOW, names=("minio1",), other_names=(), **changed):
     files = {name: (f"{name}.pem", content) for name, content in {**GOOD, **changed}.items()}
     return certificates.judge(
         files,
@@ -93,12 +93,15 @@ def issued(by=BETWEEN, **options):
     [
         (
             issued(days=(-200, -1)),
-            f"{CERT}: {CERT}.pem: CN=minio1 ended on 2026-05-31; give one that is valid now",
+            f"{CERT}: {CERT}.pem: CN=minio1 expired on 2026-05-31; use a certificate that is valid now",
         ),
-        (issued(days=(1, 100)), f"{CERT}: {CERT}.pem: CN=minio1 begins on 2026-06-02 00:00 UTC"),
+        (
+            issued(days=(1, 100)),
+            f"{CERT}: {CERT}.pem: CN=minio1 is not valid before 2026-06-02 00:00 UTC",
+        ),
         (
             issued(usage=x509.ExtendedKeyUsageOID.CLIENT_AUTH),
-            f"{CERT}: {CERT}.pem is not made for servers",
+            f"{CERT}: {CERT}.pem is not a server certificate",
         ),
         (
             issued(names=["minio2"]),
@@ -108,15 +111,15 @@ def issued(by=BETWEEN, **options):
             issued(names=()),
             f"{CERT}: {CERT}.pem does not cover minio1, for which the nodes ask (it covers nothing)",
         ),
-        (issued(by=OTHER), f"{CERT}: {CERT}.pem was signed by CN=minio2, which is no authority"),
+        (issued(by=OTHER), f"{CERT}: {CERT}.pem was signed by CN=minio2, which is not a CA"),
         (
             {KEY: OTHER.secret()},
-            f"{KEY}: {KEY}.pem is the key of another certificate than {CERT}.pem (CN=minio1)",
+            f"{KEY}: {KEY}.pem does not match the certificate {CERT}.pem (CN=minio1)",
         ),
         ({KEY: HOST.secret(b"a passphrase")}, f"{KEY}: {KEY}.pem has a passphrase"),
         (
             {KEY: HOST.secret() + b"\n"},
-            f"{KEY}: {KEY}.pem has more than one key in it, or lines after it",
+            f"{KEY}: {KEY}.pem has more than one key in it, or lines after the key",
         ),
         (
             {
@@ -141,22 +144,25 @@ def issued(by=BETWEEN, **options):
         ),
         (
             {CERT: HOST.pem},
-            f"{CERT}: {CERT}.pem does not lead to {CA}.pem ({CA}): CN=minio1 was signed by CN=between",
+            f"{CERT}: {CERT}.pem does not chain to {CA}.pem ({CA}): CN=minio1 was signed by CN=between",
         ),
         (
             {CA: OTHER.pem},
-            f"{CERT}: {CERT}.pem does not lead to {CA}.pem ({CA}): CN=between was signed by CN=root",
+            f"{CERT}: {CERT}.pem does not chain to {CA}.pem ({CA}): CN=between was signed by CN=root",
         ),
-        # Python and OpenSSL want the one that signed itself.
+        # Python and OpenSSL require the root CA in the bundle.
         (
             {CA: BETWEEN.pem},
-            f"{CERT}: {CERT}.pem does not lead to {CA}.pem ({CA}): CN=between was signed by CN=root",
+            f"{CERT}: {CERT}.pem does not chain to {CA}.pem ({CA}): CN=between was signed by CN=root",
         ),
         ({CERT: b"\xef\xbb\xbf" + CHAIN}, f"{CERT}: {CERT}.pem begins with a byte order mark"),
         ({CA: b"\xef\xbb\xbf" + AUTHORITY.pem}, f"{CA}: {CA}.pem begins with a byte order mark"),
-        ({CA: b"for Zo\xeb\n" + AUTHORITY.pem}, f"{CA}: {CA}.pem has notes that are not in UTF-8"),
+        (
+            {CA: b"for Zo\xeb\n" + AUTHORITY.pem},
+            f"{CA}: {CA}.pem has comments that are not in UTF-8",
+        ),
         ({CERT: CHAIN.decode().encode("utf-16")}, f"{CERT}: {CERT}.pem is saved as UTF-16"),
-        ({CERT: b" " + CHAIN}, f"{CERT}: {CERT}.pem has blanks before -----BEGIN"),
+        ({CERT: b" " + CHAIN}, f"{CERT}: {CERT}.pem has spaces before -----BEGIN"),
         ({CERT: CHAIN + b"# end\n"}, f"{CERT}: {CERT}.pem has text after the last certificate"),
         (
             {CERT: CHAIN + HOST.secret()},
@@ -168,13 +174,13 @@ def issued(by=BETWEEN, **options):
         ),
         ({CERT: b"a text"}, f"{CERT}: {CERT}.pem is neither a certificate nor a key"),
         ({CERT: b"\n"}, f"{CERT}: {CERT}.pem is empty"),
-        ({CERT: None}, f"{CERT}: {CERT}.pem is no file on this computer"),
+        ({CERT: None}, f"{CERT}: {CERT}.pem is not a file on the controller"),
         ({CERT: "no vault secrets"}, f"{CERT}: {CERT}.pem cannot be read: no vault secrets"),
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )
-def test_what_a_server_would_refuse_is_named_with_its_file(changed, problem):
-    (found,), warnings = judge(**changed)
+def test_unusable_file_is_reported_with_its_variable_and_path(changed, problem):
+    (found,), warnings = validate(**changed)
     assert found.startswith(problem) and warnings == []
     assert "PRIVATE KEY-----" not in found
 
@@ -189,32 +195,32 @@ def test_what_a_server_would_refuse_is_named_with_its_file(changed, problem):
         {CERT: AUTHORITY.pem, KEY: AUTHORITY.secret(), "names": ()},
     ],
     ids=[
-        "as it is",
-        "line ends of Windows",
-        "with the authority's",
-        "several authorities",
-        "signed by itself",
+        "unchanged",
+        "CRLF line endings",
+        "chain includes the root CA",
+        "several CAs",
+        "self-signed",
     ],
 )
-def test_what_the_servers_read_passes(changed):
-    assert judge(**changed) == ([], [])
+def test_files_that_minio_accepts_pass_validation(changed):
+    assert validate(**changed) == ([], [])
 
 
-def test_what_works_for_now_is_a_warning():
-    assert judge(NOW + dt.timedelta(240)) == (
+def test_near_expiry_missing_optional_name_and_incomplete_chain_are_warnings():
+    assert validate(NOW + dt.timedelta(240)) == (
         [],
-        [f"{CERT}: {CERT}.pem ends on 2027-02-21; replace it soon"],
+        [f"{CERT}: {CERT}.pem expires on 2027-02-21; replace it soon"],
     )
-    assert judge(other_names=["192.0.2.11"])[1] == [
+    assert validate(other_names=["192.0.2.11"])[1] == [
         f"{CERT}: {CERT}.pem does not cover 192.0.2.11, where others ask (it covers *.example.com, minio1)"
     ]
-    problems, (warning,) = judge(**{CERT: HOST.pem, CA: AUTHORITY.pem + BETWEEN.pem})
+    problems, (warning,) = validate(**{CERT: HOST.pem, CA: AUTHORITY.pem + BETWEEN.pem})
     assert problems == [] and warning.endswith(
-        "which some clients refuse; append CN=between, in this order"
+        "which some clients reject; append CN=between, in this order"
     )
 
 
-def test_a_star_stands_for_one_part_of_a_name():
+def test_wildcard_matches_exactly_one_dns_label():
     covered = {"*.example.com", "2001:db8::1"}
     assert certificates.covers(covered, "S3.example.com") and certificates.covers(
         covered, "2001:db8:0::1"
@@ -225,7 +231,7 @@ def test_a_star_stands_for_one_part_of_a_name():
     )
 
 
-def test_a_certificate_covers_what_others_ask_for():
+def test_required_names_are_those_that_peers_and_the_controller_connect_to():
     groups = {"minio_server": ["minio1", "minio2"], "minio_lb": ["lb1"]}
     hostvars = {
         name: {"inventory_hostname": name, "ansible_host": address}
@@ -250,7 +256,7 @@ def test_a_certificate_covers_what_others_ask_for():
         ["192.0.2.10"],
         ["192.0.2.21"],
     )
-    # A name that leads elsewhere, for example to the balancer of a cloud.
+    # An endpoint that is not this host, such as a cloud load balancer.
     assert asked("lb1", "https://s3.example.com") == ([], ["192.0.2.21"])
     assert asked(
         "minio1",
@@ -268,7 +274,7 @@ def test_a_certificate_covers_what_others_ask_for():
         (["*.s3.example.com"], ["s3.example.com"]),
     ],
 )
-def test_minio_domain_needs_its_name_and_its_wildcard_where_clients_connect(covered, missing):
+def test_minio_domain_and_its_wildcard_are_required_on_load_balancers(covered, missing):
     groups = {"minio_server": ["minio1"], "minio_lb": ["lb1"]}
     hostvars = {name: {"inventory_hostname": name} for name in ("minio1", "lb1")}
     node, balancer = (
@@ -276,13 +282,13 @@ def test_minio_domain_needs_its_name_and_its_wildcard_where_clients_connect(cove
         for host in hostvars
     )
     assert list(node) == ["minio1", "s3.internal"]
-    problems, _warnings = judge(names=balancer, **issued(names=covered))
+    problems, _warnings = validate(names=balancer, **issued(names=covered))
     assert [problem.split("does not cover ")[1].split(",")[0] for problem in problems] == missing
 
 
 @pytest.mark.parametrize("playbook", ["preflight", "role"])
-def test_nothing_is_installed_with_a_certificate_of_no_use(playbook, tmp_path):
-    """By preflight, and by the role where a playbook begins with it. The hosts cannot be reached."""
+def test_expired_certificate_is_rejected_before_anything_is_installed(playbook, tmp_path):
+    """Both preflight and the role on its own reject it, without connecting to the hosts."""
     made = Signed("minio1", AUTHORITY, ["minio1"], (-200, -100))
     for name, content in {
         "host.crt": made.pem,
@@ -329,14 +335,14 @@ def test_nothing_is_installed_with_a_certificate_of_no_use(playbook, tmp_path):
     )
     assert (
         done.returncode == 2
-        and "host.crt: CN=minio1 ended on 2026-02-21; give one that is valid now"
+        and "host.crt: CN=minio1 expired on 2026-02-21; use a certificate that is valid now"
         in done.stdout + done.stderr
     )
     assert "does not cover *.s3.example.com, which clients need" in done.stdout + done.stderr
     assert "host_facts" not in done.stdout and "interpreter" not in done.stdout + done.stderr
 
 
-def test_a_service_on_loopback_needs_no_such_name_in_its_certificate(tmp_path):
+def test_loopback_probe_verifies_the_ca_but_not_the_host_name(tmp_path):
     for name, content in {
         "host.pem": CHAIN + HOST.secret(),
         "ca.crt": AUTHORITY.pem,

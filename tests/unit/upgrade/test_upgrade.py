@@ -1,4 +1,4 @@
-"""Which changes of the release are refused, and what is said about the others."""
+"""Which upgrades are rejected, and how the accepted ones are summarised."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ DESCRIBED = [
 ]
 
 
-def judged(*running: str | None, to: str = NEW, **options: bool) -> dict[str, Any]:
+def checked(*running: str | None, to: str = NEW, **options: bool) -> dict[str, Any]:
     return upgrade(
         {f"minio{number}": release for number, release in enumerate(running, 1)},
         to,
@@ -65,18 +65,18 @@ def judged(*running: str | None, to: str = NEW, **options: bool) -> dict[str, An
         ((OLD, ELSE), NEW, {"allow_unknown": True}, "more than two releases"),
     ],
 )
-def test_what_is_not_safe_is_refused(running, to, options, words):
-    problems = judged(*running, to=to, **options)["problems"]
+def test_unsafe_upgrade_is_rejected_unless_explicitly_allowed(running, to, options, words):
+    problems = checked(*running, to=to, **options)["problems"]
     assert (not problems) if words is None else (len(problems) == 1 and words in problems[0])
 
 
-def test_the_release_to_go_back_to_is_the_one_that_runs_besides():
-    assert judged(OLD, OLD)["previous"] == judged(NEW, OLD)["previous"] == OLD
-    assert judged(NEW, NEW)["previous"] == ""
+def test_rollback_release_is_the_other_running_release():
+    assert checked(OLD, OLD)["previous"] == checked(NEW, OLD)["previous"] == OLD
+    assert checked(NEW, NEW)["previous"] == ""
 
 
-def test_advisories_are_told_apart():
-    first, *lines = judged(OLD, OLD)["lines"]
+def test_advisories_are_listed_as_fixed_new_or_still_open():
+    first, *lines = checked(OLD, OLD)["lines"]
     assert first == f"{OLD} -> {NEW}"
     assert [line.split() for line in lines] == [
         ["fixed", "CVE-1", "one"],

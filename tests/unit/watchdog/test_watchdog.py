@@ -1,4 +1,4 @@
-"""When the watchdog kills, fences and lifts, and what it takes for an answer."""
+"""The watchdog's probes, and its decisions to kill, fence and lift a fence."""
 
 from __future__ import annotations
 
@@ -40,9 +40,9 @@ ILL, G = watchdog.Answer(watchdog.ANSWERS, 503), watchdog.Answer(watchdog.GONE)
 
 
 def after(rounds, own="minio1", fenced=None, killed=float("-inf"), views=None, **settings):
-    """The decision after rounds of answers of minio1, minio2 and minio3, when the others' watchdogs say this of the suspect.
+    """The decision after these rounds of probe results for minio1, minio2 and minio3.
 
-    Without `views` every other node cannot reach the suspect either.
+    `views`: the votes of the other nodes. By default none of them can reach the suspect.
     """
     watch = watchdog.Watch({**SETTINGS, "own": own, **settings}, fenced=fenced, killed=killed)
     for answers in rounds:
@@ -64,7 +64,7 @@ def after(rounds, own="minio1", fenced=None, killed=float("-inf"), views=None, *
         ([(A, A, R)] * 9, ("", "")),
         ([(S, A, A)] * 2, ("", "")),
         ([(S, A, A)] * 3, ("kill", "minio1")),
-        # A second one that does not answer, for whatever reason, and also when it answers again first.
+        # No action while a second server does not respond, nor right after it recovers.
         ([(A, S, S)] * 9, ("", "")),
         ([(A, R, S)] * 9, ("", "")),
         ([(S, A, R)] * 9, ("", "")),
@@ -72,25 +72,25 @@ def after(rounds, own="minio1", fenced=None, killed=float("-inf"), views=None, *
         ([(A, S, S)] * 9 + [(A, S, A)], ("", "")),
     ],
 )
-def test_only_the_one_that_is_silent_while_all_others_answer_is_killed_or_fenced(rounds, decision):
+def test_server_is_killed_or_fenced_only_if_all_others_respond(rounds, decision):
     assert after(rounds) == decision
 
 
-def test_a_balancer_kills_nothing_and_fences():
+def test_load_balancer_fences_instead_of_killing():
     assert after([(S, A, A)] * 4, own=None) == ("fence", "minio1")
 
 
 @pytest.mark.parametrize("own", ["minio1", None])
-def test_a_host_that_is_gone_is_fenced_at_once_and_always(own):
+def test_unreachable_host_is_fenced_at_once_even_with_fence_disabled(own):
     assert after([(A, A, S)] * 9, own=own, fence=False) == ("", "")
     assert after([(A, A, G)], own=own, fence=False) == ("fence", "minio3")
-    # It is there again, or one of the others is not.
+    # No fence if the host is back, a second host is gone, or no majority agrees.
     assert after([(A, A, G), (A, A, S)], own=own, fence=False) == ("", "")
     assert after([(A, G, G)] * 9, own=own, fence=False) == ("", "")
     assert after([(A, A, G)], own="minio2", fence=False, views={"minio1": []}) == ("", "")
 
 
-def test_while_the_others_may_not_have_noticed_yet_there_is_no_pause():
+def test_probes_run_without_pause_right_after_a_host_is_lost():
     watch = watchdog.Watch(SETTINGS)
     urgent = []
     for answers in [(A, A, A), (A, A, S)] + [(A, A, G)] * watchdog.URGENT:
@@ -99,7 +99,7 @@ def test_while_the_others_may_not_have_noticed_yet_there_is_no_pause():
     assert urgent == [False, False] + [True] * (watchdog.URGENT - 1) + [False]
 
 
-def test_fencing_of_silent_servers_can_be_left_out_and_one_kill_follows_another_after_a_rest():
+def test_fence_setting_and_minimum_time_between_kills_are_respected():
     assert after([(A, A, S)] * 9, fence=False) == ("", "")
     assert after([(S, A, A)] * 9, killed=1000.0 - watchdog.REST + 1) == ("", "")
     assert after([(S, A, A)] * 9, killed=1000.0 - watchdog.REST) == ("kill", "minio1")
@@ -111,35 +111,35 @@ def test_fencing_of_silent_servers_can_be_left_out_and_one_kill_follows_another_
         ([(A, A, A)] * 2, "minio1", ("", "")),
         ([(A, A, A)] * 3, "minio1", ("lift", "minio3")),
         ([(A, A, A)] * 2 + [(A, A, S)], "minio1", ("", "")),
-        # Between nodes the dead need no fence; a balancer waits until the server is of use.
+        # A node lifts the fence of a dead server. A load balancer waits until the server is healthy.
         ([(A, A, R)], "minio1", ("lift", "minio3")),
         ([(A, A, R)], None, ("", "")),
         ([(A, A, ILL)] * 9, None, ("", "")),
-        # Never two at once.
+        # A second server is never fenced at the same time.
         ([(A, S, S)] * 9, "minio1", ("", "")),
         ([(A, S, ILL)] * 9, "minio1", ("", "")),
     ],
 )
-def test_a_fence_is_lifted_when_its_server_answers_again(rounds, own, decision):
+def test_fence_is_lifted_when_the_server_responds_again(rounds, own, decision):
     assert after(rounds, own=own, fenced="minio3") == decision
 
 
 @pytest.mark.parametrize(
     ("views", "decision"),
     [
-        # minio1 finds minio3 silent. What does minio2 say?
+        # minio1 cannot reach minio3, so the vote of minio2 decides.
         ({"minio2": ["minio3"]}, ("fence", "minio3")),
         ({"minio2": []}, ("", "")),
         ({"minio2": ["minio1"]}, ("", "")),
-        # Nobody says anything: this node may be the one that is cut off.
+        # Without any votes, this node may be the isolated one.
         ({"minio2": None}, ("", "")),
         ({}, ("", "")),
-        # What the suspect says of itself, and what strangers say, does not count.
+        # Votes of the suspect and of unknown hosts are ignored.
         ({"minio2": [], "minio3": ["minio3"]}, ("", "")),
         ({"minio2": [], "minio9": ["minio3"]}, ("", "")),
     ],
 )
-def test_a_node_fences_only_whom_a_majority_of_the_cluster_cannot_reach(views, decision):
+def test_node_fences_a_server_only_if_a_majority_cannot_reach_it(views, decision):
     assert after([(A, A, S)] * 4, views=views) == decision
 
 
@@ -155,9 +155,7 @@ def test_a_node_fences_only_whom_a_majority_of_the_cluster_cannot_reach(views, d
         (2, 1, False),
     ],
 )
-def test_a_majority_is_more_than_half_of_all_nodes_whether_they_can_be_asked_or_not(
-    nodes, agreeing, fences
-):
+def test_majority_is_counted_over_all_nodes_including_unreachable_ones(nodes, agreeing, fences):
     servers = [f"minio{number}" for number in range(1, nodes + 1)]
     suspect = servers[-1]
     views = {
@@ -168,7 +166,7 @@ def test_a_majority_is_more_than_half_of_all_nodes_whether_they_can_be_asked_or_
 
 
 def cluster_after(rounds, lost):
-    """What each of three nodes decides when these pairs cannot hear each other: each asks the others as in `look`."""
+    """The decisions of three nodes when the pairs in `lost` cannot reach each other. Votes are exchanged as in `look`."""
     watches = {own: watchdog.Watch({**SETTINGS, "own": own}) for own in NAMES}
     decisions = {}
     for _round in range(rounds):
@@ -187,11 +185,11 @@ def cluster_after(rounds, lost):
     return decisions
 
 
-def test_two_nodes_that_do_not_hear_each_other_do_not_fence_while_the_third_hears_both():
+def test_broken_link_between_two_nodes_causes_no_fence():
     assert cluster_after(9, lost=[{"minio2", "minio3"}]) == dict.fromkeys(NAMES, ("", ""))
 
 
-def test_a_node_that_nobody_hears_is_fenced_by_the_others_and_fences_nobody():
+def test_isolated_node_is_fenced_and_fences_no_other_node():
     lost = [{"minio1", "minio3"}, {"minio2", "minio3"}]
     assert cluster_after(4, lost) == {
         "minio1": ("fence", "minio3"),
@@ -200,21 +198,21 @@ def test_a_node_that_nobody_hears_is_fenced_by_the_others_and_fences_nobody():
     }
 
 
-def test_a_fence_is_lifted_when_the_majority_has_been_gone_for_some_rounds():
+def test_fence_is_lifted_after_several_rounds_without_a_majority():
     silent = [(A, A, S)]
     assert after(silent * 9, fenced="minio3") == ("", "")
     assert after(silent * 2, fenced="minio3", views={"minio2": None}) == ("", "")
     assert after(silent * 3, fenced="minio3", views={"minio2": None}) == ("lift", "minio3")
     assert after(silent * 3, fenced="minio3", views={"minio2": []}) == ("lift", "minio3")
-    # A balancer's fence parts no nodes.
+    # A load balancer needs no majority, because its fence cannot partition the nodes.
     assert after(silent * 9, fenced="minio3", own=None, views={}) == ("", "")
 
 
-def test_a_balancer_needs_no_majority():
+def test_load_balancer_fences_without_a_majority():
     assert after([(A, A, S)] * 4, own=None, views={}) == ("fence", "minio3")
 
 
-def test_a_node_says_whom_it_cannot_reach_also_when_that_is_more_than_one_and_while_it_fences():
+def test_node_reports_all_unreachable_and_fenced_servers():
     watch = watchdog.Watch(SETTINGS)
     for _round in range(4):
         watch.note(dict(zip(NAMES, (A, S, S))))
@@ -224,7 +222,7 @@ def test_a_node_says_whom_it_cannot_reach_also_when_that_is_more_than_one_and_wh
     assert watch.unreachable == ["minio3"]
 
 
-def test_nobody_is_asked_about_a_silent_server_where_fencing_is_off_or_by_a_balancer():
+def test_no_vote_is_held_with_fence_disabled_or_on_a_load_balancer():
     for settings in ({"fence": False}, {"own": None}):
         watch = watchdog.Watch({**SETTINGS, **settings})
         for _round in range(9):
@@ -243,7 +241,7 @@ PAIRS = [
 
 
 def left_out(rounds, drained=(), groups=PAIRS):
-    """Whom a balancer keeps requests from after these rounds."""
+    """The servers that a load balancer avoids after these rounds."""
     watch = watchdog.Watch({**SETTINGS, "own": None})
     for answers in rounds:
         watch.note(dict(zip(NAMES, answers)), drained)
@@ -257,27 +255,25 @@ def left_out(rounds, drained=(), groups=PAIRS):
         ([(A, A, R)], {"minio3"}),
         ([(A, A, R)] + [(A, A, A)] * 4, {"minio3"}),
         ([(A, A, R)] + [(A, A, A)] * 5, set()),
-        # In a row, and with its write quorum.
+        # The probes must be consecutive and report write quorum.
         ([(A, A, R)] + [(A, A, A)] * 4 + [(A, A, ILL)] + [(A, A, A)] * 4, {"minio3"}),
         ([(A, A, R)] + [(A, A, ILL)] * 99, {"minio3"}),
         ([(A, R, R)] + [(A, A, A)] * 4, {"minio2", "minio3"}),
         ([(A, R, R), (A, A, R)] + [(A, A, A)] * 4, {"minio3"}),
-        # Somebody must serve: after a power cut all come back together.
+        # If no other server is healthy, as after a power cut, no server is avoided.
         ([(R, R, R)] + [(A, A, A)] * 4, set()),
         ([(A, R, R)] + [(A, A, A)] * 3 + [(ILL, A, A)], set()),
         ([(A, R, R)] + [(A, A, A)] * 3 + [(S, A, A)], set()),
-        # A host that has lost its power may be back before it is heard to refuse; a moment's silence is nothing.
+        # A long silence counts as an outage, even without a refused connection. A short one does not.
         ([(A, A, S)] * 9 + [(A, A, A)], {"minio3"}),
         ([(A, A, S)] * 2 + [(A, A, A)], set()),
     ],
 )
-def test_a_server_that_comes_back_gets_no_requests_until_it_has_been_of_use_for_a_while(
-    rounds, names
-):
+def test_returning_server_gets_no_requests_until_it_stays_healthy(rounds, names):
     assert left_out(rounds) == names
 
 
-def test_who_drains_a_server_says_when_it_is_of_use():
+def test_drained_server_gets_requests_as_soon_as_it_is_undrained():
     assert left_out([(A, A, R)] * 3 + [(A, A, A)], drained=["minio3"]) == set()
     watch = watchdog.Watch({**SETTINGS, "own": None})
     for answers in [(A, A, R)] * 3 + [(A, A, A)]:
@@ -286,11 +282,11 @@ def test_who_drains_a_server_says_when_it_is_of_use():
     assert watch.returning([], PAIRS) == set()
 
 
-def test_only_sets_that_nginx_is_prepared_for_are_left_out_and_never_all():
+def test_only_server_groups_configured_in_nginx_are_avoided_and_never_all_servers():
     gone = [(A, R, R)]
     assert left_out(gone, groups=PAIRS[:4]) in ({"minio2"}, {"minio3"})
     assert left_out(gone, groups=[]) == set()
-    # Another set than those nginx knows would leave nobody out, not even the drained.
+    # For a group that nginx is not configured for, it would avoid no server, not even the drained ones.
     assert left_out([(A, A, R)], drained=["minio1"], groups=PAIRS[:5]) == set()
     assert left_out([(A, A, R)], drained=["minio1"]) == {"minio3"}
     assert left_out(gone, drained=["minio1"]) == set()
@@ -300,16 +296,16 @@ def test_only_sets_that_nginx_is_prepared_for_are_left_out_and_never_all():
     ("views", "names"),
     [
         (([], [], []), set()),
-        # minio2 and minio3 do not hear each other, or one of them does not.
+        # minio2 and minio3 cannot reach each other, in both directions or in one.
         (([], ["minio3"], ["minio2"]), {"minio2", "minio3"}),
         (([], ["minio3"], []), {"minio2"}),
         (([], None, ["minio2"]), {"minio3"}),
-        # All others miss minio3, also when it is back and finds everybody.
+        # No server is fully connected: both others report minio3 as unreachable, even if it is back.
         ((["minio3"], ["minio3"], None), set()),
         ((["minio3"], ["minio3"], []), set()),
     ],
 )
-def test_servers_that_wait_for_a_peer_get_no_requests_while_another_reaches_all(views, names):
+def test_servers_that_miss_a_peer_get_no_requests_if_another_is_fully_connected(views, names):
     watch = watchdog.Watch({**SETTINGS, "own": None})
     for _round in range(watchdog.PARTED):
         assert watch.returning([], PAIRS) == set()
@@ -335,7 +331,7 @@ def test_patched_server_gets_requests_sooner_after_its_return(patched, rounds):
 
 
 def told(*clocks):
-    """Healthy answers of minio1, minio2 and minio3 whose clocks are ahead by so many seconds; None for an answer without a date."""
+    """Healthy responses whose clocks are ahead by these seconds. None is a response without a Date header."""
     return tuple(A._replace(ahead=ahead) for ahead in clocks)
 
 
@@ -347,25 +343,23 @@ def told(*clocks):
         ((-3600, 2, 0), "minio1"),
         ((5000, 5011, 5000), "minio2"),
         ((0, 0, 10), None),
-        # Which of them is right?
+        # No single server disagrees with two others that agree.
         ((0, 0, None), None),
         ((0, None, 3600), None),
         ((0, 60, 3600), None),
         ((0, 8, 16), None),
     ],
 )
-def test_one_clock_is_wrong_when_all_others_agree(clocks, name):
+def test_clock_skew_is_detected_only_if_all_other_clocks_agree(clocks, name):
     answers = dict(zip(NAMES, told(*clocks)))
     assert watchdog.astray(answers, 10) == name
     assert watchdog.astray(answers, 0) is None
 
 
-def test_a_server_with_another_time_gets_no_requests_until_its_clock_has_been_right_for_a_while(
-    tmp_path, capsys
-):
+def test_server_with_clock_skew_gets_no_requests_until_its_clock_stays_correct(tmp_path, capsys):
     right, wrong = told(100, 101, 100), told(100, 101, 3700)
     assert left_out([right, wrong]) == {"minio3"}
-    # However well it says it is.
+    # Healthy responses do not outweigh the clock skew.
     assert left_out([wrong] * 99) == {"minio3"}
     assert left_out([wrong] + [right] * 4) == {"minio3"}
     assert left_out([wrong] + [right] * 5) == set()
@@ -374,11 +368,11 @@ def test_a_server_with_another_time_gets_no_requests_until_its_clock_has_been_ri
     watch.note(dict(zip(NAMES, wrong)))
     watchdog.leave_out(watch, watch.returning([], PAIRS))
     assert capsys.readouterr().out.startswith(
-        "minio3 has another time than all others: it gets no requests until"
+        "minio3 has clock skew against all other servers: it gets no requests until"
     )
 
 
-def test_a_date_is_compared_with_a_clock_that_nobody_sets(monkeypatch):
+def test_date_header_is_compared_with_the_monotonic_clock(monkeypatch):
     monkeypatch.setattr(watchdog.time, "monotonic", lambda: 1000.0)
     head = "HTTP/1.1 200 OK\r\nServer: MinIO\r\n{}Content-Length: 0\r\n\r\n"
     assert (
@@ -398,7 +392,7 @@ def test_a_date_is_compared_with_a_clock_that_nobody_sets(monkeypatch):
         assert watchdog.clock(head.format(other).encode()) is None
 
 
-def test_nginx_finds_a_file_for_each_server_that_is_left_out(tmp_path, capsys):
+def test_marker_file_is_written_for_each_server_that_nginx_must_avoid(tmp_path, capsys):
     watch = watchdog.Watch({**SETTINGS, "returning": str(tmp_path)})
     watchdog.leave_out(watch, {"minio2", "minio3"})
     assert {path.name for path in tmp_path.iterdir()} == {"minio2", "minio3"}
@@ -407,15 +401,15 @@ def test_nginx_finds_a_file_for_each_server_that_is_left_out(tmp_path, capsys):
     watchdog.leave_out(watch, {"minio3"})
     assert capsys.readouterr().out.splitlines() == [
         *(
-            f"{name} refuses: it gets no requests until it has had its write quorum for some seconds"
+            f"{name} is down: it gets no requests until it has had its write quorum for some seconds"
             for name in ("minio2", "minio3")
         ),
         "minio2 gets requests again",
     ]
 
 
-def test_new_settings_restart_the_program_and_not_its_process(tmp_path):
-    """systemd would count a restart, and a server that has just come back would get requests too early."""
+def test_changed_settings_are_reloaded_without_the_process_exiting(tmp_path):
+    """Otherwise systemd would count a restart, and a returning server would get requests too early."""
 
     class Healthy(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
@@ -434,7 +428,7 @@ def test_new_settings_restart_the_program_and_not_its_process(tmp_path):
         tmp_path / "nft",
     )
     balancer.write_text(json.dumps({"directory": str(drained), "groups": [["minio2"]]}))
-    # The program removes an old fence whenever it starts.
+    # The watchdog calls nft at every start, to remove an old fence.
     nft.write_text(f"#!/bin/sh\necho start >> {starts}\n")
     nft.chmod(0o755)
     with (
@@ -479,7 +473,7 @@ def test_new_settings_restart_the_program_and_not_its_process(tmp_path):
     assert process.returncode == 0 and said.count("minio2") == 1, said
 
 
-def test_a_host_that_is_no_balancer_or_not_yet_leaves_nobody_out(tmp_path):
+def test_missing_or_incomplete_load_balancer_settings_are_ignored(tmp_path):
     settings = tmp_path / "minio_lb.json"
     assert watchdog.described(None) is None and watchdog.described(str(settings)) is None
     settings.write_text("{")
@@ -491,10 +485,8 @@ def test_a_host_that_is_no_balancer_or_not_yet_leaves_nobody_out(tmp_path):
 
 
 @pytest.mark.parametrize(("balancer", "away"), [(None, set()), ("minio_lb.json", {"minio3"})])
-def test_a_node_that_balances_lifts_a_fence_for_its_server_before_it_does_for_clients(
-    monkeypatch, balancer, away
-):
-    """The server's peers need it at once, to heal and to vote."""
+def test_lifting_a_fence_readmits_peer_traffic_before_client_traffic(monkeypatch, balancer, away):
+    """The nodes need the server at once, for healing and quorum."""
     monkeypatch.setattr(watchdog, "command", lambda *_given: None)
     watch = watchdog.Watch({**SETTINGS, "balancer": balancer}, fenced="minio3")
     watch.note(dict(zip(NAMES, (A, A, A))))
@@ -514,11 +506,11 @@ def peer(port: int) -> watchdog.Peer:
 
 
 def until(condition) -> bool:
-    """Whether it holds within 5 seconds."""
+    """Whether the condition becomes true within 5 seconds."""
     return any(condition() or time.sleep(0.05) for _look in range(100))
 
 
-def test_what_a_node_says_reaches_the_others_while_it_is_fresh(voice):
+def test_published_view_reaches_peers_and_expires(voice):
     node = peer(voice.socket.getsockname()[1])
     node.start()
     assert until(lambda: node.missed == 0) and node.says("unreachable") is None
@@ -530,14 +522,14 @@ def test_what_a_node_says_reaches_the_others_while_it_is_fresh(voice):
     assert until(lambda: node.says("unreachable") is None)
 
 
-def test_nodes_stay_connected_and_one_that_does_not_listen_is_dropped(voice, monkeypatch):
+def test_oldest_listeners_are_dropped_above_the_limit(voice, monkeypatch):
     monkeypatch.setattr(watchdog, "LISTENERS", 3)
     links = [
         socket.create_connection(("127.0.0.1", voice.socket.getsockname()[1]), timeout=5)
         for _link in range(5)
     ]
     streams = [link.makefile("rb") for link in links]
-    # Everybody hears the view at once, and the newest three also what follows.
+    # Every listener gets the first view. Only the newest three get the updates.
     lines = [[stream.readline() for _line in range(9)] for stream in streams]
     assert all(heard[0] for heard in lines) and [bool(heard[-1]) for heard in lines] == [
         False,
@@ -548,7 +540,7 @@ def test_nodes_stay_connected_and_one_that_does_not_listen_is_dropped(voice, mon
     ]
 
 
-def test_a_host_whose_programs_are_frozen_for_a_minute_is_not_gone():
+def test_frozen_watchdog_accepts_connections_for_a_minute():
     frozen = watchdog.Voice(0)
     with contextlib.ExitStack() as stack:
         for _look in range(int(60 / watchdog.PULSE)):
@@ -567,7 +559,7 @@ def test_a_host_whose_programs_are_frozen_for_a_minute_is_not_gone():
         b'{"unreachable": []}',
     ],
 )
-def test_what_is_no_view_counts_as_no_answer(listener, text):
+def test_malformed_view_is_ignored(listener, text):
     def serve() -> None:
         link, _address = listener.accept()
         with link:
@@ -579,22 +571,22 @@ def test_what_is_no_view_counts_as_no_answer(listener, text):
     assert node.says("unreachable") is None and node.missed == 0
 
 
-def test_a_host_is_gone_when_it_takes_no_connection_several_times_in_a_row():
+def test_host_counts_as_lost_after_consecutive_connection_timeouts():
     with socket.create_server(("127.0.0.1", 0), backlog=0) as server:
         node = peer(server.getsockname()[1])
-        # It takes the first one, though nobody reads it.
+        # The kernel accepts the first connection, although the process never does.
         node.look()
         assert (node.missed, node.gone, node.says("unreachable")) == (0, False, None)
         for _look in range(5):
             assert not node.gone
             node.look()
         assert node.gone
-    # Now it refuses.
+    # The port is closed now, so connections are refused.
     node.look()
     assert not node.gone
 
 
-def test_a_host_that_was_never_heard_is_not_gone_because_a_firewall_may_be_in_the_way():
+def test_host_that_was_never_reached_does_not_count_as_lost():
     with (
         socket.create_server(("127.0.0.1", 0), backlog=0) as full,
         socket.create_connection(full.getsockname()),
@@ -609,7 +601,7 @@ def test_a_host_that_was_never_heard_is_not_gone_because_a_firewall_may_be_in_th
     ("said", "gone", "answer"),
     [(A, True, A), (R, True, R), (S, True, G), (S, False, S), (None, True, G)],
 )
-def test_a_host_that_is_gone_is_not_waited_for_and_an_answer_counts_in_any_case(said, gone, answer):
+def test_probe_of_a_lost_host_is_abandoned_unless_it_has_a_response(said, gone, answer):
     node, question = peer(1), Future()
     node.missed = 5 if gone else 0
     if said:
@@ -617,7 +609,7 @@ def test_a_host_that_is_gone_is_not_waited_for_and_an_answer_counts_in_any_case(
     assert watchdog.answered(question, node) == answer
 
 
-def test_a_taken_port_does_not_keep_the_watchdog_from_killing(voice, capsys):
+def test_vote_port_in_use_is_logged_and_not_fatal(voice, capsys):
     taken = {
         "own": "minio1",
         "fence": True,
@@ -629,7 +621,7 @@ def test_a_taken_port_does_not_keep_the_watchdog_from_killing(voice, capsys):
 
 @pytest.fixture
 def unit(monkeypatch, tmp_path):
-    """Start the process of a unit that has been active for an hour; returns a function that takes its shell command."""
+    """Return a function that starts a shell command as the main process of a fake, long-running unit."""
     started = []
 
     def start(script: str) -> subprocess.Popen:
@@ -648,7 +640,7 @@ def unit(monkeypatch, tmp_path):
         process.wait()
 
 
-def test_a_server_that_is_stopped_is_killed(unit, capsys):
+def test_frozen_server_is_killed(unit, capsys):
     process = unit("while :; do :; done")
     process.send_signal(signal.SIGSTOP)
     os.waitpid(process.pid, os.WUNTRACED)
@@ -658,25 +650,25 @@ def test_a_server_that_is_stopped_is_killed(unit, capsys):
     assert "killed process" in capsys.readouterr().out
 
 
-def test_a_server_that_was_fenced_is_killed_whatever_it_does(unit):
+def test_fenced_server_is_killed_even_if_busy(unit):
     process = unit("while :; do :; done")
     watchdog.act(watchdog.Watch({**SETTINGS, "unit": "minio.service"}), "kill fenced", "minio1")
     assert process.wait(5) == -signal.SIGKILL
 
 
-def test_a_server_that_is_at_work_is_slow_and_not_killed(unit, capsys):
+def test_busy_server_is_not_killed(unit, capsys):
     process = unit("while :; do :; done")
     watch = watchdog.Watch({**SETTINGS, "unit": "minio.service"})
     for _round in range(2):
         watchdog.act(watch, "kill", "minio1")
     assert process.poll() is None and watch.killed < 0
     assert capsys.readouterr().out.count("not killed") == 1
-    # Said again when it is silent the next time.
+    # A response resets the flag, so that the next incident is logged again.
     watch.note({"minio1": A})
     assert not watch.spared
 
 
-def test_two_servers_are_too_few_to_judge():
+def test_nothing_is_killed_or_fenced_with_only_two_servers():
     watch = watchdog.Watch(SETTINGS)
     for _round in range(9):
         watch.note({"minio1": A, "minio2": S})
@@ -690,7 +682,7 @@ def listener():
 
 
 def reply(listener, text: bytes) -> None:
-    """Take one connection and say this."""
+    """Accept one connection and send this response."""
 
     def serve() -> None:
         link, _address = listener.accept()
@@ -710,7 +702,7 @@ def reply(listener, text: bytes) -> None:
         (b"", R),
     ],
 )
-def test_what_is_said_is_an_answer(listener, text, answer):
+def test_probe_result_reflects_the_http_response(listener, text, answer):
     reply(listener, text)
     assert (
         watchdog.ask(
@@ -720,7 +712,7 @@ def test_what_is_said_is_an_answer(listener, text, answer):
     )
 
 
-def test_a_server_is_asked_on_one_connection_and_on_a_new_one_when_that_was_closed(listener):
+def test_probes_reuse_a_connection_and_reconnect_when_it_is_closed(listener):
     answers = []
 
     def serve() -> None:
@@ -745,7 +737,7 @@ def test_a_server_is_asked_on_one_connection_and_on_a_new_one_when_that_was_clos
 
 
 @pytest.mark.parametrize(("end", "answer"), [("frozen", S), ("dead", R)])
-def test_a_server_that_ends_between_two_questions_is_noticed_at_the_next(listener, end, answer):
+def test_failure_between_two_probes_is_detected_by_the_next_probe(listener, end, answer):
     server, kept = {"address": "127.0.0.1", "port": listener.getsockname()[1]}, []
     with ThreadPoolExecutor() as pool:
         first = pool.submit(watchdog.ask, server, 2, "/", False, kept)
@@ -759,7 +751,7 @@ def test_a_server_that_ends_between_two_questions_is_noticed_at_the_next(listene
     assert watchdog.ask(server, 0.3, "/", False, kept) == answer and not kept
 
 
-def test_a_frozen_server_is_silent_and_a_dead_one_refuses(listener):
+def test_probe_distinguishes_a_frozen_server_from_a_dead_one(listener):
     server = {"address": "127.0.0.1", "port": listener.getsockname()[1]}
     assert watchdog.ask(server, 0.3, "/", tls=True, kept=[]) == S
     assert watchdog.ask(server, 0.3, "/", tls=False, kept=[]) == S
@@ -767,7 +759,7 @@ def test_a_frozen_server_is_silent_and_a_dead_one_refuses(listener):
     assert watchdog.ask(server, 0.3, "/", tls=True, kept=[]) == R
 
 
-def test_a_wrong_protocol_is_a_sign_of_life(listener):
+def test_tls_error_counts_as_a_response(listener):
     reply(listener, b"HTTP/1.1 400 Bad Request\r\n\r\n")
     assert (
         watchdog.ask(
@@ -777,8 +769,8 @@ def test_a_wrong_protocol_is_a_sign_of_life(listener):
     )
 
 
-def test_a_server_that_has_ipv6_is_named_in_brackets(monkeypatch):
-    """Else the server refuses every question, and ss does not know which connections to end."""
+def test_ipv6_address_is_bracketed_in_the_host_header_and_for_ss(monkeypatch):
+    """Without brackets MinIO rejects every probe, and ss cannot match the connections."""
     near, far = socket.socketpair()
     monkeypatch.setattr(watchdog, "connect", lambda *_given: near)
     far.sendall(b"HTTP/1.1 200 OK\r\n\r\n")
@@ -790,7 +782,7 @@ def test_a_server_that_has_ipv6_is_named_in_brackets(monkeypatch):
     assert commands[1][:4] == ["ss", "-KHnt", "dst", "[2001:db8::11]"]
 
 
-def test_a_host_without_marks_does_not_take_its_servers_for_dead(listener, monkeypatch):
+def test_probe_succeeds_on_a_kernel_without_so_mark(listener, monkeypatch):
     monkeypatch.setattr(watchdog.socket, "SO_MARK", 9999)
     with pytest.raises(OSError), socket.socket() as probe:
         probe.setsockopt(socket.SOL_SOCKET, 9999, 1)
@@ -803,7 +795,7 @@ def test_a_host_without_marks_does_not_take_its_servers_for_dead(listener, monke
     )
 
 
-def test_the_fence_resets_what_goes_to_the_server_and_lets_the_questions_pass():
+def test_fence_rejects_traffic_to_the_server_except_probes():
     text = watchdog.rules(["198.51.100.13", "2001:db8::13"], 9000, None)
     assert (
         "ip daddr 198.51.100.13 tcp dport 9000 reject" in text
@@ -813,7 +805,7 @@ def test_the_fence_resets_what_goes_to_the_server_and_lets_the_questions_pass():
 
 
 @pytest.mark.parametrize("fenced", [["minio1"], [], None])
-def test_a_server_that_was_fenced_is_killed_before_it_can_finish_old_writes(monkeypatch, fenced):
+def test_node_kills_its_server_when_a_peer_reports_it_as_fenced(monkeypatch, fenced):
     killed = []
     monkeypatch.setattr(watchdog, "ask", lambda name, *_given: A if name == "minio1" else R)
     peers = {name: peer(1) for name in NAMES[1:]}
@@ -832,7 +824,7 @@ def test_a_server_that_was_fenced_is_killed_before_it_can_finish_old_writes(monk
     assert killed == ([True] if fenced else [])
 
 
-def test_a_node_also_refuses_what_the_fenced_server_says():
+def test_fence_on_a_node_also_rejects_traffic_from_the_server():
     text = watchdog.rules(["198.51.100.13", "2001:db8::13"], 9000, 9001)
     assert (
         "in ip saddr 198.51.100.13 tcp dport 9001 reject" in text
