@@ -1,7 +1,7 @@
 ---
 major_changes:
   - >-
-    The default server is built with patches for the data integrity faults DATA-1 to DATA-25, by which upstream's server loses acknowledged
+    The default server is built with patches for the data integrity faults DATA-1 to DATA-26, by which upstream's server loses acknowledged
     writes or returns wrong data (``docs/releases.md``). ``site.yml`` installs it by a rolling restart.
     ``minio_release_corrections: [1.1.0]`` selects the patches of 1.1.0 instead.
   - >-

@@ -5,10 +5,16 @@
 
 from __future__ import annotations
 
+import json
 import os
+import threading
+import time
+import uuid
+from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta, timezone
 
 import pytest
+from conftest import eventually
 from drives import differing, missed
 from integrity import fixed_by
 from nodes import LEGAL_HOLD, PROBE, TAGS, Nodes, Response, must, until
@@ -89,6 +95,36 @@ def test_upload_across_a_rolling_restart_ends_with_full_redundancy(nodes: Nodes)
     nodes.stop(1)
     intact = nodes.get(2, key).body == b"".join(parts)
     assert intact
+
+
+@fixed_by("repair-journal")
+def test_upload_in_progress_continues_during_the_next_outage(nodes: Nodes) -> None:
+    """Node 1 misses the start and the parts. Its rebuilt shards must then give the content."""
+    bucket = nodes.bucket()
+    # The key decides which drive has the parity. The last part may be small, or empty.
+    contents = {
+        f"{bucket}/{size}": [os.urandom((5 << 20) + 7), os.urandom(size)]
+        for size in (0, 1, 1000, 1 << 20, (1 << 20) + 1)
+    }
+    replaced = f"{bucket}/1000"
+    uploads = {replaced: nodes.begin_upload(1, replaced)}
+    must(nodes.upload_part(1, replaced, uploads[replaced], 2, os.urandom(1000)))
+    nodes.stop(1)
+    uploads |= {key: nodes.begin_upload(2, key) for key in contents if key != replaced}
+    etags = {
+        key: [
+            must(nodes.upload_part(number + 1, key, uploads[key], number, part)).etag
+            for number, part in enumerate(parts, 1)
+        ]
+        for key, parts in contents.items()
+    }
+    nodes.start(1)
+    nodes.await_repairs()
+    nodes.stop(2)
+    completed = {nodes.complete_upload(3, key, uploads[key], *etags[key]).status for key in uploads}
+    assert completed == {200}
+    wrong = [key for key, parts in contents.items() if nodes.get(1, key).body != b"".join(parts)]
+    assert wrong == []
 
 
 @fixed_by("silent-drive-no-guess")
@@ -216,3 +252,33 @@ def test_lock_of_a_killed_node_ends(nodes: Nodes, restarted: bool) -> None:
     if restarted:
         nodes.start(1)
     assert nodes.request(2, "PUT", key, body=b"next", timeout=30).status == 200
+
+
+@pytest.mark.nightly
+@fixed_by("dead-node-locks", own=True)
+def test_thawed_node_keeps_no_locks_of_requests_that_timed_out(nodes: Nodes) -> None:
+    """Upstream keeps them for one to two minutes, and they block keys when another node is down."""
+    bucket, thawed = nodes.bucket(), threading.Event()
+
+    def write(node: int) -> None:
+        while not thawed.wait(0.02):
+            nodes.request(node, "PUT", f"{bucket}/{uuid.uuid4()}", body=b"x", timeout=1.5)
+
+    def locked() -> list[str]:
+        locks = must(nodes.get(1, "/minio/admin/v3/top/locks", stale="true", count="1000"))
+        return [
+            lock["resource"]
+            for lock in json.loads(locks.body) or ()
+            if lock["resource"].startswith(bucket[1:])
+        ]
+
+    with ThreadPoolExecutor(12) as pool:
+        pool.map(write, nodes.all * 4)
+        time.sleep(2)
+        nodes.freeze(3)
+        # Until the peers have closed their connections.
+        time.sleep(33)
+        nodes.thaw(3)
+        time.sleep(3)
+        thawed.set()
+    assert eventually(lambda: not locked(), 40), locked()

@@ -11,6 +11,7 @@ from __future__ import annotations
 import contextlib
 import shutil
 import subprocess
+import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -123,3 +124,22 @@ def test_last_acknowledged_change_survives_power_loss(nodes: Nodes) -> None:
             if not is_kept():
                 lost.append(name)
     assert lost == []
+
+
+@fixed_by("repair-journal", own=True)
+def test_bucket_deleted_while_a_drive_fails_is_removed_from_it_later(nodes: Nodes) -> None:
+    """The server of node 3 outlives its file system, so its drive looks online to the repair."""
+    bucket, drive = nodes.bucket(), nodes.drive(3)
+    with on_xfs(nodes):
+        nodes.await_repairs()
+        subprocess.run([program("xfsprogs", "xfs_io"), "-x", "-c", "shutdown", drive], check=True)
+        must(nodes.delete(1, bucket))
+        # Time for a repair that would take the drive's errors for success.
+        time.sleep(3)
+        nodes.kill(3)
+        subprocess.run(["umount", drive], check=True)
+        subprocess.run(["mount", "-o", "loop,noatime", f"{drive}.img", drive], check=True)
+        nodes.start(3)
+        nodes.await_repairs()
+        remains = nodes.file(3, bucket).exists()
+        assert not remains

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Data that a decommission would damage is detected and protected beforehand.
+"""Data that a decommission would damage is detected and protected before.
 
 These tests use the unpatched build, which has all of these bugs, with two pools of four drives.
 test_integrity_listings.py covers a decommission on the default build.

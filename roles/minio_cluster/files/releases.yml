@@ -591,3 +591,8 @@ integrity_faults:
     title: "A refused bulk delete destroys tiered content, even of locked versions"
     fixed_in: []
     covered_by: []
+  - id: DATA-26
+    severity: high
+    title: "With vendor: keycloak, the hourly purge deletes local users that own access keys"
+    fixed_in: []
+    covered_by: []
