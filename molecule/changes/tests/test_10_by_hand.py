@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import contextlib
 import json
+import subprocess
 
-from changes import MACHINES, VIP, holders, inventory, succeeds
-from conftest import GROUPS, LAB, play, ssh, wait_until
+from changes import MACHINES, VIP, clients, holders, inventory, succeeds
+from conftest import GROUPS, LAB, NODES, play, ssh, wait_until
 
 
 @contextlib.contextmanager
@@ -111,3 +112,26 @@ def test_drive_that_is_not_mounted_is_reported_as_that():
             30,
         )
     MACHINES.wait_whole()
+
+
+def test_drives_grow_while_clients_write(cluster):
+    """The steps of docs/hosts_change.md."""
+    drive = "/mnt/minio/drive1"
+
+    def sizes():
+        info = json.loads(cluster.mc("admin", "info", "oracle1").stdout)["info"]
+        return [entry["totalspace"] for server in info["servers"] for entry in server["drives"]]
+
+    before = max(sizes())
+    for node in NODES:
+        loop = "/dev/loop" + ssh(node, "stat", "-c", "%Lr", "/dev/vdb").stdout.strip()
+        image = subprocess.check_output(["losetup", "-nO", "BACK-FILE", loop], text=True).strip()
+        assert "molecule-changes" in image
+        subprocess.run(["truncate", "--size=+2G", image], check=True)
+        subprocess.run(["losetup", "--set-capacity", loop], check=True)
+    assert "xfs_growfs" in succeeds("preflight").text
+    with clients():
+        for node in NODES:
+            assert ssh(node, "xfs_growfs", drive).returncode == 0
+        wait_until("MinIO uses the space", lambda: min(sizes()) > before + (1 << 30))
+    assert "xfs_growfs" not in succeeds("preflight").text

@@ -43,18 +43,33 @@ class TestWhileAHostIsDead:
         assert (tmp_path / "made.tar.gz").exists()
 
     @pytest.mark.parametrize(
-        "playbook",
-        "restart upgrade rotate_ca backup expand decommission rebalance remove_pool".split(),
+        "words",
+        [
+            *"restart upgrade migrate_to_silo rotate_ca backup move move_live".split(),
+            *"expand decommission rebalance remove_pool".split(),
+            "destroy -e minio_destroy_confirm=oracle1",
+            "replace_node -e minio_topology_host=minio2",
+            "replace_drive -e minio_topology_host=minio2 -e minio_topology_drive=/mnt/minio/drive1",
+        ],
+        ids=lambda words: words.split()[0],
     )
-    def test_playbook_that_needs_all_hosts_refuses(self, playbook):
-        run = play(playbook)
+    def test_playbook_that_needs_all_hosts_refuses(self, words):
+        run = play(*words.split())
         assert run.status != 0 and run.changed() == []
         assert f"{DEAD} cannot be used" in run.text and "replace_node.yml" in run.text
 
-    @pytest.mark.parametrize("playbook", ["restart", "rotate_ca"])
-    def test_limit_does_not_get_around_that(self, playbook):
-        run = play(playbook, "--limit", f"!{DEAD}")
+    @pytest.mark.parametrize(
+        "words", ["restart", "rotate_ca", "expand", "destroy -e minio_destroy_confirm=oracle1"]
+    )
+    def test_limit_does_not_bypass_the_refusal(self, words):
+        run = play(*words.split(), "--limit", f"!{DEAD}")
         assert run.status != 0 and run.changed() == [] and DEAD in run.text
+
+    @LIMITS
+    @pytest.mark.parametrize("playbook", ["heal", "resync", "status", "report"])
+    def test_playbook_for_the_api_works_or_names_the_host(self, playbook, limit):
+        run = play(playbook, *limit)
+        assert run.status == 0 or DEAD in run.text.partition("\nFAILED ")[2], run.text[-3000:]
 
     def test_new_root_password_is_refused(self):
         run = play("rotate_credentials", "-e", '{"minio_secret_generations": {"root": 2}}')

@@ -86,6 +86,28 @@ def test_switch_that_goes_off_undoes_its_effect(switch, gone):
     assert footprint("minio2") == before
 
 
+@pytest.mark.parametrize(
+    "switch",
+    [
+        {"minio_watchdog_fence": True},
+        {"minio_server_tuning": False},
+        {"minio_server_inline_objects": False},
+    ],
+    ids=lambda switch: next(iter(switch)),
+)
+def test_switch_that_is_reset_restores_the_files(switch):
+    def files():
+        places = "/etc/default/minio /etc/minio* /etc/systemd/system /etc/sysctl.d /etc/tmpfiles.d"
+        script = f"find {places} -type f ! -name '*.previous' -exec sha256sum {{}} + | sort"
+        return ssh("minio2", "sh", "-c", script).stdout.splitlines()
+
+    before = files()
+    succeeds("deploy", "-e", json.dumps(switch))
+    assert files() != before
+    succeeds("deploy")
+    assert files() == before
+
+
 def test_block_in_the_hosts_file_goes_once_the_names_resolve_without_it():
     off = ("--tags", "server", "-e", '{"minio_server_manage_hosts_file": false}')
     assert "only through the collection's block" in succeeds("deploy", *off).text
