@@ -15,7 +15,16 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
-      - run: sudo make test
+      # The MinIO builds, and Go's caches for the checker.
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/oracle1.minio/artifacts
+            ~/.cache/go-build
+            ~/go/pkg/mod
+          key: binaries-${{ runner.arch }}-${{ hashFiles('roles/minio_cluster/files/releases.yml', 'roles/minio_cluster/files/corrections/**') }}
+      - run: sudo --preserve-env=HOME make test
+      - run: sudo chown -R "$USER" ~/.cache ~/go
 
   distributions:
     strategy:

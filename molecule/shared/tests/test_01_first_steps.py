@@ -88,10 +88,6 @@ class Controller:
     def __init__(self, folder: Path) -> None:
         self.home, self.folder = folder, folder
         self.inventory = folder / "oracle1.minio/inventories/prod"
-        # GitHub cannot be reached from every machine that runs this test.
-        (folder / ".gitconfig").write_text(
-            f'[url "{published(folder / "published")}"]\n    insteadOf = https://github.com/oracle1/oracle1.minio\n'
-        )
 
     def write_inventory(self) -> None:
         for name, replaced in WRITTEN.items():
@@ -151,7 +147,7 @@ class Controller:
 
     def get_collection(self, line: str) -> None:
         """The step that clones, and changes into the clone."""
-        self.type(line)
+        self.type(line.replace("REPOSITORY", str(published(self.home / "published"))))
         self.folder = self.folder / "oracle1.minio"
 
 
