@@ -14,8 +14,10 @@ from ansible.module_utils.parsing.convert_bool import boolean
 
 from . import _vpn
 
-# An address, as opposed to a name.
-_ADDRESS = re.compile(r"[0-9.]+$|.*:")
+
+def is_ip(address: str) -> bool:
+    """Whether this is an IP address rather than a host name."""
+    return bool(re.match(r"[0-9.]+$|.*:", address))
 
 
 def peer_address(variables: Mapping[str, Any], outside: bool = False) -> str:
@@ -32,7 +34,7 @@ def peer_address(variables: Mapping[str, Any], outside: bool = False) -> str:
     host = str(variables.get("ansible_host") or "")
     return (
         host
-        if _ADDRESS.match(host) and not re.match(r"127\.|::1$", host)
+        if is_ip(host) and not re.match(r"127\.|::1$", host)
         else str(variables["inventory_hostname"])
     )
 
@@ -53,8 +55,8 @@ def host_addresses(
     for host in hosts:
         variables = hostvars[host]
         outside, inside = peer_address(variables, True), peer_address(variables)
-        addresses = [outside] if _ADDRESS.match(outside) else list(resolved.get(outside, []))
-        if host in written and not _ADDRESS.match(outside):
+        addresses = [outside] if is_ip(outside) else list(resolved.get(outside, []))
+        if host in written and not is_ip(outside):
             facts = variables.get("ansible_facts") or {}
             addresses += [default["address"] for default in _defaults(facts)[:1]]
         if addresses and inside != outside:
@@ -75,7 +77,7 @@ def vpn_hosts(
     for host, secret in zip(hosts, secrets):
         variables = hostvars[host]
         inside, outside = peer_address(variables), peer_address(variables, True)
-        if not _ADDRESS.match(outside):
+        if not is_ip(outside):
             defaults = _defaults(variables.get("ansible_facts") or {})
             if not defaults:
                 raise ValueError(

@@ -9,7 +9,7 @@ and numbers for nginx.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from typing import Any
 
 from ._addresses import bracketed, peer_address
@@ -76,3 +76,35 @@ def up_to(limit: int) -> str:
                 f"{digits[:place]}[{least}-{int(digit) - 1}]" + "[0-9]" * (len(digits) - place - 1)
             )
     return f"(?:{'|'.join([*smaller, digits])})"
+
+
+def node_status(
+    nodes: Sequence[str], down: Container[str], hostvars: Mapping[str, Mapping[str, Any]]
+) -> dict[str, list[str]]:
+    """The nodes whose release decides which request filters nginx needs.
+
+    up: the nodes that are not down, or all nodes if all are down. A node that is down does not
+    count, because it can only rejoin with the release of the others.
+    unchecked: the nodes in `up` that preflight has not read, as with --limit.
+    """
+    up = [node for node in nodes if node not in down] or list(nodes)
+    return {
+        "up": up,
+        "unchecked": [
+            node
+            for node in up
+            if "facts" not in (hostvars[node].get("__minio_preflight_host") or {})
+        ],
+    }
+
+
+def vrrp(
+    host: str, balancers: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]
+) -> dict[str, Any]:
+    """The VRRP `address`, `peers` and `priority` of one load balancer. VRRP bypasses the VPN."""
+    addresses = {name: peer_address(hostvars[name], outside=True) for name in balancers}
+    return {
+        "address": addresses[host],
+        "peers": [address for name, address in addresses.items() if name != host],
+        "priority": 100 + len(balancers) - balancers.index(host),
+    }

@@ -58,3 +58,9 @@ argument_specs:
         description: Unit to restart after a change, as Grafana reads data sources when it starts. Empty for none.
         type: str
         default: grafana-server
+
+  leave:
+    short_description: Internal. Remove the data source, and stop Grafana if this role installed it
+
+  remove:
+    short_description: Internal. Remove the data source and dashboards, and uninstall Grafana if this role installed it

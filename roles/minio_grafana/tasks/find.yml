@@ -40,11 +40,11 @@
 
 - name: find | Require Grafana or its packages
   ansible.builtin.assert:
-    that: __minio_grafana_reached or not (minio_grafana_required | bool)
+    that: __minio_grafana_state.available or not (minio_grafana_required | bool)
     fail_msg: >-
       {{ inventory_hostname }} has no Grafana and does not reach its packages: {{ __minio_grafana_repository.msg | default('') }}
       Give a mirror (grafana_apt_repo_uri and grafana_apt_key, or grafana_yum_repo and grafana_yum_key), or a Grafana that exists
       (minio_grafana_install: false), or go without (minio_grafana_required: false).
     success_msg: >-
-      {{ 'Grafana can be installed' if __minio_grafana_reached else
+      {{ 'Grafana can be installed' if __minio_grafana_state.available else
       'No Grafana on ' ~ inventory_hostname ~ ': its packages cannot be reached. Everything else is installed.' }}

@@ -5,12 +5,12 @@
   module_defaults:
     ansible.builtin.apt:
       install_recommends: false
-  when: __minio_grafana_packages_wanted and ansible_facts.os_family == 'Debian'
+  when: __minio_grafana_state.download and ansible_facts.os_family == 'Debian'
 
 - name: install | Install Grafana with the role grafana.grafana.grafana
   ansible.builtin.include_role:
     name: grafana.grafana.grafana
-    tasks_from: "{{ 'main' if __minio_grafana_packages_wanted else 'configure' }}"
+    tasks_from: "{{ 'main' if __minio_grafana_state.download else 'configure' }}"
     apply:
       environment: "{{ __minio_proxy }}"
   vars:

@@ -29,7 +29,7 @@
   block:
     - name: remove | Remove the package
       ansible.builtin.package:
-        name: "{{ __minio_grafana_package }}"
+        name: [grafana]
         state: absent
       module_defaults:
         ansible.builtin.apt:

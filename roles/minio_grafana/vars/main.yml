@@ -3,12 +3,11 @@
 __minio_grafana_repository_key:
   Debian: "{{ grafana_apt_key | default('https://apt.grafana.com/gpg.key') }}"
   RedHat: "{{ grafana_yum_key | default('https://rpm.grafana.com/gpg.key') }}"
-__minio_grafana_package: [grafana]
 __minio_grafana_binary: /usr/sbin/grafana
-__minio_grafana_packages_wanted: "{{ __minio_grafana_repository.status | default(-1) == 200 }}"
-__minio_grafana_reached: "{{ not (minio_grafana_install | bool) or __minio_grafana_found.stat.exists or __minio_grafana_packages_wanted }}"
-__minio_grafana_present: >-
-  {{ __minio_grafana_reached and not (ansible_check_mode and minio_grafana_install | bool and not __minio_grafana_found.stat.exists) }}
+# Which steps can run on this host (plugins/plugin_utils/_grafana.py). tasks/find.yml registers the two results.
+__minio_grafana_state: >-
+  {{ minio_grafana_install | bool
+  | oracle1.minio.grafana_state(__minio_grafana_found | default({}), __minio_grafana_repository | default({}), ansible_check_mode) }}
 
 # With the names that Ubuntu 22.04 has for its repository and key.
 __minio_grafana_places:
@@ -34,12 +33,9 @@ __minio_grafana_own_files:
 __minio_grafana_files:
   - {path: "{{ minio_grafana_dashboards_dir }}", state: directory}
   - "{{ __minio_grafana_own_files if minio_grafana_install | bool else [] }}"
-  - "{{ __minio_grafana_dashboards | oracle1.minio.files_in(minio_grafana_dashboards_dir, 'content', '0640') }}"
+  - "{{ (role_path ~ '/files/dashboards') | oracle1.minio.grafana_dashboards | oracle1.minio.files_in(minio_grafana_dashboards_dir, 'content', '0640') }}"
   - {path: "{{ __minio_grafana_provider }}", content: "{{ lookup('oracle1.minio.template', 'provider.yml.j2') }}", mode: "0640"}
   - {path: "{{ __minio_grafana_sources }}", secret: "{{ lookup('oracle1.minio.template', 'source.yml.j2') }}", mode: "0640"}
-__minio_grafana_dashboards: >-
-  {%- set paths = query('ansible.builtin.fileglob', role_path ~ '/files/dashboards/*.json') | sort -%}
-  {{ dict(paths | map('basename') | zip(query('ansible.builtin.file', *paths, rstrip=false))) }}
 __minio_grafana_account:
   name: grafana
   group: "{{ minio_grafana_group }}"
@@ -52,19 +48,13 @@ __minio_grafana_units:
       - files: "{{ [__minio_grafana_sources, __minio_grafana_provider] + ([minio_tls_dir ~ '/public.crt'] if __minio_tls else [])
           + (['/etc/grafana/grafana.ini'] if minio_grafana_install | bool else []) }}"
 
-# Where this host's Prometheus listens, by a name in its certificate: only the private CA adds 127.0.0.1. It serves below its external URL's path.
+# Default of minio_grafana_prometheus_url.
 __minio_grafana_own_prometheus: >-
-  {%- set listens = minio_prometheus_listen_address | default('', true) | trim('[]') -%}
-  {%- set local = '127.0.0.1' if listens in ['', '0.0.0.0', '::'] else listens -%}
-  {%- set address = hostvars[inventory_hostname] | oracle1.minio.peer_address if minio_tls_source == 'files' else local -%}
-  {%- set path = minio_prometheus_external_url | default('', true) | regex_replace('^[a-z]+://[^/]*|[?#].*', '') -%}
-  {{ address | oracle1.minio.url(__minio_scheme, minio_prometheus_port) }}{{ path.rstrip('/') }}
+  {{ hostvars[inventory_hostname] | oracle1.minio.grafana_prometheus_url(minio_tls_source, minio_prometheus_listen_address | default(''),
+  minio_prometheus_port, minio_prometheus_external_url | default('')) }}
 
-# Of all that is set, so that settings of the operator count.
-__minio_grafana_api: >-
-  {%- set server = __minio_grafana_ini.server | combine(minio_grafana_settings.server | default({})) -%}
-  {%- set address = server.http_addr if server.http_addr not in ['', '0.0.0.0', '::'] else '127.0.0.1' -%}
-  {{ address | oracle1.minio.url(server.protocol, server.http_port) }}/api
+# minio_grafana_settings may override the address, port and protocol.
+__minio_grafana_api: "{{ __minio_grafana_ini.server | combine(minio_grafana_settings.server | default({})) | oracle1.minio.grafana_api_url }}"
 # Responses to a login that is not ours any more: a password that was changed in Grafana, SSO only, or another domain.
 __minio_grafana_no_login: [301, 302, 401, 403]
 # Attempts, two seconds apart: Prometheus reads its log of samples before it answers.

@@ -8,3 +8,11 @@ argument_specs:
       - C(tasks_from=remove) takes all of it back.
       - Needs root.
     options: {}
+
+  leave:
+    short_description: Internal. Remove the services that the inventory no longer assigns to this host
+    description:
+      - Removes the parts that the host variable C(__minio_leaves) lists. The entry point C(leavers) of C(minio_preflight) sets it.
+
+  remove:
+    short_description: Internal. Remove the firewall rules, the VPN and the member record

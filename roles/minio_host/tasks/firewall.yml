@@ -1,10 +1,10 @@
 ---
 - name: firewall | Refuse names without an address
   ansible.builtin.assert:
-    that: __minio_firewall_unknown | length == 0
+    that: __minio_firewall.unresolved | length == 0
     quiet: true
     fail_msg: >-
-      {{ inventory_hostname }} finds no address for {{ __minio_firewall_unknown | join(', ') }}, so it cannot let them in. Give them a minio_address in
+      {{ inventory_hostname }} finds no address for {{ __minio_firewall.unresolved | join(', ') }}, so it cannot let them in. Give them a minio_address in
       the inventory, or an entry in the DNS.
 
 - name: firewall | Write the rules and what loads them

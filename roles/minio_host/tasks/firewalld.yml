@@ -24,7 +24,7 @@
   changed_when: true
   when: >-
     __minio_firewalld_known.stdout | regex_findall('[0-9]+(?=/tcp)') | sort != __minio_open_ports | map('string') | sort
-    or __minio_firewalld_known.stdout | regex_findall('[0-9]+(?=/udp)') | sort != __minio_firewalld_udp | map('string') | sort
+    or __minio_firewalld_known.stdout | regex_findall('[0-9]+(?=/udp)') | sort != __minio_host_services.udp_ports | map('string') | sort
 
 - name: firewalld | Open the ports
   ansible.posix.firewalld:

@@ -7,13 +7,13 @@
 - name: Read what is on the host
   oracle1.minio.host_facts:
     certs_dir: "{{ minio_tls_dir }}"
-    peers: "{{ __minio_host_peers }}"
-    known: "{{ __minio_host_known }}"
+    peers: "{{ __minio_host_query.peers }}"
+    known: "{{ __minio_host_query.known }}"
   register: __minio_host_state
 
 - name: Keep what others had, open the ports, and connect the hosts
   ansible.builtin.include_tasks: "{{ __minio_host_part }}.yml"
-  loop: "{{ __minio_host_due }}"
+  loop: "{{ __minio_host_state.facts | oracle1.minio.host_due_tasks(__minio_host_desired) }}"
   loop_control:
     loop_var: __minio_host_part
     label: "{{ __minio_host_part }}"

@@ -1,6 +1,6 @@
 ---
 - name: programs | Keep what was on this host before
   oracle1.minio.host_programs:
-    names: "{{ __minio_programs }}"
+    names: "{{ __minio_host_services.programs }}"
     state: kept
     used: "{{ ['minio'] if __minio_is_adopted else [] }}"

@@ -10,7 +10,7 @@
           [{{ __minio_firewalld_service }}]
           title=MinIO
           description=Cluster {{ minio_cluster_name }}
-          ports={{ __minio_ufw_ports | join('|') }}
+          ports={{ __minio_host_services.ufw_ports | join('|') }}
 
 - name: ufw | Let load balancers with a shared address talk to each other
   # Its own command knows VRRP from 0.36.2 on only.

@@ -138,3 +138,21 @@ argument_specs:
         description: Number of the group of load balancers, which no other virtual router on the same network has.
         type: int
         default: 51
+
+  configure:
+    short_description: Internal. Install and configure nginx and keepalived, and leave drained nodes drained
+
+  drain:
+    short_description: Internal. Set the drained nodes on every load balancer, without an nginx reload
+    description:
+      - Drains the nodes in C(minio_lb_drained) and resumes all others. Waits up to C(minio_lb_drain_timeout) seconds for open requests.
+    options:
+      __minio_lb_hold:
+        description: Make new requests wait, because all nodes are about to restart at once. False if unset.
+        type: bool
+      __minio_lb_stopped:
+        description: Answer every request with 503 and Retry-After, because the cluster is stopped. False if unset.
+        type: bool
+
+  remove:
+    short_description: Internal. Release the VIP and uninstall the load balancer

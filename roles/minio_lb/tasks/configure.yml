@@ -5,7 +5,7 @@
   ansible.builtin.command:
     argv: [sh, -c, 'readlink /usr/local/bin/minio "/proc/$(systemctl show --value --property MainPID minio)/exe"']
   delegate_to: "{{ __minio_lb_node }}"
-  loop: "{{ __minio_lb_unseen }}"
+  loop: "{{ __minio_lb_node_status.unchecked }}"
   loop_control:
     loop_var: __minio_lb_node
     label: "{{ __minio_lb_node }}"

@@ -57,18 +57,16 @@ __minio_lb_layout: >-
 # Those that the release of the nodes needs, or the one that they are about to get.
 __minio_lb_rules: >-
   {{ lookup('ansible.builtin.file', role_path ~ '/files/rules.yml') | from_yaml
-  | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_up, hostvars, __minio_lb_asked.results | default([])) }}
+  | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_node_status.up, hostvars,
+  __minio_lb_asked.results | default([])) }}
 # Whether a request runs to its end after its client has disconnected: without the fix of DATA-1, a cancelled commit can destroy the object.
 __minio_lb_ignore_client_abort: >-
   {{ [{'closes': ['DATA-1']}]
-  | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_up, hostvars, __minio_lb_asked.results | default([]))
-  | length > 0 }}
-# A node that is down can only join again with the release of the others.
-__minio_lb_up: "{{ __minio_nodes | reject('in', __minio_down) | list or __minio_nodes }}"
-__minio_lb_unseen: >-
-  {{ __minio_lb_up | map('extract', hostvars) | rejectattr('__minio_preflight_host.facts', 'defined') | map(attribute='inventory_hostname') }}
-# Under which a bucket's name is part of the host's.
-__minio_lb_domains: "{{ minio_server_settings.MINIO_DOMAIN | default(minio_domain, true) | default('', true) | split(',') | select | list }}"
+  | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_node_status.up, hostvars,
+  __minio_lb_asked.results | default([])) | length > 0 }}
+__minio_lb_node_status: "{{ __minio_nodes | oracle1.minio.lb_node_status(__minio_down, hostvars) }}"
+# Base domains of virtual-host style requests.
+__minio_lb_domains: "{{ (minio_server_settings.MINIO_DOMAIN | default('') or minio_domain or '') | split(',') | select }}"
 # The roles ask the balancer on 127.0.0.1, whatever clients use.
 __minio_lb_addresses: >-
   {{ minio_lb_listen_addresses + ([] if ['0.0.0.0', '127.0.0.1'] | intersect(minio_lb_listen_addresses) else ['127.0.0.1']) }}
@@ -106,19 +104,12 @@ __minio_lb_hold_switch: /run/nginx_minio_hold/on
 
 # Keeps the clients' ports open while nginx restarts.
 __minio_lb_socket_unit: minio-lb.socket
-__minio_lb_unit_files:
-  - /etc/systemd/system/{{ __minio_lb_socket_unit }}
-  - "{{ __minio_lb_drop_in }}"
 # Younger than the unit files that the open ports are from.
 __minio_lb_listening_stamp: /run/minio_lb.listening
 
 __minio_lb_drop_in: /etc/systemd/system/nginx.service.d/minio_lb.conf
 # Younger than every file that the running nginx has read; a file younger than it waits for a reload.
 __minio_lb_stamp: /run/minio_lb.loaded
-__minio_lb_read_files: >-
-  {{ ['/etc/nginx/nginx.conf']
-     + ([minio_lb_certificate, minio_lb_certificate_key] if __minio_tls else [])
-     + ([__minio_ca_file] if __minio_tls else []) }}
 
 # The floating address: keepalived with a configuration and a unit of our own, so that another use of it on this host is left alone.
 __minio_lb_address_unit: minio-lb-address.service
@@ -129,8 +120,7 @@ __minio_lb_leave_program: /usr/local/lib/minio_lb_leave.py
 __minio_lb_clients_unit: minio-lb-clients.service
 __minio_lb_clients_program: /usr/local/lib/minio_lb_clients.py
 __minio_lb_address_packages: [keepalived, nftables]
-__minio_lb_others: >-
-  {{ __minio_balancers | reject('eq', inventory_hostname) | map('extract', hostvars) | map('oracle1.minio.peer_address', true) | list }}
+__minio_lb_vrrp: "{{ inventory_hostname | oracle1.minio.lb_vrrp(__minio_balancers, hostvars) }}"
 
 # What the role keeps on a load balancer, in this order.
 __minio_lb_files:
@@ -161,10 +151,10 @@ __minio_lb_files:
 __minio_lb_nginx:
   name: nginx.service
   reads:
-    - files: "{{ __minio_lb_read_files }}"
+    - files: "{{ ['/etc/nginx/nginx.conf'] + ([minio_lb_certificate, minio_lb_certificate_key, __minio_ca_file] if __minio_tls else []) }}"
       stamp: "{{ __minio_lb_stamp }}"
       state: reloaded
-    - files: "{{ __minio_lb_unit_files }}"
+    - files: ["/etc/systemd/system/{{ __minio_lb_socket_unit }}", "{{ __minio_lb_drop_in }}"]
       stamp: "{{ __minio_lb_listening_stamp }}"
 
 __minio_lb_address_files:

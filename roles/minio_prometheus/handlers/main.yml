@@ -11,7 +11,7 @@
 # Fails with the end of its log for one that cannot read what it was restarted for.
 - name: Check that they keep running
   oracle1.minio.host:
-    units: "{{ __minio_prometheus_running }}"
+    units: "{{ __minio_prometheus_plan.units }}"
   when: __minio_prometheus_kept.stale | length > 0
   listen: minio_prometheus services
 

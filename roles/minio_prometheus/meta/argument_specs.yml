@@ -274,3 +274,12 @@ argument_specs:
             description: Hours since the last look for drift.
             type: int
             default: 48
+
+  leave:
+    short_description: Internal. Stop Prometheus and Alertmanager and remove their secrets, but keep the metrics
+
+  leave_exporter:
+    short_description: Internal. Stop the collector and node_exporter
+
+  remove:
+    short_description: Internal. Uninstall Prometheus, Alertmanager, node_exporter and the collector

@@ -48,7 +48,7 @@
           - {name: prometheus, home: /var/lib/prometheus}
         owner: root
         group: root
-        files: "{{ __minio_prometheus_unpackaged_files }}"
+        files: "{{ __minio_prometheus_unpackaged.host + (__minio_prometheus_unpackaged.monitor if __minio_is_monitor else []) }}"
 
     - name: archives | Unpack the programs
       ansible.builtin.unarchive:

@@ -2,7 +2,7 @@
 - name: check | Require nodes and a monitoring host
   ansible.builtin.assert:
     that:
-      - __minio_prometheus_servers | length > 0
+      - __minio_servers | length > 0
       - __minio_monitors | length > 0
       - __minio_prometheus_alertmanager.config.receivers | length > 0
     fail_msg: >-

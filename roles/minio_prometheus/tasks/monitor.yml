@@ -4,7 +4,7 @@
 
 - name: monitor | Keep packages, and the secrets and web passwords
   oracle1.minio.host:
-    packages: "{{ __minio_prometheus_needed_packages }}"
+    packages: "{{ __minio_prometheus_plan.packages }}"
     users: "{{ [{'name': 'prometheus', 'groups': [__minio_tls_group]}] if __minio_tls else [] }}"
     owner: root
     group: prometheus

@@ -14,11 +14,11 @@
 
 - name: remove | Stop the services
   oracle1.minio.host:
-    units: "{{ dict(__minio_prometheus_stopped | product(['stopped'])) | dict2items('name', 'state') }}"
+    units: "{{ __minio_prometheus_removal.units }}"
 
 - name: remove | Remove the packages
   ansible.builtin.package:
-    name: "{{ __minio_prometheus_packages[ansible_facts.os_family].values() | flatten | difference(__minio_prometheus_before) }}"
+    name: "{{ __minio_prometheus_removal.packages }}"
     state: absent
   when: __minio_prometheus_is_packaged
   module_defaults:
@@ -28,4 +28,4 @@
 
 - name: remove | Remove configuration, secrets, samples and units
   oracle1.minio.host:
-    files: "{{ dict(__minio_prometheus_removed | product(['absent'])) | dict2items('path', 'state') }}"
+    files: "{{ __minio_prometheus_removal.files }}"

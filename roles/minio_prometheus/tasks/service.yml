@@ -2,11 +2,11 @@
 # Asks the processes instead of this run's changes: a run that was interrupted before its handlers is finished here.
 - name: service | Keep packages, files and units, and check which services need a reload
   oracle1.minio.host:
-    packages: "{{ __minio_prometheus_needed_packages }}"
+    packages: "{{ __minio_prometheus_plan.packages }}"
     owner: root
     group: root
-    files: "{{ __minio_prometheus_collector_files + __minio_prometheus_host_files + (__minio_prometheus_monitor_files if __minio_is_monitor else []) }}"
-    units: "{{ __minio_prometheus_running }}"
+    files: "{{ __minio_prometheus_host_files + (__minio_prometheus_monitor_files | flatten if __minio_is_monitor else []) }}"
+    units: "{{ __minio_prometheus_plan.units }}"
   module_defaults:
     ansible.builtin.apt:
       install_recommends: false

@@ -4,9 +4,6 @@ __minio_prometheus_packages:
   Debian:
     monitor: [prometheus, prometheus-alertmanager]
     host: [prometheus-node-exporter]
-__minio_prometheus_needed_packages: >-
-  {{ __minio_prometheus_packages[ansible_facts.os_family] | dict2items | selectattr('key', 'in', __minio_prometheus_wanted)
-  | map(attribute='value') | flatten if __minio_prometheus_is_packaged else [] }}
 __minio_prometheus_is_packaged: "{{ ansible_facts.os_family in __minio_prometheus_packages }}"
 __minio_prometheus_archives:
   - name: prometheus
@@ -30,13 +27,19 @@ __minio_prometheus_archives:
     programs: [node_exporter]
     amd64: becb950ee80daa8ae7331d77966d94a611af79ad0d3307380907e0ec08f5b4e8
     arm64: 848f139986f63232ced83babe3cad1679efdbb26c694737edc1f4fbd27b96203
-__minio_prometheus_needed: "{{ __minio_prometheus_archives | selectattr('part', 'in', __minio_prometheus_wanted) }}"
+# Packages, archives and units for this host (plugins/plugin_utils/_monitoring.py).
+__minio_prometheus_plan: >-
+  {{ ansible_facts | oracle1.minio.prometheus_plan(__minio_is_monitor, __minio_prometheus_packages, __minio_prometheus_archives, __minio_prometheus_paths) }}
+__minio_prometheus_paths:
+  config: "{{ __minio_prometheus_dir }}"
+  rules: "{{ __minio_prometheus_rules_file }}"
+  stamps: "{{ __minio_prometheus_stamps }}"
+  versions: "{{ __minio_prometheus_versions }}"
+__minio_prometheus_needed: "{{ __minio_prometheus_plan.archives }}"
 __minio_prometheus_cache: "{{ minio_release_cache_dir | default('~/.cache/oracle1.minio') }}"
 # Which archives are unpacked on the host. Others restart the services.
 __minio_prometheus_versions: /etc/oracle1-minio-monitoring
-# What the distribution's packages would bring.
-__minio_prometheus_unpackaged_files: >-
-  {{ __minio_prometheus_unpackaged.host + (__minio_prometheus_unpackaged.monitor if __minio_is_monitor else []) }}
+# Directories and units that packages would create, for hosts that get archives.
 __minio_prometheus_unpackaged:
   host:
     - {path: "{{ __minio_prometheus_lib }}", state: directory}
@@ -50,14 +53,7 @@ __minio_prometheus_unpackaged:
     - {path: /etc/systemd/system/prometheus-alertmanager.service, content: "{{ __minio_prometheus_unit }}"}
 __minio_prometheus_unit: "{{ lookup('oracle1.minio.template', 'unit.service.j2') }}"
 
-__minio_prometheus_servers: "{{ __minio_servers }}"
-__minio_prometheus_wanted: >-
-  {{ ['host'] + (['monitor'] if __minio_is_monitor else []) }}
-__minio_prometheus_address: "{{ dict(__minio_hosts | zip(__minio_hosts | map('extract', hostvars) | map('oracle1.minio.peer_address'))) }}"
-# Where the metrics of the whole cluster are read: through one balancer, best the one on this host. Without a balancer all nodes are
-# asked, and the rules take one answer.
-__minio_prometheus_cluster_hosts: >-
-  {{ [inventory_hostname] if __minio_is_balancer else __minio_balancers[:1] or __minio_prometheus_servers }}
+__minio_prometheus_targets: "{{ inventory_hostname | oracle1.minio.prometheus_targets(hostvars, __minio_servers, __minio_balancers, __minio_monitors) }}"
 
 __minio_prometheus_dir: /etc/prometheus
 # Where the programs are.
@@ -93,16 +89,15 @@ __minio_prometheus_manifest:
       policies: [oracle1-prometheus]
       policies_authoritative: true
 
-__minio_prometheus_config: >-
-  {{ __minio_prometheus_inputs | oracle1.minio.prometheus }}
+# Inputs of the filter prometheus, which builds prometheus.yml.
 __minio_prometheus_inputs:
   cluster: "{{ minio_cluster_name }}"
   pace: "{{ minio_prometheus_pace }}"
   interval: "{{ minio_prometheus_interval }}"
-  servers: "{{ __minio_prometheus_servers }}"
+  servers: "{{ __minio_servers }}"
   monitors: "{{ __minio_monitors }}"
-  addresses: "{{ __minio_prometheus_address }}"
-  cluster_hosts: "{{ __minio_prometheus_cluster_hosts }}"
+  addresses: "{{ __minio_prometheus_targets.addresses }}"
+  cluster_hosts: "{{ __minio_prometheus_targets.cluster_hosts }}"
   ports:
     minio: "{{ minio_server_api_port }}"
     cluster: "{{ __minio_entry_port }}"
@@ -127,18 +122,16 @@ __minio_prometheus_alertmanager_inputs:
   routes: "{{ minio_prometheus_routes }}"
   pace: "{{ minio_prometheus_pace }}"
   secrets_dir: "{{ __minio_prometheus_secrets_dir }}"
-  secrets_inside: "{{ __minio_prometheus_secrets_inside }}"
+  secrets_inside: "{{ __minio_prometheus_plan.secrets_inside }}"
   group_wait: "{{ minio_prometheus_group_wait }}"
   group_interval: "{{ minio_prometheus_group_interval }}"
   repeat_interval: "{{ minio_prometheus_repeat_interval }}"
 
-# Ubuntu 22.04 has Alertmanager 0.23. Its configuration is written as a secret, then.
-__minio_prometheus_secrets_inside: >-
-  {{ __minio_prometheus_is_packaged and ansible_facts.distribution == 'Ubuntu' and ansible_facts.distribution_version is version('22.10', '<') }}
+# Alertmanager 0.23 (Ubuntu 22.04) needs some secrets inline. The whole file is then treated as a secret.
 __minio_prometheus_alertmanager_file: >-
   {{ {'path': __minio_prometheus_dir ~ '/alertmanager.yml', 'group': 'prometheus', 'mode': '0640',
   'validate': __minio_prometheus_bin ~ '/amtool check-config %s',
-  'secret' if __minio_prometheus_secrets_inside else 'content': lookup('oracle1.minio.template', 'alertmanager.yml.j2')} }}
+  'secret' if __minio_prometheus_plan.secrets_inside else 'content': lookup('oracle1.minio.template', 'alertmanager.yml.j2')} }}
 
 __minio_prometheus_secret_contents: >-
   {{ {'web-password': minio_prometheus_web_password} | combine(__minio_prometheus_alertmanager.secrets) }}
@@ -149,26 +142,23 @@ __minio_prometheus_web_config:
     cert_file: "{{ minio_tls_dir }}/public.crt"
     key_file: "{{ minio_tls_dir }}/private.key"
 
-# What the collector on this host looks at.
-__minio_prometheus_collected:
-  served: >-
-    {{ {} | combine({'minio': '127.0.0.1:' ~ minio_server_api_port} if __minio_is_server and __minio_tls else {})
-    | combine({'balancer': '127.0.0.1:' ~ minio_lb_port} if __minio_is_balancer and __minio_tls else {})
-    | combine({'prometheus': '127.0.0.1:' ~ minio_prometheus_port} if __minio_is_monitor and __minio_tls else {}) }}
-  files: "{{ {'ca': __minio_ca_file} if __minio_tls else {} }}"
-  upstreams: >-
-    {{ dict(__minio_prometheus_servers | zip(__minio_prometheus_servers | map('extract', __minio_prometheus_address)
-    | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) | map('regex_replace', '$', '/minio/health/live')))
-    if __minio_is_balancer else {} }}
-  health: >-
-    {{ __minio_scheme ~ '://127.0.0.1:' ~ minio_lb_port ~ minio_lb_health_path
-    if __minio_is_balancer else '' }}
-  nginx: "{{ 'http://127.0.0.1:' ~ __minio_lb_status_port ~ '/status' if __minio_is_balancer else '' }}"
-  minio: "{{ __minio_scheme ~ '://127.0.0.1:' ~ minio_server_api_port ~ '/' if __minio_is_server else '' }}"
-  ca_file: "{{ __minio_ca_file if __minio_tls else '' }}"
+# Inputs of the filter prometheus_collector, which builds the configuration of files/collect.py.
+__minio_prometheus_collector_inputs:
+  is_server: "{{ __minio_is_server }}"
+  is_balancer: "{{ __minio_is_balancer }}"
+  is_monitor: "{{ __minio_is_monitor }}"
+  tls: "{{ __minio_tls }}"
+  servers: "{{ __minio_servers }}"
+  addresses: "{{ __minio_prometheus_targets.addresses }}"
+  ca_file: "{{ __minio_ca_file }}"
   server_name: "{{ minio_tls_shared_name }}"
-  unit: "{{ 'minio.service' if __minio_is_server else '' }}"
-  healer: "{{ __minio_healer_state_dir ~ '/status.json' if __minio_is_server else '' }}"
+  health_path: "{{ minio_lb_health_path }}"
+  healer_dir: "{{ __minio_healer_state_dir }}"
+  ports:
+    minio: "{{ minio_server_api_port }}"
+    balancer: "{{ minio_lb_port }}"
+    prometheus: "{{ minio_prometheus_port }}"
+    nginx_status: "{{ __minio_lb_status_port }}"
 
 # What each service is started with.
 __minio_prometheus_service:
@@ -204,24 +194,24 @@ __minio_prometheus_exporter_service:
     - --no-collector.systemd
   # A unit that sees the system read-only would report every file system as read-only.
   writes: ""
-__minio_prometheus_watchers: "{{ __minio_monitors | map('extract', __minio_prometheus_address) | list }}"
 __minio_prometheus_collector_units: [/etc/systemd/system/oracle1-minio-collect.service, /etc/systemd/system/oracle1-minio-collect.timer]
-__minio_prometheus_collector_files:
+# Files on every host.
+__minio_prometheus_host_files:
   - path: "{{ __minio_prometheus_lib }}"
     state: directory
   - path: "{{ __minio_prometheus_collector }}"
     content: "{{ lookup('ansible.builtin.file', 'collect.py', rstrip=false) }}"
     mode: "0755"
   - path: "{{ __minio_prometheus_collector_config }}"
-    content: "{{ (__minio_prometheus_collected | to_nice_json ~ '\n') | string }}"
+    content: "{{ (__minio_prometheus_collector_inputs | oracle1.minio.prometheus_collector | to_nice_json ~ '\n') | string }}"
   - path: "{{ __minio_prometheus_collector_units[0] }}"
     content: "{{ lookup('oracle1.minio.template', 'collect.service.j2') }}"
   - path: "{{ __minio_prometheus_collector_units[1] }}"
     content: "{{ lookup('oracle1.minio.template', 'collect.timer.j2') }}"
-__minio_prometheus_host_files:
   - {path: /etc/systemd/system/prometheus-node-exporter.service.d, state: directory}
   - path: /etc/systemd/system/prometheus-node-exporter.service.d/oracle1_minio.conf
     content: "{{ lookup('oracle1.minio.template', 'drop-in.conf.j2', template_vars={'service': __minio_prometheus_exporter_service}) }}"
+# Secrets on monitoring hosts.
 __minio_prometheus_secret_files:
   - {path: "{{ __minio_prometheus_secrets_dir }}", state: directory, mode: "0750"}
   - "{{ __minio_prometheus_secret_contents | oracle1.minio.files_in(__minio_prometheus_secrets_dir, 'secret', '0640') }}"
@@ -229,11 +219,9 @@ __minio_prometheus_secret_files:
     secret: "{{ lookup('oracle1.minio.template', 'web.yml.j2') }}"
     mode: "0640"
     validate: "{{ __minio_prometheus_bin }}/promtool check web-config %s"
-  - "{{ __minio_prometheus_alertmanager_file if __minio_prometheus_secrets_inside else [] }}"
-# promtool looks for the rules and the secrets that the configuration names, so it comes after them.
-__minio_prometheus_monitor_files: >-
-  {{ __minio_prometheus_configuration + ([] if __minio_prometheus_secrets_inside else [__minio_prometheus_alertmanager_file]) }}
-__minio_prometheus_configuration:
+  - "{{ __minio_prometheus_alertmanager_file if __minio_prometheus_plan.secrets_inside else [] }}"
+# Other files on monitoring hosts. prometheus.yml comes after the rules and secrets, because promtool checks that they exist.
+__minio_prometheus_monitor_files:
   - {path: /etc/systemd/system/prometheus.service.d, state: directory}
   - path: /etc/systemd/system/prometheus.service.d/oracle1_minio.conf
     content: "{{ lookup('oracle1.minio.template', 'drop-in.conf.j2', template_vars={'service': __minio_prometheus_service}) }}"
@@ -248,46 +236,16 @@ __minio_prometheus_configuration:
     group: prometheus
     mode: "0640"
     validate: "{{ __minio_prometheus_bin }}/promtool check config %s"
-# A unit is restarted for its arguments and its program, and reloaded for the files that it reads.
-__minio_prometheus_running: "{{ __minio_prometheus_host_units + (__minio_prometheus_monitor_units if __minio_is_monitor else []) }}"
-__minio_prometheus_programs: "{{ [] if __minio_prometheus_is_packaged else [__minio_prometheus_versions] }}"
-__minio_prometheus_host_units:
-  - name: oracle1-minio-collect.timer
-  - name: prometheus-node-exporter.service
-    reads:
-      - files: "{{ ['/etc/systemd/system/prometheus-node-exporter.service.d/oracle1_minio.conf'] + __minio_prometheus_programs }}"
-        stamp: "{{ __minio_prometheus_stamps }}/prometheus-node-exporter.started"
-__minio_prometheus_monitor_units:
-  - name: prometheus.service
-    reads:
-      - files: "{{ ['/etc/systemd/system/prometheus.service.d/oracle1_minio.conf'] + __minio_prometheus_programs }}"
-        stamp: "{{ __minio_prometheus_stamps }}/prometheus.started"
-      - files: ["{{ __minio_prometheus_dir }}/prometheus.yml", "{{ __minio_prometheus_rules_file }}"]
-        stamp: "{{ __minio_prometheus_stamps }}/prometheus.loaded"
-        state: reloaded
-  - name: prometheus-alertmanager.service
-    reads:
-      - files: "{{ ['/etc/systemd/system/prometheus-alertmanager.service.d/oracle1_minio.conf'] + __minio_prometheus_programs }}"
-        stamp: "{{ __minio_prometheus_stamps }}/prometheus-alertmanager.started"
-      - files: ["{{ __minio_prometheus_dir }}/alertmanager.yml"]
-        stamp: "{{ __minio_prometheus_stamps }}/prometheus-alertmanager.loaded"
-        state: reloaded
+  - "{{ [] if __minio_prometheus_plan.secrets_inside else __minio_prometheus_alertmanager_file }}"
 __minio_prometheus_web_shown: >-
   {{ __minio_prometheus_web_config if __minio_tls
   else {'basic_auth_users': __minio_prometheus_web_config.basic_auth_users} }}
 
-__minio_prometheus_names: [prometheus, prometheus-alertmanager, prometheus-node-exporter]
-# The packages stop their own services when they are removed.
-__minio_prometheus_stopped: >-
-  {{ ['oracle1-minio-collect.timer'] + ([] if __minio_prometheus_is_packaged
-  else __minio_prometheus_names | map('regex_replace', '$', '.service') | list) }}
-# Those that were there before stay, with their data.
-__minio_prometheus_before: >-
-  {{ __minio_prometheus_host.facts.programs | dict2items | selectattr('value.before') | map(attribute='key') | intersect(__minio_prometheus_names) }}
-__minio_prometheus_removed: >-
-  {{ ([] if __minio_prometheus_before else ['/var/lib/prometheus']) + [__minio_prometheus_dir, __minio_prometheus_lib, __minio_prometheus_collector_config,
-  __minio_prometheus_stamps, __minio_prometheus_versions] + __minio_prometheus_collector_units
-  + ['/etc/systemd/system/'] | product(__minio_prometheus_names, ['.service.d', '.service']) | map('join') | list }}
+# Units, packages and files that tasks/remove.yml removes.
+__minio_prometheus_removal: >-
+  {{ __minio_prometheus_host.facts.programs | oracle1.minio.prometheus_removal(ansible_facts.os_family, __minio_prometheus_packages,
+  [__minio_prometheus_dir, __minio_prometheus_lib, __minio_prometheus_collector_config, __minio_prometheus_stamps, __minio_prometheus_versions]
+  + __minio_prometheus_collector_units) }}
 
 # What minio_prometheus_limits changes. Percent, seconds, hours, days or counts, as the name says.
 __minio_prometheus_limits: "{{ __minio_prometheus_usual_limits | combine(__minio_prometheus_former_limits, minio_prometheus_limits) }}"

@@ -1,0 +1,65 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decisions of the role minio_grafana."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from ._addresses import peer_address, url
+
+Data = Mapping[str, Any]
+
+
+def state(install: bool, binary: Data, repository: Data, check_mode: bool) -> dict[str, bool]:
+    """Which steps of the role can run on this host.
+
+    `binary`, `repository`: results of the modules stat and uri. Empty if the task did not run.
+
+    download: the package repository is reachable.
+    available: Grafana is installed, can be installed, or is managed by the operator.
+    present: Grafana exists after the install step. In check mode a missing one stays missing.
+    """
+    missing = install and not binary.get("stat", {}).get("exists")
+    download = repository.get("status") == 200
+    available = download or not missing
+    return {
+        "download": download,
+        "available": available,
+        "present": available and not (check_mode and missing),
+    }
+
+
+def prometheus_url(
+    host: Data, tls_source: str, listen_address: str | None, port: int, external_url: str | None
+) -> str:
+    """The URL of the Prometheus on Grafana's own host. `host`: the variables of that host.
+
+    Prometheus serves below the path of its external URL.
+    """
+    if tls_source == "files":
+        # Only certificates from the private CA include 127.0.0.1.
+        address = peer_address(host)
+    else:
+        address = _local(str(listen_address or "").strip("[]"))
+    path = re.sub(r"^[a-z]+://[^/]*|[?#].*", "", str(external_url or ""))
+    return url(address, "http" if tls_source == "none" else "https", port) + path.rstrip("/")
+
+
+def api_url(server: Data) -> str:
+    """The URL of Grafana's API on its own host, from the section [server] of grafana.ini."""
+    return url(_local(server["http_addr"]), server["protocol"], server["http_port"]) + "/api"
+
+
+def _local(listen_address: str) -> str:
+    return "127.0.0.1" if listen_address in ("", "0.0.0.0", "::") else listen_address
+
+
+def dashboards(folder: str) -> dict[str, str]:
+    """The JSON text of each dashboard in a folder on the controller, by file name."""
+    paths = sorted(Path(folder).glob("*.json"))
+    return {path.name: path.read_text(encoding="utf-8") for path in paths}

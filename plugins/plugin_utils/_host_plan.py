@@ -1,0 +1,135 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decisions of the role minio_host. Pure functions, no I/O."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from ._addresses import is_ip, peer_address
+
+Data = Mapping[str, Any]
+
+
+def services(inputs: Data) -> dict[str, Any]:
+    """The services of one host, and their ports.
+
+    `inputs`: is_server, is_balancer, is_monitor, has_balancers, has_monitors, vpn, vip, open_ports
+    (TCP), and ports (api, console, vote, exporter, lb_console, lb_status, prometheus,
+    alertmanager, grafana, vpn).
+
+    programs: services that the operator may have installed already (module `host_programs`).
+    node_ports, admin_ports: TCP ports that the firewall restricts. The public S3 port is in
+    neither list. It is on the load balancers, or on the nodes if there is no load balancer.
+    udp_ports: UDP ports to open. ufw_ports: all ports to open, in ufw's notation.
+    """
+    server, balancer, monitor = inputs["is_server"], inputs["is_balancer"], inputs["is_monitor"]
+    proxied, monitored = inputs["has_balancers"], inputs["has_monitors"]
+
+    def chosen(wanted: Data) -> list[str]:
+        return [name for name, is_wanted in wanted.items() if is_wanted]
+
+    def ports(**wanted: object) -> list[int]:
+        return [int(inputs["ports"][name]) for name in chosen(wanted)]
+
+    udp = ports(vpn=inputs["vpn"], lb_status=inputs["vip"] and balancer)
+    return {
+        "programs": chosen(
+            {
+                "minio": server,
+                "nginx": balancer,
+                "prometheus-node-exporter": monitored,
+                "prometheus": monitor,
+                "prometheus-alertmanager": monitor,
+            }
+        ),
+        "node_ports": ports(
+            api=server and proxied, console=server and proxied, vote=server, exporter=monitored
+        ),
+        "admin_ports": ports(
+            lb_console=balancer,
+            console=server and not proxied,
+            prometheus=monitor,
+            alertmanager=monitor,
+            grafana=monitor,
+        ),
+        "udp_ports": udp,
+        "ufw_ports": sorted(
+            {f"{port}/tcp" for port in inputs["open_ports"]} | {f"{port}/udp" for port in udp}
+        ),
+    }
+
+
+def firewall(
+    addresses: Mapping[str, Sequence[str]],
+    ports: Data,
+    vip: str,
+    server_networks: Sequence[str],
+    admin_networks: Sequence[str],
+) -> dict[str, Any]:
+    """The allow rules of the nftables firewall.
+
+    `addresses`: the source addresses of each host. `ports`: the result of `services`.
+
+    Returns rules, each with `ports` and `from`, and unresolved: the hosts without an address.
+    """
+    peers = [address for found in addresses.values() for address in found] + ([vip] if vip else [])
+    networks = {"node_ports": server_networks, "admin_ports": admin_networks}
+    return {
+        "rules": [
+            {"ports": ports[kind], "from": [*peers, *allowed]}
+            for kind, allowed in networks.items()
+            if ports[kind]
+        ],
+        "unresolved": [host for host, found in addresses.items() if not found],
+    }
+
+
+def facts_query(
+    hosts: Iterable[str], hostvars: Mapping[str, Data], preflight: Data
+) -> dict[str, Any]:
+    """The options `peers` and `known` of the module `host_facts`.
+
+    The facts from `preflight` are reused if they cover every host name that must be resolved.
+    """
+    addresses = (peer_address(hostvars[host], outside=True) for host in hosts)
+    peers = [address for address in addresses if not is_ip(address)]
+    resolved = {peer["name"] for peer in preflight.get("peers", [])}
+    return {"peers": peers, "known": preflight if resolved.issuperset(peers) else {}}
+
+
+def due_tasks(current: Data, desired: Data) -> list[str]:
+    """The task files that have work to do, in the order in which they must run.
+
+    `current`: the facts from the module `host_facts`.
+    `desired`: services (the result of `services`), record_outdated, bundle (path or empty),
+    os_family, check_mode, vpn, firewall (name of the rule set, or empty for no firewall).
+    """
+    wanted = desired["services"]
+    due = {
+        "programs": not all(current["programs"][name]["ours"] for name in wanted["programs"]),
+        "record": desired["record_outdated"],
+        "packages": (
+            desired["bundle"] and desired["os_family"] == "Debian" and not desired["check_mode"]
+        ),
+        "firewalld": current["firewalld"],
+        # None: ufw is not installed.
+        "ufw": current["ufw"] is not None and list(current["ufw"]) != list(wanted["ufw_ports"]),
+        "vpn": desired["vpn"],
+        "firewall": current["firewall"]["loaded"] != desired["firewall"],
+    }
+    return [name for name, is_due in due.items() if is_due]
+
+
+def is_member(result: Data, host: str, cluster: str, inventory_hosts: Sequence[str]) -> bool:
+    """Whether the machine that answered as `host` belongs to the cluster.
+
+    `result`: from the module `member_info`. The address of a former member may have been given to
+    another machine, so a host that the inventory no longer lists needs a matching member record.
+    """
+    if "member" not in result:
+        return False
+    record = result["member"].get("record") or {}
+    return host in inventory_hosts or (record.get("cluster"), record.get("host")) == (cluster, host)

@@ -1,0 +1,112 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Per-host decisions of the role minio_host."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils import _host_plan
+
+NODE = {
+    "is_server": True,
+    "is_balancer": False,
+    "is_monitor": False,
+    "has_balancers": True,
+    "has_monitors": False,
+    "vpn": False,
+    "vip": "192.0.2.10",
+    "open_ports": [9001],
+    "ports": {
+        "api": "9001",
+        "console": 9002,
+        "vote": 9146,
+        "lb_console": 9443,
+        "lb_status": 9145,
+        "vpn": 51820,
+    },
+}
+CURRENT = {
+    "programs": {"minio": {"ours": True}, "nginx": {"ours": False}},
+    "firewalld": False,
+    "ufw": None,
+    "firewall": {"loaded": "rules_1"},
+}
+DESIRED = {
+    "services": _host_plan.services(NODE),
+    "record_outdated": False,
+    "bundle": "",
+    "os_family": "Debian",
+    "check_mode": False,
+    "vpn": False,
+    "firewall": "rules_1",
+}
+
+
+@pytest.mark.parametrize(
+    ("has_balancers", "node", "admin"), [(True, [9001, 9002, 9146], []), (False, [9146], [9002])]
+)
+def test_node_s3_port_is_restricted_only_behind_a_load_balancer(has_balancers, node, admin):
+    found = _host_plan.services({**NODE, "has_balancers": has_balancers})
+    assert (found["node_ports"], found["admin_ports"]) == (node, admin)
+
+
+def test_vpn_and_vip_open_udp_ports():
+    found = _host_plan.services({**NODE, "is_balancer": True, "vpn": True})
+    assert found["ufw_ports"] == ["51820/udp", "9001/tcp", "9145/udp"]
+    assert _host_plan.services(NODE)["udp_ports"] == []
+
+
+def test_firewall_allows_peers_and_vip_and_reports_unresolved_hosts():
+    addresses = {"minio1": ["192.0.2.11"], "minio2": []}
+    ports = {"node_ports": [], "admin_ports": [9443]}
+    found = _host_plan.firewall(addresses, ports, "192.0.2.10", ["10.0.0.0/8"], ["203.0.113.0/24"])
+    assert found == {
+        "rules": [{"ports": [9443], "from": ["192.0.2.11", "192.0.2.10", "203.0.113.0/24"]}],
+        "unresolved": ["minio2"],
+    }
+
+
+@pytest.mark.parametrize(("resolved", "reused"), [("minio2", True), ("other", False)])
+def test_preflight_facts_are_reused_if_they_cover_all_host_names(resolved, reused):
+    hostvars = {
+        "minio1": {"inventory_hostname": "minio1", "minio_address": "192.0.2.11"},
+        "minio2": {"inventory_hostname": "minio2", "minio_vpn": True},
+    }
+    facts = {"peers": [{"name": resolved}]}
+    found = _host_plan.facts_query(hostvars, hostvars, facts)
+    assert found == {"peers": ["minio2"], "known": facts if reused else {}}
+
+
+@pytest.mark.parametrize(
+    ("current", "desired", "due"),
+    [
+        ({}, {}, []),
+        ({"programs": {"minio": {"ours": False}}}, {"vpn": True}, ["programs", "vpn"]),
+        ({"firewalld": True}, {"record_outdated": True}, ["record", "firewalld"]),
+        ({}, {"bundle": "debs.tar"}, ["packages"]),
+        ({}, {"bundle": "debs.tar", "check_mode": True}, []),
+        ({}, {"bundle": "debs.tar", "os_family": "RedHat"}, []),
+        ({"ufw": []}, {}, ["ufw"]),
+        ({"ufw": ["9001/tcp"]}, {}, []),
+        ({}, {"firewall": ""}, ["firewall"]),
+    ],
+)
+def test_only_task_files_with_work_to_do_are_due(current, desired, due):
+    assert _host_plan.due_tasks({**CURRENT, **current}, {**DESIRED, **desired}) == due
+
+
+@pytest.mark.parametrize(
+    ("result", "inventory", "expected"),
+    [
+        ({"unreachable": True}, ["lb1"], False),
+        ({"member": {"record": None}}, ["lb1"], True),
+        ({"member": {"record": None}}, [], False),
+        ({"member": {"record": {"cluster": "prod", "host": "lb1"}}}, [], True),
+        ({"member": {"record": {"cluster": "test", "host": "lb1"}}}, [], False),
+        ({"member": {"record": {"cluster": "prod", "host": "lb2"}}}, [], False),
+    ],
+)
+def test_host_outside_the_inventory_needs_a_matching_member_record(result, inventory, expected):
+    assert _host_plan.is_member(result, "lb1", "prod", inventory) is expected

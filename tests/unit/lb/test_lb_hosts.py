@@ -1,0 +1,37 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Node status and VRRP settings that a load balancer derives from host variables."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils._lb_layout import node_status, vrrp
+
+NODES = {
+    "minio1": {"__minio_preflight_host": {"facts": {}}},
+    "minio2": {"__minio_preflight_host": {"skipped": True}},
+    "minio3": {},
+}
+
+
+@pytest.mark.parametrize(
+    ("down", "up", "unchecked"),
+    [
+        (["minio3"], ["minio1", "minio2"], ["minio2"]),
+        (list(NODES), list(NODES), ["minio2", "minio3"]),
+    ],
+)
+def test_down_nodes_are_ignored_unless_all_are_down(down, up, unchecked):
+    assert node_status(list(NODES), down, NODES) == {"up": up, "unchecked": unchecked}
+
+
+def test_vrrp_bypasses_the_vpn_and_prefers_the_first_load_balancer():
+    hostvars = {
+        f"lb{number}": {"minio_address": f"192.0.2.2{number}", "minio_vpn": True}
+        for number in (1, 2)
+    }
+    first, second = (vrrp(name, list(hostvars), hostvars) for name in hostvars)
+    assert (first["address"], first["peers"]) == ("192.0.2.21", ["192.0.2.22"])
+    assert first["priority"] > second["priority"]
