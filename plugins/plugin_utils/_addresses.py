@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where hosts reach each other."""
+"""The addresses at which hosts reach each other."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ def is_ip(address: str) -> bool:
 
 
 def peer_address(variables: Mapping[str, Any], outside: bool = False) -> str:
-    """Where the other hosts reach the one with these variables.
+    """The address at which other hosts reach the host with these variables.
 
-    That is its address in the VPN, if there is one and outside is false. Otherwise minio_address
-    where it is set, ansible_host where that is an address of a network, else the inventory name.
+    The first that applies: the VPN address (unless `outside`), minio_address, ansible_host if it
+    is a non-loopback IP address, the inventory name.
     """
     if boolean(variables.get("minio_vpn") or False) and not outside:
         cluster = str(variables.get("minio_cluster_name") or "oracle1")
@@ -45,10 +45,10 @@ def host_addresses(
     answers: Iterable[Mapping[str, Any]],
     written: Container[str] = (),
 ) -> dict[str, list[str]]:
-    """The addresses from which each host connects to the others; none where they are unknown.
+    """The source addresses of each host. The list is empty if they are unknown.
 
-    `answers`: what one host's resolver has said, as `peers` of the module host_facts.
-    `written`: hosts whose default address /etc/hosts gets, or will get later in this run.
+    `answers`: one host's DNS results, as in `peers` of the module host_facts.
+    `written`: hosts whose default address is in /etc/hosts, or is added later in this run.
     """
     resolved = {answer["name"]: answer["addresses"] for answer in answers}
     found = {}
@@ -68,10 +68,10 @@ def host_addresses(
 def vpn_hosts(
     hosts: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]], secrets: Iterable[str]
 ) -> list[dict[str, str]]:
-    """The hosts as the filter wireguard takes them, each with one of the secrets.
+    """The input of the filter `wireguard`: each host with its addresses and its secret.
 
-    An endpoint must be an address, because names of nodes lead into the VPN. ValueError for a host
-    whose address is unknown.
+    An endpoint must be an IP address, because node names resolve to VPN addresses. Raises
+    ValueError if a host's IP address is unknown.
     """
     found = []
     for host, secret in zip(hosts, secrets):
@@ -89,15 +89,15 @@ def vpn_hosts(
 
 
 def _defaults(facts: Mapping[str, Any]) -> list[Mapping[str, Any]]:
-    """What the facts say about the host's default addresses, IPv4 first."""
+    """The host's default_ipv4 and default_ipv6 facts, in that order, if they have an address."""
     found = [facts.get("default_ipv4") or {}, facts.get("default_ipv6") or {}]
     return [default for default in found if default.get("address")]
 
 
 def entry_address(variables: Mapping[str, Any]) -> str:
-    """Where the computer that runs Ansible reaches the services of the host with these variables.
+    """The address at which the controller reaches the services of the host with these variables.
 
-    That is where Ansible reaches the host itself, unless a port of this computer leads there.
+    That is ansible_host. If ansible_host is a forwarded local port, minio_address is preferred.
     """
     reached, own = (str(variables.get(name) or "") for name in ("ansible_host", "minio_address"))
     forwarded = re.match(r"127\.|(::1|localhost)$", reached)
@@ -114,9 +114,9 @@ def own_networks(facts: Mapping[str, Any]) -> list[str]:
 
 
 def client_addresses(facts: Mapping[str, Any]) -> list[str]:
-    """The host's IPv4 addresses that others can reach: none of its networks for containers.
+    """The host's IPv4 addresses, without those of container networks.
 
-    Those are bridges to which no card is attached, and come and go.
+    A container network is a bridge without a physical interface. Such networks come and go.
     """
     inside = {
         entry.get("address")
@@ -129,9 +129,9 @@ def client_addresses(facts: Mapping[str, Any]) -> list[str]:
 
 
 def by_family(networks: Iterable[str]) -> dict[str, list[str]]:
-    """Addresses and networks as nftables takes them: `ip` and `ip6`, each without overlaps.
+    """Group addresses and CIDRs into nftables' families `ip` and `ip6`, and merge overlaps.
 
-    A family without any is left out. ValueError for what is neither.
+    An empty family is omitted. Raises ValueError for an invalid address.
     """
     parsed = [ipaddress.ip_network(str(network), strict=False) for network in networks]
     found = {
@@ -143,7 +143,7 @@ def by_family(networks: Iterable[str]) -> dict[str, list[str]]:
 
 
 def bracketed(address: str) -> str:
-    """The address as it stands before a port."""
+    """The address for use in host:port, with IPv6 in brackets."""
     return f"[{address}]" if ":" in address else address
 
 

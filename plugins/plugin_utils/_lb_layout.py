@@ -1,11 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a load balancer's configuration is computed from. Pure functions, no I/O.
-
-That is which sets of nodes it can keep requests from without a reload, where it reaches its nodes,
-and numbers for nginx.
-"""
+"""Values for a load balancer's nginx and keepalived configuration. Pure functions, no I/O."""
 
 from __future__ import annotations
 
@@ -20,13 +16,13 @@ def layout(
     hostvars: Mapping[str, Mapping[str, Any]],
     drained: Sequence[str] = (),
 ) -> dict[str, Any]:
-    """Where a load balancer reaches nodes, and which of them it can leave out without a reload.
+    """The addresses of the nodes, and the sets of nodes that can be drained without a reload.
 
-    Returns `addresses` by node, IPv6 in brackets, and `groups`, each with `drained`, the nodes that
-    are left out, and `suffix`, its name in the configuration. The first group leaves nobody out.
+    Returns `addresses` by node (IPv6 in brackets) and the upstream `groups`. Each group has its
+    `drained` nodes and the `suffix` of its name in nginx.conf. The first group drains no node.
 
     `servers`: in the order of the volume list.
-    `drained`: a further set of nodes to be prepared for.
+    `drained`: an additional set of nodes that needs a group.
     """
     sets = groups(servers)
     if drained and set(drained) not in [set(group) for group in sets]:
@@ -41,16 +37,15 @@ def layout(
 
 
 def groups(servers: Sequence[str]) -> list[list[str]]:
-    """The sets of nodes that are drained together at some time.
+    """The sets of nodes that a rolling restart may drain together.
 
-    These are each node, each two that follow each other, the beginnings that wait together while
-    settings change, and the ends.
+    These are single nodes, pairs of neighbours, and prefixes and suffixes of the node list.
 
-    A node with new settings waits until half of the others have them too, so up to half of the
-    nodes and the next one are drained at once. While the list of pools changes, the first half has
-    changed and the others must not be asked, less one in every round.
+    Prefixes: a node with new settings waits until half of the others have them too, so up to half
+    of the nodes plus one are drained at once. Suffixes: when the list of pools changes, the first
+    half switches first. The other nodes are drained, and resume one per step.
 
-    The number of sets stays linear in the nodes.
+    The number of sets grows linearly with the number of nodes.
     """
     count = len(servers)
     found = [{index} for index in range(count)]
@@ -66,7 +61,7 @@ def groups(servers: Sequence[str]) -> list[list[str]]:
 
 
 def up_to(limit: int) -> str:
-    """Regular expression of all whole numbers from 0 to the limit: nginx compares texts only."""
+    """A regex for the integers from 0 to `limit`, because nginx cannot compare numbers."""
     digits = str(int(limit))
     smaller = [rf"[0-9]{{1,{len(digits) - 1}}}"] if len(digits) > 1 else []
     for place, digit in enumerate(digits):

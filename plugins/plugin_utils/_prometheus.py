@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The configuration of Prometheus and of Alertmanager as plain data, ready to be written as YAML.
+"""Build the Prometheus and Alertmanager configurations as plain data, to be written as YAML.
 
-A secret is no part of a configuration: it is returned by the name of a file, and the configuration
-names the file. Alertmanager before 0.25 wants two of them inside.
+Secrets are returned separately, by file name, and the configuration refers to those files.
+Alertmanager before 0.25 needs the SMTP password and the PagerDuty key inline.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ from ._addresses import bracketed
 
 Data = Mapping[str, Any]
 
-# The node and the cluster endpoint both have these.
-# Taken from the nodes, so that no sum counts a request twice.
+# Both the node and the cluster endpoint export these metrics. They are kept from the node endpoint
+# only, so that sums do not count a request twice.
 NODE_SCOPE = "minio_(s3|inter_node|software|notify|node_iam|node_tier)_.*"
-# Histograms per bucket: most of the series, and nothing asks for them.
+# Per-bucket histograms are dropped. They make up most of the series, and no query uses them.
 DISTRIBUTIONS = "minio_(cluster_usage_buckets_object|bucket_objects)_.*distribution"
-# Figures of the whole cluster carry the name of whichever server has answered. Without it each is
-# one series, instead of one for each server that is there at some scrapes and gone at others.
+# Cluster-wide metrics have a `server` label with the node that happened to respond. Dropping the
+# label gives one continuous series instead of an intermittent series per node.
 WHOLE = (
     "minio_(usage|cluster_(bucket|capacity|drive|health|ilm|nodes|objects|replication|usage|write)"
     "|bucket_(quota|replication|usage))_.*"
@@ -41,7 +41,7 @@ JOBS = (
     "alertmanager",
 )
 KINDS = ("email", "webhook", "slack", "pagerduty")
-# What a kind cannot do without, and its secrets with the key that names the file.
+# Required options of each receiver type. SECRETS maps its secrets to Alertmanager's *_file options.
 REQUIRED = {
     "email": ("to", "from", "smarthost"),
     "webhook": ("url",),
@@ -54,34 +54,32 @@ SECRETS = {
     "slack": {"url": "api_url_file"},
     "pagerduty": {"routing_key": "routing_key_file"},
 }
-# Alertmanager 0.23, in Ubuntu 22.04, knows neither; both take the secret itself without the ending.
+# Alertmanager 0.23 (Ubuntu 22.04) lacks these options. Without "_file" they take the secret inline.
 SINCE_0_25 = ("auth_password_file", "routing_key_file")
 
-# Options that are switches; an inventory may give them as text.
+# Boolean options, which an inventory may give as strings.
 SWITCHES = ("require_tls", "continue")
 
 
 class PrometheusError(Exception):
-    """What cannot work, naming the variable, the value and the fix."""
+    """An invalid setting. The message names the variable, the value and the fix."""
 
 
 def bcrypt_hash(password: str, salt: str) -> str:
-    """The hash of a password, the same on every controller.
+    """The bcrypt hash of a password, identical on every controller.
 
-    Ansible's own `password_hash` gives another one with ansible-core 2.22 than with 2.19.
+    Ansible's own `password_hash` gives different results in ansible-core 2.19 and 2.22.
     """
     try:
         import bcrypt
     except ImportError as error:
-        raise ValueError(
-            f"{error}; install the Python library bcrypt where ansible-playbook runs"
-        ) from error
-    # bcrypt takes 72 bytes of a password, and version 5 refuses more.
+        raise ValueError(f"{error}; install the Python library bcrypt on the controller") from error
+    # bcrypt uses the first 72 bytes of a password, and bcrypt 5 rejects longer input.
     return bcrypt.hashpw(password.encode()[:72], f"$2b$10${salt}".encode()).decode()
 
 
 def seconds(base: float | str, pace: float | str, least: int = 1) -> str:
-    """A duration at the pace, for example "15s"."""
+    """A duration scaled by `pace`, for example "15s"."""
     return f"{max(least, round(float(base) * float(pace)))}s"
 
 
@@ -90,12 +88,12 @@ def join(address: str, port: int | str) -> str:
 
 
 def config(inputs: Data) -> dict[str, Any]:
-    """What prometheus.yml holds.
+    """The content of prometheus.yml.
 
     `inputs`: cluster (name), pace, interval (s), servers, monitors (names), addresses (by name),
-    cluster_hosts (names, where the whole cluster answers), ports (minio, cluster, node, prometheus,
+    cluster_hosts (names, for cluster-wide metrics), ports (minio, cluster, node, prometheus,
     alertmanager), tls, ca_file, server_name, token_file, web_tls, web_user, web_password_file,
-    buckets (names), remote_write (list of Prometheus' own form), rule_files, extra_scrape_configs.
+    buckets (names), remote_write (passed on unchanged), rule_files, extra_scrape_configs.
     """
     cluster, ports = inputs["cluster"], inputs["ports"]
     interval = seconds(inputs["interval"], inputs["pace"], 2)
@@ -140,7 +138,7 @@ def config(inputs: Data) -> dict[str, Any]:
         }
 
     def relabelled(dropped: str) -> list[dict[str, Any]]:
-        """What is the same, whichever server tells it, becomes one series."""
+        """Relabel rules that merge cluster-wide metrics from all nodes into one series."""
         name, servers = ["__name__"], inputs["servers"]
         rules: list[dict[str, Any]] = [
             {"source_labels": name, "regex": WHOLE, "target_label": "server", "replacement": ""}
@@ -150,7 +148,7 @@ def config(inputs: Data) -> dict[str, Any]:
         if len(inputs["cluster_hosts"]) > 1:
             rules.append({"target_label": "instance", "replacement": cluster})
         if len(servers) == 1:
-            # It calls itself so.
+            # A single node reports itself as 127.0.0.1. Replace that with its name.
             rules.append(
                 {
                     "source_labels": ["server"],
@@ -175,7 +173,7 @@ def config(inputs: Data) -> dict[str, Any]:
             **node,
             "static_configs": each(inputs["servers"], "minio"),
         },
-        # Each server tells of the drives of all.
+        # Every node reports the drives of all nodes.
         "minio-resource": resource,
         "node": {"static_configs": each(inputs["addresses"], "node")},
         "prometheus": {**web, "static_configs": each(inputs["monitors"], "prometheus")},
@@ -196,7 +194,7 @@ def config(inputs: Data) -> dict[str, Any]:
             ],
         }
     for name in ("minio-bucket", "minio-usage"):
-        # The server computes these again once a minute.
+        # MinIO refreshes these metrics only once a minute.
         jobs[name]["scrape_interval"] = seconds(4 * float(inputs["interval"]), inputs["pace"], 5)
     return {
         "global": {
@@ -230,7 +228,7 @@ def config(inputs: Data) -> dict[str, Any]:
 
 
 def receiver_problems(receivers: Sequence[Data], routes: Sequence[Data]) -> list[str]:
-    """What is wrong with minio_prometheus_receivers and minio_prometheus_routes, in words."""
+    """Error messages for minio_prometheus_receivers and minio_prometheus_routes."""
     found, names = [], [str(receiver.get("name")) for receiver in receivers]
     for name in sorted({name for name in names if names.count(name) > 1}):
         found.append(
@@ -240,7 +238,7 @@ def receiver_problems(receivers: Sequence[Data], routes: Sequence[Data]) -> list
         place = f"minio_prometheus_receivers, {receiver.get('name')}"
         kinds = [kind for kind in KINDS if receiver.get(kind)]
         if not kinds:
-            found.append(f"{place}: says nothing of how; add one of {', '.join(KINDS)}")
+            found.append(f"{place}: has no channel; add one of {', '.join(KINDS)}")
         for kind in kinds:
             found += [
                 f"{place}: {kind} lacks {key}"
@@ -257,10 +255,10 @@ def receiver_problems(receivers: Sequence[Data], routes: Sequence[Data]) -> list
 
 
 def alertmanager(inputs: Data) -> dict[str, Any]:
-    """What alertmanager.yml holds as `config`, and what its secret files hold as `secrets`.
+    """The content of alertmanager.yml (`config`) and of its secret files (`secrets`).
 
-    The files stand there by their names in `secrets_dir`. The first receiver gets what no route
-    takes. Without receivers nothing is sent; alerts are still shown.
+    `secrets` is keyed by file name in `secrets_dir`. The first receiver gets the alerts that match
+    no route. Without receivers, alerts are still shown but no notification is sent.
 
     `inputs`: receivers, routes, pace, secrets_dir, secrets_inside (for Alertmanager before 0.25),
     group_wait, group_interval, repeat_interval (s).
@@ -274,7 +272,7 @@ def alertmanager(inputs: Data) -> dict[str, Any]:
         for receiver in inputs["receivers"]
     ]
     pace = inputs["pace"]
-    # Of what follows from a cause, only the cause is sent.
+    # Inhibit rules: while an alert for a root cause fires, the alerts for its symptoms are muted.
     same = ["cluster"]
     inhibit = [
         ("MinioNodeDown", ["MinioTargetDown", "MinioCollectorStale"], ["cluster", "node"]),
@@ -311,7 +309,7 @@ def alertmanager(inputs: Data) -> dict[str, Any]:
 
 
 def _given(options: Data) -> dict[str, Any]:
-    """The options that have a value."""
+    """The options that are not None, with booleans converted."""
     return {
         key: boolean(value) if key in SWITCHES else value
         for key, value in options.items()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which alerts are silent while nodes are stopped on purpose, as Alertmanager is told."""
+"""Alertmanager silences for nodes that are stopped for maintenance."""
 
 from __future__ import annotations
 
@@ -12,15 +12,15 @@ from typing import Any
 
 AUTHOR = "playbooks/stop.yml"
 STOPPED = "Stopped: "
-# Alerts about the cluster that follow from a missing node. MinioWriteQuorumLost does not: the
-# others must do without it.
+# Cluster-level alerts that a stopped node is expected to cause. MinioWriteQuorumLost is not
+# silenced, because the remaining nodes must keep write quorum.
 FOLLOWING = (
     "MinioClusterMetricsMissing",
     "MinioDriveOffline",
     "MinioQuorumMarginGone",
     "MinioSplitView",
 )
-# Until Prometheus has seen that all is well again.
+# Silences last this long after a start, so that Prometheus can see the nodes recover.
 LINGER = timedelta(minutes=5)
 
 
@@ -32,11 +32,12 @@ def due(
     hours: float,
     now: datetime | None = None,
 ) -> list[dict[str, Any]]:
-    """What to send to which Alertmanager, each `monitor` and `silence`.
+    """The silences to create or update, each as a dict with `monitor` and `silence`.
 
-    asked: what each monitoring host answered about its silences, as the module uri returns it with
-    the host as `__minio_power_monitor`; one without `json` runs no Alertmanager. whole: the nodes
-    are all of the cluster. hours: 0 when they run again.
+    asked: the uri results with each monitoring host's current silences. `__minio_power_monitor`
+    is the host. A result without `json` means that the host runs no Alertmanager.
+    whole: whether the whole cluster is stopped.
+    hours: duration of the silences, or 0 to end them because the nodes have started.
     """
     now = now or datetime.now(timezone.utc)
     found = []
@@ -62,7 +63,7 @@ def due(
 
 
 def _matchers(cluster: str, nodes: Sequence[str], whole: bool) -> list[list[dict[str, Any]]]:
-    """One list for each silence; an alert must fit all of its matchers."""
+    """One list of matchers per silence. An alert is silenced if it matches all matchers."""
     about = _matcher("cluster", [cluster])
     if whole:
         return [[about]]
@@ -82,7 +83,7 @@ def _silence(
     now: datetime,
     end: datetime,
 ) -> dict[str, Any]:
-    """A new silence, or another end of the one that there is."""
+    """A new silence, or the existing one with a new end time."""
     comment = STOPPED + ", ".join(nodes)
     same = [one for one in own if (one["matchers"], one["comment"]) == (matchers, comment)]
     known = {key: same[0][key] for key in ("id", "startsAt")} if same else {}

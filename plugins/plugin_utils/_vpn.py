@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The encrypted network between the hosts of a cluster, by WireGuard.
+"""The WireGuard VPN between the hosts of a cluster.
 
-Addresses and keys come from names and from the master secret. So every controller writes the same
-files, and a host that is added changes nothing for the others but one more peer.
+Addresses are derived from host names, and keys from the master secret. So every controller writes
+the same files, and a new host only adds one peer to the other hosts.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ from ansible.errors import AnsibleFilterError
 
 
 def address(cluster: str, host: str) -> str:
-    """The address of a host in the VPN: a private one of IPv6 (RFC 4193), which never changes."""
+    """A host's VPN address: a stable IPv6 unique local address (RFC 4193)."""
     network, own = (hashlib.sha256(name.encode()).digest() for name in (f"vpn {cluster}", host))
     return str(ipaddress.IPv6Address(b"\xfd" + network[:5] + bytes(2) + own[:8]))
 
 
 def keys(secret: str) -> tuple[str, str]:
-    """The private key that belongs to a secret, and its public key, as WireGuard writes them."""
+    """The WireGuard private and public key derived from a secret, in Base64."""
     try:
         from cryptography.hazmat.primitives import serialization
         from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
@@ -39,9 +39,9 @@ def keys(secret: str) -> tuple[str, str]:
 
 
 def config(hosts: Iterable[Mapping[str, str]], own: str, port: int | str) -> str:
-    """The file of wg-quick for the host `own`.
+    """The wg-quick configuration file for the host `own`.
 
-    hosts: of each its name, its address in the VPN, its endpoint outside of it, and its secret.
+    hosts: each with name, address (inside the VPN), endpoint (outside the VPN) and secret.
     """
     by_name = {host["name"]: host for host in hosts}
     lines = [
@@ -60,7 +60,7 @@ def config(hosts: Iterable[Mapping[str, str]], own: str, port: int | str) -> str
                 f"PublicKey = {keys(host['secret'])[1]}",
                 f"AllowedIPs = {host['address']}/128",
                 f"Endpoint = {endpoint}:{port}",
-                # Opens the way through firewalls that let in answers only.
+                # Keeps stateful firewalls and NAT mappings open.
                 "PersistentKeepalive = 25",
             ]
     return "\n".join(lines) + "\n"

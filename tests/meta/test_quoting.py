@@ -35,7 +35,7 @@ HOSTS = {
     name: {"inventory_hostname": name, "ansible_host": f"192.0.2.1{number}"}
     for number, name in enumerate(NODES, 1)
 }
-# An inventory that switches on every part of every file.
+# An inventory that enables every optional part of every template.
 INVENTORY: dict[str, Any] = {
     "minio_master_secret": "kV4v0m7sQp2XzR9cWb1LtY6nHd3FgJ8aUe5i",
     "minio_server_drives": [{"path": "/mnt/minio/drive1", "label": "MINIO1"}],
@@ -58,7 +58,7 @@ INVENTORY: dict[str, Any] = {
     "minio_prometheus_extra_scrape_configs": [{"job_name": "own"}],
     "minio_prometheus_receivers": [{"name": "own", "webhook": {"url": "https://example.com/a"}}],
 }
-# What tasks find on a host.
+# Facts and registered results that tasks would provide at run time.
 FOUND = {
     "ansible_facts": {"os_family": "Debian", "distribution": "Debian"},
     "groups": GROUPS,
@@ -67,7 +67,7 @@ FOUND = {
     "__minio_server_trusted": [],
     "__minio_move_addresses": {"results": []},
     "__minio_prometheus_web_hash": "hash",
-    # All three, so that each one's arguments are in the drop-in.
+    # Merges all three services, so that the drop-in contains the arguments of each.
     "service": "{{ __minio_prometheus_service | combine(__minio_prometheus_alertmanager_service, "
     "__minio_prometheus_exporter_service, list_merge='append') }}",
 }
@@ -85,12 +85,12 @@ def _collections() -> None:
 
 
 def ours(name: str) -> Any:
-    """Not at the top: Ansible finds no plugin of a collection that was imported before its loader."""
+    """Import a module of the collection late. Ansible finds no plugins of a collection that was imported before its loader."""
     return import_module(f"ansible_collections.oracle1.minio.plugins.{name}")
 
 
 def nginx(text: str) -> list[Any]:
-    """The words and separators, as ngx_conf_read_token finds them."""
+    """Tokenize an nginx configuration as ngx_conf_read_token does."""
     word = r"""\#.*|[;{}]|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|(?:\\.|\$\{|[^\s;{\\])+|\S"""
     escapes = {"t": "\t", "r": "\r", "n": "\n"}
     return [
@@ -116,7 +116,7 @@ def systemd(text: str) -> list[Any]:
         elif key and not key.startswith("#") and "_REVISION=" not in value:
             special = "[%$]" if key.startswith("Exec") else "%"
             words = shlex.split(re.sub(f"({special})(\\1)?", lambda hit: hit[2] or "?", value))
-            # What a shell gets is read once more.
+            # The script of `sh -c` is parsed again, by the shell.
             script = words.pop() if words[1:2] == ["-c"] else ""
             found.append(
                 [key, *words, *re.findall(r"""[\s;&|<>()`'"\\]|[^\s;&|<>()`'"\\]+""", script)]
@@ -130,7 +130,7 @@ def environment(text: str) -> Any:
 
 
 def reader(path: str) -> Callable[[str], Any] | None:
-    """How a template's file is read. None for parts of another file, and for other programs' files."""
+    """The parser for a template's output. None for included fragments and for formats that are not tested here."""
     if re.search(r"^\[(Unit|Service)\]$", repository.text(path), re.MULTILINE):
         return systemd
     if path.endswith(".yml.j2") and "/adopt/" not in path:
@@ -155,7 +155,7 @@ def names_in(template: str) -> set[str]:
         for name in set(re.findall(r"\b(?:_*minio_\w+|service)", texts.pop())) - found:
             found.add(name)
             texts.append(str({**DEFINED, **FOUND}.get(name, "")))
-    # Read by filters and lookups.
+    # Filters and lookups read these variables, so their names do not appear in the templates.
     return (
         found
         | {"minio_address"}
@@ -201,13 +201,13 @@ def read_as_usual(template: str) -> Any:
 
 
 @cache
-def judged_with_the_plan() -> dict[str, Any]:
+def preflight_defaults() -> dict[str, Any]:
     names = ours("plugin_utils._preflight.variables").VARIABLES.values()
     return {name: evaluate(name, {}) for name in names if name in DEFINED}
 
 
 def problems(given: Mapping[str, Any]) -> list[str]:
-    values = {**judged_with_the_plan(), **INVENTORY, **given}
+    values = {**preflight_defaults(), **INVENTORY, **given}
     if given.keys() & {"minio_server_drives", "minio_server_hosts"}:
         values["minio_server_pools"] = evaluate("minio_server_pools", given)
     if "minio_prometheus_heal_hours" in given:
@@ -218,7 +218,7 @@ def problems(given: Mapping[str, Any]) -> list[str]:
 
 
 def changed(value: Any, tail: str) -> Iterator[Any]:
-    """Copies of the value, in each of which one text or number has the tail."""
+    """Copies of the value, each with `tail` appended to one of its strings or numbers."""
     if isinstance(value, (dict, list)):
         for key in value if isinstance(value, dict) else range(len(value))[:1]:
             for item in changed(value[key], tail):
@@ -230,7 +230,7 @@ def changed(value: Any, tail: str) -> Iterator[Any]:
 
 
 def comparable(parsed: Any, mark: str = MARK) -> str:
-    """Without backslashes that a regular expression adds."""
+    """The parsed file as text, without the backslashes that regex escaping adds."""
     text = json.dumps(parsed, ensure_ascii=False).replace(
         MARK, json.dumps(mark, ensure_ascii=False)[1:-1]
     )
@@ -244,14 +244,14 @@ REACHING = sorted(
 )
 
 
-def test_the_inventory_of_these_tests_is_valid() -> None:
+def test_sample_inventory_passes_preflight() -> None:
     assert problems({}) == []
     assert {"minio_backup_dir", "minio_lb_access_log", "minio_prometheus_external_url"} < {
         *REACHING
     }
 
 
-def test_every_template_is_read_or_belongs_to_another_program() -> None:
+def test_every_template_has_a_parser_or_is_explicitly_exempt() -> None:
     others = r"/(nginx|adopt)/|\.(json|nft|xml)\.j2$|/hosts\.j2$|logrotate"
     unread = set(repository.under("roles/", suffix=".j2")) - set(TEMPLATES)
     repository.agree(
@@ -260,7 +260,7 @@ def test_every_template_is_read_or_belongs_to_another_program() -> None:
 
 
 def accepted(having: Callable[[str], dict[str, Any]]) -> list[str]:
-    """All odd text that preflight accepts, joined to few tails, because rendering is slow."""
+    """The special characters that preflight accepts, joined into a few suffixes because rendering is slow."""
     tails: list[str] = []
     for odd in (f"{odd}x" for odd in ODD if not problems(having(f"{odd}x"))):
         if tails and not problems(having(tails[-1] + odd)):
@@ -271,8 +271,8 @@ def accepted(having: Callable[[str], dict[str, Any]]) -> list[str]:
 
 
 @pytest.mark.parametrize("name", REACHING)
-def test_odd_text_is_quoted_or_rejected(name: str) -> None:
-    """The program reads the same settings as with ordinary text, and the odd text in its place."""
+def test_special_characters_are_quoted_or_rejected_by_preflight(name: str) -> None:
+    """Special characters in a value must not change any other setting, and must reach the parser unchanged."""
     usual = evaluate(f"{name} | default('')", {})
     templates = [template for template in TEMPLATES if name in names_in(template)]
     for place, marked in enumerate(changed(usual, MARK)):
@@ -283,7 +283,7 @@ def test_odd_text_is_quoted_or_rejected(name: str) -> None:
         tails = accepted(having)
         for template in templates if tails else ():
             plain = read(template, {})
-            # A number takes no mark.
+            # A numeric variable accepts only a trailing newline, so the marker cannot be appended.
             expected = read(template, {name: marked}) if tails != ["\n"] else plain
             for tail in tails if expected != plain or tails == ["\n"] else ():
                 allowed = [comparable(expected, tail), *[comparable(plain)] * tail.isspace()]
@@ -325,12 +325,12 @@ def test_preflight_names_a_value_that_cannot_be_quoted(name: str, value: Any) ->
     ],
     ids=str,
 )
-def test_a_value_that_works_is_accepted(given: dict[str, Any]) -> None:
+def test_preflight_accepts_unusual_but_valid_values(given: dict[str, Any]) -> None:
     assert problems(given) == []
 
 
 @pytest.mark.parametrize(("status", "lines"), [("enabled", 0), ("disabled", 1)])
-def test_keepalived_may_enter_its_selinux_domain(status: str, lines: int) -> None:
+def test_keepalived_unit_omits_no_new_privileges_under_selinux(status: str, lines: int) -> None:
     facts = {"ansible_facts": {"os_family": "RedHat", "selinux": {"status": status}}}
     unit = render("roles/minio_lb/templates/address.service.j2", facts)
     assert unit.count("NoNewPrivileges=") == lines
@@ -343,7 +343,7 @@ def quoted(word: object, syntax: str) -> str:
 WORDS = ["a b", "a;#{b}", "a\"b'c", "a\\n\\b\\", "a%ib%", "é"]
 
 
-def test_nginx_reads_a_quoted_word_as_it_was(tmp_path: Path) -> None:
+def test_nginx_parses_a_quoted_word_unchanged(tmp_path: Path) -> None:
     logs = tmp_path / "logs"
     logs.mkdir()
     lines = "".join(f"error_log {quoted(logs / word, 'nginx')};" for word in WORDS)
@@ -354,11 +354,11 @@ def test_nginx_reads_a_quoted_word_as_it_was(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("word", WORDS)
-def test_systemd_reads_a_quoted_word_as_it_was(tmp_path: Path, word: str) -> None:
+def test_systemd_parses_a_quoted_word_unchanged(tmp_path: Path, word: str) -> None:
     unit = tmp_path / "quoted.service"
     unit.write_text(f"[Service]\nExecStart=/bin/true\nReadWritePaths={quoted(word, 'systemd')}\n")
     done = subprocess.run(
         ["systemd-analyze", "verify", unit], capture_output=True, text=True, check=False
     )
-    # It names a relative path as it has read it.
+    # systemd's warning about a relative path shows the path as it was parsed.
     assert f"ignoring: {word}\n" in done.stderr, done.stderr

@@ -1,28 +1,28 @@
 ---
-# Install Grafana from its makers' packages, with the role grafana.grafana.grafana. With false, only data source and dashboards are
-# written, for a Grafana that exists on this host.
+# Install Grafana from the upstream packages, with the role grafana.grafana.grafana. If false, only provision the data source and dashboards for an
+# existing Grafana on this host.
 minio_grafana_install: true
 
-# Whether a host that does not reach the packages' repository fails. With false it says so in one line and goes without Grafana.
+# Fail if Grafana is not installed and its package repository is unreachable. If false, print a notice and skip Grafana.
 minio_grafana_required: true
 
 # Address that Grafana listens on.
 minio_grafana_listen_address: "0.0.0.0"
 
-# The first administrator.
+# Credentials of Grafana's initial admin user.
 minio_grafana_admin_user: admin
 minio_grafana_admin_password: "{{ lookup('oracle1.minio.secret', 'grafana') }}"
 
-# Further settings of grafana.ini, by section, for example {smtp: {enabled: true, host: "mail.example.com:25"}}.
+# Additional grafana.ini settings by section, for example {smtp: {enabled: true, host: "mail.example.com:25"}}.
 minio_grafana_settings: {}
 
-# Prometheus as Grafana reaches it; by default the one that minio_prometheus runs on the same host.
+# URL of the Prometheus data source. The default is the Prometheus that minio_prometheus runs on the same host.
 minio_grafana_prometheus_url: "{{ __minio_grafana_own_prometheus }}"
 
-# Certificate of the authority that Prometheus has its own from, as text; by default the cluster's. Empty: Grafana's host trusts it already.
+# CA certificate (PEM text) that verifies Prometheus. The default is the cluster's CA. Empty uses the trust store of Grafana's host.
 minio_grafana_prometheus_authority: "{{ __minio_ca }}"
 
-# Where the files go, who reads them, and which unit is restarted after a change; empty for none.
+# Directories for the provisioning files and dashboards, the group that may read them, and the unit to restart after a change (empty for no restart).
 minio_grafana_provisioning_dir: /etc/grafana/provisioning
 minio_grafana_dashboards_dir: /etc/grafana/minio_dashboards
 minio_grafana_group: grafana

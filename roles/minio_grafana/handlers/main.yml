@@ -5,7 +5,7 @@
     state: restarted
   listen: minio_grafana restart
 
-# A file that it cannot read or that says nonsense ends it a moment after systemd has called it started.
+# With an unreadable or invalid file, Grafana exits shortly after systemd reports it as started.
 - name: Check that Grafana keeps running
   oracle1.minio.host:
     units: "{{ __minio_grafana_units }}"

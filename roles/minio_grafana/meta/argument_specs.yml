@@ -3,20 +3,21 @@ argument_specs:
   main:
     short_description: Grafana with the data source and dashboards of a MinIO cluster
     description:
-      - The maintained role C(grafana.grafana.grafana) brings repository, package, configuration and service; this one adds
-        data source, folder and dashboards as provisioning files, the home dashboard, and a password from the master secret.
-      - Its variables, for example C(grafana_version), C(grafana_apt_repo_uri) or C(grafana_yum_repo) for a mirror, work here, too.
+      - The upstream role C(grafana.grafana.grafana) installs the repository, package, configuration and service. This role adds the data source, a
+        folder with dashboards, the home dashboard, and an admin password derived from the master secret.
+      - The upstream role's variables work here too, for example C(grafana_version), or C(grafana_apt_repo_uri) and C(grafana_yum_repo) for a mirror.
       - Needs gathered facts (C(min)) and, on the controller, the collection C(grafana.grafana).
     options:
       minio_grafana_install:
-        description: Whether Grafana is installed. With V(false), only provisioning files are written for one that exists. One that this role
-          installed earlier stays.
+        description: >-
+          Whether to install Grafana. If V(false), only the provisioning files for an existing Grafana are written. A Grafana that this role installed
+          earlier is not removed.
         type: bool
         default: true
       minio_grafana_required:
         description:
-          - Whether a host fails that has no Grafana and does not reach the packages' repository. With V(false) it says so in one
-            line and goes without.
+          - Whether to fail if Grafana is not installed and its package repository is unreachable. If V(false), the role prints a notice and skips
+            Grafana.
         type: bool
         default: true
       minio_grafana_listen_address:
@@ -24,30 +25,30 @@ argument_specs:
         type: str
         default: "0.0.0.0"
       minio_grafana_admin_user:
-        description: Name of the first administrator.
+        description: Name of Grafana's initial admin user.
         type: str
         default: admin
       minio_grafana_admin_password:
-        description: Password of the first administrator. A changed one arrives with the next run.
+        description: Password of the initial admin user. A changed password is applied on the next run.
         type: str
         no_log: true
       minio_grafana_settings:
-        description: Further settings of C(grafana.ini) by section. They win over the role's own.
+        description: Additional C(grafana.ini) settings by section. They override the role's own settings.
         type: dict
         default: {}
       minio_grafana_prometheus_url:
-        description: Where Grafana asks Prometheus. By default the Prometheus on the same host.
+        description: URL of the Prometheus data source. The default is the Prometheus on the same host.
         type: str
       minio_grafana_prometheus_authority:
         description: >-
-          Certificate of the authority that Prometheus has its own from, as text. By default the cluster's authority. Empty if Grafana's host trusts it already.
+          CA certificate (PEM text) that verifies Prometheus. The default is the cluster's CA. Empty uses the trust store of Grafana's host.
         type: str
       minio_grafana_provisioning_dir:
-        description: Directory that Grafana provisions itself from.
+        description: Grafana's provisioning directory.
         type: path
         default: /etc/grafana/provisioning
       minio_grafana_dashboards_dir:
-        description: Directory for the dashboards' JSON. Holds nothing else.
+        description: Directory for the dashboard JSON files. Do not keep other files in it.
         type: path
         default: /etc/grafana/minio_dashboards
       minio_grafana_group:
@@ -55,7 +56,7 @@ argument_specs:
         type: str
         default: grafana
       minio_grafana_service:
-        description: Unit to restart after a change, as Grafana reads data sources when it starts. Empty for none.
+        description: The systemd unit to restart after a change, because Grafana reads data sources only at startup. Empty for no restart.
         type: str
         default: grafana-server
 

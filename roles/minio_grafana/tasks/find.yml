@@ -5,7 +5,7 @@
     get_checksum: false
   register: __minio_grafana_found
 
-- name: find | Read Grafana's password
+- name: find | Read the current admin password file
   ansible.builtin.slurp:
     src: "{{ __minio_grafana_password_file }}"
   register: __minio_grafana_password
@@ -15,13 +15,13 @@
     - "'not found' not in __minio_grafana_password.msg"
   when: __minio_grafana_found.stat.exists
 
-- name: find | Refuse to take over a Grafana that others installed
+- name: find | Fail if Grafana was not installed by this role
   ansible.builtin.assert:
     that: not __minio_grafana_found.stat.exists or __minio_grafana_password.content is defined
     fail_msg: >-
-      {{ inventory_hostname }} has a Grafana that this role did not install; its settings and its administrator's password would be
-      replaced. To give it only data source and dashboards, set minio_grafana_install: false. To hand it over all the same, make an
-      empty file {{ __minio_grafana_password_file }} there.
+      {{ inventory_hostname }} has a Grafana that this role did not install. The role would overwrite its settings and admin password.
+      To add only the data source and dashboards, set minio_grafana_install: false. To let the role manage this Grafana, create the
+      empty file {{ __minio_grafana_password_file }} on the host.
     quiet: true
 
 - name: find | Check whether Grafana's packages are available
@@ -33,18 +33,18 @@
   environment: "{{ __minio_proxy }}"
   register: __minio_grafana_repository
   check_mode: false
-  # Judged by the next task, which knows whether Grafana is needed.
+  # The next task decides whether an unreachable repository is an error.
   failed_when: __minio_grafana_repository.status is not defined
-  # One that is there is upgraded only by a variable that names a release, or with the host's other packages.
+  # An installed Grafana is upgraded only if grafana_version is set, or by the host's normal package updates.
   when: not __minio_grafana_found.stat.exists or grafana_version is defined
 
 - name: find | Require Grafana or its packages
   ansible.builtin.assert:
     that: __minio_grafana_state.available or not (minio_grafana_required | bool)
     fail_msg: >-
-      {{ inventory_hostname }} has no Grafana and does not reach its packages: {{ __minio_grafana_repository.msg | default('') }}
-      Give a mirror (grafana_apt_repo_uri and grafana_apt_key, or grafana_yum_repo and grafana_yum_key), or a Grafana that exists
-      (minio_grafana_install: false), or go without (minio_grafana_required: false).
+      {{ inventory_hostname }} has no Grafana and cannot reach the package repository: {{ __minio_grafana_repository.msg | default('') }}
+      Configure a mirror (grafana_apt_repo_uri and grafana_apt_key, or grafana_yum_repo and grafana_yum_key), use an existing Grafana
+      (minio_grafana_install: false), or skip Grafana (minio_grafana_required: false).
     success_msg: >-
       {{ 'Grafana can be installed' if __minio_grafana_state.available else
       'No Grafana on ' ~ inventory_hostname ~ ': its packages cannot be reached. Everything else is installed.' }}

@@ -1,5 +1,5 @@
 ---
-- name: install | Install what adding a repository needs
+- name: install | Install python3-debian, which is needed to add an APT repository
   oracle1.minio.host:
     packages: [python3-debian]
   module_defaults:
@@ -14,15 +14,15 @@
     apply:
       environment: "{{ __minio_proxy }}"
   vars:
-    # The first line of its grafana.ini. With a date in it, every run would restart Grafana.
+    # Becomes the first line of grafana.ini. If it contained a date, every run would restart Grafana.
     ansible_managed: "{{ __minio_managed }}"
-    # Whole: what is given here outranks what that role makes of it and of its defaults.
+    # Pass the fully merged settings, because this variable takes precedence over the upstream role's own merge with its defaults.
     grafana_ini: "{{ grafana_ini_default | combine(__minio_grafana_ini, minio_grafana_settings, recursive=true) }}"
-    # That role looks for dashboards on the controller, in a directory that must exist. Here are none; ours are on the host.
+    # The upstream role needs an existing dashboard directory on the controller. This one has no dashboards; provision.yml installs ours.
     grafana_dashboards_dir: "{{ role_path }}/tasks"
-    # Its own defaults are empty texts, which ansible-core 2.19 and later refuse as conditions.
+    # The upstream defaults are empty strings, which ansible-core 2.19 and later reject as conditions.
     grafana_rhsm_subscription: "{{ hostvars[inventory_hostname].grafana_rhsm_subscription | default(false) }}"
     grafana_rhsm_repo: "{{ hostvars[inventory_hostname].grafana_rhsm_repo | default(false) }}"
 
-- name: install | Allow Grafana to read its settings
+- name: install | Restart Grafana now if its configuration changed
   ansible.builtin.meta: flush_handlers

@@ -1,12 +1,12 @@
 ---
-# The package and the database stay: people may have dashboards of their own there.
+# The package and the database stay, because users may have created their own dashboards.
 - name: leave | Check whether this role installed Grafana
   ansible.builtin.stat:
     path: "{{ __minio_grafana_password_file }}"
     get_checksum: false
   register: __minio_grafana_mark
 
-- name: leave | Remove the data source, and stop a Grafana that is ours
+- name: leave | Remove the data source, and stop Grafana if this role installed it
   oracle1.minio.host:
     files:
       - {path: "{{ __minio_grafana_sources }}", state: absent}

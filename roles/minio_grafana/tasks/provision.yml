@@ -1,6 +1,6 @@
 ---
-# Grafana reads its setting at the first start only. Before the file is written: a run that ends in between does it again.
-- name: provision | Set the administrator's password
+# Grafana applies admin_password only at its first start. The reset runs before the password file is written, so that an interrupted run repeats it.
+- name: provision | Reset the admin password
   ansible.builtin.command:
     argv: [runuser, -u, grafana, --, "{{ __minio_grafana_binary }}", cli, admin, reset-admin-password, --password-from-stdin]
     stdin: "{{ minio_grafana_admin_password }}"
@@ -11,8 +11,8 @@
     - __minio_grafana_found.stat.exists
     - __minio_grafana_password.content | default('') | b64decode != minio_grafana_admin_password | string
 
-# Before the package, so that the first start finds everything.
-- name: provision | Keep Grafana's user, data source and dashboards
+# Runs before the package is installed, so that Grafana finds these files at its first start.
+- name: provision | Create Grafana's user, data source and dashboards
   oracle1.minio.host:
     groups: ["{{ minio_grafana_group }}"]
     users: "{{ [__minio_grafana_account] if minio_grafana_install | bool and __minio_tls else [] }}"

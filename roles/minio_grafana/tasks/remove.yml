@@ -13,7 +13,7 @@
       - {path: "{{ minio_grafana_dashboards_dir }}", state: absent}
   register: __minio_grafana_removed
 
-- name: remove | Restart a Grafana that stays
+- name: remove | Restart Grafana if it stays installed
   ansible.builtin.systemd_service:
     name: "{{ minio_grafana_service }}"
     state: restarted
@@ -36,12 +36,12 @@
           purge: true
           autoremove: true
 
-    - name: remove | Remove its user and group
+    - name: remove | Remove the grafana user and group
       ansible.builtin.user:
         name: grafana
         state: absent
 
-    # The mark goes last, so that a run that was interrupted is finished by the next.
-    - name: remove | Remove its repository, its database, its log and its settings
+    # The password file marks Grafana as installed by this role. It is deleted last, so that the next run can finish an interrupted removal.
+    - name: remove | Remove Grafana's repository, database, logs and configuration
       oracle1.minio.host:
         files: "{{ __minio_grafana_places }}"

@@ -1,5 +1,5 @@
 ---
-# Asks the process instead of this run's changes: a run that was interrupted before its handlers is finished here.
+# Compares the files with the running process, not with this run's changes. So a restart that an interrupted run missed happens now.
 - name: service | Start Grafana, and check whether it needs a restart
   oracle1.minio.host:
     units: "{{ __minio_grafana_units }}"
@@ -9,7 +9,7 @@
 - name: service | Restart Grafana now if necessary
   ansible.builtin.meta: flush_handlers
 
-- name: service | Wait until it answers (journalctl --unit grafana-server says why it does not)
+- name: service | Wait until Grafana responds (if it does not, see journalctl --unit grafana-server)
   ansible.builtin.uri:
     url: "{{ __minio_grafana_api }}/health"
     validate_certs: false

@@ -29,6 +29,6 @@
 - name: source | Report that the data source was not checked
   ansible.builtin.debug:
     msg: >-
-      The data source was not checked: Grafana answers {{ __minio_grafana_source.status }} to minio_grafana_admin_user
+      The data source was not checked: Grafana responded with {{ __minio_grafana_source.status }} to the login of minio_grafana_admin_user
       ({{ minio_grafana_admin_user }}) with minio_grafana_admin_password. Test it in Grafana, under Connections.
   when: __minio_grafana_source.status in __minio_grafana_no_login

@@ -1,5 +1,5 @@
 ---
-# What answers when the repository can be reached; a mirror's variables are those of grafana.grafana.grafana.
+# URL that is probed to check that the package repository is reachable. The mirror variables belong to grafana.grafana.grafana.
 __minio_grafana_repository_key:
   Debian: "{{ grafana_apt_key | default('https://apt.grafana.com/gpg.key') }}"
   RedHat: "{{ grafana_yum_key | default('https://rpm.grafana.com/gpg.key') }}"
@@ -9,7 +9,7 @@ __minio_grafana_state: >-
   {{ minio_grafana_install | bool
   | oracle1.minio.grafana_state(__minio_grafana_found | default({}), __minio_grafana_repository | default({}), ansible_check_mode) }}
 
-# With the names that Ubuntu 22.04 has for its repository and key.
+# Paths to delete on uninstall. Includes the file names that Ubuntu 22.04 uses for the repository and its key.
 __minio_grafana_places:
   - {path: /etc/apt/sources.list.d/grafana.sources, state: absent}
   - {path: /etc/apt/sources.list.d/apt_grafana_com.list, state: absent}
@@ -25,7 +25,7 @@ __minio_grafana_password_file: /etc/grafana/minio_admin_password
 __minio_grafana_sources: "{{ minio_grafana_provisioning_dir }}/datasources/minio.yml"
 __minio_grafana_provider: "{{ minio_grafana_provisioning_dir }}/dashboards/minio.yml"
 
-# Modes are those that the package gives to everything below /etc/grafana when it is installed or upgraded.
+# The modes match those that the package sets below /etc/grafana on every install or upgrade.
 __minio_grafana_own_files:
   - {path: "{{ __minio_grafana_sources | dirname }}", state: directory}
   - {path: "{{ __minio_grafana_provider | dirname }}", state: directory}
@@ -41,7 +41,7 @@ __minio_grafana_account:
   group: "{{ minio_grafana_group }}"
   groups: ["{{ __minio_tls_group }}"]
   home: /usr/share/grafana
-# What it reads only when it starts.
+# Grafana reads these files only at startup, so a change needs a restart.
 __minio_grafana_units:
   - name: "{{ minio_grafana_service }}"
     reads:
@@ -55,12 +55,12 @@ __minio_grafana_own_prometheus: >-
 
 # minio_grafana_settings may override the address, port and protocol.
 __minio_grafana_api: "{{ __minio_grafana_ini.server | combine(minio_grafana_settings.server | default({})) | oracle1.minio.grafana_api_url }}"
-# Responses to a login that is not ours any more: a password that was changed in Grafana, SSO only, or another domain.
+# HTTP statuses that mean the admin login no longer works: password changed in Grafana, SSO only, or a redirect to another domain.
 __minio_grafana_no_login: [301, 302, 401, 403]
-# Attempts, two seconds apart: Prometheus reads its log of samples before it answers.
+# Health check attempts, two seconds apart. After a start, Prometheus replays its write-ahead log before it responds.
 __minio_grafana_source_retries: 60
 
-# Grafana reads $__file{} itself, so the password passes through no task of the other role.
+# Grafana expands $__file{} itself, so the admin password never passes through the tasks of grafana.grafana.grafana.
 __minio_grafana_ini:
   server:
     http_addr: "{{ minio_grafana_listen_address }}"

@@ -1,3 +1,3 @@
 ---
-# The variables of minio_cluster tell what it does: minio_firewall, minio_vpn, minio_packages.
+# This role has no variables of its own. It uses minio_firewall, minio_vpn and minio_packages of the role minio_cluster.
 {}

@@ -1,11 +1,12 @@
 ---
 argument_specs:
   main:
-    short_description: What every host of a MinIO cluster needs, whatever it does there
+    short_description: Firewall, VPN and offline packages for every host of a MinIO cluster
     description:
-      - Puts aside what others had on the host, opens the cluster's ports in firewalld or ufw, loads a firewall of its own
-        (C(minio_firewall)), connects the hosts by a VPN (C(minio_vpn)), and brings packages to hosts without a mirror (C(minio_packages)).
-      - C(tasks_from=remove) takes all of it back.
+      - Backs up the configuration of services that were already installed, and opens the cluster's ports in firewalld or ufw. Also loads an nftables
+        firewall (C(minio_firewall)), connects the hosts with a WireGuard VPN (C(minio_vpn)), and copies packages to air-gapped hosts
+        (C(minio_packages)).
+      - C(tasks_from=remove) removes the firewall rules and the VPN again.
       - Needs root.
     options: {}
 

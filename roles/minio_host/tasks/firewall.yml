@@ -1,20 +1,20 @@
 ---
-- name: firewall | Refuse names without an address
+- name: firewall | Fail if a host name does not resolve
   ansible.builtin.assert:
     that: __minio_firewall.unresolved | length == 0
     quiet: true
     fail_msg: >-
-      {{ inventory_hostname }} finds no address for {{ __minio_firewall.unresolved | join(', ') }}, so it cannot let them in. Give them a minio_address in
-      the inventory, or an entry in the DNS.
+      {{ inventory_hostname }} cannot resolve {{ __minio_firewall.unresolved | join(', ') }}, so its firewall cannot allow these hosts.
+      Set their minio_address in the inventory, or add them to DNS.
 
-- name: firewall | Write the rules and what loads them
+- name: firewall | Write the nftables rules and their systemd unit
   oracle1.minio.host:
     packages: [nftables]
     owner: root
     group: root
     files: "{{ __minio_firewall_files }}"
 
-- name: firewall | Load the rules now and at each boot, or never
+- name: firewall | Load and enable the firewall, or disable it if minio_firewall is none
   ansible.builtin.systemd_service:
     name: "{{ __minio_firewall_unit }}"
     state: "{{ 'stopped' if minio_firewall == 'none' else 'reloaded' }}"

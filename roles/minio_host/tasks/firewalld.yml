@@ -1,6 +1,6 @@
 ---
-# For hosts where firewalld runs, which lets nobody in whom it does not know.
-- name: firewalld | Describe the cluster's ports as one service
+# For hosts that run firewalld, which blocks every port that is not opened explicitly.
+- name: firewalld | Define a firewalld service with the cluster's ports
   oracle1.minio.host:
     owner: root
     group: root
@@ -8,17 +8,17 @@
       - path: /etc/firewalld/services/{{ __minio_firewalld_service }}.xml
         content: "{{ lookup('oracle1.minio.template', 'firewalld.xml.j2') }}"
 
-# Asks firewalld instead of this run's changes: a run that was interrupted before the reload is finished here.
-- name: firewalld | Check whether firewalld knows the service
+# Checks firewalld's state, not this run's changes. So a reload that an interrupted run missed happens now.
+- name: firewalld | Read the ports of the loaded firewalld service
   ansible.builtin.command:
     argv: [firewall-cmd, "--info-service={{ __minio_firewalld_service }}"]
   register: __minio_firewalld_known
   changed_when: false
-  # 101: nothing yet.
+  # Exit status 101: the service is not loaded yet.
   failed_when: __minio_firewalld_known.rc not in [0, 101]
   check_mode: false
 
-- name: firewalld | Load the service
+- name: firewalld | Reload firewalld
   ansible.builtin.command:
     argv: [firewall-cmd, --reload]
   changed_when: true

@@ -4,14 +4,14 @@
     gather_subset: ["!all", min, network]
   when: ansible_facts.all_ipv4_addresses is not defined
 
-- name: Read what is on the host
+- name: Read the host's current state
   oracle1.minio.host_facts:
     certs_dir: "{{ minio_tls_dir }}"
     peers: "{{ __minio_host_query.peers }}"
     known: "{{ __minio_host_query.known }}"
   register: __minio_host_state
 
-- name: Keep what others had, open the ports, and connect the hosts
+- name: Back up existing configuration, and set up the firewall and VPN
   ansible.builtin.include_tasks: "{{ __minio_host_part }}.yml"
   loop: "{{ __minio_host_state.facts | oracle1.minio.host_due_tasks(__minio_host_desired) }}"
   loop_control:

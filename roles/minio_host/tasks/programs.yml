@@ -1,5 +1,5 @@
 ---
-- name: programs | Keep what was on this host before
+- name: programs | Back up the configuration of services that were already installed
   oracle1.minio.host_programs:
     names: "{{ __minio_host_services.programs }}"
     state: kept

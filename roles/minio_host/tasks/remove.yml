@@ -1,5 +1,5 @@
 ---
-- name: remove | Remove the lists of addresses, and close the VPN
+- name: remove | Remove the nftables firewall and the VPN
   oracle1.minio.host:
     units:
       - {name: "{{ __minio_firewall_unit }}", state: stopped}
@@ -11,7 +11,7 @@
       - {path: "/etc/wireguard/{{ __minio_vpn_name }}.conf", state: absent}
       - {path: "/etc/systemd/system/wg-quick@{{ __minio_vpn_name }}.service.d", state: absent}
 
-- name: remove | Check whether firewalld knows the service
+- name: remove | Check whether the firewalld service file exists
   ansible.builtin.stat:
     path: /etc/firewalld/services/{{ __minio_firewalld_service }}.xml
     get_checksum: false
@@ -29,7 +29,7 @@
     label: "{{ item }}"
   when: __minio_firewalld_file.stat.exists
 
-- name: remove | Check whether ufw knows the application
+- name: remove | Check whether the ufw application profile exists
   ansible.builtin.stat:
     path: "{{ __minio_ufw_application }}"
     get_checksum: false
@@ -38,7 +38,7 @@
 - name: remove | Close the ports in ufw
   when: __minio_ufw_file.stat.exists
   block:
-    - name: remove | Remove the rules about the shared address
+    - name: remove | Remove the VRRP rules for the VIP
       ansible.builtin.lineinfile:
         path: "{{ item }}"
         regexp: --comment {{ __minio_firewalld_service }}$
@@ -47,7 +47,7 @@
       loop_control:
         label: "{{ item }}"
 
-    - name: remove | Remove the application's rules
+    - name: remove | Remove the ufw rules for the cluster's ports
       ansible.builtin.command:
         argv: "{{ ['ufw'] + item | split }}"
       changed_when: true
@@ -57,13 +57,13 @@
       loop_control:
         label: "{{ item }}"
 
-    - name: remove | Remove the application
+    - name: remove | Remove the ufw application profile
       oracle1.minio.host:
         files:
           - {path: "{{ __minio_ufw_application }}", state: absent}
 
-# Last, so that the next run finishes an interrupted one.
-- name: remove | Remove the record of the members
+# The record is removed last, so that the next run can finish an interrupted removal.
+- name: remove | Remove the member record
   oracle1.minio.host:
     files:
       - {path: "{{ __minio_host_record_file }}", state: absent}

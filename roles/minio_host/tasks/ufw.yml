@@ -1,6 +1,6 @@
 ---
-# For hosts that have ufw. While it is switched off, its rules wait for the day when somebody switches it on.
-- name: ufw | Describe the cluster's ports as one application
+# For hosts with ufw installed. If ufw is disabled, the rules take effect when it is enabled.
+- name: ufw | Define a ufw application profile with the cluster's ports
   oracle1.minio.host:
     owner: root
     group: root
@@ -12,8 +12,8 @@
           description=Cluster {{ minio_cluster_name }}
           ports={{ __minio_host_services.ufw_ports | join('|') }}
 
-- name: ufw | Let load balancers with a shared address talk to each other
-  # Its own command knows VRRP from 0.36.2 on only.
+- name: ufw | Allow VRRP between load balancers that share a VIP
+  # The ufw command supports VRRP only since 0.36.2, so edit the rules files directly.
   ansible.builtin.lineinfile:
     path: /etc/ufw/before{{ __minio_ufw_version }}.rules
     line: -A ufw{{ __minio_ufw_version }}-before-input -p vrrp -j ACCEPT -m comment --comment {{ __minio_firewalld_service }}
@@ -24,7 +24,7 @@
     loop_var: __minio_ufw_version
     label: before{{ __minio_ufw_version }}.rules
 
-# The next run looks for what the last one does.
+# `allow` comes last, because the next run checks its result to decide whether this file must run again.
 - name: ufw | Open the ports
   ansible.builtin.command:
     argv: "{{ ['ufw'] + __minio_ufw_command | split }}"

@@ -17,10 +17,10 @@
     units:
       - name: wg-quick@{{ __minio_vpn_name }}.service
 
-# Loads what the file has and the tunnel has not, also from a run that was interrupted. Connections stay.
-- name: vpn | Wait until the hosts answer through it, on UDP port {{ minio_vpn_port }}
+# wg syncconf applies pending configuration changes, also those of an interrupted run, without dropping connections.
+- name: vpn | Wait for a WireGuard handshake with each host, on UDP port {{ minio_vpn_port }}
   ansible.builtin.shell:
-    # A host that this run does not touch may be down. Columns 4 and 5 are a host's address, and when it last answered.
+    # Only hosts in this play are checked, because others may be down. Columns 4 and 5 are the peer's address and its last handshake.
     cmd: >-
       set -o pipefail && wg syncconf {{ __minio_vpn_name }} <(wg-quick strip {{ __minio_vpn_name }}) && wg show {{ __minio_vpn_name }} dump
       | awk '$4 ~ /^({{ ansible_play_hosts | map('extract', hostvars) | map('oracle1.minio.peer_address') | join('|') }})[/]/ && $5 == 0 { silent = 1 }

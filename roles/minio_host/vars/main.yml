@@ -28,7 +28,7 @@ __minio_ufw_application: /etc/ufw/applications.d/{{ __minio_firewalld_service }}
 # Allow rules of the nftables firewall, and the hosts whose address is unknown.
 __minio_firewall: >-
   {{ __minio_firewall_addresses | oracle1.minio.host_firewall(__minio_host_services, minio_lb_address, minio_server_networks, minio_admin_networks) }}
-# Nodes whose names the role minio_server writes into /etc/hosts, after the firewall is up.
+# Nodes that the role minio_server adds to /etc/hosts later, after the firewall is loaded.
 __minio_firewall_written: "{{ groups['minio_server'] | default([]) if __minio_names_are_written else [] }}"
 __minio_firewall_addresses: "{{ __minio_hosts | oracle1.minio.host_addresses(hostvars, __minio_host_state.facts.peers, __minio_firewall_written) }}"
 __minio_firewall_text: "{{ lookup('oracle1.minio.template', 'firewall.nft.j2') }}"
@@ -39,13 +39,13 @@ __minio_firewall_unit: minio-firewall.service
 __minio_firewall_drop_in: /etc/systemd/system/nftables.service.d/minio.conf
 __minio_firewall_files:
   - path: "{{ __minio_firewall_file }}"
-    # The empty chain says which rules are loaded.
+    # The name of the empty chain contains a checksum, which shows which rule set is loaded.
     content: "{{ __minio_firewall_text }}table inet oracle1_minio { chain {{ __minio_firewall_name }} { }; }\n"
     validate: nft --check --file %s
   - path: /etc/systemd/system/{{ __minio_firewall_unit }}
     content: "{{ __minio_firewall_service }}"
   - {path: "{{ __minio_firewall_drop_in | dirname }}", state: directory}
-  # Its start, reload and stop remove the tables of everybody.
+  # nftables.service flushes all tables when it starts, reloads or stops. This drop-in then loads our table again.
   - path: "{{ __minio_firewall_drop_in }}"
     content: |
       [Service]
@@ -53,23 +53,24 @@ __minio_firewall_files:
       ExecReload=-/usr/bin/systemctl --no-block try-reload-or-restart {{ __minio_firewall_unit }}
       ExecStopPost=-/usr/bin/systemctl --no-block try-reload-or-restart {{ __minio_firewall_unit }}
 
-# The VPN between the hosts.
+# The WireGuard VPN between the hosts.
 __minio_vpn_name: minio
 __minio_vpn_secrets: "{{ query('oracle1.minio.secret', *__minio_hosts | map('regex_replace', '^', 'vpn:')) }}"
 __minio_vpn_hosts: "{{ __minio_hosts | oracle1.minio.vpn_hosts(hostvars, __minio_vpn_secrets) }}"
 
-# What `make bundle` has fetched, on each host.
+# Local APT repository on each host, with the packages from `make bundle`.
 __minio_packages_folder: /var/cache/oracle1-minio
 __minio_packages_source: /etc/apt/sources.list.d/oracle1-minio.list
 
 # Options of oracle1.minio.host_facts: the host names to resolve, and the facts that preflight has already read.
 __minio_host_query: "{{ __minio_hosts | oracle1.minio.host_facts_query(hostvars, __minio_preflight_host.facts | default({})) }}"
 
-# Every host knows the members, so that a later run finds those that the inventory no longer names.
+# Every host stores the member list, so that a later run can find hosts that were removed from the inventory.
 __minio_host_record_file: /etc/oracle1-minio-members.json
 __minio_host_record: "{{ __minio_run | oracle1.minio.members_record(hostvars, inventory_hostname, minio_cluster_name) }}"
 # The parts to remove. None if the host is unreachable, or if another machine has its address by now.
 __minio_host_leaves: "{{ __minio_leaves if __minio_leaver | oracle1.minio.host_is_member(inventory_hostname, minio_cluster_name, __minio_hosts) else [] }}"
+# The entry points that remove each part, in this order.
 __minio_host_steps:
   - {part: load_balancer, role: minio_lb, tasks: remove}
   - {part: watchdog, role: minio_watchdog, tasks: remove}

@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tell clients that the load balancer they wait for is gone.
+"""Reset the client connections of a failed load balancer after a VIP failover.
 
     minio_lb_clients.py ADDRESS PORT OWN OTHER...
 
-A client that has sent its request notices nothing when the balancer loses its power: it waits for the answer until its own timeout, 60
-seconds in the S3 SDKs. So the balancer with the floating ADDRESS tells each OTHER which connections it has, by UDP to PORT. The balancer that
-takes the address over sends each of these clients a TCP segment that fits no connection. The client's kernel answers, and the kernel here
-resets the connection, because it does not know it. Then the client sends its request again.
+If a load balancer loses power, its clients wait for a response until their own timeout, 60 seconds in the S3 SDKs. To avoid that, the
+holder of the VIP (ADDRESS) sends its list of connections to each OTHER load balancer, by UDP to PORT. After a failover, the new holder
+sends each client an out-of-window TCP ACK. The client's kernel replies, and the local kernel resets the unknown connection. The client
+then retries its request.
 Standard library only.
 """
 
@@ -24,17 +24,17 @@ from collections.abc import Collection, Iterable, Iterator
 from typing import NamedTuple
 
 INTERVAL = 0.5
-# Seconds for which a connection counts after it was last heard of.
+# Seconds that a connection is remembered after it was last reported.
 FRESH = 5.0
-# How often the clients are told: the network may still look for the address at the old host.
+# Number of times the ACKs are sent. At first the network may still route the VIP to the old host.
 TIMES = 4
 ESTABLISHED = "01"
-# In one datagram, so that none is split.
+# Connections per datagram, few enough to avoid IP fragmentation.
 CONNECTIONS = 15
 
 
 class Connection(NamedTuple):
-    """A port of the balancer, and a client's address and port."""
+    """A client connection: the load balancer's port, and the client's address and port."""
 
     own: int
     client: str
@@ -42,7 +42,7 @@ class Connection(NamedTuple):
 
 
 def holds(address: str) -> bool:
-    """Whether this host has the address: only then the kernel would use it to speak with itself."""
+    """Whether this host holds the address. Only then does the kernel pick it as the source for traffic to it."""
     with socket.socket(family(address), socket.SOCK_DGRAM) as probe, contextlib.suppress(OSError):
         probe.connect((address, 9))
         return ipaddress.ip_address(probe.getsockname()[0]) == ipaddress.ip_address(address)
@@ -54,7 +54,7 @@ def family(address: str) -> socket.AddressFamily:
 
 
 def connections(address: str) -> list[Connection]:
-    """Who is connected to the address, by the kernel's own table: a process for each look would cost more than all the rest."""
+    """Established connections to the address. Read from /proc, because starting a process for each poll is too expensive."""
     packed = ipaddress.ip_address(address).packed
     own = "".join(f"{word:08X}" for (word,) in struct.iter_unpack("=I", packed)) + ":"
     found = []
@@ -78,7 +78,7 @@ def connections(address: str) -> list[Connection]:
 
 
 def read(lines: Iterable[str]) -> Iterator[Connection]:
-    """Connections from lines of two addresses with their ports: the balancer's and the client's. Skips what is none."""
+    """Parse lines of the form "VIP:port client:port". Malformed lines are skipped."""
     for line in lines:
         with contextlib.suppress(ValueError):
             (_address, own), (client, port) = (part.rsplit(":", 1) for part in line.split())
@@ -92,7 +92,7 @@ def datagrams(address: str, found: list[Connection]) -> Iterator[bytes]:
 
 
 def hear(link: socket.socket, others: Collection[str]) -> Iterator[Connection]:
-    """What other balancers have said since the last time."""
+    """The connections that other load balancers have reported since the last call."""
     with contextlib.suppress(BlockingIOError):
         while True:
             text, sender = link.recvfrom(65535, socket.MSG_DONTWAIT)
@@ -101,7 +101,7 @@ def hear(link: socket.socket, others: Collection[str]) -> Iterator[Connection]:
 
 
 def segment(address: str, connection: Connection) -> bytes:
-    """An acknowledgement with numbers that the client cannot expect."""
+    """A TCP ACK with sequence numbers outside of the client's window."""
     header = struct.pack("!HHLLBBHHH", connection.own, connection.port, 0, 0, 5 << 4, 0x10, 0, 0, 0)
     covered = (
         b"".join(ipaddress.ip_address(end).packed for end in (address, connection.client)) + header
@@ -115,7 +115,7 @@ def remind(address: str, known: Collection[Connection]) -> None:
     with socket.socket(family(address), socket.SOCK_RAW, socket.IPPROTO_TCP) as raw:
         raw.bind((address, 0))
         for connection in known:
-            # One that cannot be reached must not keep the others waiting.
+            # An unreachable client must not block the others.
             with contextlib.suppress(OSError):
                 raw.sendto(segment(address, connection), (connection.client, 0))
 
@@ -136,7 +136,7 @@ def main() -> None:
             if held and not before:
                 times = TIMES
                 print(
-                    f"took {address} over: telling {len(known)} connections of the balancer before",
+                    f"took over {address}: resetting {len(known)} connections of the previous holder",
                     flush=True,
                 )
             if held and times:
@@ -145,7 +145,7 @@ def main() -> None:
             elif held:
                 for text in datagrams(address, connections(address)):
                     for other in others:
-                        # A network that is down for a moment is no reason to end.
+                        # Keep running during a short network outage.
                         with contextlib.suppress(OSError):
                             link.sendto(text, (other, port))
             time.sleep(INTERVAL)

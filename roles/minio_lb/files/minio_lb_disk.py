@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Keeps nginx from filling the system disk, and from needing a full one. A timer runs this.
+"""Rotate oversized nginx logs, and tell nginx when the disk is nearly full. Run by a timer.
 
 minio_lb_disk.py /etc/nginx/minio_lb.json
 """
@@ -17,13 +17,13 @@ import sys
 from collections.abc import Iterable
 
 MIB = 2**20
-# Where nginx of each distribution writes request bodies; the first that exists counts.
+# Directories where nginx buffers request bodies, depending on the distribution. The first one that exists is checked.
 BODIES = ("/var/lib/nginx", "/var/cache/nginx", "/var")
 NEEDED_MIB = 1024
 
 
 def rotate(logs: Iterable[str], mib: int) -> bool:
-    """Replace FILE.full by each log that is too large. Returns whether there was one."""
+    """Rename each oversized log to FILE.full. Returns whether any log was rotated."""
     large = [log for log in logs if os.path.isfile(log) and os.path.getsize(log) > mib * MIB]
     for log in large:
         os.replace(log, f"{log}.full")
@@ -34,7 +34,7 @@ def main(path: str) -> None:
     settings = json.loads(pathlib.Path(path).read_text(encoding="utf-8"))
     if rotate(settings["logs"], settings["log_mib"]):
         subprocess.run(["systemctl", "kill", "--kill-who=main", "-sUSR1", "nginx"], check=False)
-    # While this file exists, nginx streams the bodies that it would write to disk for a retry.
+    # While this file exists, nginx streams large bodies instead of buffering them on disk for a retry.
     mark = pathlib.Path(settings["disk_full"])
     if shutil.disk_usage(next(filter(os.path.isdir, BODIES))).free < NEEDED_MIB * MIB:
         mark.touch()

@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Hold the requests of clients while no node may be asked.
+"""Make client requests wait while all nodes restart at once.
 
     minio_lb_hold.py SWITCH PORT SECONDS
 
-While the file SWITCH exists, nginx asks at 127.0.0.1:PORT before it passes a request on (auth_request). The answer, always yes, comes when
-this program is told to end, or after SECONDS. Where it was killed nothing listens, and nginx does not wait.
+While the file SWITCH exists, nginx sends an auth_request to 127.0.0.1:PORT before it forwards a request. This script responds with 204
+when it is stopped, or after SECONDS. If it is killed, nothing listens on the port and nginx does not wait.
 Standard library only.
 """
 
@@ -49,7 +49,7 @@ async def hold(switch: str, port: int, seconds: float) -> None:
         ready()
     with contextlib.suppress(asyncio.TimeoutError):
         await asyncio.wait_for(over.wait(), seconds)
-    # From here on no new request is held, and who had looked before that still finds an answer.
+    # New requests are no longer held. Keep listening briefly for requests that have already seen the switch file.
     os.unlink(switch)
     over.set()
     await asyncio.sleep(0.2)

@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prepare a balancer to give up its floating address without breaking a request.
+"""Drain a load balancer before it releases the VIP, so that no request fails.
 
     minio_lb_leave.py ADDRESS
 
-New connections to the address are left unanswered: clients try again within a second, and meet the next balancer. nginx closes those that are
-idle, and what is under way may end. systemd runs this before it stops keepalived, so it also happens when somebody reboots the host.
+SYN packets to the VIP are dropped, so clients retransmit within a second and reach the next load balancer. nginx closes idle connections,
+and running requests may finish. systemd runs this script before it stops keepalived, so it also runs during a reboot.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ import time
 
 from minio_lb_clients import connections, holds
 
-# Seconds for what is under way, and the table of the rule, which the unit removes when keepalived has ended.
+# Seconds to wait for running requests, and the nftables table of the drop rule. The unit deletes the table after keepalived exits.
 LIMIT = 20.0
 TABLE = "inet minio_lb_leave"
 PID = "/run/nginx.pid"
@@ -35,7 +35,7 @@ def refuse_new(address: str) -> None:
 
 
 def close_idle() -> None:
-    """As a reload does; systemd would refuse one while the host shuts down."""
+    """Reload nginx with SIGHUP to close idle connections. systemd rejects `systemctl reload` during shutdown."""
     with open(PID, encoding="utf-8") as stream:
         os.kill(int(stream.read()), signal.SIGHUP)
 

@@ -1,10 +1,10 @@
 ---
-# Requests that the balancer refuses while its servers have a flaw that nobody has corrected. Each rule has its name, the advisories that it
-# closes (roles/minio_cluster/files/releases.yml; a release without them needs no rule) and what it refuses: requests with one of these
-# headers, and requests in which one of these expressions is found. `minio_lb_exceptions` lifts a rule for the networks that need what it
-# refuses, and for those of the rule `lifted_with`.
+# Request filters that the load balancer applies while the nodes run a release with an unpatched vulnerability. `closes` lists the advisories that a
+# rule mitigates (roles/minio_cluster/files/releases.yml); unaffected releases do not get the rule. A request is blocked if it has one of the
+# `headers`, or if `looks_at` matches one of the `expressions`. The networks that `minio_lb_exceptions` lists for a rule, or for its `lifted_with`
+# rule, are exempt.
 #
-# An expression must not rely on the beginning or the end of a header's value, because the server trims more from it than nginx does.
+# Do not anchor an expression to the start or end of a header value, because MinIO trims more characters from it than nginx does.
 
 - name: unsigned_upload
   closes: [CVE-2026-41145]
@@ -14,19 +14,19 @@
 
 - name: unsigned_archive
   closes: [CVE-2026-40344]
-  refuses: Archives for the server to unpack (Snowball) whose body is not signed.
+  refuses: Snowball auto-extract uploads with an unsigned body.
   looks_at: "$http_x_amz_meta_snowball_auto_extract:$http_x_amz_content_sha256"
   expressions: ["^.+:.*STREAMING-UNSIGNED-PAYLOAD-TRAILER"]
 
 - name: presigned_copy
   closes: [SN-2026-011]
-  refuses: Copies by a presigned URL, which could name any source that its signer may read.
+  refuses: CopyObject through a presigned URL, which could copy any source that the signer may read.
   looks_at: "$http_authorization:$http_x_amz_copy_source"
   expressions: ["^(?!AWS).*:."]
 
 - name: replication
   closes: [CVE-2026-34204, SN-2026-008]
-  refuses: What clusters say to each other when they replicate. The networks of other sites need an exception.
+  refuses: Requests with replication headers or parameters. The networks of replication peers need an exception.
   headers:
     - X-Amz-Replication-Status
     - X-Minio-Source-Mtime
@@ -53,7 +53,7 @@
 
 - name: conditions
   closes: [SN-2026-003]
-  refuses: Headers and parameters that the server would take for what a policy's condition asks about, such as SourceIp.
+  refuses: Headers and query parameters that spoof policy condition keys, such as SourceIp.
   headers:
     - SourceIp
     - UserName
@@ -77,23 +77,23 @@
   expressions:
     - "(?i)[?&](sourceip|username|userid|principaltype|securetransport|currenttime|epochtime|useragent|referer)(=|&|$)"
     - "(?i)[?&](signatureversion|authtype|signatureage|groups(?!=true(&|$))|locationconstraint|(existing|request)objecttag[^=&]*)(=|&|$)"
-    # Clients write these in one way, and once.
+    # Legitimate clients send these parameters once, and with exactly this capitalization.
     - "[?&](?!(prefix|delimiter|max-keys|versionId)(=|&|$))(?i:prefix|delimiter|max-keys|versionid)(=|&|$)"
     - "[?&]prefix=.*&prefix="
-    # A name with letters such as %41 would get past the others.
+    # A percent-encoded parameter name, such as %41 for A, would bypass the expressions above.
     - "(?i)[?&][^=&]*%(2d|2e|3[0-9]|4[1-9a-f]|5[0-9af]|6[1-9a-f]|7[0-9ae])"
 
 - name: retention
   closes: [SN-2026-015]
-  refuses: Changes to how long an object stays locked, and the header that lifts a GOVERNANCE lock.
+  refuses: Changes to an object's retention period, and the header that bypasses GOVERNANCE retention.
   headers: [X-Amz-Bypass-Governance-Retention]
   looks_at: "$request_method?$args"
   expressions: ['PUT\?(.*&)?retention(=|&|$)']
 
 - name: chosen_version
   closes: [SN-2026-016]
-  refuses: Uploads that choose their version, and so could replace a locked one. Networks that may replicate may do this, too.
-  # A replica has the version of its original.
+  refuses: Uploads that set their own version ID, and so could overwrite a locked version. A replication exception also lifts this rule.
+  # Replication must set the version ID, because a replica keeps the ID of its source.
   lifted_with: replication
   looks_at: "$request_method?$args"
   expressions:
@@ -102,25 +102,25 @@
 
 - name: select
   closes: [CVE-2026-39414]
-  refuses: S3 Select, which can take all of a node's memory.
+  refuses: S3 Select, which can exhaust a node's memory.
   looks_at: "$request_method?$args"
   expressions: ['^POST\?(.*&)?select(=|&|$)']
 
 - name: delete_tags
   closes: [SN-2026-022]
-  refuses: Removing an object's tags, which the server tells replicas before it looks at the signature. Write an empty set instead.
+  refuses: DeleteObjectTagging, which the server forwards to replicas before it checks the signature. Write an empty tag set instead.
   looks_at: "$request_method:$minio_lb_object?$args"
   expressions: ['^DELETE:1\?(.*&)?tagging(=|&|$)']
 
 - name: tag_denials
   closes: [SN-2026-024]
-  refuses: The attributes of an object and the members of a ZIP file, which get around denials by tag.
+  refuses: GetObjectAttributes and reads of files inside ZIP archives, which bypass tag-based Deny policies.
   headers: [X-Minio-Extract]
   looks_at: "?$args"
   expressions: ["[?&]attributes(=|&|$)"]
 
 - name: console_share
   closes: [SN-2026-014]
-  refuses: Links that the console makes for sharing. Its proxy fetches any address that a node reaches; presigned URLs need none.
+  refuses: The console's share links, whose proxy fetches any URL that a node can reach (SSRF). Presigned URLs are not affected.
   looks_at: "$minio_lb_entrance:$uri"
   expressions: ["(?i)^console:/+api/+v1/+download-shared-object"]

@@ -1,5 +1,5 @@
 ---
-# The module would start what does not run, and systemd refuses to open ports for an nginx that does; it restarts both.
+# systemd_service would only start an inactive socket, which systemd rejects while nginx runs. systemctl restart restarts both units.
 - name: Reopen the load balancer's ports # noqa: command-instead-of-module
   ansible.builtin.command:
     argv: [systemctl, restart, "{{ __minio_lb_socket_unit }}"]
@@ -12,15 +12,15 @@
     name: nginx
     state: reloaded
   listen: [minio_lb reload, minio_tls certificate]
-  # A play that only drains has these handlers, too, and hosts without nginx.
+  # These handlers are also loaded in plays that only drain nodes, on hosts that may have no nginx.
   when: __minio_lb_kept is defined
   register: __minio_lb_reloaded
   failed_when:
     - __minio_lb_reloaded is failed
     - not ansible_check_mode
 
-# A reload that cannot bind its port keeps the old configuration and reports success.
-- name: Wait until the load balancer answers
+# If nginx cannot bind a port during a reload, it keeps the old configuration and still reports success.
+- name: Wait until the load balancer responds
   ansible.builtin.uri:
     url: "{{ __minio_scheme }}://127.0.0.1:{{ minio_lb_port }}{{ minio_lb_health_path }}"
     status_code: [200, 503]
@@ -36,7 +36,7 @@
     - not ansible_check_mode
   listen: [minio_lb reload, minio_tls certificate]
 
-- name: Let keepalived and its helper read their new files
+- name: Reload keepalived and restart its helper if their files changed
   ansible.builtin.systemd_service:
     name: "{{ item.unit }}"
     state: "{{ item.state }}"
@@ -45,7 +45,7 @@
     label: "{{ item.unit }}"
   listen: minio_lb reload
   register: __minio_lb_address_reloaded
-  # On a bare host check mode finds no unit yet.
+  # In check mode on a new host, the unit does not exist yet.
   failed_when:
     - __minio_lb_address_reloaded is failed
     - not ansible_check_mode

@@ -3,25 +3,25 @@ argument_specs:
   main:
     short_description: nginx in front of a MinIO cluster
     description:
-      - Installs the distribution's nginx and owns its whole configuration; the host serves nothing else with nginx.
-      - S3 on one port with the load balancer's own health answer, the consoles with websockets on another.
-      - The configuration is validated before it lands, and reloaded. A run that was interrupted before its reload is finished
-        by the next one, because the running process is asked what it has read.
-      - systemd keeps the ports (C(minio-lb.socket)), so clients wait while nginx restarts and are not refused. Only a change of the
-        ports or of the addresses to listen on closes them for a moment.
+      - Installs the distribution's nginx as a reverse proxy and manages its whole configuration. nginx cannot serve other sites on this host.
+      - One port serves S3 and the load balancer's health check. A second port serves the MinIO console, including WebSockets.
+      - The configuration is validated before it is installed, then nginx is reloaded. If a run is interrupted before the reload, the next run detects
+        that nginx has an outdated configuration and reloads it.
+      - systemd holds the listening ports (C(minio-lb.socket)), so clients wait during an nginx restart instead of being refused. The ports close
+        briefly only when the ports or listen addresses change.
       - Needs gathered facts (C(min) and C(network)).
     options:
       minio_lb_listen_addresses:
         description:
-          - Addresses to listen on, IPv6 in brackets. By default all, also those of IPv6 where the host has any.
-          - 127.0.0.1 is always one of them, for the collection's own questions.
+          - Listen addresses, with IPv6 in brackets. The default is all IPv4 addresses, plus all IPv6 addresses if the host has any.
+          - 127.0.0.1 is always added, for the collection's own health checks.
         type: list
         elements: str
       minio_lb_certificate:
-        description: Certificate with its chain, a file on the load balancer.
+        description: Path of the TLS certificate and its chain on the load balancer.
         type: path
       minio_lb_certificate_key:
-        description: Private key of the certificate, a file on the load balancer.
+        description: Path of the certificate's private key on the load balancer.
         type: path
       minio_lb_tls_profile:
         description: V(intermediate) offers TLS 1.2 and 1.3 with forward secrecy, V(modern) TLS 1.3 only.
@@ -30,15 +30,16 @@ argument_specs:
         default: intermediate
       minio_lb_trusted_proxies:
         description:
-          - Networks of your own proxies before the load balancers. Whom they name in C(X-Forwarded-For) is the client, for limits, rules and logs.
-          - They must write this header themselves, or append to it. From others it counts for nothing.
+          - CIDRs of trusted reverse proxies in front of the load balancers. The client IP for rate limits, rules and logs is taken from their
+            C(X-Forwarded-For) header.
+          - The proxies must set this header or append to it. The header is ignored from all other sources.
         type: list
         elements: str
         default: []
       minio_lb_exceptions:
         description:
-          - Networks for which the load balancer does not refuse requests that use known flaws of the server, by the name of the rule.
-          - V(0.0.0.0/0) and V(::/0) lift a rule for all clients.
+          - CIDRs that are exempt from a rule, by rule name. Each rule blocks requests that exploit a known vulnerability of the MinIO release.
+          - V(0.0.0.0/0) and V(::/0) disable a rule for all clients.
         type: dict
         default: {}
         options:
@@ -47,83 +48,83 @@ argument_specs:
             type: list
             elements: str
           unsigned_archive:
-            description: Archives for the server to unpack (Snowball) whose body is not signed.
+            description: Snowball auto-extract uploads with an unsigned body.
             type: list
             elements: str
           presigned_copy:
-            description: Copies by a presigned URL, which could name any source that its signer may read.
+            description: CopyObject through a presigned URL, which could copy any source that the signer may read.
             type: list
             elements: str
           replication:
-            description: What clusters say to each other when they replicate. The networks of other sites need an exception.
+            description: Requests with replication headers or parameters. The networks of replication peers need an exception.
             type: list
             elements: str
           conditions:
-            description: Headers and parameters that the server would take for what a policy's condition asks about, such as SourceIp.
+            description: Headers and query parameters that spoof policy condition keys, such as SourceIp.
             type: list
             elements: str
           retention:
-            description: Changes to how long an object stays locked, and the header that lifts a GOVERNANCE lock.
+            description: Changes to an object's retention period, and the header that bypasses GOVERNANCE retention.
             type: list
             elements: str
           chosen_version:
-            description: Uploads that choose their version, and so could replace a locked one. Networks that may replicate may do this, too.
+            description: Uploads that set their own version ID, and so could overwrite a locked version. A replication exception also lifts this rule.
             type: list
             elements: str
           select:
-            description: S3 Select, which can take all of a node's memory.
+            description: S3 Select, which can exhaust a node's memory.
             type: list
             elements: str
           delete_tags:
-            description: Removing an object's tags, which the server tells replicas before it looks at the signature. Write an empty set instead.
+            description: DeleteObjectTagging, which the server forwards to replicas before it checks the signature. Write an empty tag set instead.
             type: list
             elements: str
           tag_denials:
-            description: The attributes of an object and the members of a ZIP file, which get around denials by tag.
+            description: GetObjectAttributes and reads of files inside ZIP archives, which bypass tag-based Deny policies.
             type: list
             elements: str
           console_share:
-            description: Links that the console makes for sharing. Its proxy fetches any address that a node reaches; presigned URLs need none.
+            description: The console's share links, whose proxy fetches any URL that a node can reach (SSRF). Presigned URLs are not affected.
             type: list
             elements: str
       minio_lb_read_timeout:
-        description: Seconds that a node may be silent within a request. Short values make a frozen node worse.
+        description: Seconds that nginx waits for data from a node during a request. A short timeout makes the effects of a hung node worse.
         type: int
         default: 120
       minio_lb_repeat_kib:
         description:
-          - PUT bodies of up to so many KiB are kept in memory until they are answered, so that another node can be tried when one dies.
-          - Larger ones flow through; when their node dies they are answered with 502. V(0) keeps none.
+          - PUT bodies up to this size in KiB are buffered in memory, so that nginx can retry on another node if one fails.
+          - Larger bodies are streamed, and the upload fails with a 5xx error if its node fails. V(0) disables buffering.
         type: int
         default: 1024
       minio_lb_worker_connections:
-        description: Connections per worker, those to nodes included.
+        description: Maximum connections per nginx worker, including connections to nodes.
         type: int
         default: 8000
       minio_lb_client_connections:
         description:
-          - Connections to S3 that one client's address may have at a load balancer. More are answered with SlowDown, and SDKs wait and try again.
+          - Maximum concurrent S3 connections per client IP on each load balancer. Excess requests get SlowDown, which SDKs retry.
           - The default is a quarter of O(minio_lb_worker_connections). V(0) is no limit.
         type: int
       minio_lb_client_requests:
-        description: Requests to S3 a second that one client's address may make at a load balancer, and as many at once. V(0) is no limit.
+        description: Rate limit in S3 requests per second for each client IP on each load balancer. It is also the burst size. V(0) means no limit.
         type: int
         default: 0
       minio_lb_log_mib:
-        description: MiB at which the access log or the error log is renamed to C(FILE.full), which replaces the last one.
+        description: Size in MiB at which the access log or the error log is rotated to C(FILE.full). Only one rotated file is kept.
         type: int
         default: 256
         version_added: 1.2.0
       minio_lb_access_log:
         description:
-          - File for one JSON object per request, with the node and its times. Signatures and session tokens of presigned
-            URLs are blanked. Keep it in C(/var/log/nginx), where the distribution rotates it. Empty for no log.
+          - Path of the access log, which has one JSON object per request, with the node and its timings. Signatures and session tokens of presigned
+            URLs are redacted. Keep it in C(/var/log/nginx), where the distribution rotates it. Empty disables the log.
         type: str
         default: /var/log/nginx/minio_access.log
       minio_lb_drained:
         description:
-          - Nodes that get no new requests. Not all of them. They stay drained when the load balancer reboots.
-          - The entry point C(drain) sets them without a reload.
+          - Nodes that get no new requests. At least one node must remain. Nodes stay drained when the load balancer reboots.
+          - The entry point C(drain) applies this list without an nginx reload.
         type: list
         elements: str
         default: []
@@ -132,10 +133,10 @@ argument_specs:
         type: int
         default: 60
       minio_lb_interface:
-        description: Network interface that carries the shared address. By default that of the host's default route.
+        description: Network interface for the virtual IP (VIP). The default is the interface of the host's default route.
         type: str
       minio_lb_router_id:
-        description: Number of the group of load balancers, which no other virtual router on the same network has.
+        description: VRRP router ID of the load balancers. It must be unique on their network.
         type: int
         default: 51
 
@@ -143,15 +144,15 @@ argument_specs:
     short_description: Internal. Install and configure nginx and keepalived, and leave drained nodes drained
 
   drain:
-    short_description: Internal. Set the drained nodes on every load balancer, without an nginx reload
+    short_description: Set the drained nodes on every load balancer, without an nginx reload
     description:
       - Drains the nodes in C(minio_lb_drained) and resumes all others. Waits up to C(minio_lb_drain_timeout) seconds for open requests.
     options:
       __minio_lb_hold:
-        description: Make new requests wait, because all nodes are about to restart at once. False if unset.
+        description: Internal. Make new requests wait, because all nodes are about to restart at once. False if unset.
         type: bool
       __minio_lb_stopped:
-        description: Answer every request with 503 and Retry-After, because the cluster is stopped. False if unset.
+        description: Internal. Respond to every request with 503 and Retry-After, because the cluster is stopped. False if unset.
         type: bool
 
   remove:

@@ -1,5 +1,5 @@
 ---
-- name: check | Require nodes, and an interface for the shared address
+- name: check | Require an undrained node, and a network interface for the VIP
   ansible.builtin.assert:
     that:
       - __minio_nodes | length > 0
@@ -7,8 +7,8 @@
       - __minio_nodes | difference(minio_lb_drained) | length > 0
       - minio_lb_address | length == 0 or minio_lb_interface | length > 0
     fail_msg: >-
-      The load balancer cannot work like this. The group minio_server must have at least one node ({{ __minio_nodes | join(', ') }}); minio_lb_drained
-      ({{ minio_lb_drained | join(', ') }}) may only name nodes of it, and not all of them; and for a shared address
+      Invalid load balancer settings. The group minio_server must have at least one node ({{ __minio_nodes | join(', ') }}). minio_lb_drained
+      ({{ minio_lb_drained | join(', ') }}) may only list nodes of that group, and not all of them. For a VIP
       ({{ minio_lb_address }}) set minio_lb_interface to the network interface of {{ inventory_hostname }} that should carry it.
-    success_msg: The settings of minio_lb fit together
+    success_msg: The minio_lb settings are valid
     quiet: true

@@ -1,7 +1,7 @@
 ---
-# As with --limit. A node whose release is unknown needs all rules, which refuse some honest requests.
-- name: configure | Read the release of nodes that preflight has not seen
-  # The one that is selected, and the one that runs. Status 1: one of them is not there.
+# Preflight skips nodes outside of --limit. A node with an unknown release needs all request filters, which also block some legitimate requests.
+- name: configure | Read the MinIO release of nodes that preflight skipped
+  # Prints the paths of the installed binary and the running binary. Exit status 1 means that one of them is missing.
   ansible.builtin.command:
     argv: [sh, -c, 'readlink /usr/local/bin/minio "/proc/$(systemctl show --value --property MainPID minio)/exe"']
   delegate_to: "{{ __minio_lb_node }}"
@@ -16,8 +16,8 @@
   any_errors_fatal: false
   check_mode: false
 
-# Asks the running processes instead of this run's changes: a run that was interrupted before its handlers is finished here.
-- name: configure | Keep packages, files and units of the load balancer
+# Compares the files with the running processes, not with this run's changes. So a reload that an interrupted run missed happens now.
+- name: configure | Install the load balancer's packages, files and units
   oracle1.minio.host:
     packages: "{{ __minio_lb_packages[ansible_facts.os_family] + (__minio_lb_address_packages if minio_lb_address else []) }}"
     owner: root

@@ -17,7 +17,7 @@
 
 - name: drain | Report connections that are still open
   ansible.builtin.debug:
-    msg: "After {{ minio_lb_drain_timeout }} s there were still connections; the playbook continues without them"
+    msg: "Connections to drained nodes were still open after {{ minio_lb_drain_timeout }} s (minio_lb_drain_timeout). Continuing anyway."
   loop: "{{ __minio_lb_drain.results | selectattr('busy', 'defined') | selectattr('busy') }}"
   loop_control:
     loop_var: __minio_lb_result

@@ -2,15 +2,15 @@
 - name: Check the settings
   ansible.builtin.import_tasks: check.yml
 
-- name: Let nginx use its ports under SELinux
+- name: Configure SELinux for nginx
   ansible.builtin.include_tasks: selinux.yml
   when: __minio_lb_selinux
 
-- name: Run nginx, and keepalived for a shared address
+- name: Configure nginx, and keepalived if there is a VIP
   ansible.builtin.import_tasks: configure.yml
 
-# Not in configure.yml, which also runs before a rolling change: after an interrupted one, nodes that do not serve yet must stay drained.
-- name: Drain the nodes that the inventory names
+# Not in configure.yml, which also runs before a rolling restart. After an interrupted restart, nodes that are not ready must stay drained.
+- name: Drain the nodes in minio_lb_drained and resume all others
   oracle1.minio.lb_drain:
     nodes: "{{ minio_lb_drained }}"
     settings: "{{ __minio_lb_settings_file }}"

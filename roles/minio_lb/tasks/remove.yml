@@ -4,15 +4,15 @@
     gather_subset: ["!all", min]
   when: ansible_facts.os_family is not defined
 
-- name: remove | Check whose nginx is there
+- name: remove | Check whether this collection configured nginx
   oracle1.minio.host_facts:
   register: __minio_lb_host
 
-- name: remove | Leave what is not ours
+- name: remove | Skip the removal if this collection did not configure nginx
   ansible.builtin.meta: end_role
   when: not __minio_lb_host.facts.programs.nginx.ours
 
-- name: remove | Give up the shared address, close the ports and stop nginx
+- name: remove | Release the VIP, close the ports and stop nginx
   oracle1.minio.host:
     units: "{{ __minio_lb_address_stopped + [{'name': __minio_lb_socket_unit, 'state': 'stopped'}, __minio_lb_disk_timer | combine({'state': 'stopped'})] }}"
 
@@ -26,7 +26,7 @@
       purge: true
       autoremove: true
 
-- name: remove | Remove the units
+- name: remove | Remove the units and helper scripts
   oracle1.minio.host:
     files:
       - {path: "{{ __minio_lb_settings_file }}", state: absent}
@@ -43,5 +43,5 @@
       - {path: "/etc/systemd/system/{{ __minio_lb_address_unit }}", state: absent}
       - {path: "/etc/systemd/system/{{ __minio_lb_clients_unit }}", state: absent}
       - {path: "/etc/systemd/system/{{ __minio_lb_socket_unit }}", state: absent}
-      # The mark goes last, so that a run that was interrupted is finished by the next.
+      # The drop-in marks nginx as managed by this collection. It is deleted last, so that the next run can finish an interrupted removal.
       - {path: "{{ __minio_lb_drop_in | dirname }}", state: absent}

@@ -1,14 +1,14 @@
 ---
-- name: selinux | Install the tools for SELinux
+- name: selinux | Install the SELinux management tools
   oracle1.minio.host:
     packages: "{{ __minio_lb_selinux_packages[ansible_facts.os_family] }}"
 
-- name: selinux | Allow nginx to connect to the nodes, and keepalived to ask nginx
+- name: selinux | Allow nginx to connect to the nodes, and keepalived to check nginx
   ansible.posix.seboolean:
     name: "{{ __minio_lb_boolean }}"
     state: true
     persistent: true
-  # Debian's policy knows nothing of keepalived.
+  # Debian's SELinux policy has no keepalived module.
   loop: "{{ ['httpd_can_network_connect'] + (['keepalived_connect_any'] if minio_lb_address and ansible_facts.os_family == 'RedHat' else []) }}"
   loop_control:
     loop_var: __minio_lb_boolean

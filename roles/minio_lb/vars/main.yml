@@ -13,53 +13,52 @@ __minio_lb_user:
   Debian: www-data
   RedHat: nginx
 
-# Failover: tries per request, and seconds until a node is given up or forgiven.
+# Failover: attempts per request, the connect timeout in seconds, and the seconds for which a failed node is skipped.
 __minio_lb_tries: 3
 __minio_lb_connect_timeout: 2
 __minio_lb_fail_timeout: 1
 
-# Seconds that a reload leaves to transfers that are under way.
+# Seconds that running transfers may continue after an nginx reload.
 __minio_lb_shutdown_timeout: 3600
 
-# Seconds that a client may go on sending the body of a request that is already rejected.
+# Seconds that a client may keep sending the body of a request that was already rejected.
 __minio_lb_lingering_time: 3600
 
-# Seconds that requests wait at most while no node may be asked: less than clients wait for an answer, which is 60 with most SDKs. All
-# nodes at once are restarted behind that.
+# Maximum seconds that requests are held while all nodes restart at once. Must stay below the client timeout, which is 60 s in most SDKs.
 __minio_lb_hold_timeout: 45
 
-# KiB per connection: for answers, for request bodies, and for TLS records. nginx's own 4 KiB cost most of the throughput.
+# Buffer sizes per connection in KiB: responses, request bodies and TLS records. nginx's default of 4 KiB loses most of the throughput.
 __minio_lb_buffer_kib: 64
 __minio_lb_body_buffer_kib: 64
 __minio_lb_ssl_buffer_kib: 16
 
-# minio_lb_repeat_kib while a node is drained, because a node that starts may spoil what others are writing. What is more than that is kept
-# in files of nginx. Parts of multipart uploads have 5 to 16 MiB in most clients.
+# Replaces minio_lb_repeat_kib while a node is drained, because a starting node can make other nodes' writes fail. nginx buffers bodies above
+# minio_lb_repeat_kib on disk. Most clients use multipart parts of 5 to 16 MiB.
 __minio_lb_repeat_drained_kib: 16384
 
-# Let nginx read ahead of slow clients, in memory only.
+# Whether nginx buffers responses for slow clients, in memory only.
 __minio_lb_buffering: false
 
-# Processes, open files and connections that may wait to be accepted. Every connection to a client has one to a node.
+# Worker processes, open file limit and listen backlog. Every client connection also needs a connection to a node.
 __minio_lb_worker_processes: auto
 __minio_lb_open_files: "{{ 2 * minio_lb_worker_connections | int + 384 }}"
 __minio_lb_reuseport: false
 __minio_lb_accept_backlog: 4096
 
-# Idle connections to the nodes that each worker keeps, and for how many seconds; the server closes them after 30 or more, and
-# draining waits until they are closed.
+# Idle upstream connections per worker, and their timeout in seconds. MinIO closes idle connections after 30 s or more. The timeout is short because
+# draining waits for them to close.
 __minio_lb_keepalive_connections: 64
 __minio_lb_keepalive_timeout: 5
 __minio_lb_socket_keepalive: true
 
 __minio_lb_layout: >-
   {{ __minio_nodes | oracle1.minio.lb_layout(hostvars, minio_lb_drained) }}
-# Those that the release of the nodes needs, or the one that they are about to get.
+# The request filters from files/rules.yml that the nodes' current release or their target release needs.
 __minio_lb_rules: >-
   {{ lookup('ansible.builtin.file', role_path ~ '/files/rules.yml') | from_yaml
   | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_node_status.up, hostvars,
   __minio_lb_asked.results | default([])) }}
-# Whether a request runs to its end after its client has disconnected: without the fix of DATA-1, a cancelled commit can destroy the object.
+# Whether nginx completes a request after its client disconnects. On releases without the fix for DATA-1, a cancelled write can destroy the object.
 __minio_lb_ignore_client_abort: >-
   {{ [{'closes': ['DATA-1']}]
   | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_node_status.up, hostvars,
@@ -67,15 +66,15 @@ __minio_lb_ignore_client_abort: >-
 __minio_lb_node_status: "{{ __minio_nodes | oracle1.minio.lb_node_status(__minio_down, hostvars) }}"
 # Base domains of virtual-host style requests.
 __minio_lb_domains: "{{ (minio_server_settings.MINIO_DOMAIN | default('') or minio_domain or '') | split(',') | select }}"
-# The roles ask the balancer on 127.0.0.1, whatever clients use.
+# Always includes 127.0.0.1, which the roles use for their own requests to the load balancer.
 __minio_lb_addresses: >-
   {{ minio_lb_listen_addresses + ([] if ['0.0.0.0', '127.0.0.1'] | intersect(minio_lb_listen_addresses) else ['127.0.0.1']) }}
-# In nginx' own directory, which SELinux lets it look into. A node stays drained when the balancer reboots.
+# Has one file per drained node. It is in /etc/nginx so that SELinux lets nginx read it, and so that it survives a reboot.
 __minio_lb_drained_dir: /etc/nginx/minio_lb_drained
-# Where the watchdog names the nodes that come back. What is called nginx in /run SELinux lets nginx look into, too.
+# The watchdog lists rejoining nodes here. SELinux lets nginx read paths that begin with /run/nginx.
 __minio_lb_returning_dir: /run/nginx_minio_returning
 __minio_lb_settings_file: /etc/nginx/minio_lb.json
-# What oracle1.minio.lb_drain reads on the balancer.
+# Settings that the module oracle1.minio.lb_drain and minio_lb_disk.py read on the load balancer.
 __minio_lb_settings:
   directory: "{{ __minio_lb_drained_dir }}"
   port: "{{ minio_server_api_port | int }}"
@@ -87,42 +86,42 @@ __minio_lb_settings:
   log_mib: "{{ minio_lb_log_mib | int }}"
   disk_full: "{{ __minio_lb_disk_full_mark }}"
 
-# Limits the logs, and tells nginx when its disk is nearly full.
+# A timer that rotates oversized logs, and tells nginx when its disk is nearly full.
 __minio_lb_disk_program: /usr/local/lib/minio_lb_disk.py
 __minio_lb_disk_unit: /etc/systemd/system/minio-lb-disk
 __minio_lb_disk_timer: {name: minio-lb-disk.timer}
 __minio_lb_disk_full_mark: /run/nginx_minio_disk_full
 
-# While it is there, clients are told to come back after so many seconds.
+# While this file exists, nginx responds with 503 and a Retry-After header of this many seconds.
 __minio_lb_stopped_mark: /etc/nginx/minio_lb_stopped
 __minio_lb_retry_after: 60
 
-# Holds requests while it runs: nginx looks for the file, and asks at the port on loopback.
+# While this service runs, new requests wait. nginx sees the switch file and sends a blocking subrequest to the service.
 __minio_lb_hold_unit: minio-lb-hold.service
 __minio_lb_hold_program: /usr/local/lib/minio_lb_hold.py
 __minio_lb_hold_switch: /run/nginx_minio_hold/on
 
-# Keeps the clients' ports open while nginx restarts.
+# The socket unit keeps the listening ports open while nginx restarts.
 __minio_lb_socket_unit: minio-lb.socket
-# Younger than the unit files that the open ports are from.
+# Touched when the ports are opened. If a unit file is newer, the socket is restarted.
 __minio_lb_listening_stamp: /run/minio_lb.listening
 
 __minio_lb_drop_in: /etc/systemd/system/nginx.service.d/minio_lb.conf
-# Younger than every file that the running nginx has read; a file younger than it waits for a reload.
+# Touched when nginx starts or reloads. If a configuration file is newer, nginx is reloaded.
 __minio_lb_stamp: /run/minio_lb.loaded
 
-# The floating address: keepalived with a configuration and a unit of our own, so that another use of it on this host is left alone.
+# The virtual IP (VIP). keepalived gets its own configuration file and unit, so that another keepalived on this host is not affected.
 __minio_lb_address_unit: minio-lb-address.service
 __minio_lb_address_config: /etc/keepalived/minio_lb.conf
 __minio_lb_address_stamp: /run/minio_lb_address.loaded
 __minio_lb_leave_program: /usr/local/lib/minio_lb_leave.py
-# Tells clients that the balancer they wait for is gone.
+# After a VIP failover, this service resets the client connections of the failed load balancer.
 __minio_lb_clients_unit: minio-lb-clients.service
 __minio_lb_clients_program: /usr/local/lib/minio_lb_clients.py
 __minio_lb_address_packages: [keepalived, nftables]
 __minio_lb_vrrp: "{{ inventory_hostname | oracle1.minio.lb_vrrp(__minio_balancers, hostvars) }}"
 
-# What the role keeps on a load balancer, in this order.
+# The files of a load balancer, in the order in which they are written.
 __minio_lb_files:
   - path: "{{ __minio_lb_drop_in | dirname }}"
     state: directory
@@ -140,7 +139,6 @@ __minio_lb_files:
     content: "{{ lookup('oracle1.minio.template', 'disk.service.j2') }}"
   - path: "{{ __minio_lb_disk_unit }}.timer"
     content: "{{ lookup('oracle1.minio.template', 'disk.timer.j2') }}"
-  # It names the drained nodes.
   - path: "{{ __minio_lb_drained_dir }}"
     state: directory
   - path: "{{ __minio_lb_settings_file }}"
@@ -162,7 +160,7 @@ __minio_lb_address_files:
     state: directory
   - path: "{{ __minio_lb_address_config }}"
     content: "{{ lookup('oracle1.minio.template', 'keepalived.conf.j2') }}"
-    # Its status is that of a process that was killed, whatever it finds.
+    # keepalived --config-test has no useful exit status, so any output counts as an error.
     validate: sh -c '! keepalived --config-test --use-file %s 2>&1 | grep .'
   - path: "{{ __minio_lb_leave_program }}"
     content: "{{ lookup('ansible.builtin.file', 'minio_lb_leave.py', rstrip=false) }}"

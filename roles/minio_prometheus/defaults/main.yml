@@ -1,34 +1,34 @@
 ---
-# Address that Prometheus and Alertmanager listen on; empty is all.
+# Listen address of Prometheus and Alertmanager. Empty means all interfaces.
 minio_prometheus_listen_address: ""
 
-# How users reach Prometheus, Alertmanager and the page that explains the alerts, for the links in messages.
+# External URLs of Prometheus, Alertmanager and the alert runbook. Notifications link to them.
 minio_prometheus_external_url: "{{ __minio_scheme }}://{{ inventory_hostname }}:{{ minio_prometheus_port }}"
 minio_prometheus_alertmanager_external_url: "{{ __minio_scheme }}://{{ inventory_hostname }}:{{ minio_prometheus_alertmanager_port }}"
 minio_prometheus_runbook_url: https://github.com/oracle1/oracle1.minio/blob/main/docs/alerts.md
 
-# How long is kept, and how much at most ("" for no limit).
+# Metrics retention by time and by size. "" means no size limit.
 minio_prometheus_retention_time: 30d
 minio_prometheus_retention_size: 8GB
 
-# Further storage, in Prometheus' own form; put secrets into files and name these.
+# Prometheus remote_write entries, passed on unchanged. Keep secrets in files, and use options such as password_file.
 minio_prometheus_remote_write: []
 
-# Further jobs and rule files, in Prometheus' own form.
+# Additional Prometheus scrape_configs and rule_files entries, passed on unchanged.
 minio_prometheus_extra_scrape_configs: []
 minio_prometheus_extra_rule_files: []
 
-# Buckets whose requests are counted one by one on every node. The server counts requests and latency per bucket for the first 100
-# buckets of the alphabet only; name the important ones of the others here. Usage is known for all buckets anyway.
+# Buckets whose request metrics are scraped from every node. By default MinIO reports requests and latency only for the first 100 buckets in
+# alphabetical order, so list other important buckets here. Usage metrics cover all buckets.
 minio_prometheus_buckets: []
 
-# Seconds between two scrapes.
+# Scrape interval in seconds.
 minio_prometheus_interval: 15
 
-# Multiplies every duration of scrapes, rules and notifications. 1 for real clusters; tests use less.
+# Multiplier for all scrape, rule and notification durations. Keep 1 in production. Tests use less to run faster.
 minio_prometheus_pace: 1.0
 
-# Where alerts go: a list of {name, email, webhook, slack, pagerduty}. The first one gets what no route takes.
+# Alertmanager receivers: a list of {name, email, webhook, slack, pagerduty}. The first one gets the alerts that match no route.
 minio_prometheus_receivers: []
 #  - name: operators
 #    email: {to: ops@example.com, from: minio@example.com, smarthost: "mail.example.com:587", username: minio, password: "{{ vault_smtp_password }}"}
@@ -37,14 +37,14 @@ minio_prometheus_receivers: []
 #    slack: {url: "{{ vault_slack_url }}", channel: "#storage"}
 #    webhook: {url: "https://hooks.example.com/minio", token: "{{ vault_webhook_token }}"}
 
-# Which alerts go to which receiver, in Alertmanager's own form: {receiver, matchers, continue}.
+# Alertmanager routes, which send matching alerts to a receiver: {receiver, matchers, continue}.
 minio_prometheus_routes: []
 #  - {receiver: on-call, matchers: ['severity="critical"']}
 
-# Seconds that alerts are collected before a message, between messages of a group, and until one is repeated.
+# Alertmanager timing in seconds: the wait before a group's first notification, between its updates, and before a repeat.
 minio_prometheus_group_wait: 30
 minio_prometheus_group_interval: 300
 minio_prometheus_repeat_interval: 14400
 
-# Limits of the alerts that should differ from the usual ones, for example {capacity_warning_percent: 70}. The README of the role lists them.
+# Overrides for alert thresholds, for example {capacity_warning_percent: 70}. The role's README lists all thresholds.
 minio_prometheus_limits: {}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What no exporter says about this host, for node_exporter's textfile directory: certificates, balancer, environment.
+"""Write certificate, load balancer and MinIO metrics of this host to node_exporter's textfile directory.
 
     collect.py CONFIG OUTPUT
 
@@ -34,35 +34,35 @@ STALE = 300
 VALIDITY = re.compile(
     rb"\x30[\x1e-\x22](?:\x17\x0d\d{12}Z|\x18\x0f\d{14}Z)(?:\x17\x0d(\d{12}Z)|\x18\x0f(\d{14}Z))"
 )
-# Never part of what is compared, not even as a checksum: a weak secret could be guessed from it.
+# Secrets are left out of the checksum, because a weak secret could be brute-forced from it.
 SECRET = re.compile(r"PASS|SECRET|KEY|TOKEN|ROOT_USER|MINIO_OPTS")
 HELP = {
-    "oracle1_minio_certificate_expiry_timestamp_seconds": "End of a certificate, in seconds since 1970.",
+    "oracle1_minio_certificate_expiry_timestamp_seconds": "Expiry of the certificate, as a Unix timestamp.",
     "oracle1_minio_certificate_readable": "Whether the certificate could be read.",
-    "oracle1_minio_balancer_upstream_up": "Whether the balancer gets a healthy answer from a node over verified TLS.",
-    "oracle1_minio_balancer_serving": "Whether the balancer's health address says that the cluster takes writes.",
-    "oracle1_minio_environment_info": "Checksum of the MINIO_* variables of the running server, secrets left out.",
-    "oracle1_minio_requests_limit": "How many S3 requests the server takes at once. It answers more with status 429.",
-    "oracle1_minio_requests_free": "How many more it would take now.",
-    "oracle1_minio_repair_pending": "Repairs that this node has to do until objects have their redundancy. 1 for any number without the integrity patches.",
-    "oracle1_minio_repair_pending_since_timestamp_seconds": "Time of the oldest of them, in seconds since 1970; 0 if there is none.",
+    "oracle1_minio_balancer_upstream_up": "Whether the node passes a health check from this load balancer, over verified TLS.",
+    "oracle1_minio_balancer_serving": "Whether the load balancer's health check reports that the cluster accepts writes.",
+    "oracle1_minio_environment_info": "Checksum of the MINIO_* variables of the running server, excluding secrets.",
+    "oracle1_minio_requests_limit": "The server's limit of concurrent S3 requests. Further requests get status 429.",
+    "oracle1_minio_requests_free": "Number of further concurrent S3 requests that the server would accept.",
+    "oracle1_minio_repair_pending": "Repairs pending on this node. Without the integrity patches, 1 means one or more.",
+    "oracle1_minio_repair_pending_since_timestamp_seconds": "Unix timestamp of the oldest pending repair, or 0 if there is none.",
     "oracle1_minio_repair_failed": "Objects that this node cannot repair.",
-    "oracle1_minio_scrub_finished_timestamp_seconds": "End of the last deep scrub, in seconds since 1970.",
-    "nginx_up": "Whether nginx says what it counts.",
-    "nginx_connections_accepted_total": "Connections of clients that nginx has accepted.",
-    "nginx_connections_handled_total": "Connections of clients that it has not dropped.",
-    "nginx_http_requests_total": "Requests of clients.",
-    "nginx_connections_active": "Connections of clients that are open.",
-    "nginx_connections_reading": "Those whose request is being read.",
-    "nginx_connections_writing": "Those whose request is being answered.",
-    "nginx_connections_waiting": "Those that are idle.",
+    "oracle1_minio_scrub_finished_timestamp_seconds": "End of the last deep scrub, as a Unix timestamp.",
+    "nginx_up": "Whether nginx's stub_status page responds.",
+    "nginx_connections_accepted_total": "Accepted client connections.",
+    "nginx_connections_handled_total": "Handled client connections.",
+    "nginx_http_requests_total": "Client requests.",
+    "nginx_connections_active": "Open client connections.",
+    "nginx_connections_reading": "Connections on which nginx is reading the request header.",
+    "nginx_connections_writing": "Connections on which nginx is writing the response.",
+    "nginx_connections_waiting": "Idle client connections.",
 }
 COUNTERS = (
     "nginx_connections_accepted_total",
     "nginx_connections_handled_total",
     "nginx_http_requests_total",
 )
-# The order of nginx' stub_status.
+# The metrics in the order of nginx's stub_status output.
 COUNTED = (
     "nginx_connections_active",
     *COUNTERS,
@@ -73,12 +73,12 @@ COUNTED = (
 
 
 def not_after(der: bytes) -> float:
-    """End of a certificate's validity in seconds since 1970; ValueError when there is none."""
+    """The certificate's expiry as a Unix timestamp. Raises ValueError if it has no validity field."""
     found = VALIDITY.search(der)
     if not found:
         raise ValueError("no validity")
     text = (found[1] or found[2]).decode()
-    # Two digits of the year: 50 to 99 are of the last century (RFC 5280).
+    # Two-digit years from 50 to 99 mean 19xx (RFC 5280).
     text = text if found[2] else ("19" if text[:2] >= "50" else "20") + text
     return (
         datetime.datetime.strptime(text, "%Y%m%d%H%M%SZ")
@@ -88,7 +88,7 @@ def not_after(der: bytes) -> float:
 
 
 def served(address: str) -> bytes:
-    """The certificate that is served, whoever signed it: an expired one must be read, too."""
+    """The certificate served at an address. It is not verified, so that an expired one can be read too."""
     host, dummy, port = address.rpartition(":")
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
@@ -100,15 +100,15 @@ def served(address: str) -> bytes:
 
 
 def in_file(path: str) -> bytes:
-    """The first certificate of a PEM file, which may have notes in any encoding."""
+    """The first certificate of a PEM file. Text around it may have any encoding."""
     with open(path, encoding="latin-1") as file:
         text = file.read()
     begin, end = (f"-----{word} CERTIFICATE-----" for word in ("BEGIN", "END"))
     return ssl.PEM_cert_to_DER_cert(text[text.index(begin) : text.index(end) + len(end)])
 
 
-def answered(url: str, ca_file: str, name: str) -> str:
-    """The first lines of the answer to a GET. `name` is the one in the certificate; "" leaves the answer's maker unverified."""
+def fetch(url: str, ca_file: str, name: str) -> str:
+    """The first 4 KiB of the response to a GET. `name` is the expected certificate name; "" skips verification."""
     parts = urlsplit(url)
     context = ssl.create_default_context(cafile=ca_file or None)
     try:
@@ -126,14 +126,14 @@ def answered(url: str, ca_file: str, name: str) -> str:
 
 
 def status(url: str, ca_file: str, name: str) -> int:
-    """Status of a GET, 0 without an answer."""
-    found = re.match(r"HTTP/\S+ (\d{3})", answered(url, ca_file, name))
+    """The HTTP status of a GET, or 0 without a response."""
+    found = re.match(r"HTTP/\S+ (\d{3})", fetch(url, ca_file, name))
     return int(found[1]) if found else 0
 
 
 def places(config: dict) -> list[tuple[str, dict, float]]:
-    """How many requests the server takes at once. It says so to everybody, with any answer of the S3 API."""
-    answer = answered(config["minio"], config["ca_file"], config["server_name"])
+    """The server's concurrent request limit and free slots, from the X-RateLimit headers of any S3 response."""
+    answer = fetch(config["minio"], config["ca_file"], config["server_name"])
     found = {
         name.lower(): float(value)
         for name, value in re.findall(r"(?im)^X-RateLimit-(Limit|Remaining): (\d+)", answer)
@@ -146,10 +146,8 @@ def places(config: dict) -> list[tuple[str, dict, float]]:
 
 
 def repairs(config: dict) -> list[tuple[str, dict, float]]:
-    """Whether objects lack redundancy: from the patched server's headers, else from minio-healer."""
-    answer = answered(
-        config["minio"] + "minio/health/live", config["ca_file"], config["server_name"]
-    )
+    """Pending and failed repairs, from the patched server's headers or else from minio-healer's status file."""
+    answer = fetch(config["minio"] + "minio/health/live", config["ca_file"], config["server_name"])
     found = {
         name.lower(): float(value)
         for name, value in re.findall(r"(?im)^X-Minio-Repair-(Pending|Since|Failed): (\d+)", answer)
@@ -160,7 +158,7 @@ def repairs(config: dict) -> list[tuple[str, dict, float]]:
     except (OSError, ValueError):
         healer = {}
     if healer and not found:
-        # A healer that has stopped may have missed an outage.
+        # A stopped healer may have missed an outage, so report a pending repair.
         since = healer["since"] or (
             healer["checked"] if time.time() - healer["checked"] > STALE else 0
         )
@@ -177,8 +175,8 @@ def repairs(config: dict) -> list[tuple[str, dict, float]]:
     return [(f"oracle1_minio_{name}", {}, value) for name, value in values.items()]
 
 
-def counted(url: str) -> list[tuple[str, dict, float]]:
-    """What nginx counts."""
+def nginx_counters(url: str) -> list[tuple[str, dict, float]]:
+    """Connection and request counters from nginx's stub_status page."""
     try:
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(
             url, timeout=TIMEOUT
@@ -194,7 +192,7 @@ def counted(url: str) -> list[tuple[str, dict, float]]:
 
 
 def environment(unit: str) -> str:
-    """Checksum of the server's own MINIO_* variables; empty when it does not run."""
+    """Checksum of the MinIO process's MINIO_* variables. Empty if MinIO is not running."""
     pid = subprocess.run(
         ["/usr/bin/systemctl", "show", unit, "-p", "MainPID", "--value"],
         stdout=subprocess.PIPE,
@@ -215,7 +213,7 @@ def environment(unit: str) -> str:
 
 
 def samples(config: dict) -> list[tuple[str, dict, float]]:
-    """(metric, labels, value) of all that CONFIG asks for."""
+    """All samples that CONFIG asks for, as (metric, labels, value)."""
     found: list[tuple[str, dict, float]] = []
     for reader, wanted in ((served, config["served"]), (in_file, config["files"])):
         for endpoint, place in wanted.items():
@@ -238,7 +236,7 @@ def samples(config: dict) -> list[tuple[str, dict, float]]:
             ("oracle1_minio_balancer_serving", {}, int(status(config["health"], "", "") == 200))
         )
     if config["nginx"]:
-        found += counted(config["nginx"])
+        found += nginx_counters(config["nginx"])
     if config["minio"]:
         found += places(config) + repairs(config)
     if config["unit"]:
@@ -249,7 +247,7 @@ def samples(config: dict) -> list[tuple[str, dict, float]]:
 
 
 def exposition(found: list[tuple[str, dict, float]]) -> str:
-    """The text format: samples of a metric together under its HELP and TYPE."""
+    """Render samples in the Prometheus text format, grouped under their HELP and TYPE lines."""
     lines: list[str] = []
     for name, text in HELP.items():
         of_it = [(labels, value) for metric, labels, value in found if metric == name]
@@ -265,7 +263,7 @@ def exposition(found: list[tuple[str, dict, float]]) -> str:
 
 
 def write(path: str, text: str) -> None:
-    """At once, so that the exporter never reads half a file."""
+    """Write atomically, so that node_exporter never reads a partial file."""
     handle, draft = tempfile.mkstemp(dir=os.path.dirname(path), suffix=".part")
     with os.fdopen(handle, "w", encoding="utf-8") as file:
         file.write(text)

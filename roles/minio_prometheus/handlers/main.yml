@@ -8,14 +8,14 @@
     label: "{{ item.unit }} {{ item.state }}"
   listen: minio_prometheus services
 
-# Fails with the end of its log for one that cannot read what it was restarted for.
-- name: Check that they keep running
+# If a service exits because of its new configuration, this task fails and shows the end of the service's log.
+- name: Check that the monitoring services keep running
   oracle1.minio.host:
     units: "{{ __minio_prometheus_plan.units }}"
   when: __minio_prometheus_kept.stale | length > 0
   listen: minio_prometheus services
 
-- name: Wait until Prometheus and Alertmanager answer
+- name: Wait until Prometheus and Alertmanager are ready
   ansible.builtin.uri:
     url: "{{ __minio_scheme }}://127.0.0.1:{{ item }}/-/ready"
     url_username: "{{ minio_prometheus_web_user }}"
@@ -34,7 +34,7 @@
   when: not ansible_check_mode
   listen: minio_prometheus services
 
-- name: Restart the timer of the collector
+- name: Restart the metrics collector's timer
   ansible.builtin.systemd_service:
     name: oracle1-minio-collect.timer
     state: restarted

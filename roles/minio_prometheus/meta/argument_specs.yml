@@ -3,111 +3,111 @@ argument_specs:
   main:
     short_description: Prometheus, Alertmanager and exporters for a MinIO cluster
     description:
-      - On every host node_exporter and a small collector (certificates, the load balancer's view of the nodes, the server's environment, what nginx
-        counts); on hosts of C(minio_monitoring) Prometheus and Alertmanager.
-      - From the distribution's packages, or the publisher's archives where it has none, in hardened units. Configurations are checked by promtool
-        and amtool before they land, and reloaded rather than restarted.
-      - Scrapes MinIO with the token of an account that may read metrics and nothing else, over verified TLS.
+      - Installs node_exporter and a small collector on every host. The collector reports certificate expiry, node health as each load balancer sees
+        it, a checksum of the MinIO environment, and nginx counters. Hosts in C(minio_monitoring) also get Prometheus and Alertmanager.
+      - Uses the distribution's packages, or the upstream archives if there are none, with hardened systemd units. promtool and amtool validate each
+        configuration before it is installed. Configuration changes cause a reload, not a restart.
+      - Scrapes MinIO over verified TLS, with the token of a user that may only read metrics.
       - Needs gathered facts (C(min)) of the host.
     options:
       minio_prometheus_listen_address:
-        description: Address that Prometheus and Alertmanager listen on, empty for all.
+        description: Listen address of Prometheus and Alertmanager. Empty means all interfaces.
         type: str
         default: ''
       minio_prometheus_external_url:
-        description: How users reach Prometheus.
+        description: External URL of Prometheus, for links in notifications.
         type: str
       minio_prometheus_alertmanager_external_url:
-        description: How users reach Alertmanager.
+        description: External URL of Alertmanager, for links in notifications.
         type: str
       minio_prometheus_runbook_url:
-        description: Page that explains the alerts. Each alert links to its heading there.
+        description: URL of the alert runbook. Each alert links to its own heading on that page.
         type: str
         default: https://github.com/oracle1/oracle1.minio/blob/main/docs/alerts.md
       minio_prometheus_retention_time:
-        description: How long samples are kept.
+        description: Retention time of metrics.
         type: str
         default: 30d
       minio_prometheus_retention_size:
-        description: How much Prometheus stores at most, empty for no limit.
+        description: Maximum disk space for metrics. Empty means no limit.
         type: str
         default: 8GB
       minio_prometheus_remote_write:
-        description: Further storage, in Prometheus' own form. Name files for secrets.
+        description: Prometheus C(remote_write) entries, passed on unchanged. Keep secrets in files, and use options such as C(password_file).
         type: list
         elements: dict
         default: []
       minio_prometheus_extra_scrape_configs:
-        description: Further jobs, in Prometheus' own form.
+        description: Additional Prometheus C(scrape_configs) entries, passed on unchanged.
         type: list
         elements: dict
         default: []
       minio_prometheus_extra_rule_files:
-        description: Further rule files on the monitoring host.
+        description: Paths of additional rule files on the monitoring host.
         type: list
         elements: str
         default: []
       minio_prometheus_buckets:
         description:
-          - Buckets whose requests are counted one by one on every node.
-          - The server counts requests and latency per bucket for the first 100 buckets of the alphabet only. Usage is known for all.
+          - Buckets whose request metrics are scraped from every node.
+          - By default MinIO reports requests and latency only for the first 100 buckets in alphabetical order. Usage metrics cover all buckets.
         type: list
         elements: str
         default: []
       minio_prometheus_interval:
-        description: Seconds between two scrapes.
+        description: Scrape interval in seconds.
         type: int
         default: 15
       minio_prometheus_pace:
         description:
-          - Factor on every duration of scrapes, rules and notifications. 1 for real clusters.
-          - What the server itself keeps for a minute is waited for at any pace.
+          - Multiplier for all scrape, rule and notification durations. Keep 1 in production.
+          - C(MinioSplitView) always waits at least 75 seconds, because MinIO caches its metric for a minute.
         type: float
         default: 1.0
       minio_prometheus_receivers:
         description:
-          - Where alerts go. The first one gets what no route takes. Secrets are written to files that Alertmanager reads.
-          - A receiver may have several ways at once.
+          - Alertmanager receivers. The first one gets the alerts that match no route. Secrets are written to separate files that Alertmanager reads.
+          - A receiver can combine several notification channels.
         type: list
         elements: dict
         default: []
         options:
           name:
-            description: Name of the receiver, part of file names.
+            description: Name of the receiver. It is also used in the names of its secret files.
             type: str
             required: true
           email:
-            description: By mail.
+            description: Send notifications by email.
             type: dict
             options:
               to:
-                description: Addresses.
+                description: Recipient addresses.
                 type: str
                 required: true
               from:
-                description: Sender.
+                description: Sender address.
                 type: str
                 required: true
               smarthost:
-                description: host:port of the mail server.
+                description: SMTP server as host:port.
                 type: str
                 required: true
               username:
-                description: User at the mail server.
+                description: SMTP user name.
                 type: str
               password:
-                description: Password at the mail server.
+                description: SMTP password.
                 type: str
                 no_log: true
               require_tls:
-                description: Whether STARTTLS is demanded. True unless given.
+                description: Whether STARTTLS is required. True if unset.
                 type: bool
           webhook:
-            description: By an HTTP POST.
+            description: Send notifications to a webhook with HTTP POST.
             type: dict
             options:
               url:
-                description: Address.
+                description: URL of the webhook.
                 type: str
                 required: true
               token:
@@ -122,156 +122,156 @@ argument_specs:
                 type: str
                 no_log: true
               ca_file:
-                description: Authorities of the address, a file on the monitoring host.
+                description: CA bundle that verifies the webhook's certificate, as a path on the monitoring host.
                 type: str
           slack:
-            description: By a Slack webhook.
+            description: Send notifications to a Slack incoming webhook.
             type: dict
             options:
               url:
-                description: Address of the webhook, a secret.
+                description: URL of the Slack webhook. It is treated as a secret.
                 type: str
                 required: true
                 no_log: true
               channel:
-                description: Channel.
+                description: Slack channel to post to.
                 type: str
                 required: true
               title:
-                description: Alertmanager's template of the title.
+                description: Alertmanager template for the message title.
                 type: str
               text:
-                description: Alertmanager's template of the text.
+                description: Alertmanager template for the message text.
                 type: str
           pagerduty:
-            description: By PagerDuty, Events API v2.
+            description: Send notifications to PagerDuty (Events API v2).
             type: dict
             options:
               routing_key:
-                description: Integration key.
+                description: PagerDuty integration key.
                 type: str
                 required: true
                 no_log: true
               severity:
-                description: Alertmanager's template of the severity.
+                description: Alertmanager template for the event severity.
                 type: str
       minio_prometheus_routes:
-        description: Which alerts go to which receiver, in Alertmanager's own form.
+        description: Alertmanager routes, which send matching alerts to a receiver.
         type: list
         elements: dict
         default: []
         options:
           receiver:
-            description: Name of a receiver.
+            description: Name of a receiver in O(minio_prometheus_receivers).
             type: str
             required: true
           matchers:
-            description: Conditions, for example C(severity="critical").
+            description: Label matchers, for example C(severity="critical").
             type: list
             elements: str
           continue:
-            description: Whether the routes after it are asked too.
+            description: Whether a matching alert is also checked against the following routes.
             type: bool
       minio_prometheus_group_wait:
-        description: Seconds that alerts are collected before a message.
+        description: Seconds to wait before the first notification for a group of alerts.
         type: int
         default: 30
       minio_prometheus_group_interval:
-        description: Seconds between messages of a group.
+        description: Seconds between notifications about changes in a group of alerts.
         type: int
         default: 300
       minio_prometheus_repeat_interval:
-        description: Seconds until a message is repeated.
+        description: Seconds before the notification for an alert that still fires is repeated.
         type: int
         default: 14400
       minio_prometheus_limits:
-        description: Limits of the alerts that should differ from the usual ones.
+        description: Overrides for alert thresholds.
         type: dict
         default: {}
         options:
           capacity_warning_percent:
-            description: Percent of the usable space from which on C(MinioCapacityHigh) fires.
+            description: C(MinioCapacityHigh) fires when more than this percentage of the usable capacity is used.
             type: int
             default: 80
           capacity_critical_percent:
-            description: Percent of the usable space from which on C(MinioCapacityCritical) fires.
+            description: C(MinioCapacityCritical) fires when more than this percentage of the usable capacity is used.
             type: int
             default: 90
           days_until_full:
-            description: Days until the cluster is full, at the pace of the last day.
+            description: C(MinioFullSoon) fires when the cluster will be full within this many days, at the growth rate of the last day.
             type: int
             default: 14
           inodes_free_percent:
-            description: Least percent of free inodes.
+            description: C(MinioInodesLow) fires when less than this percentage of inodes is free.
             type: int
             default: 10
           system_free_percent:
-            description: Least percent of free space in C(/) and C(/var).
+            description: C(MinioSystemDiskFull) fires when less than this percentage of C(/) or C(/var) is free.
             type: int
             default: 10
             version_added: 1.2.0
           error_percent:
-            description: Percent of all requests that fail.
+            description: C(MinioErrorRatio) fires when more than this percentage of all requests fails.
             type: int
             default: 1
           api_error_percent:
-            description: Percent of the requests of one API that fail.
+            description: C(MinioApiErrors) fires when more than this percentage of the requests to one S3 API fails.
             type: int
             default: 5
           slow_seconds:
-            description: Seconds to the first byte for the slowest of a hundred requests.
+            description: C(MinioSlowRequests) fires when the 99th percentile of the time to first byte exceeds this many seconds.
             type: int
             default: 1
           requests_percent:
-            description: Percent of the requests that a node takes at once.
+            description: C(MinioRequestsWaiting) fires when a node uses more than this percentage of its concurrent request limit.
             type: int
             default: 90
           waiting_requests:
-            description: Requests that wait for a slot on a node, with servers that let them wait.
+            description: C(MinioRequestsWaiting) also fires when more requests than this are queued on a node. Only some releases queue requests.
             type: int
             default: 10
           rejected_per_second:
-            description: Requests that a node rejects unread, each second.
+            description: C(MinioRequestsRejected) fires when a node rejects more invalid requests per second than this.
             type: int
             default: 1
           heal_hours:
-            description: Hours that a drive may heal.
+            description: C(MinioHealBacklog) fires when a drive has been healing for this many hours.
             type: int
             default: 24
           scanner_hours:
-            description: Hours in which the scanner must have looked at something.
+            description: C(MinioScannerStalled) fires when the scanner has made no progress for this many hours.
             type: int
             default: 6
           usage_hours:
-            description: Hours that the account of usage may be old.
+            description: C(MinioUsageStale) fires when the bucket usage data is older than this many hours.
             type: int
             default: 48
           replication_backlog:
-            description: Objects that wait for replication on a node.
+            description: C(MinioReplicationBacklog) fires when more objects than this are queued for replication on a node.
             type: int
             default: 1000
           ilm_backlog:
-            description: Expirations and transitions that wait on a node.
+            description: C(MinioIlmBacklog) fires when more lifecycle expirations and transitions than this are queued on a node.
             type: int
             default: 10000
           certificate_warning_days:
-            description: Days until a certificate ends, for a warning.
+            description: C(MinioCertificateExpiry) fires when a certificate expires within this many days.
             type: int
             default: 30
           certificate_critical_days:
-            description: Days until a certificate ends, for an alarm.
+            description: C(MinioCertificateExpiryCritical) fires when a certificate expires within this many days.
             type: int
             default: 7
           clock_skew_seconds:
-            description: Seconds by which the hosts' clocks may differ.
+            description: C(MinioClockSkew) fires when the hosts' clocks differ by more than this many seconds.
             type: int
             default: 2
           backup_hours:
-            description: Hours that the last good backup may be old.
+            description: C(MinioBackupTooOld) fires when the last successful backup is older than this many hours.
             type: int
             default: 26
           drift_hours:
-            description: Hours since the last look for drift.
+            description: C(MinioDriftNotLookedFor) fires when the last drift check is older than this many hours.
             type: int
             default: 48
 

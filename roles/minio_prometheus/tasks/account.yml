@@ -1,5 +1,5 @@
 ---
-- name: account | Create the account for metrics
+- name: account | Create the MinIO user that Prometheus scrapes as
   oracle1.minio.apply:
     assume_empty_if_unreachable: true
     manifest: "{{ __minio_prometheus_manifest }}"

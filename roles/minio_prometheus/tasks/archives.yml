@@ -15,7 +15,7 @@
     - __minio_prometheus_unpacked is changed
     - not ansible_check_mode
   block:
-    - name: archives | Create a directory on the controller
+    - name: archives | Create the download cache on the controller
       ansible.builtin.file:
         path: "{{ __minio_prometheus_cache }}"
         state: directory
@@ -27,7 +27,7 @@
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
     - name: archives | Download the archives
-      # What is there with the right checksum is not fetched, so they can be put there where no way leads out.
+      # A cached archive with the right checksum is not downloaded again. On an air-gapped controller, copy the archives to the cache.
       ansible.builtin.get_url:
         url: "{{ __minio_prometheus_archive.url }}"
         dest: "{{ __minio_prometheus_cache }}/{{ __minio_prometheus_archive.folder }}.tar.gz"
@@ -50,7 +50,7 @@
         group: root
         files: "{{ __minio_prometheus_unpackaged.host + (__minio_prometheus_unpackaged.monitor if __minio_is_monitor else []) }}"
 
-    - name: archives | Unpack the programs
+    - name: archives | Unpack the binaries
       ansible.builtin.unarchive:
         src: "{{ __minio_prometheus_cache }}/{{ __minio_prometheus_archive.folder }}.tar.gz"
         dest: "{{ __minio_prometheus_bin }}"
@@ -58,10 +58,10 @@
         include: "{{ [__minio_prometheus_archive.folder] | product(__minio_prometheus_archive.programs) | map('join', '/') | list }}"
         owner: root
         group: root
-        # What SELinux lets systemd run.
+        # SELinux allows systemd to execute files of this type.
         setype: bin_t
       loop: "{{ __minio_prometheus_needed }}"
       loop_control: *archive
 
-    - name: archives | Remember the installed versions
+    - name: archives | Record the installed versions
       ansible.builtin.copy: *versions

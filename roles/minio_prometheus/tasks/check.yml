@@ -7,5 +7,5 @@
       - __minio_prometheus_alertmanager.config.receivers | length > 0
     fail_msg: >-
       {{ inventory_hostname }} cannot be monitored: the groups minio_server and minio_monitoring must each have a host.
-    success_msg: The settings of minio_prometheus fit together
+    success_msg: The minio_prometheus settings are valid
     quiet: true

@@ -1,6 +1,6 @@
 ---
-# Packages, settings and samples stay, so the history is still there when the monitoring moves or comes back.
-- name: leave | Remove the passwords, tokens and receivers
+# Packages, configuration and stored metrics stay, so the history survives if monitoring moves or returns to this host.
+- name: leave | Stop Alertmanager, and remove the passwords, tokens and receivers
   oracle1.minio.host:
     files:
       - {path: "{{ __minio_prometheus_secrets_dir }}", state: absent}

@@ -2,13 +2,13 @@
 - name: Check the settings
   ansible.builtin.import_tasks: check.yml
 
-- name: Install the publishers' archives where the distribution has no packages
+- name: Install the upstream archives if the distribution has no packages
   ansible.builtin.include_tasks: archives.yml
   when: not __minio_prometheus_is_packaged
 
-- name: Prepare what Prometheus and Alertmanager read
+- name: Prepare the credentials for Prometheus and Alertmanager
   ansible.builtin.include_tasks: monitor.yml
   when: __minio_is_monitor
 
-- name: Run the services
+- name: Configure and start the monitoring services
   ansible.builtin.import_tasks: service.yml

@@ -1,8 +1,8 @@
 ---
-- name: monitor | Create the account for metrics
+- name: monitor | Create the MinIO user that Prometheus scrapes as
   ansible.builtin.import_tasks: account.yml
 
-- name: monitor | Keep packages, and the secrets and web passwords
+- name: monitor | Install the packages, and write the secrets and the web password
   oracle1.minio.host:
     packages: "{{ __minio_prometheus_plan.packages }}"
     users: "{{ [{'name': 'prometheus', 'groups': [__minio_tls_group]}] if __minio_tls else [] }}"
@@ -15,7 +15,7 @@
       policy_rc_d: 101
   register: __minio_prometheus_prepared
 
-- name: monitor | Create the token for metrics
+- name: monitor | Create the bearer token for scraping MinIO
   oracle1.minio.prometheus_token:
     account_access_key: "{{ __minio_prometheus_account }}"
     account_secret_key: "{{ __minio_prometheus_account_secret }}"
@@ -23,5 +23,5 @@
     owner: root
     group: prometheus
     mode: "0640"
-  # On a bare host in check mode neither its group nor its directory is there.
+  # In check mode on a new host, the token's group and directory do not exist yet.
   when: not (ansible_check_mode and __minio_prometheus_prepared is changed)

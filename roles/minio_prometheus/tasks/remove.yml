@@ -4,11 +4,11 @@
     gather_subset: ["!all", min]
   when: ansible_facts.os_family is not defined
 
-- name: remove | Check whose programs are there
+- name: remove | Check whether this collection installed the monitoring services
   oracle1.minio.host_facts:
   register: __minio_prometheus_host
 
-- name: remove | Leave what is not ours
+- name: remove | Skip the removal if this collection did not install node_exporter
   ansible.builtin.meta: end_role
   when: not __minio_prometheus_host.facts.programs['prometheus-node-exporter'].ours
 
@@ -26,6 +26,6 @@
       purge: true
       autoremove: true
 
-- name: remove | Remove configuration, secrets, samples and units
+- name: remove | Remove the configuration, secrets, stored metrics and units
   oracle1.minio.host:
     files: "{{ __minio_prometheus_removal.files }}"

@@ -1,6 +1,6 @@
 ---
-# Asks the processes instead of this run's changes: a run that was interrupted before its handlers is finished here.
-- name: service | Keep packages, files and units, and check which services need a reload
+# Compares the files with the running processes, not with this run's changes. So a reload that an interrupted run missed happens now.
+- name: service | Install packages, files and units, and check which services need a reload
   oracle1.minio.host:
     packages: "{{ __minio_prometheus_plan.packages }}"
     owner: root
@@ -14,5 +14,5 @@
   register: __minio_prometheus_kept
   notify: minio_prometheus services
 
-- name: service | Reload now if necessary
+- name: service | Reload or restart the services now if necessary
   ansible.builtin.meta: flush_handlers

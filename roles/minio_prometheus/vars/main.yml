@@ -1,5 +1,5 @@
 ---
-# Distributions of other families have no such packages: there the publisher's archives are installed.
+# OS families that are not listed here have no such packages, and get the upstream release archives.
 __minio_prometheus_packages:
   Debian:
     monitor: [prometheus, prometheus-alertmanager]
@@ -37,7 +37,7 @@ __minio_prometheus_paths:
   versions: "{{ __minio_prometheus_versions }}"
 __minio_prometheus_needed: "{{ __minio_prometheus_plan.archives }}"
 __minio_prometheus_cache: "{{ minio_release_cache_dir | default('~/.cache/oracle1.minio') }}"
-# Which archives are unpacked on the host. Others restart the services.
+# Lists the installed archives. A change to this file restarts the services.
 __minio_prometheus_versions: /etc/oracle1-minio-monitoring
 # Directories and units that packages would create, for hosts that get archives.
 __minio_prometheus_unpackaged:
@@ -56,7 +56,7 @@ __minio_prometheus_unit: "{{ lookup('oracle1.minio.template', 'unit.service.j2')
 __minio_prometheus_targets: "{{ inventory_hostname | oracle1.minio.prometheus_targets(hostvars, __minio_servers, __minio_balancers, __minio_monitors) }}"
 
 __minio_prometheus_dir: /etc/prometheus
-# Where the programs are.
+# Directory of the Prometheus binaries.
 __minio_prometheus_bin: "{{ '/usr/bin' if __minio_prometheus_is_packaged else __minio_prometheus_lib ~ '/bin' }}"
 __minio_prometheus_lib: /usr/local/lib/oracle1-minio
 __minio_prometheus_secrets_dir: "{{ __minio_prometheus_dir }}/secrets"
@@ -69,10 +69,10 @@ __minio_prometheus_collector: "{{ __minio_prometheus_lib }}/collect.py"
 __minio_prometheus_collector_config: /etc/oracle1-minio-collect.json
 __minio_prometheus_stamps: /run/oracle1-monitoring
 
-# The account that scrapes. It may read metrics and nothing else.
+# The MinIO user that Prometheus scrapes as. It may only read metrics.
 __minio_prometheus_account: prometheus
 __minio_prometheus_account_secret: "{{ lookup('oracle1.minio.secret', 'user:' ~ __minio_prometheus_account) }}"
-# bcrypt takes 22 characters of salt, of which the last carries four bits.
+# A bcrypt salt has 22 characters. Only some characters, such as O, are valid in the last position.
 __minio_prometheus_web_hash: >-
   {{ minio_prometheus_web_password | oracle1.minio.bcrypt(lookup('oracle1.minio.secret', 'prometheus-salt', length=21) ~ 'O') }}
 
@@ -160,7 +160,7 @@ __minio_prometheus_collector_inputs:
     prometheus: "{{ minio_prometheus_port }}"
     nginx_status: "{{ __minio_lb_status_port }}"
 
-# What each service is started with.
+# Command line and writable directory of each service, for drop-in.conf.j2.
 __minio_prometheus_service:
   name: prometheus
   binary: prometheus
@@ -190,9 +190,9 @@ __minio_prometheus_exporter_service:
   arguments:
     - --web.listen-address=:{{ minio_prometheus_node_port }}
     - --collector.textfile.directory={{ __minio_prometheus_textfiles }}
-    # On by default in Debian's package only. It takes most of the time of a scrape, and no rule or dashboard reads it.
+    # Debian's package enables this collector. It takes most of the scrape time, and no rule or dashboard uses it.
     - --no-collector.systemd
-  # A unit that sees the system read-only would report every file system as read-only.
+  # Empty turns off ProtectSystem=. With it, node_exporter would report every file system as read-only.
   writes: ""
 __minio_prometheus_collector_units: [/etc/systemd/system/oracle1-minio-collect.service, /etc/systemd/system/oracle1-minio-collect.timer]
 # Files on every host.
@@ -247,9 +247,9 @@ __minio_prometheus_removal: >-
   [__minio_prometheus_dir, __minio_prometheus_lib, __minio_prometheus_collector_config, __minio_prometheus_stamps, __minio_prometheus_versions]
   + __minio_prometheus_collector_units) }}
 
-# What minio_prometheus_limits changes. Percent, seconds, hours, days or counts, as the name says.
+# Alert thresholds: the defaults below, overridden by minio_prometheus_limits. Each name states its unit.
 __minio_prometheus_limits: "{{ __minio_prometheus_usual_limits | combine(__minio_prometheus_former_limits, minio_prometheus_limits) }}"
-# Each had a variable of its own in release 0.1.0.
+# Release 0.1.0 had one variable per threshold, such as minio_prometheus_heal_hours. These variables still work.
 __minio_prometheus_former_limits: >-
   {%- set variables = __minio_prometheus_usual_limits | map('regex_replace', '^', 'minio_prometheus_') -%}
   {{ dict(__minio_prometheus_usual_limits | zip(query('ansible.builtin.vars', *variables, default='')) | rejectattr('1', 'eq', '')) }}

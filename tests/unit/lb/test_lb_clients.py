@@ -1,4 +1,4 @@
-"""A client that waits for a balancer without power hears from the one that takes the address over."""
+"""After a VIP failover, the new holder resets the connections of the failed load balancer."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ except OSError as error:
 
 
 class Host:
-    """A process with a network of its own; the first has the switch, the others a cable to it."""
+    """A process in its own network namespace. The first host has the bridge, and the others connect to it."""
 
     def __init__(self, number: int, switch: Host | None = None) -> None:
         new = ["unshare", "--net"] if switch else ["unshare", "--user", "--map-root-user", "--net"]
@@ -99,7 +99,7 @@ def hosts() -> Iterator[list[Host]]:
 
 
 @pytest.mark.parametrize("pattern", ["192.0.2.{}", "2001:db8::{}"])
-def test_a_client_that_waits_is_told_when_another_balancer_takes_the_address(hosts, pattern):
+def test_waiting_client_is_reset_after_vip_failover(hosts, pattern):
     client, first, second = hosts
     address, one, other = (pattern.format(number) for number in (10, 2, 3))
     shared = [address, "dev", "cable", *(["nodad"] if ":" in address else [])]
@@ -112,16 +112,16 @@ def test_a_client_that_waits_is_told_when_another_balancer_takes_the_address(hos
     time.sleep(3 * clients.INTERVAL)
     first.ip("link", "set", "cable", "down")
     second.ip("address", "add", *shared)
-    # As keepalived's announcement does.
+    # Simulates keepalived's gratuitous ARP.
     client.ip("neighbour", "flush", "dev", "switch")
     assert (
         taking.stdout.readline()
-        == f"took {address} over: telling 1 connections of the balancer before\n"
+        == f"took over {address}: resetting 1 connections of the previous holder\n"
     )
     assert waiting.stdout.readline() == "ConnectionResetError\n"
 
 
-def test_connections_reach_the_others_in_several_datagrams_and_strangers_are_not_believed():
+def test_connection_lists_span_datagrams_and_unknown_senders_are_ignored():
     found = [clients.Connection(9000, "192.0.2.7", port) for port in range(40)] + [
         clients.Connection(9010, "2001:db8::7", 41)
     ]
@@ -142,7 +142,7 @@ def test_connections_reach_the_others_in_several_datagrams_and_strangers_are_not
         assert list(clients.hear(link, ["192.0.2.3"])) == []
 
 
-def test_only_the_host_that_has_an_address_holds_it():
+def test_holds_is_true_only_for_a_local_address():
     assert [clients.holds(address) for address in ("127.0.0.1", "192.0.2.1", "2001:db8::1")] == [
         True,
         False,

@@ -1,4 +1,4 @@
-"""Which nodes a balancer can leave out, and what draining does with the files that tell it so."""
+"""Upstream groups for drained nodes, and the marker files that draining writes."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def settings(tmp_path: Path) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("count", range(1, 33))
-def test_there_is_a_group_for_each_node_and_each_pair_of_neighbours_and_never_one_for_all(count):
+def test_upstream_groups_drain_each_node_and_neighbour_pair_but_never_all(count):
     found = [set(group) for group in groups(nodes(count))]
     assert len(found) <= 3 * count and all(len(group) < count for group in found)
     ring = nodes(count)
@@ -44,7 +44,7 @@ def test_there_is_a_group_for_each_node_and_each_pair_of_neighbours_and_never_on
 
 
 @pytest.mark.parametrize("count", range(2, 33))
-def test_the_nodes_that_an_upgrade_takes_together_are_a_group(count):
+def test_nodes_drained_together_in_an_upgrade_have_an_upstream_group(count):
     due = {"running": True, "active_state": "active", "restart_due": True, "reasons": ["binary"]}
     found = plan({name: due for name in nodes(count)}, nodes(count), {"survives_nodes": 1})
     prepared = [set(group) for group in groups(nodes(count))]
@@ -52,7 +52,7 @@ def test_the_nodes_that_an_upgrade_takes_together_are_a_group(count):
     assert all(set(item["drained"]) in prepared for item in found["rounds"])
 
 
-def test_addresses_are_what_other_hosts_can_use():
+def test_upstream_addresses_are_reachable_from_other_hosts():
     hostvars = {
         "a": {"ansible_host": "192.0.2.11"},
         "b": {"ansible_host": "127.0.0.1"},
@@ -74,7 +74,7 @@ def test_addresses_are_what_other_hosts_can_use():
     }
 
 
-def test_a_set_of_the_inventory_gets_a_group_of_its_own():
+def test_nodes_in_minio_lb_drained_get_their_own_upstream_group():
     found = layout(nodes(6), SIX, drained=["minio5", "minio2"])["groups"]
     assert found[0] == {"suffix": "", "drained": []}
     assert found[-1] == {"suffix": "-2-5", "drained": ["minio2", "minio5"]}
@@ -84,14 +84,14 @@ def test_a_set_of_the_inventory_gets_a_group_of_its_own():
 @pytest.mark.parametrize(
     "limit", [0, 1, 9, 10, 19, 20, 99, 100, 109, 190, 999, 1000, 1024, 2047, 5000]
 )
-def test_nginx_can_tell_numbers_up_to_a_limit(limit):
+def test_up_to_regex_matches_exactly_the_numbers_up_to_the_limit(limit):
     pattern = re.compile(f"^{up_to(limit)}$")
     assert [number for number in range(11_000) if pattern.match(str(number))] == list(
         range(limit + 1)
     )
 
 
-def test_nginx_does_not_take_a_missing_or_odd_length_for_a_small_one():
+def test_up_to_regex_rejects_a_missing_or_malformed_length():
     pattern = re.compile(f"^{up_to(1048576)}$")
     assert [
         text
@@ -108,34 +108,34 @@ def test_nginx_does_not_take_a_missing_or_odd_length_for_a_small_one():
         (["minio2"], ["minio2"]),
         (["minio2", "minio1"], ["minio1", "minio2"]),
         (["minio4", "minio1"], ["minio1", "minio4"]),
-        # Not prepared for: the node that is about to stop goes first.
+        # No upstream group exists for this set, so the node that is about to stop takes priority.
         (["minio1", "minio3"], ["minio3"]),
         (["minio3", "minio1"], ["minio1"]),
     ],
 )
-def test_what_is_drained_is_what_nginx_is_prepared_for(settings, wanted, chosen):
+def test_drained_set_is_one_that_has_an_upstream_group(settings, wanted, chosen):
     assert lb.choose(settings, wanted) == chosen
 
 
 @pytest.mark.parametrize(
     ("wanted", "words"), [(["minio9"], "minio9 is no node"), (nodes(4), "no node is left")]
 )
-def test_what_cannot_be_drained_is_refused_by_name(settings, wanted, words):
+def test_invalid_drain_request_is_rejected_with_a_reason(settings, wanted, words):
     with pytest.raises(lb.CannotDrain, match=words):
         lb.choose(settings, wanted)
 
 
-def test_draining_leaves_exactly_these_nodes_out(settings):
+def test_draining_marks_exactly_the_requested_nodes(settings):
     for wanted in ([], ["minio1"], ["minio1", "minio2"], ["minio3"], []):
         lb.switch(settings, wanted)
         assert lb.drained(settings) == wanted
 
 
-def test_a_host_without_the_role_has_no_settings(tmp_path):
+def test_host_without_a_load_balancer_has_no_drain_settings(tmp_path):
     assert lb.read(str(tmp_path / "none.json")) is None
 
 
-def test_the_state_of_a_host_names_who_gets_no_requests(settings, tmp_path, monkeypatch):
+def test_load_balancer_state_lists_the_drained_nodes(settings, tmp_path, monkeypatch):
     assert lb.state(f"{tmp_path}/none") is None
     told = tmp_path / "minio_lb.json"
     told.write_text(json.dumps(settings))

@@ -1,4 +1,4 @@
-"""Requests wait while the program runs, go on when it ends, and do not wait for one that is dead."""
+"""Requests wait while the hold service runs, and continue when it stops or is killed."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def ask(port: int) -> socket.socket:
     return client
 
 
-def test_requests_wait_until_it_ends_and_all_are_let_through(holding, tmp_path):
+def test_held_requests_are_all_released_when_the_service_stops(holding, tmp_path):
     process, port = holding(60)
     clients = [ask(port) for _ in range(200)]
     time.sleep(0.5)
@@ -63,15 +63,15 @@ def test_requests_wait_until_it_ends_and_all_are_let_through(holding, tmp_path):
     assert process.wait(10) == 0 and not (tmp_path / "on").exists()
 
 
-def test_it_ends_by_itself(holding):
+def test_hold_service_exits_after_its_timeout(holding):
     start = time.monotonic()
     process, port = holding(1)
     client = ask(port)
     assert client.recv(100).startswith(b"HTTP/1.1 204 ")
-    assert process.wait(10) == 0 and 1 <= time.monotonic() - start < 10
+    assert process.wait(10) == 0 and time.monotonic() - start >= 1
 
 
-def test_after_a_kill_nothing_waits_and_the_next_start_holds_again(holding):
+def test_killed_hold_service_blocks_nothing_and_can_be_restarted(holding):
     process, port = holding(60)
     process.kill()
     process.wait()
@@ -83,12 +83,12 @@ def test_after_a_kill_nothing_waits_and_the_next_start_holds_again(holding):
     assert client.recv(100).startswith(b"HTTP/1.1 204 ")
 
 
-def test_a_balancer_that_is_not_prepared_holds_nothing():
+def test_load_balancer_without_a_hold_unit_holds_nothing():
     settings = {"directory": "/nonexistent", "port": 9000, "addresses": {}, "groups": []}
     assert lb.held(settings) is False
     lb.hold(settings, False)
 
 
-def test_what_systemd_refuses_is_an_error_with_its_words():
+def test_systemctl_failure_is_raised_with_its_error_message():
     with pytest.raises(OSError, match=r"systemctl restart minio-lb-none\.service: \S"):
         lb.hold({"hold": "minio-lb-none.service"}, True)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The collector on every host: real certificates, a real listener, and what becomes of them as metrics."""
+"""Test the metrics collector against real certificates and a real TLS listener."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ def certificate(folder, end: datetime.datetime) -> str:
     return str(path)
 
 
-# Until 2049 the end is written with two digits of the year, later with four; and one that is over.
+# Expiry years have two digits until 2049 and four digits after that. The list also has an expired certificate.
 ENDS = [
     datetime.datetime(year, 5, 4, 3, 2, 1, tzinfo=datetime.timezone.utc)
     for year in (2021, 2049, 2050, 2120)
@@ -72,7 +72,7 @@ ENDS = [
 
 
 @pytest.mark.parametrize("end", ENDS, ids=lambda end: str(end.year))
-def test_the_end_of_a_certificate_is_read_from_its_file(end, tmp_path):
+def test_certificate_expiry_is_read_from_a_file(end, tmp_path):
     path = Path(certificate(tmp_path, end))
     path.write_bytes("A note for Zoë\n".encode("latin-1") + path.read_bytes())
     found = dict(
@@ -110,7 +110,7 @@ def listener(tmp_path):
     server.server_close()
 
 
-def test_the_certificate_that_is_served_is_read_whoever_signed_it(listener):
+def test_served_certificate_is_read_without_verification(listener):
     found = collect.samples({**NOTHING, "served": {"minio": f"127.0.0.1:{listener[0]}"}})
     assert found[0][2] == ENDS[2].timestamp()
 
@@ -125,7 +125,7 @@ def test_the_certificate_that_is_served_is_read_whoever_signed_it(listener):
     ],
     ids=["healthy", "unhealthy", "another name", "another authority"],
 )
-def test_an_upstream_is_up_when_nginx_would_use_it(listener, path, name, trusted, up):
+def test_upstream_is_up_only_if_healthy_over_verified_tls(listener, path, name, trusted, up):
     found = collect.samples(
         {
             **NOTHING,
@@ -137,7 +137,7 @@ def test_an_upstream_is_up_when_nginx_would_use_it(listener, path, name, trusted
     assert found == [("oracle1_minio_balancer_upstream_up", {"upstream": "minio1"}, up)]
 
 
-def test_a_server_says_how_many_requests_it_takes(listener):
+def test_request_limit_is_read_from_the_response_headers(listener):
     config = {
         **NOTHING,
         "minio": f"https://127.0.0.1:{listener[0]}/",
@@ -181,7 +181,7 @@ def test_pending_repairs_come_from_the_server_or_the_healer(
     assert {name for name, _labels, _value in found} <= set(collect.HELP)
 
 
-def test_what_cannot_be_read_is_said_and_stops_nothing_else(tmp_path):
+def test_unreadable_certificate_is_reported_and_collection_continues(tmp_path):
     found = collect.samples(
         {
             **NOTHING,
@@ -197,7 +197,7 @@ def test_what_cannot_be_read_is_said_and_stops_nothing_else(tmp_path):
     ]
 
 
-def test_what_nginx_counts_is_told_whatever_proxy_there_is_and_one_that_does_not_answer_is_down(
+def test_nginx_counters_bypass_the_http_proxy_and_no_response_means_down(
     monkeypatch,
 ):
     class Nginx(BaseHTTPRequestHandler):
@@ -229,7 +229,7 @@ def test_what_nginx_counts_is_told_whatever_proxy_there_is_and_one_that_does_not
     ]
 
 
-def test_secrets_are_no_part_of_the_environments_checksum():
+def test_environment_checksum_excludes_secrets():
     assert all(
         collect.SECRET.search(name)
         for name in (
@@ -242,7 +242,7 @@ def test_secrets_are_no_part_of_the_environments_checksum():
     assert not collect.SECRET.search("MINIO_SITE_REGION")
 
 
-def test_what_is_written_is_what_prometheus_reads(tmp_path):
+def test_output_is_valid_prometheus_text_format(tmp_path):
     config, output = tmp_path / "config.json", tmp_path / "out.prom"
     config.write_text(
         json.dumps(

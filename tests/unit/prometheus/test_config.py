@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is scraped from where, and how alerts leave."""
+"""Prometheus scrape configuration, and Alertmanager receivers and routes."""
 
 from __future__ import annotations
 
@@ -94,7 +94,7 @@ def targets(job: dict[str, Any]) -> list[str]:
     return [target for group in job["static_configs"] for target in group["targets"]]
 
 
-def test_the_cluster_is_read_once_and_the_nodes_each():
+def test_cluster_metrics_are_scraped_once_and_node_metrics_per_node():
     found = jobs()
     assert [
         targets(found[f"minio-{job}"]) for job in ("cluster", "bucket", "usage", "resource")
@@ -103,7 +103,7 @@ def test_the_cluster_is_read_once_and_the_nodes_each():
     assert len(targets(found["node"])) == 4
 
 
-def test_tls_is_verified_and_the_nodes_by_the_name_they_share():
+def test_scrapes_verify_tls_and_use_the_shared_name_for_nodes():
     found = jobs()
     assert found["minio-node"]["tls_config"] == {
         "ca_file": "/ca.crt",
@@ -115,12 +115,12 @@ def test_tls_is_verified_and_the_nodes_by_the_name_they_share():
     assert plain["minio-node"]["scheme"] == "http" and "tls_config" not in plain["minio-node"]
 
 
-def test_what_nodes_tell_is_not_taken_from_the_cluster_too():
+def test_node_metrics_are_dropped_from_the_cluster_job():
     dropped = jobs()["minio-cluster"]["metric_relabel_configs"][0]
     assert dropped["action"] == "drop" and "s3" in dropped["regex"]
 
 
-def test_without_a_balancer_the_answers_of_all_servers_are_one_series():
+def test_without_a_load_balancer_cluster_metrics_merge_into_one_series():
     found = jobs(cluster_hosts=["minio1", "minio2"])["minio-cluster"]
     assert (
         len(targets(found)) == 2
@@ -128,7 +128,7 @@ def test_without_a_balancer_the_answers_of_all_servers_are_one_series():
     )
 
 
-def test_named_buckets_are_counted_on_every_node():
+def test_listed_buckets_are_scraped_on_every_node():
     found = jobs(buckets=["zebra"])["minio-bucket-requests"]
     assert [group["labels"]["node"] for group in found["static_configs"]] == ["minio1", "minio2"]
     assert {group["labels"]["__metrics_path__"] for group in found["static_configs"]} == {
@@ -142,7 +142,7 @@ def test_remote_write_is_passed_on():
     ] == [{"url": "https://far.example.com/"}]
 
 
-def test_no_secret_is_in_the_configuration_and_each_has_its_file():
+def test_alertmanager_secrets_are_in_files_and_not_in_the_configuration():
     found = made.alertmanager(EVERY_WAY)
     assert "-secret" not in yaml.safe_dump(found["config"])
     assert sorted(found["secrets"].values()) == sorted(
@@ -167,7 +167,7 @@ def test_no_secret_is_in_the_configuration_and_each_has_its_file():
     ],
     ids=["every way", "secrets inside", "nobody"],
 )
-def test_alertmanager_itself_takes_it(inputs, tmp_path):
+def test_amtool_accepts_the_alertmanager_configuration(inputs, tmp_path):
     (tmp_path / "alertmanager.yml").write_text(
         yaml.safe_dump(made.alertmanager(inputs)["config"], sort_keys=False)
     )
@@ -182,8 +182,8 @@ def test_alertmanager_itself_takes_it(inputs, tmp_path):
 
 
 @pytest.mark.nightly
-def test_alertmanager_of_ubuntu_22_takes_what_is_made_for_it(tmp_path):
-    """It says so only for the form that is made for it: newer ones know files for all secrets."""
+def test_alertmanager_0_23_accepts_only_inline_secrets(tmp_path):
+    """Ubuntu 22.04 ships Alertmanager 0.23. Newer versions can read all secrets from files."""
     subprocess.run(
         ["go", "install", "github.com/prometheus/alertmanager/cmd/amtool@v0.23.0"],
         check=True,
@@ -201,7 +201,7 @@ def test_alertmanager_of_ubuntu_22_takes_what_is_made_for_it(tmp_path):
         assert (done.returncode == 0) is inside, done.stdout + done.stderr
 
 
-def test_prometheus_itself_takes_it(tmp_path):
+def test_promtool_accepts_the_prometheus_configuration(tmp_path):
     (tmp_path / "token").write_text("t")
     inputs = {
         **INPUTS,
@@ -236,14 +236,14 @@ def test_prometheus_itself_takes_it(tmp_path):
         ([], [{"receiver": "b"}], "there is no receiver 'b'"),
     ],
 )
-def test_what_cannot_be_delivered_is_refused_in_words(receivers, routes, words):
+def test_invalid_receivers_and_routes_are_rejected_with_a_reason(receivers, routes, words):
     assert words in "; ".join(made.receiver_problems(receivers, routes))
     with pytest.raises(made.PrometheusError, match="minio_prometheus_"):
         made.alertmanager({**EVERY_WAY, "receivers": receivers, "routes": routes})
 
 
-def test_the_hash_of_a_password_is_the_same_with_every_controller() -> None:
-    # As password_hash made it with ansible-core 2.19.
+def test_bcrypt_hash_is_stable_and_uses_the_first_72_bytes() -> None:
+    # The hash that password_hash returns in ansible-core 2.19.
     assert (
         made.bcrypt_hash("secret", "abcdefghijklmnopqrstuO")
         == "$2b$10$abcdefghijklmnopqrstuOY.ZXc2CtwLDDRSSf25.0hguqjNQdv7i"

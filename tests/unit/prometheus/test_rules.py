@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every alert, by promtool: quiet right below its limit, not before its time, then firing, and gone when it is over.
+"""Test every alert with promtool: inactive just below its threshold, then pending, firing and resolved.
 
-A case is a story: GOOD minutes in which all is well, BAD ones, and good ones again. A series is a pair (good, bad) of values, or of
-increments per minute for counters. None is "no sample".
+Each case has a healthy period, a faulty period, and a healthy period again. A series is a pair of (healthy, faulty) values, or of
+increments per minute for counters. None means no sample.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ RULES = rendered.rules()
 DOCUMENT = yaml.safe_load(rendered.text())
 GROUPS = [group["name"] for group in DOCUMENT["groups"]]
 ALERTS = {rule["alert"]: rule for rule in RULES if "alert" in rule}
-# Name -> what docs/alerts.md says under its heading.
+# Alert name -> first line of its section in docs/alerts.md.
 EXPLAINED = dict(
     re.findall(
         r"^### (\w+)\n\n(.+)",
@@ -36,7 +36,7 @@ DAY = 86400
 
 @dataclass
 class Case:
-    """A story in steps of `step` seconds: good, bad, good again, and the labels of the alert that fires meanwhile."""
+    """Input series for one alert, sampled every `step` seconds, and the labels that the firing alert must have."""
 
     gauges: dict[str, tuple[Any, Any]] = field(default_factory=dict)
     counters: dict[str, tuple[float, float]] = field(default_factory=dict)
@@ -44,7 +44,7 @@ class Case:
     # Seconds that the expression itself needs to see a change, for example the range of a rate.
     window: int = 0
     step: int = 30
-    # Also there, all the time.
+    # Series whose value stays the same in all three periods.
     steady: dict[str, Any] = field(default_factory=dict)
 
 
@@ -99,7 +99,7 @@ CASES: dict[str, Case] = {
         steady={SINCE + c("node", node="minio2"): 0},
         labels={"cluster": "one"},
     ),
-    # The server counts heal errors during every outage, also if they are repaired afterwards.
+    # MinIO counts heal errors during every outage, even if they are repaired later. They must not fire the alert.
     "MinioHealFailing": Case(
         {"oracle1_minio_repair_failed" + c("node", node="minio1"): (0, 2)},
         counters={"minio_heal_objects_errors_total" + c("minio-cluster", server="a"): (2, 2)},
@@ -118,7 +118,7 @@ CASES: dict[str, Case] = {
     ),
     "MinioCapacityHigh": Case({FREE: (21, 19)}, steady={TOTAL: 100}, labels={"cluster": "one"}),
     "MinioCapacityCritical": Case({FREE: (11, 9)}, steady={TOTAL: 100}, labels={"cluster": "one"}),
-    # One of a thousand parts a day is 400 days; five parts are three weeks less than two weeks later.
+    # Free space drops by 72 of 1000 units a day, so the remaining 400 units last less than a week.
     "MinioFullSoon": Case(
         counters={FREE: (0, -0.05)},
         steady={TOTAL: 1000},
@@ -253,7 +253,7 @@ CASES: dict[str, Case] = {
     ),
     "MinioSystemDiskFull": Case(
         {space("avail", "/var"): (10, 9)},
-        # A full drive has alerts of its own.
+        # A full data drive must not fire this alert. The capacity alerts cover it.
         steady={space("size", "/var"): 100, space("size", "/d"): 100, space("avail", "/d"): 1},
         labels={"job": "node", "cluster": "one", "node": "lb1", "mountpoint": "/var"},
     ),
@@ -285,7 +285,7 @@ CASES: dict[str, Case] = {
     "MinioTargetDown": Case(
         {"up" + c("node", node="lb1", instance="i"): (1, 0)},
         labels={"job": "node", "cluster": "one", "node": "lb1", "instance": "i"},
-        # A node that is down has an alert of its own.
+        # A node that is down must not fire this alert. MinioNodeDown covers it.
         steady={"up" + node(): 0},
     ),
     "MinioCollectorStale": Case(
@@ -357,7 +357,7 @@ def seconds(text: str) -> int:
 
 
 def values(good: Any, bad: Any, steps: tuple[int, int, int], step: int) -> str:
-    """Good, bad and good values in promtool's notation; a text "base+{step}" grows with the time."""
+    """Healthy, faulty and healthy values in promtool's notation. A string "base+{step}" grows with time."""
 
     def at(value: Any, number: int) -> str:
         if value is None:
@@ -371,7 +371,7 @@ def values(good: Any, bad: Any, steps: tuple[int, int, int], step: int) -> str:
 
 
 def counted(good: float, bad: float, steps: tuple[int, int, int], step: int, start: float) -> str:
-    """A counter with so many increments a minute."""
+    """Counter samples that grow by the given increments per minute."""
     total, shown = start, []
     for rate in [good] * steps[0] + [bad] * steps[1] + [good] * steps[2]:
         shown.append(f"{total:.6g}")
@@ -380,7 +380,7 @@ def counted(good: float, bad: float, steps: tuple[int, int, int], step: int, sta
 
 
 def story(name: str) -> dict[str, Any]:
-    """promtool's test file of an alert."""
+    """The promtool test file for one alert."""
     case, hold = CASES[name], seconds(ALERTS[name]["for"])
     settle = (case.window + hold) // case.step + 4
     steps = (settle, settle, settle + 4)
@@ -402,7 +402,8 @@ def story(name: str) -> dict[str, Any]:
         seen(end - case.step, fired),
         seen((sum(steps) - 1) * case.step),
     ]
-    # Without an order promtool draws one. An alert ahead of what it reads finds it a step old: beyond the 5 minutes that a sample counts.
+    # Without group_eval_order, promtool picks any order. An alert evaluated before its recording rule would see a sample that is one step old, which
+    # can exceed the 5-minute lookback.
     return {
         "rule_files": ["rules.yml"],
         "evaluation_interval": f"{case.step}s",
@@ -417,12 +418,12 @@ def story(name: str) -> dict[str, Any]:
     }
 
 
-def test_every_alert_has_a_case() -> None:
+def test_every_alert_has_a_test_case() -> None:
     assert set(CASES) == set(ALERTS)
 
 
 def check(name, told, tmp_path):
-    # Without the other alerts, which promtool would work out, too, at every step. What an alert says is judged below.
+    # Drop the other alerts, which promtool would evaluate at every step. Annotations are tested separately below.
     groups = [
         {
             **group,
@@ -447,18 +448,18 @@ def check(name, told, tmp_path):
 
 
 @pytest.mark.parametrize("name", sorted(CASES))
-def test_it_is_quiet_waits_fires_and_resolves(name, tmp_path):
+def test_alert_is_inactive_then_pending_then_firing_then_resolved(name, tmp_path):
     check(name, story(name), tmp_path)
 
 
 @pytest.mark.parametrize("mountpoint", ["/", "/var/log", "/var/lib/prometheus"])
-def test_other_file_systems_of_the_system_are_watched(mountpoint, tmp_path):
+def test_system_disk_alert_covers_root_log_and_prometheus_mounts(mountpoint, tmp_path):
     told = json.dumps(story("MinioSystemDiskFull")).replace("/var", mountpoint)
     check("MinioSystemDiskFull", json.loads(told), tmp_path)
 
 
-def test_a_node_that_is_down_does_not_look_like_a_cluster_that_fills(tmp_path):
-    """Without one node of three, the server reports half of the usable space, free and in all."""
+def test_node_outage_does_not_fire_the_full_soon_alert(tmp_path):
+    """With one of three nodes down, MinIO reports half of the free and of the total usable capacity."""
     told = story("MinioFullSoon")
     told["tests"][0] |= {
         "input_series": [
@@ -471,25 +472,25 @@ def test_a_node_that_is_down_does_not_look_like_a_cluster_that_fills(tmp_path):
 
 
 @pytest.mark.parametrize("name", sorted(ALERTS))
-def test_it_says_what_is_wrong_and_where_the_way_out_is_written(name):
+def test_alert_has_severity_annotations_and_runbook_section(name):
     rule = ALERTS[name]
     assert rule["labels"]["severity"] in ("critical", "warning", "info")
     assert set(rule["annotations"]) == {"summary", "description", "runbook_url"}
     assert rule["annotations"]["runbook_url"].endswith(f"/docs/alerts.md#{name.lower()}")
     assert EXPLAINED[name].startswith(f"*{rule['labels']['severity']}.* ")
-    # Only labels that the alert has can be named in its words.
+    # Annotations may only use labels that the alert has.
     used = set(re.findall(r"\$labels\.(\w+)", " ".join(rule["annotations"].values())))
     assert used <= set(CASES[name].labels) | {"instance"}
 
 
-def test_every_alert_is_explained_and_nothing_else() -> None:
+def test_runbook_has_exactly_one_section_per_alert() -> None:
     assert set(EXPLAINED) == set(ALERTS)
 
 
-def test_the_pace_scales_every_duration_and_nothing_else() -> None:
+def test_pace_scales_every_rule_duration() -> None:
     whole, tenth = rendered.text(), rendered.text(minio_prometheus_pace=0.1)
     durations = re.compile(r"\b\d+s\b")
-    # The server keeps that count for a minute, at any pace.
+    # MinioSplitView has a minimum duration, because MinIO caches its metric for a minute at any pace.
     whole, tenth = (
         whole.replace("MinioSplitView\n        for: 300s", ""),
         tenth.replace("MinioSplitView\n        for: 75s", ""),

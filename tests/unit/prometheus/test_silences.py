@@ -1,4 +1,4 @@
-"""Which alerts are silent while nodes are stopped on purpose."""
+"""Alertmanager silences for nodes that are stopped for maintenance."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ NOW = datetime(2026, 3, 1, 12, tzinfo=timezone.utc)
 
 
 class Alertmanager:
-    """Keeps what it is sent, as the real one does: another end changes the silence that there is."""
+    """A fake Alertmanager. Like the real one, it updates an existing silence that is sent with a new end time."""
 
     def __init__(self, answers=True):
         self.kept, self.answers = {}, answers
@@ -36,18 +36,18 @@ class Alertmanager:
         )
 
 
-def test_a_stopped_cluster_is_silent_until_it_runs_or_is_forgotten():
+def test_stopped_cluster_is_silenced_until_it_starts_or_the_silence_expires():
     manager = Alertmanager()
     manager.tell("oracle1", ["minio1", "minio2"], True, 24)
     alert = {"alertname": "MinioWriteQuorumLost", "cluster": "oracle1"}
     assert manager.silent(**alert) and not manager.silent(**{**alert, "cluster": "oracle10"})
     assert not manager.silent(NOW + timedelta(hours=25), **alert)
-    # Prometheus has some minutes to see that all is well.
+    # The silence lasts a few more minutes, so that Prometheus can see the recovery.
     manager.tell("oracle1", ["minio1", "minio2"], True, 0)
     assert manager.silent(**alert) and not manager.silent(NOW + timedelta(minutes=6), **alert)
 
 
-def test_a_stopped_node_hides_what_follows_from_it_and_nothing_else():
+def test_stopped_node_silences_only_the_alerts_that_it_causes():
     manager = Alertmanager()
     manager.tell("oracle1", ["minio2"], False, 24)
     for labels, silent in (
@@ -61,7 +61,7 @@ def test_a_stopped_node_hides_what_follows_from_it_and_nothing_else():
         assert manager.silent(cluster="oracle1", **labels) == silent, labels
 
 
-def test_a_second_run_prolongs_and_adds_nothing():
+def test_second_stop_extends_the_silences_without_duplicates():
     manager, later = Alertmanager(), NOW + timedelta(hours=20)
     manager.tell("oracle1", ["minio2"], False, 24)
     count = len(manager.kept)
@@ -71,7 +71,7 @@ def test_a_second_run_prolongs_and_adds_nothing():
     assert manager.silent(later + timedelta(hours=23), **node)
 
 
-def test_who_starts_speaks_and_who_is_still_stopped_does_not():
+def test_starting_one_node_keeps_other_stopped_nodes_silenced():
     manager, later = Alertmanager(), NOW + timedelta(minutes=6)
     for node in ("minio2", "minio5"):
         manager.tell("oracle1", [node], False, 24)
@@ -82,7 +82,7 @@ def test_who_starts_speaks_and_who_is_still_stopped_does_not():
     assert manager.silent(later, cluster="oracle1", alertname="MinioDriveOffline")
 
 
-def test_a_host_without_alertmanager_is_told_nothing():
+def test_host_without_alertmanager_gets_no_silences():
     manager = Alertmanager(answers=False)
     manager.tell("oracle1", ["minio2"], False, 24)
     assert manager.kept == {}

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The colours of the dashboards' tiles in an outage: promtool evaluates the queries of the JSON files as Grafana sends them.
+"""Test the colours of the dashboard tiles in an outage. promtool evaluates the queries as Grafana would send them.
 
-Every story has 20 healthy minutes. The tiles are read one minute after the fault.
+Every scenario begins with 20 healthy minutes. The tiles are checked one minute after the fault.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ HEALTHY = {
     "node": {"oracle1_minio_repair_pending": "0+0", "nginx_up": "1+0"},
 }
 THROUGH_NGINX = "minio-cluster|minio-bucket"
-# Story -> the targets, as job/node, that are down; the gauges that change; the tiles that must be red.
+# Scenario -> (targets that are down, as job/node; gauges that change; tiles that must be red).
 OUTAGES: dict[str, tuple[str, dict[str, int], set[str]]] = {
     "two nodes are down": (
         f"({THROUGH_NGINX})/.*|.*/minio[12]",
@@ -70,7 +70,7 @@ OUTAGES: dict[str, tuple[str, dict[str, int], set[str]]] = {
 
 
 def series(down: str, changed: dict[str, int], cluster: str = "one") -> list[dict[str, str]]:
-    """What Prometheus stores. A failed scrape marks all series of its target as stale."""
+    """The series that Prometheus would store. A failed scrape marks all series of its target as stale."""
     found = []
     for job, metrics in HEALTHY.items():
         for node in NODES[:1] if job in THROUGH_NGINX else NODES:
@@ -103,7 +103,7 @@ def is_coloured(tile: dict[str, Any], colour: str) -> str:
         for step, low, high in zip(steps, limits, limits[1:])
         if step["color"] == colour
     ]
-    # Without data a tile has the colour of a mapping for null, else that of its lowest values.
+    # Without data, a tile has the colour of its null mapping, or else the colour of its lowest threshold.
     mapped = [one["options"] for one in config.get("mappings", []) if one["type"] == "special"]
     empty = [one["result"] for one in mapped if one["match"] == "null+nan"] + steps
     if empty[0]["color"] == colour:
@@ -112,7 +112,7 @@ def is_coloured(tile: dict[str, Any], colour: str) -> str:
 
 
 def check(folder: Path, stored: list[dict[str, str]], *expected: tuple[str, str, bool]) -> None:
-    """expected: a tile, a colour, and whether the tile has it."""
+    """Run promtool. Each item of `expected` is (tile, colour, whether the tile must have that colour)."""
     tests = [
         {
             "expr": f'label_replace({is_coloured(TILES[name], colour)}, "{colour}", "{name}", "", "")',
@@ -154,7 +154,7 @@ def test_a_healthy_cluster_does_not_hide_a_stopped_one(tmp_path: Path) -> None:
     check(tmp_path, stored, *((name, "green", False) for name in TILES))
 
 
-def test_one_host_down_is_red_while_the_cluster_serves(tmp_path: Path) -> None:
+def test_one_host_down_shows_red_while_the_cluster_still_serves(tmp_path: Path) -> None:
     stored = series(".*/minio3", {"minio_cluster_nodes_offline_total": 1})
     red = ("minio-overview: Nodes offline", "minio-overview: Targets down", "minio-balancer: nginx")
     serves = ("minio-overview: Cluster", "green", True)

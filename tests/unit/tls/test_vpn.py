@@ -1,4 +1,4 @@
-"""Addresses and keys of the VPN: the same on every controller, and such that WireGuard takes them."""
+"""VPN addresses and keys are deterministic and valid for WireGuard."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ HOSTS = [
 ]
 
 
-def test_an_address_is_private_and_belongs_to_the_host_for_ever() -> None:
+def test_vpn_address_is_private_unique_and_stable() -> None:
     addresses = [ipaddress.ip_address(host["address"]) for host in HOSTS]
     assert all(address in ipaddress.ip_network("fd00::/8") for address in addresses)
     assert (
@@ -36,7 +36,7 @@ def test_an_address_is_private_and_belongs_to_the_host_for_ever() -> None:
     )
 
 
-def test_a_host_has_its_own_private_key_and_the_public_ones_of_all_others() -> None:
+def test_config_has_own_private_key_and_public_keys_of_all_peers() -> None:
     text = _vpn.config(HOSTS, "minio2", 51820)
     assert text.count("PrivateKey") == 1 and _vpn.keys("secret of minio2")[0] in text
     for name, endpoint in (("minio1", "192.0.2.11:51820"), ("minio3", "192.0.2.13:51820")):
@@ -51,13 +51,13 @@ def test_a_host_has_its_own_private_key_and_the_public_ones_of_all_others() -> N
     ("switch", "inside"),
     [(True, True), ("true", True), (False, False), ("false", False), (None, False)],
 )
-def test_hosts_reach_each_other_through_it_when_it_is_on(switch, inside) -> None:
+def test_peer_address_is_the_vpn_address_when_the_vpn_is_enabled(switch, inside) -> None:
     variables = {"inventory_hostname": "minio1", "minio_address": "192.0.2.11", "minio_vpn": switch}
     assert peer_address(variables) == (HOSTS[0]["address"] if inside else "192.0.2.11")
     assert peer_address(variables, outside=True) == "192.0.2.11"
 
 
-def test_an_endpoint_is_an_address_from_the_inventory_or_the_facts() -> None:
+def test_vpn_endpoint_is_an_ip_from_the_inventory_or_the_facts() -> None:
     told = {
         "minio1": {"ansible_host": "192.0.2.11"},
         "minio2": {"ansible_facts": {"default_ipv6": {"address": "2001:db8::12"}}},
