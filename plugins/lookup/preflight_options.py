@@ -7,37 +7,41 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: preflight_options
-short_description: Collect what a host's variables give the roles of this collection
+short_description: Collect a host's variables for the preflight checks
 version_added: 1.0.0
 author:
   - The oracle1.minio maintainers (@oracle1)
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - Picks the host's variables whose name begins with the name of a role, and C(ansible_host).
-  - Holds secrets, so a task that uses it needs C(no_log).
-  - Made for the role P(oracle1.minio.minio_preflight#role), which hands the result to
+  - Evaluates the host's C(minio_*) variables and C(ansible_host).
+  - The result contains secrets, so a task that uses it needs C(no_log).
+  - The role P(oracle1.minio.minio_preflight#role) passes the result to
     P(oracle1.minio.preflight_variables#filter).
-options: {}
+options:
+  role:
+    description: Return only the variables that this role declares, as one dictionary by name.
+    type: str
+    version_added: 1.2.0
 seealso:
   - plugin: oracle1.minio.preflight_variables
     plugin_type: filter
 """
 
 EXAMPLES = r"""
-- name: Collect what the host is told
+- name: Collect the host's variables
   ansible.builtin.set_fact:
-    told: "{{ lookup('oracle1.minio.preflight_options') }}"
+    collected: "{{ lookup('oracle1.minio.preflight_options') }}"
   no_log: true
 """
 
 RETURN = r"""
 _raw:
   description:
-    - One dictionary. C(values) holds values by the variable's name, C(former) the same of variables
-      that only release 0.1.0 had, C(unknown) names that no release reads.
-    - C(unresolved) holds variables that refer to something that is not there (yet), each with the
-      name of what is not defined, or an empty text.
-    - C(default) names shared variables that the inventory does not set.
+    - One dictionary. C(values) maps variable names to values, and C(former) does so for variables
+      that only release 0.1.0 had. C(unknown) lists names that no release reads.
+    - C(unresolved) maps each variable that could not be evaluated to the undefined name that it
+      refers to, or to an empty string.
+    - C(default) lists the shared variables that the inventory does not set.
   type: list
   elements: dict
 """
@@ -47,11 +51,11 @@ from typing import Any
 
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.options import collect
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.options import collect, specs
 
 
 class Resolved(Mapping[str, Any]):
-    """Variables whose templates are resolved when they are asked for."""
+    """A mapping that evaluates each variable's template on access."""
 
     def __init__(self, variables: Mapping[str, Any], templar: Any) -> None:
         self.variables, self.templar = variables, templar
@@ -67,10 +71,13 @@ class Resolved(Mapping[str, Any]):
 
 
 class LookupModule(LookupBase):
-    """Collect what the roles are told."""
+    """Collect the current host's variables."""
 
     def run(
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
     ) -> list[dict[str, Any]]:
         written = variables or {}
-        return [collect(Resolved(written, self._templar), written)]
+        resolved = Resolved(written, self._templar)
+        if kwargs.get("role"):
+            return [{name: resolved[name] for name in specs()[kwargs["role"]]}]
+        return [collect(resolved, written)]

@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What release 0.1.0 kept on its controller, beside the inventory.
+"""Read the secrets and keys that release 0.1.0 stored beside the inventory.
 
-It made random secrets and kept them in files. A cluster that it installed goes on with them.
+That release generated random secrets and saved them in files on the controller. A cluster that it
+installed keeps using them.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ from collections.abc import Mapping
 from typing import Any
 from urllib.parse import quote
 
-# Names of secrets that had a file of another name.
+# Current secret name -> file name in release 0.1.0.
 NAMES = {
     "prometheus": "prometheus-password",
     "prometheus-salt": "prometheus-password.salt",
@@ -22,13 +23,13 @@ NAMES = {
 
 
 class Files:
-    """Its files. A text is empty where there is none."""
+    """The files of release 0.1.0. A missing file reads as an empty string."""
 
     def __init__(self, variables: Mapping[str, Any], templar: Any, loader: Any) -> None:
         self._variables, self._templar, self._loader = variables, templar, loader
 
     def secret(self, name: str) -> str:
-        """By today's name, such as "user:ocr"."""
+        """Read a secret by its current name, such as "user:ocr"."""
         kind, colon, account = name.partition(":")
         old = f"{kind}-{quote(account, safe=' @+=,')}" if colon else NAMES.get(name, "")
         return self._text("minio_configure_secrets_dir", ".secrets", old).strip() if old else ""
@@ -38,23 +39,23 @@ class Files:
         certificate, key = (
             self._text("minio_tls_ca_dir", ".pki", name) for name in ("ca.crt", "ca.key")
         )
-        return certificate, key, self._told("minio_tls_ca_passphrase")
+        return certificate, key, self._variable("minio_tls_ca_passphrase")
 
     def recipient(self) -> tuple[str, str, str]:
-        """The same of the recipient of backups."""
+        """Certificate, private key and passphrase of the key pair that encrypts backups."""
         certificate, key = (
             self._text(f"minio_backup_recipient_{variable}", f".backup/recipient.{end}")
             for variable, end in (("file", "crt"), ("key_file", "key"))
         )
-        return certificate, key, self._told("minio_backup_recipient_passphrase")
+        return certificate, key, self._variable("minio_backup_recipient_passphrase")
 
-    def _told(self, variable: str) -> str:
+    def _variable(self, variable: str) -> str:
         return str(self._templar.template(self._variables.get(variable)) or "")
 
     def _text(self, variable: str, default: str, name: str = "") -> str:
-        """Also of a file that ansible-vault has encrypted."""
+        """Read a file, and decrypt it if ansible-vault encrypted it."""
         beside = self._variables.get("inventory_dir")
-        place = self._told(variable) or (os.path.join(beside, default) if beside else "")
+        place = self._variable(variable) or (os.path.join(beside, default) if beside else "")
         path = os.path.expanduser(os.path.join(place, name) if name else place)
         if not path or not os.path.isfile(path):
             return ""

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The cluster that exists, against the inventory: which hosts are down, leave or are renamed.
+"""Compare the existing cluster with the inventory: find hosts that are down, removed or renamed.
 
 Pure functions, no I/O.
 """
@@ -19,26 +19,27 @@ from ._addresses import peer_address
 Facts = Mapping[str, Any]
 
 GROUPS = ("minio_server", "minio_lb", "minio_monitoring")
-# In the order in which a host gives them up: the VIP first. `host` is certificate and firewall.
+# Component -> (description, systemd units), in the order of removal: the VIP first. `host` stands
+# for the certificate and the firewall.
 PARTS = {
     "load_balancer": (
         "nginx and the VIP",
         "minio-lb-address minio-lb-clients minio-lb.socket nginx",
     ),
     "watchdog": ("the watchdog", "minio-watchdog"),
-    "monitoring": ("the monitoring", "prometheus prometheus-alertmanager grafana-server"),
+    "monitoring": ("the monitoring stack", "prometheus prometheus-alertmanager grafana-server"),
     "exporter": ("the node exporter", "oracle1-minio-collect.timer prometheus-node-exporter"),
     "server": ("MinIO", "minio minio-healer"),
     "host": ("the firewall", "minio-firewall"),
 }
-# The host answers, and refuses the login or sudo.
+# Errors of a host that is up but rejects the SSH login or sudo.
 _REFUSED = re.compile("privilege escalation|Permission denied|Host key|password", re.IGNORECASE)
 _SUDO = (
-    "sudo did not ask for the password as Ansible expects. Ubuntu 25.10 and later have another "
-    "sudo, which ansible-core before 2.21 does not understand: set ansible_become_exe to sudo.ws "
-    "for such hosts. On a busy host, a longer timeout in ansible.cfg helps"
+    "sudo did not show the password prompt that Ansible expects. Ubuntu 25.10 and later use "
+    "sudo-rs, which ansible-core before 2.21 does not support: set ansible_become_exe to sudo.ws "
+    "for such hosts. If the host is busy, raise the timeout in ansible.cfg"
 )
-_CONNECT = "Check ansible_host and ansible_user, and whether ssh connects from this computer"
+_CONNECT = "Check ansible_host and ansible_user, and that ssh connects from the controller"
 
 
 def survey(
@@ -52,19 +53,20 @@ def survey(
     forget: Collection[str] | str = (),
     allow_outage: bool = False,
 ) -> dict[str, Any]:
-    """What a run must know before it changes anything.
+    """Determine the cluster's membership before the run changes anything.
 
     `in_play`: hosts with a result of member_info in `__minio_member`.
-    `outside`: the results for the hosts that --limit leaves out, each with `__minio_outsider`.
-    `needs`: `all` hosts of the play, a `quorum` of nodes, `any` host, or only the `api`.
+    `outside`: the results for the hosts that --limit excludes, each with `__minio_outsider`.
+    `needs`: the playbook needs `all` hosts of the play, a `quorum` of nodes, `any` host, or only
+    the `api`.
     `survives`: how many nodes may be down.
-    `forget`: former members that are gone for good.
-    `allow_outage`: whether the last load balancer may leave.
+    `forget`: former members that are permanently gone.
+    `allow_outage`: whether the last load balancer may be removed.
 
-    Returns `problems`; `down`, the hosts that do not answer; `frozen`, whether the servers must
-    stay as they are; `order`, the nodes as in the volume list; `renamed`, former names by today's;
-    `members`, `leaving` and `spared` (nodes of a pool that is being removed), by host its `address`
-    and `parts`.
+    Returns `problems`; `down`, the unreachable hosts; `frozen`, whether the MinIO servers must stay
+    unchanged; `order`, the nodes in volume list order; `renamed`, new name -> old name; and
+    `members`, `leaving` and `spared` (nodes of a pool that is being removed), which give each
+    host's `address` and components (`parts`).
     """
     results = {name: hostvars[name]["__minio_member"] for name in in_play}
     results |= {result["__minio_outsider"]: result for result in outside}
@@ -76,7 +78,7 @@ def survey(
         name: {"address": peer_address(hostvars[name], True), "parts": _parts(name, groups)}
         for name in sorted({name for group in GROUPS for name in groups.get(group) or []})
     }
-    # Another cluster's host is preflight's business, and gives up nothing.
+    # Remove nothing from a host of another cluster. The host checks report it.
     ours = {
         name: one for name, one in seen.items() if one["record"].get("cluster", cluster) == cluster
     }
@@ -103,7 +105,7 @@ def survey(
             if name in down or "load_balancer" in seen[name]["parts"]
         ]
         visited = [*in_play, *down] if results.keys() - set(in_play) else list(leaving)
-        problems += _judge_balancers(leaving, bool(staying) or allow_outage, visited)
+        problems += _check_balancers(leaving, bool(staying) or allow_outage, visited)
     return {
         "problems": problems,
         "down": down,
@@ -120,18 +122,19 @@ def _is_dead(result: Facts) -> bool:
     return bool(result.get("unreachable")) and not _REFUSED.search(str(result.get("msg")))
 
 
-def _judge_balancers(
+def _check_balancers(
     leaving: Mapping[str, Facts], served: bool, visited: Collection[str]
 ) -> list[str]:
     balancers = [name for name, left in leaving.items() if "load_balancer" in left["parts"]]
     if balancers and not served:
         return [
-            f"{join(balancers)} would stop being load balancers, and the group minio_lb has no "
-            "other that runs. Correct the group, or add the new ones in a run of their own first. "
-            "To go without, add -e minio_server_allow_outage=true"
+            f"the inventory removes the load balancers {join(balancers)}, and no other host in "
+            "the group minio_lb runs one yet. Correct the group, or add the new load balancers "
+            "in a separate run first. To accept the downtime, add -e "
+            "minio_server_allow_outage=true"
         ]
     return [
-        f"{name} must give up the VIP first, and --limit leaves it out; run site.yml for all hosts"
+        f"{name} must release the VIP first, but --limit excludes it; run site.yml on all hosts"
         for name in balancers
         if name not in visited
     ]
@@ -151,7 +154,7 @@ def _parts(name: str, groups: Mapping[str, Sequence[str]]) -> list[str]:
 
 
 def _renamed(seen: Mapping[str, Facts], members: Collection[str]) -> dict[str, str]:
-    """A host's record has the name that it had. A name that is still in use is no former one."""
+    """New name -> old name, from each host's record. Old names still in use are ignored."""
     found = {}
     for name, one in seen.items():
         record = one["record"]
@@ -164,8 +167,11 @@ def _renamed(seen: Mapping[str, Facts], members: Collection[str]) -> dict[str, s
 def _surplus(
     seen: Mapping[str, Facts], members: Mapping[str, Facts], ignored: Collection[str]
 ) -> dict[str, dict[str, Any]]:
-    """What hosts run and should not: by their own word, else by the newest record of a node."""
-    # A host that was taken from another cluster, or cloned, has the members of that cluster.
+    """Find components that hosts run although the inventory no longer assigns them.
+
+    A reachable host reports its own components. For other hosts, the newest node record is used.
+    """
+    # A host that was cloned or moved from another cluster still lists that cluster's members.
     trusted = [
         one
         for name, one in seen.items()
@@ -181,7 +187,7 @@ def _surplus(
         stays = name in members
         wanted = [*members[name]["parts"], "server"] if stays else []
         parts = [part for part in PARTS if part in has["parts"] and part not in wanted]
-        # A host with a member's address has only got another name.
+        # A host at a current member's address was only renamed.
         if parts and name not in ignored and (stays or has["address"] not in addresses):
             found[name] = {"address": has["address"], "parts": parts}
     return found
@@ -190,7 +196,10 @@ def _surplus(
 def _spare_nodes(
     surplus: Mapping[str, Facts], listed: Collection[str]
 ) -> tuple[dict[str, Facts], dict[str, Facts]]:
-    """What goes now, and what stays while a volume list names the host as a node."""
+    """Split surplus components into those to remove now and those to keep for now.
+
+    A host that is still in a volume list keeps all except its load balancer and monitoring.
+    """
     leaving: dict[str, Facts] = {}
     spared: dict[str, Facts] = {}
     for name, has in surplus.items():
@@ -208,15 +217,15 @@ def _unusable(name: str, error: str, installed: bool, needs: str) -> str:
     way = ""
     if installed and not _REFUSED.search(error):
         way = ". If the host is down, bring it back or replace it (replace_node.yml). " + (
-            "Meanwhile site.yml, configure.yml, monitoring.yml and stop.yml work without it"
+            "Until then, site.yml, configure.yml, monitoring.yml and stop.yml work without it"
             if needs == "all"
-            else "The cluster cannot do without so many nodes; diagnose.yml works"
+            else "Too many nodes are down to continue; diagnose.yml still works"
         )
     return f"{name} cannot be used: {error}. {_CONNECT}{way}"
 
 
 def ordered(pools: Any, order: Sequence[str]) -> Any:
-    """The pools with the hosts of each in the cluster's order, if the cluster has them all."""
+    """Sort each pool's hosts into the existing cluster's order. Pools with new hosts stay as is."""
     if not order:
         return pools
     return [
@@ -228,7 +237,7 @@ def ordered(pools: Any, order: Sequence[str]) -> Any:
 
 
 def record(run: Facts, hostvars: Mapping[str, Facts], host: str, cluster: str) -> dict[str, Any]:
-    """What a host records: the members, with the parts that they have not given up yet."""
+    """The membership record to store on a host. It includes components that await removal."""
     members = {name: dict(member) for name, member in run["members"].items()}
     for name, left in [*run["spared"].items(), *_pending(run, hostvars).items()]:
         parts = {*members.get(name, left)["parts"], *left["parts"]}
@@ -250,19 +259,22 @@ def _pending(run: Facts, hostvars: Mapping[str, Facts]) -> dict[str, Facts]:
 
 
 def waiting(run: Facts, hostvars: Mapping[str, Facts]) -> list[str]:
-    """What a later run must do, one line for each host."""
+    """List the work left for a later run, one line per host."""
     lines = [
-        f"Pending: {name} is down, and has none of this run's changes. Run this playbook again "
+        f"Pending: {name} is down and did not get this run's changes. Run this playbook again "
         "when the host is back."
         for name in run["down"]
     ]
     for name, left in _pending(run, hostvars).items():
         what, units = zip(*(PARTS[part] for part in left["parts"]))
         line = (
-            f"Pending: {name} ({left['address']}) was not reached, and still has {join(what)}. Run "
-            "site.yml when it answers, or on that host: for unit in "
-            f"{' '.join(units)}; do systemctl disable --now $unit; done"
+            f"Pending: {name} ({left['address']}) is unreachable, and still has {join(what)}. Run "
+            f"site.yml when the host is back, or run on that host: for unit in {' '.join(units)}; "
+            "do systemctl disable --now $unit; done"
         )
-        forget = f". If it is gone for good, run site.yml once with -e minio_forget_hosts={name}"
+        forget = (
+            ". If the host is permanently gone, run site.yml once with -e "
+            f"minio_forget_hosts={name}"
+        )
         lines.append(line if name in run["members"] else line + forget)
     return lines

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where hosts are reached: by Ansible, by each other, and by clients. Pure functions, no I/O."""
+"""Check the addresses at which Ansible, other hosts and clients reach each host."""
 
 from __future__ import annotations
 
@@ -21,26 +21,28 @@ OWN, FLOATING, REACHED, PROXY = (
     "minio_api_proxy_command",
 )
 _NAME = re.compile(r"(?![\d.]+$)[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?")
-# What ssh's own configuration may call a host.
+# ansible_host may also be a Host alias from the SSH configuration.
 _ALIAS = re.compile(r"[^\[\]/]+")
 
-Told = Mapping[str, Any]
+Values = Mapping[str, Any]
 
 
-def judge(told: Mapping[str, Told]) -> list[str]:
-    """Problems. `told`: values by variable, for each host."""
+def check(configured: Mapping[str, Values]) -> list[str]:
+    """Return the problems of the addresses in the inventory. `configured`: variables by host."""
     problems: list[str] = []
     places: dict[str, list[str]] = {}
-    for host, values in told.items():
-        _judge_written(host, values, problems)
+    for host, values in configured.items():
+        _check_syntax(host, values, problems)
         places.setdefault(_place(host, values), []).append(host)
     for place, hosts in places.items():
-        if place and len(hosts) > 1 and not told[hosts[0]].get(PROXY):
+        if place and len(hosts) > 1 and not configured[hosts[0]].get(PROXY):
             problems.append(_shared(place, hosts))
-    for floating in dict.fromkeys(str(values.get(FLOATING) or "") for values in told.values()):
+    for floating in dict.fromkeys(
+        str(values.get(FLOATING) or "") for values in configured.values()
+    ):
         owners = [
             host
-            for host, values in told.items()
+            for host, values in configured.items()
             if _ip(floating)
             and _ip(floating) in (_ip(values.get(OWN)), _ip(values.get(REACHED)), _ip(host))
         ]
@@ -49,15 +51,17 @@ def judge(told: Mapping[str, Told]) -> list[str]:
     return problems
 
 
-def judge_found(
+def check_facts(
     groups: Mapping[str, Sequence[str]],
-    hostvars: Mapping[str, Told],
+    hostvars: Mapping[str, Values],
     floating: str = "",
     names_are_written: bool = False,
 ) -> dict[str, list[str]]:
-    """What the hosts' facts say about their addresses: problems and warnings.
+    """Check the hosts' actual addresses. Return `problems` and `warnings`.
 
-    `names_are_written`: /etc/hosts gets the own address of each node that is known by a name.
+    `floating`: the VIP.
+    `names_are_written`: whether the role writes the default IPv4 address of each node to
+    /etc/hosts. It does so for nodes that have no IP address in the inventory.
     """
     problems: list[str] = []
     places: dict[str, list[str]] = {}
@@ -76,22 +80,42 @@ def judge_found(
     return {
         "problems": problems,
         "warnings": [
-            f"{FLOATING} {floating} is in no network of {join(outside)}; clients reach it there "
-            "only if their router knows the way"
+            f"{FLOATING} {floating} is outside the subnets of {join(outside)}; clients can reach "
+            "it there only if their router has a route to it"
         ]
         if outside
         else [],
     }
 
 
-def _facts(hostvars: Mapping[str, Told], host: str) -> Told:
+def peers(
+    nodes: Sequence[str],
+    hostvars: Mapping[str, Values],
+    in_play: Sequence[str],
+    ports: Sequence[int | str],
+    vpn: bool = False,
+) -> dict[str, Any]:
+    """The node ports that every host must reach. Empty with the VPN, which tunnels them.
+
+    Returns `node_at`, node names by address, and `probes`, "ADDRESS PORT" strings for host_facts.
+    """
+    node_at = {
+        peer_address(hostvars[node], True): node for node in nodes if node in in_play and not vpn
+    }
+    return {
+        "node_at": node_at,
+        "probes": [f"{address} {port}" for address in node_at for port in ports],
+    }
+
+
+def _facts(hostvars: Mapping[str, Values], host: str) -> Values:
     return (hostvars[host].get("ansible_facts") if host in hostvars else None) or {}
 
 
-def _interfaces(facts: Told) -> list[ipaddress.IPv4Interface | ipaddress.IPv6Interface]:
-    """The host's addresses with their networks, without those that are a network alone.
+def _interfaces(facts: Values) -> list[ipaddress.IPv4Interface | ipaddress.IPv6Interface]:
+    """The host's addresses with their subnets, except /32 and /128 addresses.
 
-    A shared address is such a one, on the host that holds it.
+    This leaves out the VIP, which keepalived adds as a /32 or /128.
     """
     entries = [
         entry
@@ -112,20 +136,20 @@ def _ip(value: Any) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
         return None
 
 
-def _judge_written(host: str, values: Told, problems: list[str]) -> None:
+def _check_syntax(host: str, values: Values, problems: list[str]) -> None:
     problems += [
-        f"{host}: {variable} is {values[variable]!r}; give the address of this host alone, without "
-        "brackets, port or network, for example 192.0.2.11 or 2001:db8::11"
+        f"{host}: {variable} is {values[variable]!r}; use a plain address without brackets, port "
+        "or prefix length, for example 192.0.2.11 or 2001:db8::11"
         for variable, possible in ((OWN, _NAME), (REACHED, _ALIAS))
         if values.get(variable)
-        # nginx and nftables take no zone, as in fe80::1%eth0.
+        # nginx and nftables do not accept an IPv6 zone, as in fe80::1%eth0.
         and (not _ip(values[variable]) or "%" in str(values[variable]))
         and not possible.fullmatch(str(values[variable]))
     ]
 
 
-def _place(host: str, values: Told) -> str:
-    """The address by which other hosts know this one; empty for a name, which they look up."""
+def _place(host: str, values: Values) -> str:
+    """The IP address at which other hosts reach this host, or "" if they use a DNS name."""
     written = str(values.get(OWN) or values.get(REACHED) or host)
     address = _ip(written)
     if written == "localhost" or (address and address.is_loopback):
@@ -135,18 +159,18 @@ def _place(host: str, values: Told) -> str:
 
 def _taken(floating: str, owners: list[str]) -> str:
     return (
-        f"{FLOATING} is {floating}, the address of {join(owners)} itself, which would lose it to "
-        "another load balancer; give an address of the same network that no host has"
+        f"{FLOATING} is {floating}, the host address of {join(owners)}, and a failover would move "
+        "it to another load balancer; choose a free address in the same network"
     )
 
 
 def _shared(place: str, hosts: list[str]) -> str:
     if place == "127.0.0.1":
         return (
-            f"Ansible reaches {join(hosts)} at {place}, where they do not find each other; set "
-            f"{OWN} of each host to its own address in their network"
+            f"Ansible reaches {join(hosts)} at {place}, but the hosts cannot reach each other "
+            f"there; set {OWN} of each host to its address in their common network"
         )
     return (
-        f"{join(hosts)} have the same address {place}; give a machine one name in all groups, or "
-        f"set {OWN} of each host to its own address in their network"
+        f"{join(hosts)} have the same address {place}; use one inventory name per machine in all "
+        f"groups, or set {OWN} of each host to its address in their common network"
     )

@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether the master secret or the root credentials can be guessed.
-
-The messages never hold a secret.
-"""
+"""Reject a weak master secret and weak root credentials. No message contains a secret."""
 
 from __future__ import annotations
 
@@ -28,8 +25,8 @@ FIX = "generate one, for example with `openssl rand -base64 30`, and keep it in 
 DEFAULT_USERS = frozenset(
     "admin administrator minio minioadmin minio-admin root user test accesskey".split()
 )
-# Passwords of images, guides and of the cluster this collection replaces.
-# They are compared without case and trailing digits.
+# Default passwords from container images, tutorials and the setup that this collection replaces.
+# The comparison ignores case and trailing digits.
 DEFAULT_PASSWORDS = frozenset(
     (
         "admin administrator minio minioadmin minio-secret-key minio-root-password password "
@@ -44,69 +41,68 @@ _PLACEHOLDER = re.compile(
 _CLASSES = (string.ascii_lowercase, string.ascii_uppercase, string.digits)
 
 
-def judge_master(master: Any) -> list[str]:
-    """Problems of the secret that all others come from, each with its fix."""
-    fix = "put a random text into the vault, for example from `openssl rand -base64 36`"
+def check_master(master: Any) -> list[str]:
+    """Return the problems of the master secret, from which all other secrets are derived."""
+    fix = "store a random string in the vault, for example from `openssl rand -base64 36`"
     if not master:
         return [f"{MASTER} is not set; {fix}"]
     if not isinstance(master, str):
         return [
-            f"{MASTER} is a number to YAML, from which other secrets and another CA would come; "
-            "put it in quotes"
+            f"{MASTER} is not a string in YAML, which would change the derived secrets and the "
+            "CA; put it in quotes"
         ]
     if _PLACEHOLDER.search(master):
         return [f"{MASTER} is a placeholder; {fix}"]
     if len(master) < MIN_MASTER or bits(master) < MIN_MASTER_BITS:
         return [
-            f"{MASTER} has {len(master)} characters and about {bits(master):.0f} bits, fewer than "
-            f"{MIN_MASTER} or {MIN_MASTER_BITS}; {fix}"
+            f"{MASTER} has {len(master)} characters and about {bits(master):.0f} bits of entropy, "
+            f"but needs {MIN_MASTER} characters and {MIN_MASTER_BITS} bits; {fix}"
         ]
     return []
 
 
-def judge(user: Any, password: Any) -> list[str]:
-    """Problems of a pair of root credentials, each with its fix."""
-    return [*_judge_user(user), *_judge_password(password, user)]
+def check(user: Any, password: Any) -> list[str]:
+    """Return the problems of the root user name and password."""
+    return [*_check_user(user), *_check_password(password, user)]
 
 
-def _judge_user(user: Any) -> list[str]:
+def _check_user(user: Any) -> list[str]:
     if user is None or user == "":
         return [
             f"{USER} is not set; set it in the vault, see inventories/prod/group_vars/all/vault.yml"
         ]
     if not isinstance(user, str):
-        return [f"{USER} is no text; put it in quotes"]
+        return [f"{USER} is not a string; put it in quotes"]
     problems = []
     if _PLACEHOLDER.search(user):
-        problems.append(f"{USER} is the placeholder {user!r}; replace it by a name of your own")
+        problems.append(f"{USER} is the placeholder {user!r}; choose your own name")
     elif user.lower() in DEFAULT_USERS:
         problems.append(
-            f"{USER} is the default name {user!r}, the first one that is tried; choose another"
+            f"{USER} is the default name {user!r}, which attackers try first; choose another name"
         )
     if len(user) < MIN_USER:
-        problems.append(f"{USER} is {user!r}; the server wants at least {MIN_USER} characters")
+        problems.append(f"{USER} is {user!r}; MinIO requires at least {MIN_USER} characters")
     if set(user) & set("=,") or not user.isprintable() or user != user.strip() or " " in user:
-        problems.append(
-            f"{USER} is {user!r}; use no blank, no '=' and no ',', which the server reserves"
-        )
+        problems.append(f"{USER} is {user!r}; remove spaces, '=' and ',', which MinIO reserves")
     elif fault := envfile.fault(USER, user):
         problems.append(fault)
     return problems
 
 
-def _judge_password(password: Any, user: Any) -> list[str]:
+def _check_password(password: Any, user: Any) -> list[str]:
     if password is None or password == "":
         return [f"{PASSWORD} is not set; {FIX}"]
     if not isinstance(password, str):
-        return [f"{PASSWORD} is no text (a number or a truth value to YAML); put it in quotes"]
+        return [f"{PASSWORD} is not a string (YAML reads a number or a boolean); put it in quotes"]
     if (
         not password.isprintable()
         or password != password.strip()
         or envfile.fault(PASSWORD, password)
     ):
         return [
-            f"{PASSWORD} has blanks at an end, control characters, or a single quote beside a "
-            f"double quote or a backslash, which an environment file does not keep; {FIX}"
+            f"{PASSWORD} cannot be stored in an environment file: it has leading or trailing "
+            "spaces, control characters, or a single quote together with a double quote or a "
+            f"backslash; {FIX}"
         ]
     if _PLACEHOLDER.search(password):
         return [f"{PASSWORD} is a placeholder; {FIX}"]
@@ -123,7 +119,8 @@ def _judge_password(password: Any, user: Any) -> list[str]:
         problems.append(f"{PASSWORD} contains {USER}; {FIX}")
     if not problems and bits(password) < MIN_BITS:
         problems.append(
-            f"{PASSWORD} is easy to guess (about {bits(password):.0f} of {MIN_BITS} bits); {FIX}"
+            f"{PASSWORD} is easy to guess (about {bits(password):.0f} bits of entropy, {MIN_BITS} "
+            f"required); {FIX}"
         )
     return problems
 
@@ -134,9 +131,9 @@ def _is_default(password: str) -> bool:
 
 
 def bits(password: str) -> float:
-    """A cautious estimate of how many bits a guesser must try.
+    """A conservative estimate of the password's entropy in bits.
 
-    Repeated and sequential characters add next to nothing.
+    Repeated and sequential characters add almost nothing.
     """
     alphabet = sum(len(chars) for chars in _CLASSES if set(chars) & set(password))
     alphabet += 16 if any(not char.isalnum() for char in password) else 0

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The domain for virtual-host style requests. Pure functions, no I/O.
+"""Check minio_domain, the domain for virtual-host style requests.
 
-The server takes every host name below the domain for a bucket, also its own. A load balancer cannot
-correct that, because the Host header is signed.
+MinIO treats every host name below the domain as a bucket name, including its own host names. A load
+balancer cannot rewrite the name, because the Host header is signed.
 """
 
 from __future__ import annotations
@@ -17,7 +17,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._common.basics impor
 
 VARIABLE, SETTINGS, SETTING = "minio_domain", "minio_server_settings", "MINIO_DOMAIN"
 _LABEL = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-# Clients accept no wildcard certificate for a single label. A number at the end is an IP address.
+# Require two labels, because clients reject a wildcard certificate for a single label. A numeric
+# last label would be an IP address.
 _DOMAIN = re.compile(rf"(?=.{{,253}}\Z)({_LABEL}\.)+(?!\d+\Z){_LABEL}")
 _URL_HOST = re.compile(r"//(?:[^/@]*@)?([\w.-]+)")
 
@@ -25,25 +26,26 @@ Values = Mapping[str, Any]
 
 
 def is_valid(value: Any) -> bool:
-    """Whether minio_domain can have this value. The server compares names case-sensitively."""
+    """Whether this is a valid minio_domain. Lower case only: MinIO compares case-sensitively."""
     return value == "" or bool(_DOMAIN.fullmatch(str(value)))
 
 
-def judge(
-    told: Mapping[str, Values], groups: Mapping[str, Sequence[str]]
+def check(
+    configured: Mapping[str, Values], groups: Mapping[str, Sequence[str]]
 ) -> tuple[list[str], list[str]]:
-    """Problems and warnings. `told`: values by variable, for each host.
+    """Return problems and warnings. `configured`: variables by host.
 
-    A domain that only MINIO_DOMAIN names gets warnings: such inventories were valid before.
+    A domain that is set only through MINIO_DOMAIN gets warnings, so that older inventories still
+    pass.
     """
     hosts = [*(groups.get("minio_server") or ()), *(groups.get("minio_lb") or ())]
-    values = next((told[host] for host in hosts if host in told), {})
+    values = next((configured[host] for host in hosts if host in configured), {})
     domain = str(values.get(VARIABLE) or "")
     others = [name for name in str(_settings(values).get(SETTING) or "").split(",") if name]
     if not is_valid(domain):
         # The rules in options.py report it.
         return [], []
-    names = [name for host in hosts for name in _s3_names(host, told.get(host, {}))]
+    names = [name for host in hosts for name in _s3_names(host, configured.get(host, {}))]
     problems = _shadowed(f"{VARIABLE} is {domain!r}", domain, names) if domain else []
     if domain and SETTING in _settings(values) and domain not in others:
         problems.append(
@@ -65,7 +67,7 @@ def _settings(values: Values) -> Values:
 
 
 def _s3_names(host: str, values: Values) -> list[str]:
-    """The names to which the playbooks, mc, the healer and the console send path-style requests."""
+    """The host names to which the playbooks, mc, the healer and the console send S3 requests."""
     urls = f"{values.get('minio_api_endpoint')} {_settings(values).get('MINIO_SERVER_URL')}"
     return [host, str(values.get("minio_address") or ""), *_URL_HOST.findall(urls)]
 
@@ -75,6 +77,6 @@ def _shadowed(place: str, domain: str, names: Sequence[str]) -> list[str]:
     if not below:
         return []
     return [
-        f"{place}, so the server would take {join(below)} for buckets; use a domain without hosts "
-        f"below it, for example s3.{domain}"
+        f"{place}, so MinIO would treat {join(below)} as virtual-host bucket names; use a domain "
+        f"without hosts below it, for example s3.{domain}"
     ]

@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Drives as they are, against the plan. Pure functions, no I/O.
-
-That is their mounts, devices and sizes, and what their format.json says.
-"""
+"""Host checks of the drives: mounts, devices, sizes, and format.json against the plan."""
 
 from __future__ import annotations
 
@@ -12,21 +9,26 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible.module_utils.parsing.convert_bool import boolean
+
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.drive_plan import may_change
 
-# Signatures that are no file system to mount.
+from . import pools as pool_list
+from .model import Check, Cluster, Facts, Findings
+
+# Device signatures that are not a mountable file system.
 CONTAINERS = frozenset(
     "LVM2_member linux_raid_member crypto_LUKS swap zfs_member ceph_bluestore ambivalent".split()
 )
 UNFIT = frozenset("tmpfs ramfs overlay nfs nfs4 cifs smb3 fuse.sshfs 9p vfat squashfs".split())
 
-Facts = Mapping[str, Any]
+# Host name and mount point.
 Place = tuple[str, str]
 
 
 def size(drive: Facts) -> int:
-    """Bytes that the drive has or will have: those of its file system, else of its device."""
+    """Size in bytes of the drive's file system, or of its device if it is not mounted."""
     return drive["size"] if drive["mounted"] else drive["device"]["size"]
 
 
@@ -35,7 +37,7 @@ def _device_size(drive: Facts) -> int:
 
 
 def state(drive: Facts, may_format: bool) -> str:
-    """What becomes of the drive, in a word or two."""
+    """The drive's state, or the planned action, for the printed plan."""
     if drive["mounted"]:
         return "in use" if drive["format_json"] else "empty"
     if not drive["device"]["block"]:
@@ -49,39 +51,79 @@ def state(drive: Facts, may_format: bool) -> str:
     )
 
 
-def judge_host(
-    host: str, drives: Sequence[Facts], specs: Mapping[str, Facts]
-) -> tuple[list[str], list[str]]:
-    """Problems and warnings of the drives of one node. `specs`: minio_server_drives by path."""
-    problems: list[str] = []
-    warnings: list[str] = []
-    for drive in drives:
-        name = f"{host}:{drive['path']}"
-        if drive["symlink"]:
-            problems.append(
-                f"{name} is a symbolic link, which is no mount point; give the real path"
-            )
-        if drive["mounted"]:
-            _judge_mounted(name, drive, specs.get(drive["path"], {}), problems, warnings)
-        else:
-            _judge_unmounted(name, drive, specs.get(drive["path"], {}), problems, warnings)
-        if drive["format_error"]:
-            problems.append(
-                f"{name}: {drive['format_error']}; repair or replace the drive "
-                "(playbooks/replace_drive.yml) before the server uses it"
-            )
-    _judge_twice(host, drives, problems, warnings)
-    return problems, warnings
+def specs(cluster: Cluster, host: str) -> dict[str, Facts]:
+    """The host's entries of minio_server_drives, by path."""
+    return {
+        str(drive["path"]).rstrip("/"): {
+            **drive,
+            "format": boolean(drive.get("format"), strict=False),
+        }
+        for drive in cluster.inputs[host].get("drives") or []
+    }
 
 
-def _judge_mounted(
+def by_place(cluster: Cluster) -> dict[Place, Facts]:
+    """The facts of all drives of all nodes."""
+    return {
+        (name, drive["path"]): drive
+        for name, facts in cluster.nodes.items()
+        for drive in facts["drives"]
+    }
+
+
+def without_replaced(host: str, facts: Facts, replaced: Sequence[str]) -> Facts:
+    """The node's facts without the faults of drives being replaced (`replaced`: host:path).
+
+    replace_drive.yml checks the old drive itself.
+    """
+    drives = [
+        _as_replaced(drive) if f"{host}:{drive['path']}" in replaced and drive["mounted"] else drive
+        for drive in facts["drives"]
+    ]
+    return {**facts, "drives": drives}
+
+
+def _as_replaced(drive: Facts) -> Facts:
+    if drive["device"]["number"] == drive["mount"]["number"]:
+        return {**drive, "format_error": ""}
+    return {
+        **drive,
+        "mounted": False,
+        "mount": None,
+        "format_json": None,
+        "format_error": "",
+        "content": [],
+        "on_root": True,
+    }
+
+
+def check_drives(cluster: Cluster, found: Findings) -> None:
+    """Check the mount and the device of each drive."""
+    for host, facts in cluster.nodes.items():
+        wanted = specs(cluster, host)
+        for drive in facts["drives"]:
+            name = f"{host}:{drive['path']}"
+            if drive["symlink"]:
+                found.problems.append(
+                    f"{name} is a symbolic link, not a mount point; use the real path"
+                )
+            check = _check_mounted if drive["mounted"] else _check_unmounted
+            check(name, drive, wanted.get(drive["path"], {}), found.problems, found.warnings)
+            if drive["format_error"]:
+                found.problems.append(
+                    f"{name}: {drive['format_error']}; repair or replace the drive "
+                    "(playbooks/replace_drive.yml) before MinIO uses it"
+                )
+        _check_shared_devices(host, facts["drives"], found.problems, found.warnings)
+
+
+def _check_mounted(
     name: str, drive: Facts, spec: Facts, problems: list[str], warnings: list[str]
 ) -> None:
     mount, device = drive["mount"], drive["device"]
     if drive["on_root"]:
         problems.append(
-            f"{name} lies on the root file system, which the server refuses; mount a drive of its "
-            "own there"
+            f"{name} is on the root file system, which MinIO rejects; mount a dedicated drive there"
         )
         return
     if mount["fstype"] in UNFIT:
@@ -95,20 +137,20 @@ def _judge_mounted(
         )
     if drive["submounts"]:
         problems.append(
-            f"{name} has other mounts below it ({join(drive['submounts'])}), which the server "
-            "refuses; unmount them"
+            f"{name} has other mounts below it ({join(drive['submounts'])}), which MinIO rejects; "
+            "unmount them"
         )
     if mount.get("uuid") and may_change(str(spec.get("device"))):
         warnings.append(
-            f"{name} is mounted from {mount['source']} and stays so, while minio_server_drives "
-            f"names {spec['device']}: such names may change at each boot. Name the "
-            "drive by its uuid, its label or a link in /dev/disk/by-id"
+            f"{name} stays mounted from {mount['source']}, although minio_server_drives names "
+            f"{spec['device']}. Such device names can change at each boot; identify the drive by "
+            "uuid, label or a link in /dev/disk/by-id"
         )
     elif device["named_by"] and not device["exists"]:
         problems.append(
             f"{name} is mounted from {mount['source']}, but the {device['named_by']} in "
-            "minio_server_drives is on no device; correct it, or the host does not mount the drive "
-            "at its next boot"
+            "minio_server_drives matches no device; correct it, or the drive will not be mounted "
+            "after a reboot"
         )
     elif (
         device["block"]
@@ -119,37 +161,38 @@ def _judge_mounted(
             f"{name} is mounted from {mount['source']}, but minio_server_drives names "
             f"{device['path']}; correct the variable or mount the right device"
         )
-    # A file system needs less than a tenth of its device for itself, unless it is tiny.
+    # File system overhead is below 10 % of the device, except on very small devices.
     if device["size"] - drive["size"] > max(device["size"] // 10, 2**30):
         warnings.append(
-            f"{name} has {gb(drive['size'])} on a device of {gb(device['size'])}; use the rest "
-            f"with `xfs_growfs {drive['path']}` (docs/hosts_change.md)"
+            f"{name} has a file system of {gb(drive['size'])} on a device of "
+            f"{gb(device['size'])}; grow it with `xfs_growfs {drive['path']}` "
+            "(docs/hosts_change.md)"
         )
     if drive["content"] and not drive["format_json"]:
         warnings.append(
-            f"{name} holds files that are not MinIO's ({join(drive['content'])}); the server "
+            f"{name} contains files that MinIO did not write ({join(drive['content'])}); MinIO "
             "would show them as buckets"
         )
 
 
-def _judge_unmounted(
+def _check_unmounted(
     name: str, drive: Facts, spec: Facts, problems: list[str], warnings: list[str]
 ) -> None:
     device = drive["device"]
     if drive["format_json"]:
         problems.append(
-            f"{name} is not mounted, yet MinIO has written below it on {drive['held_by']}; mount "
-            "the drive after moving that data away"
+            f"{name} is not mounted, but the directory contains MinIO data, stored on "
+            f"{drive['held_by']}; move that data away, then mount the drive"
         )
     elif drive["content"]:
         warnings.append(
-            f"{name} is not mounted and its directory holds files ({join(drive['content'])}), "
+            f"{name} is not mounted and the directory contains files ({join(drive['content'])}), "
             "which the mount will hide"
         )
     if not device["named_by"]:
         problems.append(
-            f"{name} is no mount point and names no device; mount it, or give device, uuid or "
-            "label in minio_server_drives"
+            f"{name} is not a mount point and has no device configured; mount it, or set device, "
+            "uuid or label in minio_server_drives"
         )
     elif not device["exists"]:
         key = device["named_by"]
@@ -160,11 +203,14 @@ def _judge_unmounted(
             f"{name}: {what} does not exist; attach the drive or correct minio_server_drives"
         )
     elif not device["block"]:
-        problems.append(f"{name}: {device['path']} is no block device; name the drive's device")
+        problems.append(
+            f"{name}: {device['path']} is not a block device; correct the device in "
+            "minio_server_drives"
+        )
     elif device["mounted_at"]:
         problems.append(
-            f"{name}: {device['path']} is mounted at {join(device['mounted_at'])}; name another "
-            "device or unmount it"
+            f"{name}: {device['path']} is already mounted at {join(device['mounted_at'])}; "
+            "unmount it or choose another device"
         )
     elif device["signature"] is None:
         problems.append(
@@ -172,39 +218,40 @@ def _judge_unmounted(
             "blkid (util-linux)"
         )
     else:
-        _judge_signature(name, device, spec.get("format", False), problems, warnings)
+        _check_signature(name, device, spec.get("format", False), problems, warnings)
 
 
-def _judge_signature(
+def _check_signature(
     name: str, device: Facts, may_format: bool, problems: list[str], warnings: list[str]
 ) -> None:
     signature, path = device["signature"], device["path"]
     if device["busy"]:
         problems.append(
-            f"{name}: {path} is in use by something else (RAID, LVM, multipath, another mount); "
-            "name a free device"
+            f"{name}: {path} is in use (RAID, LVM, multipath or another mount); choose a free "
+            "device"
         )
     elif not signature and not may_format:
         problems.append(
-            f"{name}: {path} carries no file system and format is false; make one (mkfs.xfs "
+            f"{name}: {path} has no file system and format is false; create one (mkfs.xfs "
             f"{path}), or set format: true in minio_server_drives"
         )
     elif signature and not device["fstype"]:
         problems.append(
-            f"{name}: {path} has a partition table ({signature}) and is never formatted; name one "
-            f"of its partitions, or clear it with wipefs -a {path} if nothing on it is wanted"
+            f"{name}: {path} has a partition table ({signature}), so it will not be formatted; "
+            f"use one of its partitions, or erase it with wipefs -a {path} if its data is not "
+            "needed"
         )
     elif signature in CONTAINERS or signature in UNFIT:
         problems.append(
-            f"{name}: {path} carries {signature}, which is no file system for MinIO, and is never "
-            f"formatted; name another device, or clear it with wipefs -a {path} if nothing on it "
-            "is wanted"
+            f"{name}: {path} contains {signature}, which MinIO cannot use, and will not be "
+            f"formatted; choose another device, or erase it with wipefs -a {path} if its data is "
+            "not needed"
         )
     elif signature and signature != "xfs":
-        warnings.append(f"{name}: {path} carries {signature} and is kept; MinIO is tested on XFS")
+        warnings.append(f"{name}: {path} keeps its {signature} file system; MinIO is tested on XFS")
 
 
-def _judge_twice(
+def _check_shared_devices(
     host: str, drives: Sequence[Facts], problems: list[str], warnings: list[str]
 ) -> None:
     numbers: dict[str, list[str]] = {}
@@ -217,45 +264,61 @@ def _judge_twice(
     for number, paths in numbers.items():
         if len(paths) > 1:
             problems.append(
-                f"{host}: {join(paths)} are one device ({number}); every drive needs a device of "
-                "its own"
+                f"{host}: {join(paths)} are on the same device ({number}); each drive needs its "
+                "own device"
             )
     for disk, paths in disks.items():
         if disk and len(paths) > 1 and paths not in numbers.values():
             warnings.append(
-                f"{host}: {join(paths)} are partitions of one disk ({disk}) and fail together"
+                f"{host}: {join(paths)} are partitions of one disk ({disk}), so they would fail "
+                "together"
             )
 
 
-def judge_sizes(
-    pools: Sequence[Facts], drives: Mapping[Place, Facts], tolerance: float
-) -> list[str]:
-    """Warnings: drives of a pool count as large as the smallest one."""
-    warnings = []
-    for number, pool in enumerate(pools, 1):
+def check_sizes(cluster: Cluster, found: Findings) -> None:
+    """Warn about unequal drives: MinIO treats each drive of a pool as the size of the smallest."""
+    drives = by_place(cluster)
+    for number, pool in enumerate(cluster.plan["pools"], 1):
         mine = {place: drives[place] for place in _places(pool) if place in drives}
-        # A file system is a little smaller than its device: compare like with like.
+        # A file system is slightly smaller than its device, so do not mix the two measures.
         measure = size if all(drive["mounted"] for drive in mine.values()) else _device_size
         known = {place: measure(drive) for place, drive in mine.items() if measure(drive)}
         if not known:
             continue
         least, most = min(known, key=known.__getitem__), max(known, key=known.__getitem__)
         spread = 100 * (known[most] - known[least]) / known[most]
-        if spread > tolerance:
-            warnings.append(
-                f"pool {number}: the drives differ by {spread:.0f} % ({_name(least)} has "
-                f"{gb(known[least])}, {_name(most)} {gb(known[most])}), and of each the server "
-                "uses no more than the smallest has"
+        if spread > cluster.options["drive_size_tolerance"]:
+            found.warnings.append(
+                f"pool {number}: drive sizes differ by {spread:.0f} % ({_name(least)} has "
+                f"{gb(known[least])}, {_name(most)} has {gb(known[most])}); MinIO limits each "
+                "drive to the size of the smallest"
             )
-    return warnings
+
+
+def check_pools(cluster: Cluster, found: Findings) -> None:
+    """Compare the planned pools with the drives' format.json, then with the nodes' volume lists."""
+    options = cluster.options
+    problems, warnings = judge_format(cluster.plan["pools"], by_place(cluster))
+    found.warnings.extend(warnings)
+    # A change inside a pool shows in both comparisons, and the first describes it in more detail.
+    found.problems.extend(
+        problems
+        or pool_list.compare(
+            cluster.plan,
+            cluster.nodes,
+            options["pools_change"],
+            options["renamed"],
+            options["allow_outage"],
+        )
+    )
 
 
 def judge_format(
     pools: Sequence[Facts], drives: Mapping[Place, Facts]
 ) -> tuple[list[str], list[str]]:
-    """The plan against what the drives hold.
+    """Compare the plan with each drive's format.json. Return problems and warnings.
 
-    The server never changes the number or the order of a pool's drives.
+    MinIO does not allow the number or the order of a pool's drives to change.
     """
     problems: list[str] = []
     warnings: list[str] = []
@@ -264,17 +327,17 @@ def judge_format(
         for place, drive in drives.items()
         if drive["mounted"] and drive["format_json"]
     }
-    _judge_deployments(held, problems)
-    _judge_clones(held, problems)
+    _check_deployments(held, problems)
+    _check_clones(held, problems)
     for number, pool in enumerate(pools, 1):
         mine = {place: held[place] for place in _places(pool) if place in held}
-        if mine and _judge_layout(number, pool, mine, problems):
-            _judge_places(number, pool, mine, problems)
-            _judge_new(number, pool, mine, drives, problems, warnings)
+        if mine and _check_layout(number, pool, mine, problems):
+            _check_drive_order(number, pool, mine, problems)
+            _check_empty_drives(number, pool, mine, drives, problems, warnings)
     return problems, warnings
 
 
-def _judge_deployments(held: Mapping[Place, Facts], problems: list[str]) -> None:
+def _check_deployments(held: Mapping[Place, Facts], problems: list[str]) -> None:
     by_id: dict[str, list[Place]] = {}
     for place, content in held.items():
         by_id.setdefault(content["deployment_id"], []).append(place)
@@ -283,24 +346,24 @@ def _judge_deployments(held: Mapping[Place, Facts], problems: list[str]) -> None
             f"{deployment} on {_names(places)}" for deployment, places in by_id.items()
         )
         problems.append(
-            f"the drives belong to {len(by_id)} deployments ({said}); take out or wipe the drives "
-            "of the other cluster"
+            f"the drives belong to {len(by_id)} different deployments ({said}); remove or wipe "
+            "the drives of the other cluster"
         )
 
 
-def _judge_clones(held: Mapping[Place, Facts], problems: list[str]) -> None:
+def _check_clones(held: Mapping[Place, Facts], problems: list[str]) -> None:
     by_drive: dict[str, list[Place]] = {}
     for place, content in held.items():
         by_drive.setdefault(content["this"], []).append(place)
     for places in by_drive.values():
         if len(places) > 1:
             problems.append(
-                f"{_names(places)} hold the same drive id, one is a copy; wipe the copy and let "
-                "the server heal it"
+                f"{_names(places)} have the same drive ID, so one is a clone; wipe the clone and "
+                "let MinIO heal it"
             )
 
 
-def _judge_layout(
+def _check_layout(
     number: int, pool: Facts, held: Mapping[Place, Facts], problems: list[str]
 ) -> bool:
     shape = {
@@ -312,16 +375,16 @@ def _judge_layout(
         if (sets, size_) != wanted:
             where = [place for place in held if shape[place] == (sets, size_)]
             problems.append(
-                f"pool {number}: the drives ({_names(where)}) were made as {_shape(sets, size_)}, "
-                f"{sets * size_} drives, the plan is {_shape(*wanted)}, {wanted[0] * wanted[1]} "
-                "drives; a pool keeps its number of drives: restore the hosts and drives it had, "
-                "and grow by a further pool in minio_server_pools"
+                f"pool {number}: the drives ({_names(where)}) were formatted as "
+                f"{_shape(sets, size_)} ({sets * size_} drives), but the inventory gives "
+                f"{_shape(*wanted)} ({wanted[0] * wanted[1]} drives). A pool cannot be resized; "
+                "restore its hosts and drives, and expand by adding a pool to minio_server_pools"
             )
             return False
     if len({str(content["sets"]) for content in held.values()}) > 1:
         problems.append(
-            f"pool {number}: its drives were made in different pools; restore the pools as they "
-            "were"
+            f"pool {number}: its drives were formatted for different pools; restore the previous "
+            "pools in minio_server_pools"
         )
         return False
     return True
@@ -331,7 +394,7 @@ def _shape(sets: int, size_: int) -> str:
     return f"{sets} {'set' if sets == 1 else 'sets'} of {size_}"
 
 
-def _judge_places(
+def _check_drive_order(
     number: int, pool: Facts, held: Mapping[Place, Facts], problems: list[str]
 ) -> None:
     expected = {place: at for place, at in _positions(pool).items() if place in held}
@@ -349,8 +412,8 @@ def _judge_places(
         )
         if found is None:
             problems.append(
-                f"{_name(place)}: its id is in none of its own erasure sets; wipe the drive and "
-                "let the server heal it"
+                f"{_name(place)}: its format.json does not list its own drive ID in any erasure "
+                "set; wipe the drive and let MinIO heal it"
             )
         elif found != at:
             moved.append(
@@ -359,13 +422,13 @@ def _judge_places(
             )
     if moved:
         problems.append(
-            f"pool {number}: hosts or drives changed their order ({'; '.join(moved)}), and the "
-            "server refuses such drives; restore the order in minio_server_pools or mount the "
-            "drives where they were"
+            f"pool {number}: the order of hosts or drives has changed ({'; '.join(moved)}), which "
+            "MinIO rejects; restore the order in minio_server_pools, or mount the drives at "
+            "their previous paths"
         )
 
 
-def _judge_new(
+def _check_empty_drives(
     number: int,
     pool: Facts,
     held: Mapping[Place, Facts],
@@ -385,14 +448,14 @@ def _judge_new(
             continue
         if len(new) > spare:
             problems.append(
-                f"pool {number}: {_names(new)} {_are(new)} empty among drives that hold data, more "
-                f"than the {spare} that set {index} can lose; mount the drives that belong there"
+                f"pool {number}: {_names(new)} {_are(new)} empty while other drives contain data, "
+                f"and erasure set {index} can lose only {spare}; mount the correct drives"
             )
         else:
             warnings.append(
-                f"pool {number}: {_names(new)} {_are(new)} empty among drives that hold data; the "
-                "server will heal as onto a replaced drive. If none was replaced, stop and mount "
-                "the right one"
+                f"pool {number}: {_names(new)} {_are(new)} empty while other drives contain data; "
+                "MinIO will assume a drive replacement and heal. If no drive was replaced, stop "
+                "and mount the correct drive"
             )
 
 
@@ -426,8 +489,11 @@ def _are(items: Sequence[Any]) -> str:
 
 
 def gb(count: float) -> str:
-    """Decimal units, as drives are sold."""
+    """Format a size in decimal units, as drive vendors do."""
     for unit, factor in (("PB", 1e15), ("TB", 1e12), ("GB", 1e9)):
         if count >= factor:
             return f"{count / factor:.1f} {unit}"
     return f"{count / 1e6:.0f} MB"
+
+
+CHECKS: tuple[Check, ...] = (check_drives, check_sizes, check_pools)

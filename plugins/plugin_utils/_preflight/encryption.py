@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether a cluster keeps the key that opens what it has encrypted. Pure functions, no I/O.
+"""Check that a cluster with encryption at rest keeps its key.
 
-With a key the server encrypts its accounts and settings as well, whatever is encrypted of the
-objects. So a cluster that has one needs it for ever.
+Once MinIO has a key, it also encrypts its IAM data and settings, even if no object is encrypted.
+The key can therefore never be removed.
 """
 
 from __future__ import annotations
@@ -15,6 +15,7 @@ from typing import Any
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import encryption
 
+from .model import Check, Cluster, Findings
 from .settings import VARIABLE
 
 CHOICE, KEY = "minio_server_encryption", "minio_server_encryption_key"
@@ -22,7 +23,7 @@ MOVED = "minio_preflight_key_moved"
 
 
 def wanted(values: Mapping[str, Any]) -> dict[str, str]:
-    """The `service` that a node's variables give it, and the `digest` of a static key."""
+    """The KMS `service` that a node's variables configure, and the `digest` of a static key."""
     settings = values.get(VARIABLE)
     settings = settings if isinstance(settings, Mapping) else {}
     service = next(iter(encryption.services(settings)), "")
@@ -32,37 +33,49 @@ def wanted(values: Mapping[str, Any]) -> dict[str, str]:
     return {"service": service, "digest": encryption.digest(str(key)) if key else ""}
 
 
-def judge(
+def check_key(cluster: Cluster, found: Findings) -> None:
+    problems, warnings = compare(
+        {name: facts["encryption"] for name, facts in cluster.nodes.items()},
+        cluster.options["encryption"],
+        cluster.options["key_moved"],
+    )
+    found.problems.extend(problems)
+    found.warnings.extend(warnings)
+
+
+def compare(
     nodes: Mapping[str, Mapping[str, str]], new: Mapping[str, str], moved: bool
 ) -> tuple[list[str], list[str]]:
-    """Problems and warnings.
+    """Compare the current KMS and key with the desired ones. Return problems and warnings.
 
-    `nodes`: what encryption.found returned, by node. `new`: what `wanted` did. `moved`: whether the
-    new service has been given the old key.
+    `nodes`: the result of encryption.found, by node. `new`: the result of `wanted`. `moved`:
+    whether the operator has imported the old key into the new KMS.
     """
     old = {name: node for name, node in nodes.items() if node["service"]}
     if not old:
         return [], [
-            "from now on the cluster encrypts, which cannot be taken back. Whoever loses the key "
-            "loses the data: keep a copy of the vault in a safe (docs/encryption.md)"
+            "this run enables encryption at rest, which cannot be undone. If you lose the key, "
+            "you lose the data; keep a copy of the Ansible vault in a safe place "
+            "(docs/encryption.md)"
         ] if new["service"] else []
     if not new["service"]:
         fix = (
-            f"set {CHOICE}: buckets, and only buckets that ask for it encrypt new objects"
+            f"set {CHOICE}: buckets to keep the key and encrypt new objects only in buckets that "
+            "request it"
             if any(node["file"] for node in old.values())
             else f"put its MINIO_KMS_ variables back into {VARIABLE}"
         )
         return [
-            f"{join(old)}: the cluster encrypts, also its own accounts and settings, which nobody "
-            f"can read without the key; {fix}"
+            f"{join(old)}: the inventory removes the encryption key, but MinIO needs it to read "
+            f"its encrypted IAM data and settings; {fix}"
         ], []
     other = [name for name, node in old.items() if node["service"] != new["service"]]
     if other and not moved:
         service = old[other[0]]["service"]
         return [
-            f"{join(other)}: what is encrypted needs {service}, and the variables give the nodes "
-            f"{new['service']}. Bring the old key there first (docs/encryption.md), then run this "
-            f"with -e {MOVED}=true"
+            f"{join(other)}: the data is encrypted with {service}, but the inventory configures "
+            f"{new['service']}. Import the old key there first (docs/encryption.md), then run "
+            f"this playbook with -e {MOVED}=true"
         ], []
     changed = [
         name
@@ -73,7 +86,10 @@ def judge(
         return [], []
     file = old[changed[0]]["file"] or "/etc/default/minio"
     return [
-        f"{join(changed)}: the data is encrypted with another key than {KEY}. If "
-        f"minio_master_secret has changed, write the old key into the vault as {KEY}. It is in "
-        f"{file} on {changed[0]}"
+        f"{join(changed)}: {KEY} differs from the key that encrypted the data. If "
+        f"minio_master_secret has changed, store the old key in the vault as {KEY}. The old key "
+        f"is in {file} on {changed[0]}"
     ], []
+
+
+CHECKS: tuple[Check, ...] = (check_key,)

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every variable that an inventory gives a role, judged by argument specs and by rules.
+"""Validate the inventory's minio_* variables against the roles' argument specs and extra rules.
 
-The roles' own specs say types and choices. What types cannot say is data here: RULES for one value,
-ORDERED for two, HOSTS for names of hosts, NETWORKS for lists of networks, PORTS for places where
-two could meet.
+The specs give types and choices. The tables in this file add the rest: RULES for numbers, TEXTS for
+other values, ORDERED for pairs of numbers, HOSTS for host names, NETWORKS for lists of CIDRs, and
+PORTS for port conflicts.
 
-The value of a secret is never part of a message.
+No message contains the value of a secret.
 """
 
 from __future__ import annotations
@@ -23,6 +23,7 @@ from typing import Any, Callable, NamedTuple
 from ansible.errors import AnsibleError
 from ansible.module_utils.common.yaml import yaml_load
 from ansible.module_utils.parsing.convert_bool import boolean
+from ansible.plugins.filter.core import to_bool
 from jinja2 import Undefined, UndefinedError
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
@@ -32,21 +33,22 @@ from .. import _tables as tables
 from . import domain
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
-# Where Ansible reaches a host.
 ADDRESS = "ansible_host"
-# Judged by the manifest's own filter.
+# The filter manifest_problems validates variables with this prefix.
 MANIFEST = "minio_configure_manifest"
-# Read by awx.yml alone. They refer to secrets that jobs in AWX are not given.
+# Only awx.yml reads these variables. They refer to secrets that AWX jobs do not receive.
 AWX = "minio_awx_"
-# Judged by variables.py with the cluster's plan.
+# variables.py validates these variables together with the topology plan.
 ELSEWHERE = re.compile(
     r"minio_(cluster_name|master_secret|server_(hosts|drives|pools|parity|settings|root_user|root_password|api_port|console_port)"
     r"|tls_source|lb_port|lb_console_port|release)"
 )
-# A dictionary whose entries are judged like variables of their own.
+# Each key of this dictionary is validated like a separate variable.
 LIMITS = "minio_prometheus_limits"
-# The role whose variables all others read.
+# The role that defines the variables shared by all other roles.
 SHARED = "minio_cluster"
+ROLE = "minio_preflight"
+CONVERTERS: dict[str, Callable[[Any], Any]] = {"int": int, "float": float, "bool": to_bool}
 TRUTHS = frozenset(
     ("yes", "no", "on", "off", "true", "false", "y", "n", "t", "f", "1", "0", "1.0", "0.0")
 )
@@ -55,9 +57,9 @@ Data = Mapping[str, Any]
 
 
 class Rule(NamedTuple):
-    """What values of the variables with these names must be, and the words for it.
+    """A condition for the variables that match the regex `names`, and the fix to print.
 
-    The first rule of a name counts.
+    Only the first matching rule applies to a variable.
     """
 
     names: str
@@ -75,9 +77,9 @@ def between(names: str, low: float, high: float | None = None) -> Rule:
 
 
 def like(names: str, pattern: str, fix: str) -> Rule:
-    """Empty texts are what the role makes of "not wanted".
+    """A rule that the value, or each item of a list, matches `pattern`.
 
-    They pass unless the pattern takes care of them.
+    If "" turns a feature off, the pattern must also match the empty string.
     """
     compiled = re.compile(pattern)
     return Rule(
@@ -103,11 +105,12 @@ def _is_network(value: Any) -> bool:
         ipaddress.ip_network(str(value), strict=False)
     except ValueError:
         return False
-    # Python takes any text as the zone of an IPv6 address.
+    # ipaddress accepts any string as an IPv6 zone, so reject zones.
     return "%" not in str(value)
 
 
-# Characters that no configuration file can hold, for a character class.
+# Control characters and line separators, which no configuration file can contain. For use inside a
+# regex character class.
 _CONTROL = r"\x00-\x1f\x7f-\x9f\u2028\u2029"
 
 RULES = (
@@ -130,34 +133,34 @@ TEXTS = (
     Rule(
         r"minio_secret_generations",
         lambda value: all(_is("int", one) and int(one) > 0 for one in value.values()),
-        "give each secret's name a whole number, for example root: 2",
+        "map each secret's name to a positive integer, for example root: 2",
     ),
     like(
         r"minio_server_encryption_key",
         r"[^\s:/]+:[A-Za-z0-9+/]{43}=\s*",
-        "write NAME:KEY, where the key is 32 bytes as base64",
+        "write NAME:KEY, where KEY is 32 bytes in base64",
     ),
     like(
         r"minio_prometheus_runbook_url",
         rf"|https?://(?!/)(\{{\{{[$.][\w.]+\}}\}}|(?!\{{\{{)[^\s{_CONTROL}])+",
-        "begin it with http:// or https:// and the host's name. Prometheus reads two opening "
+        "begin it with http:// or https:// and a host name. Note that Prometheus treats double "
         "braces as a template",
     ),
     like(
         r"minio_\w+_(url|endpoint)",
         rf"|https?://(?!/)[^\s{_CONTROL}]+",
-        "begin it with http:// or https:// and the host's name, for example https://192.0.2.21:9000",
+        "begin it with http:// or https:// and a host name, for example https://192.0.2.21:9000",
     ),
     Rule(
         r"minio_lb_trusted_proxies",
         lambda value: not any(str(network).endswith("/0") for network in value),
-        "name your proxies alone: all others could pretend to be any client",
+        "list only your reverse proxies: with a /0 network, any client could spoof its IP address",
     ),
     like(
         r"minio_http_proxy",
         r"|http://[^\s/@]+/?",
-        "write http://NAME:PORT. A password in it could be read by all users "
-        "of a host: it belongs in the settings of apt or dnf there",
+        "write http://NAME:PORT. Put a proxy password in the host's apt or dnf configuration "
+        "instead, because all local users could read it here",
     ),
     like(
         r"minio_prometheus_retention_time",
@@ -167,17 +170,17 @@ TEXTS = (
     like(
         r"minio_prometheus_retention_size",
         r"|\d+(B|[KMGTPE]B)",
-        "write a number with its unit, for example 8GB, or an empty text for no limit",
+        'write a number with its unit, for example 8GB, or "" for no limit',
     ),
     like(
         r"minio_prometheus_web_user|minio_grafana_admin_user",
         r"[^\s:]+",
-        "use a name without blanks and colons",
+        "use a name without spaces or colons",
     ),
     Rule(
         r"minio_lb_address",
         lambda value: not value or _is_address(value),
-        "give a free IP address of the load balancers' network, without a port",
+        "use a free IP address in the load balancers' network, without a port",
     ),
     Rule(
         domain.VARIABLE,
@@ -188,47 +191,47 @@ TEXTS = (
     like(
         r"minio_server_(user|group)",
         r"(?!root$)[a-z_][a-z0-9_-]{0,31}",
-        "name an account of the server's own, such as minio-user",
+        "use a dedicated name for MinIO, such as minio-user",
     ),
     like(
         r"minio_tls_extra_authorities|minio_grafana_prometheus_authority",
         r"|\s*-----BEGIN CERTIFICATE-----[\s\S]+-----END CERTIFICATE-----\s*",
-        "give the text of the certificates, from -----BEGIN CERTIFICATE----- on",
+        "use the PEM content of the certificates, starting with -----BEGIN CERTIFICATE-----",
     ),
     like(
         r"minio_prometheus_buckets",
         r"[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]",
-        "name buckets: 3 to 63 small letters, digits, dots and hyphens",
+        "use valid bucket names: 3 to 63 lower-case letters, digits, dots and hyphens",
     ),
     like(
         r"minio_prometheus_extra_rule_files|minio_grafana_(provisioning|dashboards)_dir",
         r"/\S+",
-        "give an absolute path",
+        "use an absolute path",
     ),
     like(
         r"minio_tls_dir",
         rf"""/[^\s{_CONTROL}"'`\\$%;&|<>(){{]+""",
-        "give an absolute path without spaces, quotes, backslashes or any of $%;&|<>(){",
+        "use an absolute path without spaces, quotes, backslashes or any of $%;&|<>(){",
     ),
     like(
         r"minio_backup_dir",
         rf"/[^{_CONTROL}]+",
-        "give an absolute path without line breaks",
+        "use an absolute path without line breaks",
     ),
     like(
         r"minio_lb_access_log",
         rf"|/[^{_CONTROL}$]+",
-        'give an absolute path without $ or line breaks, or "" for no log',
+        'use an absolute path without $ or line breaks, or "" for no log',
     ),
     like(
         r"minio_lb_certificate(_key)?",
         rf"([^{_CONTROL}$]|\$ssl_server_name\b)*",
-        "give a path without $ or line breaks",
+        "use a path without $ or line breaks",
     ),
     like(
         r"minio_lb_health_path",
         r"/((?![?#%])[!-~])*",
-        "give the path of a URL without spaces, ?, # or %, for example /health",
+        "use the path of a URL without spaces, ?, # or %, for example /health",
     ),
     like(
         r"minio_lb_listen_addresses",
@@ -238,31 +241,35 @@ TEXTS = (
     like(
         r"minio_(server|prometheus)_listen_address",
         r"[\w.-]*|\[[0-9A-Fa-f:.]+(%[\w.-]+)?\]",
-        'give one address without a port, IPv6 in brackets, or "" for all addresses',
+        'use one address without a port, IPv6 in brackets, or "" for all addresses',
     ),
     like(
         r"minio_grafana_listen_address",
         r"[\w.:%\[\]-]*",
-        "give one address without a port, for example 0.0.0.0",
+        "use one address without a port, for example 0.0.0.0",
     ),
     like(
         r"minio_lb_interface",
         r"[\w.:@+=,-]*",
-        "name one network interface, for example eth0",
+        "use the name of one network interface, for example eth0",
     ),
     like(
         r"minio_tls_shared_name",
         r"[\w.:*-]*",
-        "give one DNS name, for example s3.example.com",
+        "use one DNS name, for example s3.example.com",
     ),
     like(
         r"minio_backup_schedule",
         r"[\w \t:*,./~+@-]+\n?",
-        'give one calendar event of systemd on one line, for example "*-*-* 02:30:00"',
+        'use one systemd calendar event on one line, for example "*-*-* 02:30:00"',
     ),
-    like(r"minio_report_path|minio_diagnose_path", r".*[^/]", "name a file, not a directory"),
+    like(
+        r"minio_report_path|minio_diagnose_path",
+        r".*[^/]",
+        "use the path of a file, not of a directory",
+    ),
 )
-# The first is below the second (or the same, where it may be).
+# (lower variable, higher variable, whether they may be equal)
 ORDERED = (
     (
         "minio_prometheus_limits.capacity_warning_percent",
@@ -278,7 +285,7 @@ ORDERED = (
     ("minio_prometheus_group_interval", "minio_prometheus_repeat_interval", True),
     ("minio_tls_renew_before_days", "minio_tls_validity_days", False),
 )
-# Texts whose length roles ask for, which nothing has none of.
+# String variables that roles pass to the `length` filter, which fails on null.
 LENGTHS = frozenset(
     (
         "minio_adopt_endpoint minio_adopt_into minio_awx_image minio_awx_project_url "
@@ -290,16 +297,16 @@ LENGTHS = frozenset(
 )
 TOGETHER = (("minio_tls_cert_file", "minio_tls_key_file"),)
 HOSTS = ("minio_lb_drained", "minio_backup_host")
-# Lists of networks; the last has one for each of the load balancer's rules.
+# Lists of CIDRs. minio_lb_exceptions has one list per load balancer rule.
 NETWORKS = (
     "minio_admin_networks",
     "minio_server_networks",
     "minio_lb_trusted_proxies",
     "minio_lb_exceptions",
 )
-# What Jinja takes for an expression, and Alertmanager's own templates are not.
+# Matches a Jinja expression, but not Alertmanager's Go templates.
 EXPRESSION = re.compile(r"\{\{-?\s*(?!end\b|else\b)[a-z_]\w*(?:[.\[(]|\s*[|}~+])")
-# Where something listens: variable -> groups. Of two on one host one could not start.
+# Port variable -> the groups whose hosts listen on that port.
 PORTS = {
     "minio_server_api_port": ("minio_server",),
     "minio_server_console_port": ("minio_server",),
@@ -311,19 +318,19 @@ PORTS = {
     "minio_grafana_port": ("minio_monitoring",),
 }
 FIXES = {
-    "int": "use a whole number",
+    "int": "use an integer",
     "float": "use a number",
     "bool": "use true or false",
-    "str": "use a text",
+    "str": "use a string",
     "path": "use a path",
-    "list": "begin each entry with a dash",
-    "dict": "write key: value pairs",
+    "list": "use a list (begin each entry with a dash)",
+    "dict": "use a dictionary (key: value pairs)",
 }
 
 
 @functools.cache
 def specs() -> dict[str, dict[str, Data]]:
-    """Role -> variable -> its option, of all entry points."""
+    """Role -> variable -> its argument spec, merged over all entry points."""
     found: dict[str, dict[str, Data]] = {}
     for path in sorted(ROLES.glob("*/meta/argument_specs.yml")):
         points = yaml_load(path.read_text(encoding="utf-8")).get("argument_specs") or {}
@@ -331,20 +338,35 @@ def specs() -> dict[str, dict[str, Data]]:
             name: option
             for point in reversed(points.values())
             for name, option in (point.get("options") or {}).items()
+            # Entry points also declare private variables, which no inventory sets.
+            if not name.startswith("__")
         }
+    return found
+
+
+def role_settings(values: Data) -> dict[str, Any]:
+    """The variables of the role minio_preflight, without their prefix and in their declared type.
+
+    Names, types and defaults come from the argument spec, so a new variable needs no code here.
+    """
+    found = {}
+    for name, option in specs()[ROLE].items():
+        convert = CONVERTERS.get(option.get("type", "str"), lambda value: value)
+        value = convert(values[name]) if name in values else option.get("default")
+        found[name.removeprefix(f"{ROLE}_")] = value
     return found
 
 
 @functools.cache
 def defaults() -> Data:
-    """Those of the variables that all roles read, as they are written."""
+    """The defaults of the role minio_cluster, with their templates unevaluated."""
     text = (ROLES / SHARED / "defaults" / "main.yml").read_text(encoding="utf-8")
     found: Data = yaml_load(text)
     return found
 
 
 def former() -> Data:
-    """What has become of variables that earlier releases had."""
+    """The table of variables that were renamed or removed since earlier releases."""
     return tables.table("former.yml")
 
 
@@ -357,7 +379,7 @@ def former_names() -> frozenset[str]:
 
 @functools.cache
 def known() -> dict[str, Data]:
-    """Options by the variable's name, and those inside of LIMITS by LIMITS.name."""
+    """The argument spec of every variable, by name. The keys of LIMITS appear as LIMITS.key."""
     found = {name: option for options in specs().values() for name, option in options.items()}
     return {
         **found,
@@ -366,10 +388,12 @@ def known() -> dict[str, Data]:
 
 
 def collect(variables: Data, written: Data | None = None) -> dict[str, Any]:
-    """What one host's variables give the roles, and where Ansible reaches it.
+    """Evaluate one host's minio_* variables and ansible_host.
 
-    That is `values` by name, `unknown` names, those of `former` releases, `unresolved` names with
-    the reason, and those that are a `default`. `written`: the same variables with their templates.
+    Returns `values` by name; `unknown` names; `former`, the values of variables from earlier
+    releases; `unresolved`, each variable that could not be evaluated with the undefined name (or
+    ""); and `default`, the shared variables that still have their default.
+    `written`: the same variables with their templates unevaluated.
     """
     found: dict[str, Any] = {
         "values": {},
@@ -400,7 +424,7 @@ def collect(variables: Data, written: Data | None = None) -> dict[str, Any]:
 
 
 def _plain(value: Any) -> Any:
-    """The value to its inside, so that whatever in it refers to nothing is noticed here."""
+    """Evaluate a value recursively, so that nested undefined variables raise an error here."""
     if isinstance(value, Mapping):
         return {str(key): _plain(item) for key, item in value.items()}
     if isinstance(value, (list, tuple)):
@@ -408,17 +432,17 @@ def _plain(value: Any) -> Any:
     if isinstance(value, Undefined):
         raise UndefinedError(value._undefined_message)
     if isinstance(value, str) and EXPRESSION.search(value):
-        # Before ansible-core 2.19 a template that refers to nothing is returned as it is.
+        # Before ansible-core 2.19, a template with an undefined variable is returned unevaluated.
         raise AnsibleError("a template")
     return value
 
 
-def judge(
+def check(
     given: Mapping[str, Data], groups: Mapping[str, Sequence[str]]
 ) -> tuple[list[str], list[str]]:
-    """Problems and warnings.
+    """Return problems and warnings.
 
-    `given`: what `collect` found, by host, with the `ports` that are judged elsewhere.
+    `given`: the result of `collect` by host, plus the `ports` that variables.py validates.
     """
     problems: list[str] = []
     warnings: list[str] = []
@@ -437,33 +461,33 @@ def judge(
                 for name, value in (limits if isinstance(limits, dict) else {}).items()
             },
         }
-        sound = [
+        valid = [
             name
             for name, value in values.items()
             if name in known()
             and not ELSEWHERE.fullmatch(name)
-            and not _judge_value(name, value, known()[name], problems)
+            and not _check_value(name, value, known()[name], problems)
         ]
         everything = {
             **_defaults(),
-            **{name: values[name] for name in sound},
+            **{name: values[name] for name in valid},
             **found.get("ports", {}),
         }
-        _judge_rules(sound, everything, problems)
-        _judge_hosts(
-            sound, values, {member for members in groups.values() for member in members}, problems
+        _check_rules(valid, everything, problems)
+        _check_hosts(
+            valid, values, {member for members in groups.values() for member in members}, problems
         )
-        _judge_networks(sound, values, problems)
-        _judge_monitoring(set(sound), values, problems)
-        _judge_names(found, problems, warnings)
-        _judge_former(found["former"], problems, warnings)
-        _judge_ports(host, everything, groups, problems)
+        _check_networks(valid, values, problems)
+        _check_monitoring(set(valid), values, problems)
+        _check_names(found, problems, warnings)
+        _check_former(found["former"], problems, warnings)
+        _check_ports(host, everything, groups, problems)
     return list(dict.fromkeys(problems)), list(dict.fromkeys(warnings))
 
 
 @functools.cache
 def _defaults() -> dict[str, Any]:
-    """Defaults that are values, not templates or words about them."""
+    """The defaults in the argument specs that are literal values, not templates or prose."""
     return {
         name: option["default"]
         for name, option in known().items()
@@ -472,8 +496,8 @@ def _defaults() -> dict[str, Any]:
     }
 
 
-def _judge_value(place: str, value: Any, option: Data, problems: list[str]) -> bool:
-    """Whether a value is wrong by its spec; what is wrong with it goes to the problems."""
+def _check_value(place: str, value: Any, option: Data, problems: list[str]) -> bool:
+    """Validate a value against its spec. Add to `problems`, and return True if it is invalid."""
     kind, before = option.get("type", "str"), len(problems)
     if value is None and place in LENGTHS:
         problems.append(f'{place} is empty; write "", or remove the line')
@@ -500,7 +524,7 @@ def _judge_value(place: str, value: Any, option: Data, problems: list[str]) -> b
             "type": option.get("elements", "raw"),
         }
         for number, one in enumerate(value, 1):
-            _judge_value(f"{place}[{number}]", one, inner, problems)
+            _check_value(f"{place}[{number}]", one, inner, problems)
     elif kind == "dict" and option.get("options"):
         for key in value:
             if key not in option["options"]:
@@ -509,12 +533,12 @@ def _judge_value(place: str, value: Any, option: Data, problems: list[str]) -> b
                 problems.append(f"{place} has the unknown key {key}; {hint}")
         for key, inside in option["options"].items():
             if value.get(key) is not None:
-                _judge_value(f"{place}.{key}", value[key], inside, problems)
+                _check_value(f"{place}.{key}", value[key], inside, problems)
             elif inside.get("required"):
                 says = inside["description"]
                 problems.append(
                     f"{place} lacks {key}; "
-                    f"{says[0].lower() + says[1:] if isinstance(says, str) else 'give it'}"
+                    f"{says[0].lower() + says[1:] if isinstance(says, str) else 'add it'}"
                 )
     return len(problems) > before
 
@@ -522,7 +546,7 @@ def _judge_value(place: str, value: Any, option: Data, problems: list[str]) -> b
 def _is(kind: str, value: Any) -> bool:
     text = str(value).strip()
     if kind == "bool":
-        # The filter `bool` reads a true with white space around it as false.
+        # The `bool` filter reads " true " with surrounding white space as false.
         return text.lower() in TRUTHS and (text == str(value) or not boolean(text, strict=False))
     if kind in ("int", "float"):
         pattern = r"[+-]?[0-9]+" if kind == "int" else r"[+-]?[0-9]+(\.[0-9]*)?"
@@ -543,12 +567,12 @@ def _example(option: Data) -> str:
 
 def _shown(value: Any, option: Data) -> str:
     if option.get("no_log"):
-        return "a secret of the wrong kind"
+        return "invalid (the value is secret)"
     if isinstance(value, (list, dict)):
         return "a list" if isinstance(value, list) else "a dictionary"
     if option.get("type") == "dict":
-        # One in Prometheus' own form may hold a secret.
-        return "a text"
+        # Hide the value: a Prometheus configuration entry may contain a secret.
+        return "a string"
     text = re.sub(r"//[^/@]*@", "//...@", str(value)) if isinstance(value, str) else value
     return repr(text if len(str(text)) <= 60 else f"{str(text)[:60]}...")
 
@@ -561,8 +585,8 @@ def _number(value: Any) -> Any:
     )
 
 
-def _judge_rules(sound: Sequence[str], values: Data, problems: list[str]) -> None:
-    for name in sound:
+def _check_rules(valid: Sequence[str], values: Data, problems: list[str]) -> None:
+    for name in valid:
         option, value = known()[name], values[name]
         rules = RULES if option.get("type") in ("int", "float") else TEXTS
         rule = next((rule for rule in rules if re.fullmatch(rule.names, name)), None)
@@ -573,7 +597,7 @@ def _judge_rules(sound: Sequence[str], values: Data, problems: list[str]) -> Non
         ):
             problems.append(f"{name} is {_shown(value, option)}; {rule.fix}{_example(option)}")
     for low, high, same in ORDERED:
-        if {low, high} & set(sound) and (
+        if {low, high} & set(valid) and (
             _number(values[low]) > _number(values[high])
             or (not same and _number(values[low]) == _number(values[high]))
         ):
@@ -582,40 +606,40 @@ def _judge_rules(sound: Sequence[str], values: Data, problems: list[str]) -> Non
                 f"{'at most' if same else 'less than'} the second"
             )
     for one, other in TOGETHER:
-        if {one, other} & set(sound) and bool(values.get(one)) != bool(values.get(other)):
+        if {one, other} & set(valid) and bool(values.get(one)) != bool(values.get(other)):
             there, missing = (one, other) if values.get(one) else (other, one)
             problems.append(
-                f"{there} is {values[there]!r} and {missing} is empty; give both or none"
+                f"{there} is {values[there]!r} and {missing} is empty; set both or neither"
             )
 
 
-def _judge_hosts(sound: Sequence[str], values: Data, hosts: set[str], problems: list[str]) -> None:
-    for name in sound:
+def _check_hosts(valid: Sequence[str], values: Data, hosts: set[str], problems: list[str]) -> None:
+    for name in valid:
         if name in HOSTS:
             named = values[name] if isinstance(values[name], list) else [values[name]]
             problems += [
-                f"{name} names {host}, which is not in the inventory's groups; add it there or "
-                "remove it here"
+                f"{name} names {host}, which is not in the inventory; add the host to the "
+                f"inventory or remove it from {name}"
                 for host in named
                 if str(host) not in hosts
             ]
 
 
-def _judge_networks(sound: Sequence[str], values: Data, problems: list[str]) -> None:
-    for name in set(sound) & set(NETWORKS):
+def _check_networks(valid: Sequence[str], values: Data, problems: list[str]) -> None:
+    for name in set(valid) & set(NETWORKS):
         lists = values[name] if isinstance(values[name], dict) else {"": values[name]}
         for key, networks in lists.items():
             for network in networks or ():
                 if not _is_network(network):
                     place = f"{name}.{key}" if key else name
                     problems.append(
-                        f"{place} has {network!r}; give a network such as 192.0.2.0/24, or an "
+                        f"{place} has {network!r}; use a CIDR such as 192.0.2.0/24, or an IP "
                         "address"
                     )
 
 
-def _judge_monitoring(sound: set[str], values: Data, problems: list[str]) -> None:
-    if not {"minio_prometheus_receivers", "minio_prometheus_routes"} & (set(values) - sound):
+def _check_monitoring(valid: set[str], values: Data, problems: list[str]) -> None:
+    if not {"minio_prometheus_receivers", "minio_prometheus_routes"} & (set(values) - valid):
         problems += prometheus.receiver_problems(
             values.get("minio_prometheus_receivers") or [],
             values.get("minio_prometheus_routes") or [],
@@ -624,34 +648,34 @@ def _judge_monitoring(sound: set[str], values: Data, problems: list[str]) -> Non
         ("minio_prometheus_remote_write", "url"),
         ("minio_prometheus_extra_scrape_configs", "job_name"),
     ):
-        for number, entry in enumerate(values.get(variable) or [] if variable in sound else [], 1):
+        for number, entry in enumerate(values.get(variable) or [] if variable in valid else [], 1):
             if not entry.get(key):
                 problems.append(
-                    f"{variable}[{number}] lacks {key}; entries are in Prometheus' own form"
+                    f"{variable}[{number}] lacks {key}; write each entry as in prometheus.yml"
                 )
     for job in (
         values.get("minio_prometheus_extra_scrape_configs") or []
-        if "minio_prometheus_extra_scrape_configs" in sound
+        if "minio_prometheus_extra_scrape_configs" in valid
         else []
     ):
         if job.get("job_name") in prometheus.JOBS:
             problems.append(
-                f"minio_prometheus_extra_scrape_configs: the job {job['job_name']} is there "
-                "already; give it another job_name"
+                f"minio_prometheus_extra_scrape_configs: the job {job['job_name']} is built in; "
+                "choose another job_name"
             )
     for section, content in (
         (values.get("minio_grafana_settings") or {}).items()
-        if "minio_grafana_settings" in sound
+        if "minio_grafana_settings" in valid
         else ()
     ):
         if not isinstance(content, dict):
             problems.append(
-                f"minio_grafana_settings.{section} is no section; write {section}: and below it "
-                "key: value pairs"
+                f"minio_grafana_settings.{section} is not a grafana.ini section; write {section}: "
+                "with key: value pairs below it"
             )
 
 
-def _judge_names(found: Data, problems: list[str], warnings: list[str]) -> None:
+def _check_names(found: Data, problems: list[str], warnings: list[str]) -> None:
     for name in found["unknown"]:
         near = difflib.get_close_matches(name, known(), n=1, cutoff=0.8)
         warnings.append(
@@ -661,18 +685,18 @@ def _judge_names(found: Data, problems: list[str], warnings: list[str]) -> None:
     for name, missing in found["unresolved"].items():
         if missing:
             problems.append(
-                f"{name} refers to {missing}, which is not defined; define it, a secret in the "
-                "vault, or remove the reference"
+                f"{name} refers to {missing}, which is not defined; define it (in the vault if it "
+                "is a secret), or remove the reference"
             )
         else:
             warnings.append(
-                f"{name} refers to what is known only when the hosts are reached; its role judges "
-                "it"
+                f"{name} depends on host facts, so preflight cannot check it; its role validates "
+                "it later"
             )
 
 
 def refused_variables(names: Sequence[str]) -> str:
-    """What playbooks without preflight say about variables of release 0.1.0, if any."""
+    """The error about removed 0.1.0 variables, or "". For playbooks that skip preflight."""
     given = set(names)
     return " ".join(
         f"{name} has no effect since release 1.0.0; remove it: {entry['fix']}."
@@ -682,20 +706,22 @@ def refused_variables(names: Sequence[str]) -> str:
     )
 
 
-def _judge_former(given: Data, problems: list[str], warnings: list[str]) -> None:
-    """Variables of release 0.1.0."""
+def _check_former(given: Data, problems: list[str], warnings: list[str]) -> None:
+    """Report variables of release 0.1.0 that were renamed or removed."""
     table = former()
     ignored = [name for name in given if name in table["fixed"]]
     if ignored:
         warnings.append(
-            f"the collection decides what {join(ignored)} said in release 0.1.0; remove "
+            f"{join(ignored)}: no longer configurable since release 1.0.0, and ignored; remove "
             f"{'these lines' if len(ignored) > 1 else 'the line'}"
         )
     for name in given:
         new = table["renamed"].get(name)
         if new:
             key = f", with the key {name.removeprefix('minio_prometheus_')}" * (new == LIMITS)
-            warnings.append(f"{name} is called {new} today{key}; its value counts, rename it")
+            warnings.append(
+                f"{name} was renamed to {new}{key}; the old name still works, but please rename it"
+            )
     for entry in table["refused"]:
         for name in entry["names"]:
             if name in given:
@@ -707,7 +733,7 @@ def _judge_former(given: Data, problems: list[str], warnings: list[str]) -> None
                 )
 
 
-def _judge_ports(
+def _check_ports(
     host: str, values: Data, groups: Mapping[str, Sequence[str]], problems: list[str]
 ) -> None:
     used: dict[int, str] = {}
@@ -718,13 +744,13 @@ def _judge_ports(
             values.get("minio_grafana_install"), strict=False
         ):
             continue
-        # Its exporters are on all hosts, but only where somebody asks them.
+        # Node exporters run on all hosts, but only if the inventory has a monitoring host.
         if name.startswith("minio_prometheus_") and not groups.get("minio_monitoring"):
             continue
         if not here or not _is("int", value) or int(value) == 0:
             continue
         other = used.setdefault(int(value), name)
-        # Two of the server and the load balancer are judged with the cluster's plan.
+        # variables.py reports conflicts among the MinIO and load balancer ports.
         if other != name and re.match(r"minio_(prometheus|grafana)", name):
             problems.append(
                 f"{name} and {other} are both {value} on {host}; give one of them another port"

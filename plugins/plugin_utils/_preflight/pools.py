@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The pools of the inventory against those that the cluster has. Pure functions, no I/O.
+"""Compare the pools in the inventory with the pools of the existing cluster.
 
-A pool is added and removed by playbooks of their own, which know what must come first. The server
-takes no other change of the list.
+Only expand.yml and remove_pool.yml may add or remove a pool, because they run the required steps
+first. MinIO accepts no other change to the list of pools.
 """
 
 from __future__ import annotations
@@ -21,26 +21,26 @@ _ADDRESS = re.compile(r"^https?://(.*?)(?::\d+)?(/.*)$")
 Facts = Mapping[str, Any]
 
 
-def judge(
+def compare(
     plan: Facts,
     servers: Mapping[str, Facts],
     allowed: str = "",
     renamed: Mapping[str, str] | None = None,
     allow_outage: bool = False,
 ) -> list[str]:
-    """What is wrong with the list of pools.
+    """Return the problems of the list of pools.
 
-    `servers`: facts of oracle1.minio.host_facts by host.
-    `allowed`: the change that the caller is about to make.
-    `renamed`: the former names of hosts, by today's. A new name needs `allow_outage`.
+    `servers`: facts of oracle1.minio.host_facts, by host.
+    `allowed`: the change that the calling playbook is about to make, one of CHANGES.
+    `renamed`: new host name -> old host name. Renaming a node needs `allow_outage`.
     """
     formatted = _formatted(plan, servers)
     if not any(formatted.values()):
-        # Nothing is stored yet, so every list is as good as another.
+        # No drive is formatted yet, so any list of pools is acceptable.
         return []
     problems: list[str] = []
     wanted = pools(plan)
-    told = {
+    configured = {
         host: [_plain(pool) for pool in facts.get("pools") or []] for host, facts in servers.items()
     }
     new = [number for number, has in formatted.items() if not has]
@@ -50,44 +50,45 @@ def judge(
             "playbooks/expand.yml, which keeps the data readable while the volume list changes on "
             "all nodes"
         )
-    for known in {str(value): value for value in told.values() if value}.values():
+    for known in {str(value): value for value in configured.values() if value}.values():
         if known == wanted or wanted[: len(known)] == known:
             continue
-        hosts = ", ".join(host for host, value in told.items() if value == known)
+        hosts = ", ".join(host for host, value in configured.items() if value == known)
         if renamed and _drives(known, renamed) == _drives(wanted, {}):
             names = ", ".join(f"{old} to {new}" for new, old in renamed.items())
             if not allow_outage:
                 problems.append(
-                    f"the inventory renames {names}. The name is part of the volume list, so all "
-                    "nodes restart together; accept that with -e minio_server_allow_outage=true"
+                    f"the inventory renames {names}. Host names are part of the volume list, so "
+                    "all nodes must restart at once; accept the downtime with -e "
+                    "minio_server_allow_outage=true"
                 )
         elif [pool for pool in known if pool in wanted] == wanted:
             gone = ", ".join(" ".join(pool) for pool in known if pool not in wanted)
             if allowed != "remove":
                 problems.append(
-                    f"minio_server_pools lacks a pool of the cluster ({gone} on {hosts}), and "
-                    "without it its objects cannot be read; put it back, or move its objects away "
-                    "with playbooks/decommission.yml and take it out with playbooks/remove_pool.yml"
+                    f"minio_server_pools lacks a pool of the cluster ({gone} on {hosts}), whose "
+                    "objects would become unreadable; put the pool back, or drain it with "
+                    "playbooks/decommission.yml and remove it with playbooks/remove_pool.yml"
                 )
         else:
             problems.append(
-                f"minio_server_pools changes pools that the cluster has: {hosts} "
-                f"{'has' if ',' not in hosts else 'have'} {_show(known)}, the inventory "
-                f"{_show(wanted)}; restore hosts, drives and order. To grow, append a pool; to "
-                "rename a node, see docs/hosts_change.md"
+                f"minio_server_pools changes existing pools: {hosts} "
+                f"{'has' if ',' not in hosts else 'have'} {_show(known)}, but the inventory has "
+                f"{_show(wanted)}; restore the hosts, drives and order. To expand, append a pool; "
+                "to rename a node, see docs/hosts_change.md"
             )
     return problems
 
 
 def pools(plan: Facts) -> list[list[str]]:
-    """The plan's pools as the server is told them, without scheme and port."""
+    """The planned pools as MinIO's volume arguments, without scheme and port."""
     if plan["volumes"]:
         return [_plain([argument]) for argument in plan["volumes"]]
     return [_plain(pool["args"]) for pool in plan["config_pools"]]
 
 
 def _drives(listed: Sequence[Sequence[str]], renamed: Mapping[str, str]) -> list[set[str]]:
-    """The drives of each pool, under today's host names."""
+    """The drives of each pool, with renamed hosts under their new names."""
     today = {old: new for new, old in renamed.items()}
     places = [[drive.partition("/") for item in pool for drive in expand(item)] for pool in listed]
     return [{f"{today.get(host, host)}/{path}" for host, _slash, path in pool} for pool in places]
@@ -98,7 +99,7 @@ def _plain(arguments: Sequence[str]) -> list[str]:
 
 
 def _formatted(plan: Facts, servers: Mapping[str, Facts]) -> dict[int, bool]:
-    """Whether a pool holds a format, by its number; without pools of which no host was seen."""
+    """Pool number -> whether it has a format.json. Pools without any drive facts are left out."""
     found: dict[int, bool] = {}
     for number, pool in enumerate(plan["pools"], 1):
         seen = [
@@ -107,7 +108,7 @@ def _formatted(plan: Facts, servers: Mapping[str, Facts]) -> dict[int, bool]:
             for drive in (servers.get(host) or {}).get("drives") or []
         ]
         if seen:
-            # A drive that cannot be read may well hold one.
+            # Count an unreadable drive as formatted, because it may be.
             found[number] = any(drive["format_json"] or drive["format_error"] for drive in seen)
     return found
 

@@ -1,12 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which `MINIO_*` variables the server reads, and which it no longer does.
+"""Check minio_server_settings for unknown, removed and reserved `MINIO_*` variables.
 
-Also which of them belong to a role's own variable.
-
-The names are those in the server's source (github.com/minio/minio at 7aac2a2c5b7c). Values are
-never part of a message: some are secrets.
+The names come from MinIO's source (github.com/minio/minio at 7aac2a2c5b7c). Messages leave out
+values that may be secrets.
 """
 
 from __future__ import annotations
@@ -20,6 +18,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._facts import encryp
 
 VARIABLE = "minio_server_settings"
 
+# Environment variables that the role sets, with the role variable to use instead.
 OWNED = {
     "MINIO_ROOT_USER": "minio_server_root_user",
     "MINIO_ROOT_PASSWORD": "minio_server_root_password",
@@ -40,11 +39,11 @@ OWNED = {
 }
 
 _CACHE = "the disk cache was removed from the server; remove it"
-_IMAGE = "it belongs to a container image, the server never reads it"
-_TLS = "TLS is on when the certificates are there: set minio_tls_source"
+_IMAGE = "only some container images read it"
+_TLS = "set minio_tls_source to configure TLS"
 REMOVED = {
-    "MINIO_DISTRIBUTED_MODE_ENABLED": f"{_IMAGE}; the pools make the cluster, remove it",
-    "MINIO_DISTRIBUTED_NODES": f"{_IMAGE}; name the hosts in the group minio_server",
+    "MINIO_DISTRIBUTED_MODE_ENABLED": f"{_IMAGE}; remove it and use minio_server_pools",
+    "MINIO_DISTRIBUTED_NODES": f"{_IMAGE}; list the hosts in the group minio_server",
     "MINIO_DEFAULT_BUCKETS": f"{_IMAGE}; list buckets in the manifest",
     "MINIO_API_PORT_NUMBER": f"{_IMAGE}; set minio_server_api_port",
     "MINIO_CONSOLE_PORT_NUMBER": f"{_IMAGE}; set minio_server_console_port",
@@ -72,7 +71,7 @@ REMOVED_PREFIXES = {
     "MINIO_CACHE_": _CACHE,
     "MINIO_GATEWAY_": "gateways were removed from the server; remove it",
     "MINIO_ETCD_IAM_": "the server never reads it; remove it",
-    "MINIO_SSE_VAULT_": "use MINIO_KMS_KES_ENDPOINT and its companions",
+    "MINIO_SSE_VAULT_": "use MINIO_KMS_KES_ENDPOINT and the other MINIO_KMS_KES_ variables",
     "MINIO_SSE_": "use minio_server_encryption",
 }
 
@@ -104,7 +103,7 @@ MINIO_STS_DURATION MINIO_SYNC_BOOT MINIO_UPDATE MINIO_UPDATE_MINISIGN_PUBKEY
 MINIO_VSPHERE_PLUGIN_VERSION MINIO_COMPRESS
 """.split()
 )
-# Families whose names end in a target's own name, or that are too many to list.
+# Prefixes of variables that end in a user-chosen target name, or are too many to list.
 KNOWN_PREFIXES = (
     "MINIO_AUDIT_",
     "MINIO_BATCH_",
@@ -124,70 +123,70 @@ KNOWN_PREFIXES = (
 )
 
 
-def judge(settings: Any, parity: int | None = None, nodes: int = 1) -> tuple[list[str], list[str]]:
-    """Problems and warnings of the further environment variables.
+def check(settings: Any, parity: int | None = None, nodes: int = 1) -> tuple[list[str], list[str]]:
+    """Return the problems and warnings of minio_server_settings.
 
-    `parity` is the planned one, `nodes` how many there are.
+    `parity`: the planned parity. `nodes`: the number of nodes.
     """
     if settings is None:
         return [f"{VARIABLE} is empty; write MINIO_NAME: value below it, or remove the line"], []
     if not isinstance(settings, Mapping):
-        return [f"{VARIABLE} is no dictionary; write MINIO_NAME: value"], []
+        return [f"{VARIABLE} is not a dictionary; write MINIO_NAME: value"], []
     problems: list[str] = []
     warnings: list[str] = []
     for name, value in sorted(settings.items(), key=lambda item: str(item[0])):
-        _judge_name(str(name), problems, warnings)
+        _check_name(str(name), problems, warnings)
         if value is None or isinstance(value, (Mapping, list, tuple)):
             problems.append(
-                f"{VARIABLE}: {name} has no single value; write one text, a list with commas"
+                f"{VARIABLE}: {name} is empty, a list or a dictionary; use one string, with "
+                "commas between list items"
             )
         elif fault := envfile.fault(str(name), value):
             problems.append(f"{VARIABLE}: {fault}")
-    _judge_values(settings, parity, problems, warnings)
+    _check_values(settings, parity, problems, warnings)
     most = str(settings.get("MINIO_API_REQUESTS_MAX") or "")
     if most.isdigit() and 0 < int(most) < nodes:
         problems.append(
-            f"{VARIABLE}: MINIO_API_REQUESTS_MAX is {most} for all {nodes} nodes together, so each "
-            "would refuse every request; use several hundred for each node, or 0 for as many as "
-            "fit into its memory"
+            f"{VARIABLE}: MINIO_API_REQUESTS_MAX is {most}, which MinIO divides among {nodes} "
+            "nodes, so each node would reject every request; use several hundred per node, or 0 "
+            "to derive the limit from the node's memory"
         )
     return problems, warnings
 
 
 def removed(name: str) -> str:
-    """Why the server no longer reads this variable and what to do.
-
-    Empty if it still does or never did.
-    """
+    """Why MinIO does not read this variable, and the fix. Empty if it is not listed as removed."""
     for prefix, why in REMOVED_PREFIXES.items():
         if name.startswith(prefix):
             return why
     return REMOVED.get(name, "")
 
 
-def _judge_name(name: str, problems: list[str], warnings: list[str]) -> None:
+def _check_name(name: str, problems: list[str], warnings: list[str]) -> None:
     if not name.startswith(("MINIO_", "_MINIO_")):
         problems.append(
-            f"{VARIABLE}: {name} is no variable of the server; its names begin with MINIO_"
+            f"{VARIABLE}: {name} is not a MinIO variable; use a name that begins with MINIO_"
         )
     elif name in OWNED:
-        problems.append(f"{VARIABLE}: {name} is set by {OWNED[name]}; remove it there and use that")
+        problems.append(
+            f"{VARIABLE}: {name} is managed by {OWNED[name]}; remove it from {VARIABLE}"
+        )
     elif removed(name):
-        problems.append(f"{VARIABLE}: {name} does not exist any more: {removed(name)}")
+        problems.append(f"{VARIABLE}: {name} is not supported: {removed(name)}")
     elif not name.startswith("_") and name not in KNOWN and not name.startswith(KNOWN_PREFIXES):
         near = difflib.get_close_matches(name, sorted(KNOWN), n=1, cutoff=0.8)
         hint = f"did you mean {near[0]}?" if near else "check its spelling"
-        warnings.append(f"{VARIABLE}: the server does not know {name} and ignores it; {hint}")
+        warnings.append(f"{VARIABLE}: MinIO does not know {name} and ignores it; {hint}")
 
 
-def _judge_values(
+def _check_values(
     settings: Mapping[str, Any], parity: int | None, problems: list[str], warnings: list[str]
 ) -> None:
     families = encryption.services(settings)
     if len(families) > 1:
         problems.append(
-            f"{VARIABLE}: there are settings for {' and '.join(families)}; the server takes "
-            "exactly one key service"
+            f"{VARIABLE} configures {' and '.join(families)}, but MinIO supports only one KMS; "
+            "remove all but one"
         )
     reduced = str(settings.get("MINIO_STORAGE_CLASS_RRS") or "").upper().removeprefix("EC:")
     if parity and reduced.isdigit() and int(reduced) > parity:
@@ -202,6 +201,6 @@ def _judge_values(
         )
     if str(settings.get("MINIO_API_ROOT_ACCESS", "")).lower() in ("off", "false", "no", "0"):
         warnings.append(
-            f"{VARIABLE}: MINIO_API_ROOT_ACCESS is off, so nothing here that uses the root "
-            "credentials will work"
+            f"{VARIABLE}: MINIO_API_ROOT_ACCESS is off, so all tasks that use the root "
+            "credentials will fail"
         )

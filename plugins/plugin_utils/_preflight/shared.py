@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Variables that several roles read, compared between hosts. Pure functions, no I/O.
+"""Check that variables which several roles read have the same value on all hosts.
 
-Every variable of the role minio_cluster must be the same on all hosts, unless it is named here.
+This applies to every variable of the role minio_cluster, with the exceptions listed here.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._common.basics impor
 
 from . import options
 
-# Of one host. Only itself asks for it, or others ask for this host's own.
+# May differ per host: each value applies only to the host that has it.
 OWN = frozenset(
     (
         "minio_address minio_server_drives minio_firewall minio_admin_networks "
@@ -26,7 +26,7 @@ OWN = frozenset(
         "minio_api_proxy_command minio_http_proxy minio_no_proxy"
     ).split()
 )
-# Read on the hosts of these groups only, so that the value on others does not matter.
+# Variable -> the groups that read it. Its value on other hosts does not matter.
 _NODES, _BALANCERS, _MONITORS = "minio_server", "minio_lb", "minio_monitoring"
 READERS: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(
@@ -59,59 +59,61 @@ READERS: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(("minio_lb_console_port", "minio_lb_health_path"), (_BALANCERS,)),
     **dict.fromkeys(("minio_prometheus_alertmanager_port", "minio_grafana_port"), (_MONITORS,)),
 }
-# The cluster works with two values, though a report lacks its metrics, or a client knows one
-# balancer only.
-DOUBTFUL = frozenset(
+# Different values only cause a warning. The cluster still works, but a report may lack metrics, or
+# a client may know only one load balancer.
+WARN_ONLY = frozenset(
     (
         "minio_lb_address minio_prometheus_port minio_prometheus_web_user "
         "minio_prometheus_web_password"
     ).split()
 )
 SETTINGS = "minio_server_settings"
-# Of the settings, what balancers read as well.
+# The only key of minio_server_settings that load balancers also read.
 DOMAIN = "MINIO_DOMAIN"
 
 
-def judge(
-    told: Mapping[str, Mapping[str, Any]],
+def check(
+    configured: Mapping[str, Mapping[str, Any]],
     default: Mapping[str, Sequence[str]],
     groups: Mapping[str, Sequence[str]],
 ) -> tuple[list[str], list[str]]:
-    """Problems and warnings.
+    """Return problems and warnings.
 
-    `told`: values by variable, for each host; a variable that could not be read is absent.
-    `default`: for each host the variables that the inventory does not set. They may be made of
-    others, which are compared themselves.
+    `configured`: variables by host, without those that could not be evaluated.
+    `default`: by host, the variables that the inventory does not set. These are skipped: a default
+    differs only if a variable that it refers to differs, and that one is reported.
     """
     problems: list[str] = []
     warnings: list[str] = []
     shared = {*options.specs()[options.SHARED], *READERS} - OWN
-    for name in dict.fromkeys(name for values in told.values() for name in values):
+    for name in dict.fromkeys(name for values in configured.values() for name in values):
         if name not in shared:
             continue
         if name == SETTINGS:
-            _judge_settings(told, groups, problems)
+            _check_settings(configured, groups, problems)
             continue
-        hosts = _readers(told, groups, READERS.get(name, ()))
+        hosts = _readers(configured, groups, READERS.get(name, ()))
         if all(name in default.get(host, ()) for host in hosts):
             continue
-        values = {host: _plain(name, told[host][name]) for host in hosts if name in told[host]}
+        values = {
+            host: _plain(name, configured[host][name]) for host in hosts if name in configured[host]
+        }
         secret = bool(options.known().get(name, {}).get("no_log"))
         text = _difference(name, values, secret)
         if text:
-            (warnings if name in DOUBTFUL else problems).append(text)
+            (warnings if name in WARN_ONLY else problems).append(text)
     return problems, warnings
 
 
 def _readers(
-    told: Mapping[str, Any], groups: Mapping[str, Sequence[str]], names: Sequence[str]
+    configured: Mapping[str, Any], groups: Mapping[str, Sequence[str]], names: Sequence[str]
 ) -> list[str]:
     members = {host for name in names for host in groups.get(name) or ()}
-    return [host for host in told if not names or host in members]
+    return [host for host in configured if not names or host in members]
 
 
 def _plain(name: str, value: Any) -> Any:
-    """A number or truth that somebody wrote as a text is the same."""
+    """Convert a number or boolean that was written as a string, so that "9000" equals 9000."""
     kind, text = options.known().get(name, {}).get("type"), str(value).strip()
     if kind == "int" and text.isascii() and text.isdigit():
         return int(text)
@@ -120,12 +122,14 @@ def _plain(name: str, value: Any) -> Any:
     return value
 
 
-def _judge_settings(
-    told: Mapping[str, Mapping[str, Any]], groups: Mapping[str, Sequence[str]], problems: list[str]
+def _check_settings(
+    configured: Mapping[str, Mapping[str, Any]],
+    groups: Mapping[str, Sequence[str]],
+    problems: list[str],
 ) -> None:
     settings = {
         host: values[SETTINGS]
-        for host, values in told.items()
+        for host, values in configured.items()
         if isinstance(values.get(SETTINGS), Mapping)
     }
     for name in sorted({str(name) for values in settings.values() for name in values}):
@@ -148,4 +152,4 @@ def _difference(place: str, values: Mapping[str, Any], secret: bool) -> str:
         if secret
         else "; ".join(f"{value} on {join(hosts)}" for value, hosts in by_value.items())
     )
-    return f"{place} differs: move it to group_vars/all ({said})"
+    return f"{place} differs between hosts; move it to group_vars/all ({said})"

@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The first half of preflight: the variables of all hosts. Pure functions, no I/O.
-
-They are judged before any host is touched.
-"""
+"""The first half of preflight: check the variables of all hosts before any host is contacted."""
 
 from __future__ import annotations
 
@@ -29,7 +26,7 @@ PORTS = {
     "lb_port": "minio_lb_port",
     "lb_console_port": "minio_lb_console_port",
 }
-# The variables behind what is judged here.
+# Key in an input entry -> the variable that supplies its value.
 VARIABLES = {
     **PORTS,
     "cluster_name": "minio_cluster_name",
@@ -54,11 +51,12 @@ def judge(
     groups: Mapping[str, Sequence[str]],
     allow_node_loss: bool = False,
 ) -> dict[str, Any]:
-    """Judge what each host was told: problems, warnings and the topology plan.
+    """Check each host's variables. Return `problems`, `warnings`, `plan` and `encryption`.
 
     `inputs`: one dictionary per host of the play, with `host` and `drives`.
-    `secrets`: `host`, `options`, what `collect` found, and `certificate`, what is wrong with the
-    operator's own files, for each. Both may have keys of VARIABLES.
+    `secrets`: one dictionary per host, with `host`, `options` (the result of options.collect) and
+    `certificate` (the problems of user-supplied certificate files).
+    Both may also have keys of VARIABLES.
     """
     secret = {entry["host"]: entry for entry in secrets}
     entries = [_entry({**entry, **secret.get(entry["host"], {})}) for entry in inputs]
@@ -67,8 +65,8 @@ def judge(
     names = list(groups.get("minio_server") or [])
     if not names:
         problems.append(
-            "the group minio_server is empty; name the nodes in the inventory, in the order of the "
-            "volume list"
+            "the group minio_server is empty; list the nodes in the inventory, in the order of "
+            "the volume list"
         )
         return {
             "problems": problems,
@@ -79,25 +77,25 @@ def judge(
     servers = [entry for entry in entries if entry["host"] in names]
     balancers = [entry for entry in entries if entry["host"] in (groups.get("minio_lb") or [])]
 
-    told = {entry["host"]: _told(entry) for entry in entries}
-    problems.extend(addresses.judge(told))
-    bad, doubtful = shared.judge(
-        told,
+    configured = {entry["host"]: _values(entry) for entry in entries}
+    problems.extend(addresses.check(configured))
+    new_problems, new_warnings = shared.check(
+        configured,
         {entry["host"]: (entry.get("options") or {}).get("default", ()) for entry in entries},
         groups,
     )
-    problems.extend(bad)
-    warnings.extend(doubtful)
-    bad, doubtful = domain.judge(told, groups)
-    problems.extend(bad)
-    warnings.extend(doubtful)
-    _judge_names(servers, problems)
-    _judge_ports(servers, balancers, problems)
+    problems.extend(new_problems)
+    warnings.extend(new_warnings)
+    new_problems, new_warnings = domain.check(configured, groups)
+    problems.extend(new_problems)
+    warnings.extend(new_warnings)
+    _check_names(servers, problems)
+    _check_ports(servers, balancers, problems)
     for entry in servers:
-        _judge_drives(entry, problems, warnings)
-    topology = _judge_topology(servers, names, allow_node_loss, problems, warnings)
-    _judge_settings(servers, topology, problems, warnings)
-    _judge_credentials(servers, problems)
+        _check_drives(entry, problems, warnings)
+    topology = _check_topology(servers, names, allow_node_loss, problems, warnings)
+    _check_settings(servers, topology, problems, warnings)
+    _check_credentials(servers, problems)
     options = {
         entry["host"]: {
             **entry["options"],
@@ -106,45 +104,48 @@ def judge(
         for entry in entries
         if entry.get("options")
     }
-    bad, doubtful = preflight_options.judge(options, groups)
-    problems.extend(bad)
-    warnings.extend(doubtful)
+    new_problems, new_warnings = preflight_options.check(options, groups)
+    problems.extend(new_problems)
+    warnings.extend(new_warnings)
     for entry in entries:
         problems.extend(entry.get("certificate", {}).get("problems", []))
         warnings.extend(entry.get("certificate", {}).get("warnings", []))
     absent = [name for name in names if name not in {entry["host"] for entry in servers}]
     if absent and servers:
-        warnings.append(f"judged without {join(absent)}, which this run leaves out")
+        warnings.append(
+            f"the variables of {join(absent)} were not checked, because this run excludes these "
+            "hosts"
+        )
     return {
         "problems": list(dict.fromkeys(problems)),
         "warnings": list(dict.fromkeys(warnings)),
         "plan": topology,
-        "encryption": encryption.wanted(told[servers[0]["host"]] if servers else {}),
+        "encryption": encryption.wanted(configured[servers[0]["host"]] if servers else {}),
     }
 
 
 def _entry(entry: Input) -> Input:
-    """With what the host's variables say."""
+    """The entry, with the keys of VARIABLES filled in from the host's variables."""
     values = (entry.get("options") or {}).get("values", {})
     return {**{key: values[name] for key, name in VARIABLES.items() if name in values}, **entry}
 
 
-def _told(entry: Input) -> dict[str, Any]:
-    """The host's values by the variables' names."""
+def _values(entry: Input) -> dict[str, Any]:
+    """The host's values, by variable name."""
     found = dict((entry.get("options") or {}).get("values", {}))
     found.update({name: entry[key] for key, name in VARIABLES.items() if key in entry})
     if not _unresolved(entry, credentials.MASTER):
-        # It has no default, so on a host that is not told it there is nothing.
+        # The master secret has no default, so compare a missing value as None.
         found.setdefault(credentials.MASTER, None)
     return found
 
 
 def _unresolved(entry: Input, name: str) -> bool:
-    """Whether the variable refers to something that is not there, which is said elsewhere."""
+    """Whether the variable's template could not be evaluated. options.py reports that."""
     return name in (entry.get("options") or {}).get("unresolved", {})
 
 
-def _judge_names(servers: Sequence[Input], problems: list[str]) -> None:
+def _check_names(servers: Sequence[Input], problems: list[str]) -> None:
     for entry in servers:
         name = entry.get("cluster_name")
         if not isinstance(name, str) or not _CLUSTER_NAME.match(name):
@@ -158,7 +159,7 @@ def _judge_names(servers: Sequence[Input], problems: list[str]) -> None:
             )
 
 
-def _judge_ports(servers: Sequence[Input], balancers: Sequence[Input], problems: list[str]) -> None:
+def _check_ports(servers: Sequence[Input], balancers: Sequence[Input], problems: list[str]) -> None:
     used: dict[tuple[str, int], str] = {}
     for entries, keys in (
         (servers, ("api_port", "console_port")),
@@ -166,10 +167,10 @@ def _judge_ports(servers: Sequence[Input], balancers: Sequence[Input], problems:
     ):
         for entry in entries:
             for key in keys:
-                _judge_port(entry, key, used, problems)
+                _check_port(entry, key, used, problems)
 
 
-def _judge_port(
+def _check_port(
     entry: Input, key: str, used: dict[tuple[str, int], str], problems: list[str]
 ) -> None:
     variable, value, host = PORTS[key], entry.get(key), entry["host"]
@@ -189,7 +190,7 @@ def _judge_port(
         )
 
 
-def _judge_drives(entry: Input, problems: list[str], warnings: list[str]) -> None:
+def _check_drives(entry: Input, problems: list[str], warnings: list[str]) -> None:
     host, drives = entry["host"], entry.get("drives")
     if drives in (None, "", [], ()):
         problems.append(
@@ -199,17 +200,17 @@ def _judge_drives(entry: Input, problems: list[str], warnings: list[str]) -> Non
         return
     if not isinstance(drives, (list, tuple)):
         problems.append(
-            f"{host}: minio_server_drives is no list; begin each drive with a dash, for example - "
-            "path: /mnt/minio/drive1"
+            f"{host}: minio_server_drives is not a list; begin each drive with a dash, for "
+            "example - path: /mnt/minio/drive1"
         )
         return
     seen: dict[tuple[str, str], str] = {}
     for number, drive in enumerate(drives, 1):
         place = f"{host}: minio_server_drives[{number}]"
         if not isinstance(drive, Mapping):
-            problems.append(f"{place} is {drive!r}, no dictionary; write path: {drive}")
+            problems.append(f"{place} is {drive!r}, not a dictionary; write path: {drive}")
             continue
-        _judge_drive(place, drive, problems)
+        _check_drive(place, drive, problems)
         for key in ("path", "device", "uuid", "label"):
             value = drive.get(key)
             if not value:
@@ -218,8 +219,8 @@ def _judge_drives(entry: Input, problems: list[str], warnings: list[str]) -> Non
             other = seen.setdefault((key, normal), str(drive.get("path")))
             if other != str(drive.get("path")) or (key == "path" and _count(drives, normal) > 1):
                 problems.append(
-                    f"{host}: minio_server_drives names {key} {normal} more than once; every drive "
-                    "needs a device of its own"
+                    f"{host}: minio_server_drives has {key} {normal} more than once; each drive "
+                    "needs its own device"
                 )
 
 
@@ -231,7 +232,7 @@ def _count(drives: Sequence[Any], path: str) -> int:
     )
 
 
-def _judge_drive(place: str, drive: Mapping[str, Any], problems: list[str]) -> None:
+def _check_drive(place: str, drive: Mapping[str, Any], problems: list[str]) -> None:
     unknown = sorted(str(key) for key in set(drive) - DRIVE_KEYS)
     if unknown:
         problems.append(
@@ -240,30 +241,31 @@ def _judge_drive(place: str, drive: Mapping[str, Any], problems: list[str]) -> N
     path = drive.get("path")
     if not isinstance(path, str) or not path.startswith("/") or path.rstrip("/") == "":
         problems.append(
-            f"{place} has the path {path!r}; give the absolute path of the mount point, for "
+            f"{place} has the path {path!r}; use the absolute path of the mount point, for "
             "example /mnt/minio/drive1"
         )
     for key in ("device", "uuid", "label"):
         value = drive.get(key)
         if value is not None and (not isinstance(value, str) or not value):
             problems.append(
-                f"{place} has the {key} {value!r}; write a text in quotes, or remove it"
+                f"{place} has the {key} {value!r}; use a quoted string, or remove the key"
             )
     device = drive.get("device")
     if isinstance(device, str) and device and not device.startswith("/dev/"):
         problems.append(
-            f"{place} has the device {device!r}; give its path below /dev, or use uuid or label"
+            f"{place} has the device {device!r}; use a path below /dev, or set uuid or label "
+            "instead"
         )
     try:
         if boolean(drive.get("format", False)) and not device:
             problems.append(
-                f"{place} has format: true but no device; name the device that may be formatted"
+                f"{place} has format: true but no device; set device to the block device to format"
             )
     except TypeError:
         problems.append(f"{place} has format {drive['format']!r}; use true or false")
 
 
-def _judge_topology(
+def _check_topology(
     servers: Sequence[Input],
     names: list[str],
     allow: bool,
@@ -276,8 +278,8 @@ def _judge_topology(
     if _unresolved(first, VARIABLES["pools"]):
         if not problems:
             problems.append(
-                "minio_server_pools refers to something that is not there before the hosts are "
-                "reached; write the names of the hosts and the paths of the drives"
+                "minio_server_pools refers to a value that is undefined before the hosts are "
+                "contacted; list the host names and drive paths explicitly"
             )
         return plan([])
     pools = first.get("pools")
@@ -307,11 +309,11 @@ def _judge_topology(
         for hosts, drives in members
         if isinstance(hosts, (list, tuple)) and isinstance(drives, (list, tuple))
     ]
-    _judge_members(servers, names, members, problems)
+    _check_members(servers, names, members, problems)
     return topology
 
 
-def _judge_members(
+def _check_members(
     servers: Sequence[Input], names: list[str], members: list[tuple[Any, Any]], problems: list[str]
 ) -> None:
     pooled = [str(host) for hosts, _drives in members for host in hosts]
@@ -319,7 +321,7 @@ def _judge_members(
     if foreign:
         problems.append(
             f"minio_server_pools names {join(foreign)}, which is not in the group minio_server; "
-            "add it there or remove it here"
+            "add the host to the group or remove it from the pool"
         )
     left_out = [name for name in names if name not in pooled]
     if left_out and members:
@@ -337,13 +339,13 @@ def _judge_members(
             surplus = [path for path in own[host] if path not in wanted]
             if missing:
                 problems.append(
-                    f"{host}: minio_server_drives lacks {join(missing)}, which its pool has; "
-                    "all nodes of a pool have the same paths"
+                    f"{host}: minio_server_drives lacks {join(missing)}, which its pool lists; "
+                    "all nodes of a pool need the same drive paths"
                 )
             if surplus:
                 problems.append(
-                    f"{host}: minio_server_drives has {join(surplus)}, which its pool has not; "
-                    "add it to the pool on all nodes or remove it"
+                    f"{host}: minio_server_drives has {join(surplus)}, which its pool does not "
+                    "list; add the drive to the pool on all nodes, or remove it"
                 )
 
 
@@ -357,23 +359,24 @@ def _paths(drives: Any) -> list[str]:
     ]
 
 
-def _judge_settings(
+def _check_settings(
     servers: Sequence[Input], topology: Input, problems: list[str], warnings: list[str]
 ) -> None:
     for entry in servers:
-        bad, doubtful = preflight_settings.judge(
+        new_problems, new_warnings = preflight_settings.check(
             entry.get("settings"), topology["parity"], len(servers)
         )
-        problems.extend(bad)
-        warnings.extend(doubtful)
+        problems.extend(new_problems)
+        warnings.extend(new_warnings)
 
 
-def _judge_credentials(servers: Sequence[Input], problems: list[str]) -> None:
+def _check_credentials(servers: Sequence[Input], problems: list[str]) -> None:
     for entry in servers:
         if not _unresolved(entry, credentials.MASTER):
-            problems.extend(credentials.judge_master(entry.get("master")))
-        # Without a master secret nothing could be derived from it, which has just been said.
+            problems.extend(credentials.check_master(entry.get("master")))
+        # The default password is derived from the master secret. If both are missing, the message
+        # above is enough.
         if (entry.get("master") or entry.get("password")) and not (
             _unresolved(entry, credentials.USER) or _unresolved(entry, credentials.PASSWORD)
         ):
-            problems.extend(credentials.judge(entry.get("user"), entry.get("password")))
+            problems.extend(credentials.check(entry.get("user"), entry.get("password")))

@@ -1,51 +1,90 @@
 ---
 argument_specs:
   main:
-    short_description: Judge variables and hosts before anything is changed
+    short_description: Check variables and hosts before anything is changed
     description:
-      - First judges the variables of all hosts on the controller, before any host is touched, and reports all problems at once,
+      - First validates the variables of all hosts on the controller, before any host is contacted. Reports all problems at once,
         each with the variable, its value and the fix. The value of a secret is never shown.
       - Then checks the chosen release (C(minio_release)), gathers facts (C(min), C(network)), reads clocks, drives, ports and name
-        resolution on all hosts in parallel, prints the topology plan, and refuses what cannot work.
-      - Changes nothing, and works in check mode, on bare hosts and on a running cluster.
-      - The variables that belong to other roles are typed C(raw) here, so that a wrong type is one of the reported problems.
+        resolution on all hosts in parallel, and prints the topology plan. Fails if a host cannot run the planned cluster.
+      - Changes nothing. Works in check mode, on fresh hosts and on a running cluster.
+      - Also validates the variables of the other roles, against their own argument specs.
     options:
       minio_preflight_allow_node_loss_unsafe:
         description:
           - Accept pools that do not survive the loss of one node, because the parity is too low or there are only two nodes.
-          - What the plan lacks is then a warning.
+          - Preflight then prints a warning instead of failing.
         type: bool
         default: false
       minio_preflight_key_moved:
-        description: Confirms, for one run, that the new key service of a cluster that encrypts has been given the old key.
+        description: Confirms, for one run, that the old encryption key has been imported into the new KMS.
         type: bool
         default: false
       minio_preflight_resources:
-        description: What to do with nodes that are below the minimum.
+        description: What to do if a node has less than the minimum CPU cores, memory or drive capacity.
         type: str
         choices: [fail, warn, ignore]
         default: fail
       minio_preflight_min_cores:
-        description: Cores that a node should have.
+        description: Minimum number of CPU cores per node.
         type: int
         default: 2
       minio_preflight_min_memory:
-        description: Memory in GiB that a node should have. A tenth less passes, as firmware and kernel keep a part.
+        description: Minimum memory per node, in GiB. Up to 10 % less is accepted, because firmware and kernel reserve some.
         type: float
         default: 4
       minio_preflight_min_capacity:
-        description: Size in GB of all drives of a node together.
+        description: Minimum total drive capacity per node, in GB.
         type: float
         default: 100
       minio_preflight_clock_skew:
         description:
-          - Seconds by which the nodes' clocks may differ.
-          - The latest time decides which version of an object is the newest, so nodes that differ by more than the time between
-            two writes to a key can bring back the older one.
+          - Maximum clock skew between nodes, in seconds.
+          - MinIO orders object versions by timestamp, so a skew larger than the time between two writes to a key can make the
+            older write win.
         type: float
         default: 2
       minio_preflight_accept_advisories:
-        description: Identifiers of advisories and data integrity faults that preflight need not print any more.
+        description: IDs of security advisories and data integrity faults to hide from preflight's output.
         type: list
         elements: str
         default: []
+      __minio_needs: &needs
+        description:
+          - The hosts that the playbook requires. V(all) hosts of the play, a V(quorum) of nodes, V(any) host, or only the V(api).
+          - Read-only playbooks leave it unset. They require all hosts, and do not take the run lock.
+        type: str
+        choices: [all, quorum, any, api]
+      __minio_preflight_pools_change:
+        description: The change to the list of pools that the playbook is about to make. Preflight rejects any other change.
+        type: str
+        choices: [append, remove]
+      __minio_preflight_replaced_drives:
+        description: The drives that the playbook is about to replace, as host:path. Preflight ignores the faults of the old drives.
+        type: list
+        elements: str
+      __minio_upgrade_migrate:
+        description: Set by migrate_to_silo.yml, to skip the checks for a downgrade and for a change of distribution.
+        type: bool
+      __minio_tls_phase:
+        description: The current phase of a CA rotation, set by rotate_ca.yml.
+        type: str
+  inventory:
+    short_description: Internal. Check the ansible-core version, and that the inventory has MinIO nodes
+    options: {}
+  members:
+    short_description: Internal. Find the reachable hosts, take the run lock, and set __minio_run
+    options:
+      __minio_needs: *needs
+      __minio_destroys:
+        description: Set by destroy.yml, which may remove the last load balancer.
+        type: bool
+  leavers:
+    short_description: Internal. Add hosts with components to remove to the group minio_leaving
+    options: {}
+  lock:
+    short_description: Internal. Take the run lock, or confirm that this run still holds it
+    options: {}
+  release:
+    short_description: Internal. Check that the release is in the catalogue, and print its open advisories
+    options: {}

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The oracle1.minio maintainers
-  description: Judge variables and hosts before a MinIO cluster is deployed or changed
+  description: Check variables and hosts before a MinIO cluster is deployed or changed
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

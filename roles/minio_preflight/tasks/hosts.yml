@@ -1,20 +1,22 @@
 ---
-- name: hosts | Compare the hosts with the plan
+- name: hosts | Run the host checks
   ansible.builtin.set_fact:
-    __minio_preflight_result: "{{ __minio_preflight_compared }}"
-  run_once: true # noqa: run-once[task] judged over all hosts at once
+    __minio_preflight_result: >-
+      {{ __minio_preflight_compared | oracle1.minio.preflight_report(
+      addresses=groups | oracle1.minio.preflight_addresses(hostvars, minio_lb_address, __minio_names_are_written),
+      release=minio_release, variable_warnings=__minio_preflight_variables.warnings, fault_warnings=__minio_preflight_faults.warnings,
+      ca_problems=__minio_preflight_ca_problems) }}
+  run_once: true # noqa: run-once[task] checks all hosts at once
 
-- name: hosts | Show the plan
+- name: hosts | Show the topology plan and the warnings
   ansible.builtin.debug:
-    msg: "{{ __minio_preflight_lines | join('\n') }}"
-  vars:
-    __minio_preflight_lines: "{{ __minio_preflight_result.table + __minio_preflight_notes }}"
+    msg: "{{ __minio_preflight_result.lines | join('\n') }}"
   run_once: true # noqa: run-once[task] one plan for all hosts
 
-- name: hosts | Refuse hosts that cannot work
+- name: hosts | Fail if a host check found a problem
   ansible.builtin.assert:
-    that: __minio_preflight_unfit | length == 0
+    that: __minio_preflight_result.problems | length == 0
     quiet: true
-    success_msg: The hosts fit the plan.
-    fail_msg: "{{ (['Nothing was changed. Correct this first:'] + __minio_preflight_unfit) | join('\n- ') }}"
-  run_once: true # noqa: run-once[task] judged over all hosts at once
+    success_msg: All host checks passed.
+    fail_msg: "{{ (['Nothing was changed. Correct this first:'] + __minio_preflight_result.problems) | join('\n- ') }}"
+  run_once: true # noqa: run-once[task] checks all hosts at once

@@ -2,12 +2,12 @@
 - name: inventory | Check the version of Ansible
   ansible.builtin.import_tasks: version.yml
 
-# Ansible evaluates this name before it starts processes for tasks. They all inherit what the filter loads.
+# Ansible evaluates a task name in its main process, so all forked workers inherit the plugins that the preload filter imports.
 - name: "inventory | Count the nodes: {{ groups['minio_server'] | default([]) | length | oracle1.minio.preload }}"
   ansible.builtin.assert:
     that: groups['minio_server'] | default([]) | length > 0
     quiet: true
     success_msg: The inventory has nodes.
     fail_msg: >-
-      The inventory has no hosts in the group minio_server. Give one with -i, for example -i inventories/prod, and name the
+      The inventory has no hosts in the group minio_server. Pass an inventory with -i, for example -i inventories/prod, and list the
       nodes in the order of the volume list.

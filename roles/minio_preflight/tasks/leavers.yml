@@ -1,6 +1,6 @@
 ---
-# In a play of its own: Ansible counts a host that add_host creates among the hosts of the current play.
-- name: leavers | Note the hosts that give up a role
+# Needs a separate play, because Ansible counts a host created by add_host as a host of the current play.
+- name: leavers | Add hosts that were removed from a group to minio_leaving
   ansible.builtin.add_host:
     name: "{{ __minio_preflight_leaver.key }}"
     groups: minio_leaving
@@ -11,8 +11,8 @@
     label: "{{ __minio_preflight_leaver.key }}"
   changed_when: false
 
-- name: leavers | Note the hosts that have left the inventory
-  # They are reached as this host is.
+- name: leavers | Add hosts that were removed from the inventory to minio_leaving
+  # The inventory no longer has their SSH settings, so use those of the current host.
   ansible.builtin.add_host:
     name: "{{ __minio_preflight_leaver.key }}"
     groups: minio_leaving

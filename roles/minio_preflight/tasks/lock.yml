@@ -1,5 +1,5 @@
 ---
-# On two nodes, so that any two runs meet on one of them, whichever host is down. In the same order everywhere, so that no run waits in a circle.
+# Lock two nodes, so that concurrent runs share at least one lock even if a node is down. The fixed order prevents deadlocks.
 - name: lock | Take the run lock
   oracle1.minio.run_lock:
     path: /run/oracle1-minio/{{ minio_cluster_name }}.lock
@@ -14,5 +14,5 @@
   run_once: true # noqa: run-once[task] one cluster for all hosts
   when:
     - minio_lock | bool
-    # A refusal on the first node is enough.
+    # Skip the second node if locking the first one failed.
     - __minio_locked | default({}) is not failed

@@ -2,10 +2,10 @@
 - name: Check the variables
   ansible.builtin.import_tasks: variables.yml
 
-- name: Check the release and its known flaws
+- name: Check the release and its known vulnerabilities
   ansible.builtin.import_tasks: release.yml
 
-- name: Reach the hosts
+- name: Find the reachable hosts and lock the cluster
   ansible.builtin.import_tasks: members.yml
 
 - name: Gather facts about the hosts
@@ -14,7 +14,7 @@
 - name: Check the hosts
   ansible.builtin.import_tasks: hosts.yml
 
-- name: Check what can change while a node is down
+- name: Reject changes that are unsafe while a node is down
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
     tasks_from: degraded

@@ -1,12 +1,12 @@
 ---
-- name: release | Refuse an unknown release
+- name: release | Check that the release is in the catalogue
   ansible.builtin.assert:
     that: __minio_preflight_release.release in __minio_preflight_known[__minio_preflight_release.component]
     quiet: true
     fail_msg: >-
       The catalogue has no {{ __minio_preflight_release.component }} release '{{ __minio_preflight_release.release }}'. Set
       {{ __minio_preflight_release.variable }} to one of {{ __minio_preflight_known[__minio_preflight_release.component] | join(', ') }},
-      or describe yours in minio_release_extra (docs/releases.md, "Add a release").
+      or define your own in minio_release_extra (docs/releases.md, "Add a release").
     success_msg: "{{ __minio_preflight_release.release }} is in the catalogue"
   loop:
     - {component: server, variable: minio_release, release: "{{ minio_release }}"}
@@ -18,16 +18,12 @@
 
 - name: release | Print the open advisories of {{ __minio_release }}
   ansible.builtin.debug:
-    msg: "{{ __minio_preflight_lines | join('\n') }}"
-  vars:
-    __minio_preflight_lines: "{{ __minio_preflight_advisories.lines + [__minio_preflight_advice] }}"
+    msg: "{{ (__minio_preflight_advisories.lines + [__minio_preflight_advice]) | join('\n') }}"
   run_once: true # noqa: run-once[task] one release for all hosts
   when: __minio_preflight_advisories.open | length > 0
 
 - name: release | Print the open data integrity faults of {{ __minio_release }}
   ansible.builtin.debug:
-    msg: "{{ __minio_preflight_lines | join('\n') }}"
-  vars:
-    __minio_preflight_lines: "{{ __minio_preflight_faults.lines + [__minio_preflight_advice] }}"
+    msg: "{{ (__minio_preflight_faults.lines + [__minio_preflight_advice]) | join('\n') }}"
   run_once: true # noqa: run-once[task] one release for all hosts
   when: __minio_preflight_faults.open | length > 0

@@ -1,14 +1,14 @@
 ---
-- name: survey | Read each host's place in the cluster
+- name: survey | Read each host's membership record
   oracle1.minio.member_info:
   become: true
   register: __minio_member
-  # members.yml says what to do.
+  # members.yml decides whether an unreachable host stops the run.
   ignore_unreachable: true
   ignore_errors: true
   any_errors_fatal: false
 
-- name: survey | Read that of the hosts outside of --limit
+- name: survey | Read the membership records of hosts excluded by --limit
   oracle1.minio.member_info:
   become: true
   delegate_to: "{{ __minio_outsider }}"
@@ -22,7 +22,10 @@
   ignore_errors: true
   any_errors_fatal: false
 
-- name: survey | Compare the hosts with the inventory
+- name: survey | Compare the membership records with the inventory
   ansible.builtin.set_fact:
-    __minio_preflight_members: "{{ __minio_preflight_surveyed }}"
+    __minio_preflight_members: >-
+      {{ ansible_play_hosts | oracle1.minio.members(hostvars, groups, __minio_preflight_outside.results | default([]), cluster=minio_cluster_name,
+      needs=__minio_preflight_needs, survives=__minio_topology.survives_nodes if __minio_preflight_needs == 'quorum' else 0,
+      forget=minio_forget_hosts, allow_outage=__minio_destroys is defined or minio_server_allow_outage | default(false) | bool) }}
   run_once: true # noqa: run-once[task] one cluster for all hosts

@@ -1,6 +1,6 @@
 ---
-# Everything here runs on the controller; no host has been touched yet.
-- name: variables | Collect what its facts are compared with
+# These tasks run on the controller, before any host is contacted.
+- name: variables | Collect each host's inputs for the host checks
   ansible.builtin.set_fact:
     __minio_preflight_inputs:
       host: "{{ inventory_hostname }}"
@@ -9,7 +9,7 @@
       drives: "{{ minio_server_drives | default([], true) }}"
       manage_hosts_file: "{{ __minio_names_are_written }}"
 
-- name: variables | Collect what each host is told
+- name: variables | Collect each host's variables
   ansible.builtin.set_fact:
     __minio_preflight_secrets:
       host: "{{ inventory_hostname }}"
@@ -18,15 +18,17 @@
   no_log: true
 
 - name: variables | Check the variables
-  # Once: what a variable refers to is evaluated again wherever it is used.
+  # set_fact runs the checks once. An ordinary variable would run them again at each use.
   ansible.builtin.set_fact:
-    __minio_preflight_problems: "{{ __minio_preflight_found }}"
-  run_once: true # noqa: run-once[task] judged over all hosts at once
+    __minio_preflight_problems: >-
+      {{ __minio_preflight_variables.problems + dict(__minio_preflight_parts | zip(query('ansible.builtin.vars', *__minio_preflight_parts)))
+      | combine(__minio_manifest_file) | oracle1.minio.manifest_problems }}
+  run_once: true # noqa: run-once[task] checks all hosts at once
 
-- name: variables | Refuse variables that cannot work
+- name: variables | Fail if a variable is invalid
   ansible.builtin.assert:
     that: __minio_preflight_problems | length == 0
     quiet: true
-    success_msg: The variables of all hosts are sound.
+    success_msg: The variables of all hosts are valid.
     fail_msg: "{{ (['Nothing was touched. Correct these variables:'] + __minio_preflight_problems) | join('\n- ') }}"
-  run_once: true # noqa: run-once[task] judged over all hosts at once
+  run_once: true # noqa: run-once[task] checks all hosts at once

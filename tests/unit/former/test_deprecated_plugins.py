@@ -47,7 +47,7 @@ PLAY = """
 """
 
 
-def test_plugins_that_1_1_0_removed_work_and_warn(tmp_path: Path) -> None:
+def test_deprecated_plugins_still_work_and_print_a_warning(tmp_path: Path) -> None:
     setting = tmp_path / "setting"
     setting.write_text("60")
     (tmp_path / "play.yml").write_text(PLAY)

@@ -1,4 +1,4 @@
-"""What release 0.1.0 has left on a controller is used. The folder `released` has files that its own code wrote."""
+"""Secrets and keys from release 0.1.0 stay in use. `released` has files that 0.1.0 wrote."""
 
 from __future__ import annotations
 
@@ -25,15 +25,17 @@ HOST = {
 }
 
 
-def secret(name: str, folder: Path = RELEASED, **told: Any) -> str:
-    """What the lookup oracle1.minio.secret says in an inventory of this folder."""
-    variables, templar, loader = inventory(folder, told)
+def secret(name: str, folder: Path = RELEASED, **overrides: Any) -> str:
+    """The result of the lookup oracle1.minio.secret for an inventory in this folder."""
+    variables, templar, loader = inventory(folder, overrides)
     return derive.from_variables(variables, templar, loader).get(name)
 
 
-def inventory(folder: Path, told: dict[str, Any]) -> tuple[dict[str, Any], Templar, DataLoader]:
+def inventory(
+    folder: Path, overrides: dict[str, Any]
+) -> tuple[dict[str, Any], Templar, DataLoader]:
     loader = DataLoader()
-    variables = {"minio_master_secret": MASTER, "inventory_dir": str(folder), **told}
+    variables = {"minio_master_secret": MASTER, "inventory_dir": str(folder), **overrides}
     return variables, Templar(loader, variables), loader
 
 
@@ -42,15 +44,15 @@ def plan(
     phase: str = "keep",
     generation: int = 1,
     folder: Path = RELEASED,
-    **told: Any,
+    **overrides: Any,
 ) -> dict[str, Any]:
-    """The same of oracle1.minio.authority."""
-    kept = authority.kept(*Files(*inventory(folder, told)).authority())
+    """The result of the lookup oracle1.minio.authority for an inventory in this folder."""
+    kept = authority.kept(*Files(*inventory(folder, overrides)).authority())
     return authority.plan(MASTER, "oracle1", generation, hosts, phase, kept)
 
 
 def recipient(folder: Path) -> authority.KeyPair:
-    """The same of its `backup`."""
+    """The backup key pair for an inventory in this folder."""
     former = Files(*inventory(folder, {})).recipient()
     return authority.recipient(MASTER, "oracle1", 1, former)
 
@@ -67,7 +69,7 @@ def recipient(folder: Path) -> authority.KeyPair:
         ("grafana", "grafana-admin-password"),
     ],
 )
-def test_a_secret_that_is_there_is_used_until_its_next_generation(name: str, file: str) -> None:
+def test_secret_file_from_0_1_0_is_used_until_the_secret_is_rotated(name: str, file: str) -> None:
     written = (RELEASED / ".secrets" / file).read_text().strip()
     assert secret(name) == written
     second = secret(name, minio_secret_generations={name: 2})
@@ -76,7 +78,7 @@ def test_a_secret_that_is_there_is_used_until_its_next_generation(name: str, fil
     assert secret(name, Path("/nowhere"), minio_configure_secrets_dir=elsewhere) == written
 
 
-def test_a_file_may_be_encrypted_to_be_committed(tmp_path: Path) -> None:
+def test_secret_file_may_be_encrypted_with_ansible_vault(tmp_path: Path) -> None:
     vault = VaultSecret(b"the password of a vault")
     text = VaultLib([("default", vault)]).encrypt("a secret of the release", vault)
     (tmp_path / ".secrets").mkdir()
@@ -87,7 +89,7 @@ def test_a_file_may_be_encrypted_to_be_committed(tmp_path: Path) -> None:
     assert found == "a secret of the release"
 
 
-def test_what_is_not_there_is_derived(tmp_path: Path) -> None:
+def test_secret_without_a_file_is_derived_from_the_master_secret(tmp_path: Path) -> None:
     for name in ("root", "user:new", "vpn:minio1"):
         assert secret(name) == derive.secret(MASTER, "oracle1", name)
     assert secret("user:ocr", tmp_path) == derive.secret(MASTER, "oracle1", "user:ocr")
@@ -95,17 +97,17 @@ def test_what_is_not_there_is_derived(tmp_path: Path) -> None:
     assert own.certificate == authority.recipient(MASTER, "oracle1", 1).certificate
 
 
-def test_its_ca_goes_on_signing() -> None:
+def test_ca_from_0_1_0_keeps_signing_certificates() -> None:
     found = plan({"minio1": HOST, "minio2": HOST, "new": dict.fromkeys(HOST, "")})
     assert (found["trusted"], found["signs"], found["problems"]) == ([0], 0, [])
-    # To the byte, else every host would get it again.
+    # Byte-identical, or the CA file would be rewritten on every host.
     assert found["bundle"] == found["certificate"] == HOST["ca"]
     assert found["identifier"] == authority._signer(authority._certificates(HOST["certificate"])[0])
     key = serialization.load_pem_private_key(found["key"].encode(), None)
     assert key.public_key() == authority._certificates(HOST["ca"])[0].public_key()
 
 
-def test_its_ca_is_replaced_by_the_second_generation() -> None:
+def test_ca_from_0_1_0_is_rotated_to_generation_2() -> None:
     first = plan({"a": HOST}, phase="trust")
     assert ["minio_tls_ca_generation: 2" in problem for problem in first["problems"]] == [True]
     found = plan({"a": HOST}, phase="trust", generation=2)
@@ -115,19 +117,21 @@ def test_its_ca_is_replaced_by_the_second_generation() -> None:
     assert (found["trusted"], found["signs"], found["problems"]) == ([0, 2], 2, [])
 
 
-def test_clients_that_ask_no_host_trust_it_too() -> None:
+def test_client_ca_bundle_includes_the_ca_from_0_1_0_until_generation_3() -> None:
     for generation, trusted in ((1, [0, 1]), (2, [0, 2]), (3, [2, 3])):
         found = plan(generation=generation)
         assert found["trusted"] == trusted
 
 
-def test_a_cluster_that_has_left_it_does_not_come_back() -> None:
+def test_cluster_on_a_derived_ca_does_not_return_to_the_ca_from_0_1_0() -> None:
     own = {"ca": authority.authority(MASTER, "oracle1", 1).certificate, "certificate": ""}
     found = plan({"a": own})
     assert (found["trusted"], found["signs"], found["problems"]) == ([1], 1, [])
 
 
-def test_a_ca_that_is_not_whole_is_refused(tmp_path: Path) -> None:
+def test_ca_with_a_missing_or_mismatched_key_or_two_certificates_is_rejected(
+    tmp_path: Path,
+) -> None:
     folder = tmp_path / ".pki"
     folder.mkdir()
     (folder / "ca.crt").write_text(HOST["ca"])
@@ -141,7 +145,7 @@ def test_a_ca_that_is_not_whole_is_refused(tmp_path: Path) -> None:
         plan(folder=tmp_path)
 
 
-def test_a_key_with_a_passphrase_is_opened(tmp_path: Path) -> None:
+def test_ca_key_is_decrypted_with_its_passphrase(tmp_path: Path) -> None:
     plain = serialization.load_pem_private_key((RELEASED / ".pki/ca.key").read_bytes(), None)
     (tmp_path / "ca.crt").write_text(HOST["ca"])
     (tmp_path / "ca.key").write_bytes(
@@ -151,15 +155,15 @@ def test_a_key_with_a_passphrase_is_opened(tmp_path: Path) -> None:
             serialization.BestAvailableEncryption(b"a passphrase"),
         )
     )
-    told = {"minio_tls_ca_dir": str(tmp_path), "minio_tls_ca_passphrase": "a passphrase"}
-    assert plan(**told)["trusted"] == [0, 1]
+    overrides = {"minio_tls_ca_dir": str(tmp_path), "minio_tls_ca_passphrase": "a passphrase"}
+    assert plan(**overrides)["trusted"] == [0, 1]
 
 
-def test_its_backups_open_and_later_ones_are_for_the_same_key(tmp_path: Path) -> None:
+def test_backups_from_0_1_0_decrypt_and_new_backups_use_the_same_key(tmp_path: Path) -> None:
     archive, found = str(RELEASED / "cluster.tar.cms"), recipient(RELEASED)
     assert found.certificate == (RELEASED / ".backup/recipient.crt").read_text()
     assert restore.opened(archive, found.key, None).about["cluster"] == "oracle1"
-    # The key may lie in a safe.
+    # The old private key may be kept offline, and passed as key_path.
     own = recipient(tmp_path)
     with pytest.raises(NotPossible, match="the key does not open it"):
         restore.opened(archive, own.key, None)

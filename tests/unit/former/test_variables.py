@@ -1,4 +1,4 @@
-"""What an inventory for release 0.1.0 says goes on to count, or is refused with the way across."""
+"""Variables of release 0.1.0 still work, or are rejected with a pointer to their replacement."""
 
 from __future__ import annotations
 
@@ -16,34 +16,31 @@ ROOT = Path(__file__).parents[3]
 TABLE = options.former()
 
 
-def judge(**values: Any) -> tuple[list[str], list[str]]:
-    return options.judge({"minio1": options.collect(values)}, {"minio_server": ["minio1"]})
+def check(**values: Any) -> tuple[list[str], list[str]]:
+    return options.check({"minio1": options.collect(values)}, {"minio_server": ["minio1"]})
 
 
 @pytest.mark.parametrize(("old", "new"), TABLE["renamed"].items())
-def test_another_name_is_said(old: str, new: str) -> None:
+def test_renamed_variable_gives_a_warning_with_its_new_name(old: str, new: str) -> None:
     limit = options.known().get(f"{new}.{old.removeprefix('minio_prometheus_')}")
     value = limit["default"] if limit else "a value"
-    ((), (warning,)) = map(tuple, judge(**{old: value}))
-    assert f"{old} is called {new} today" in warning
+    ((), (warning,)) = map(tuple, check(**{old: value}))
+    assert f"{old} was renamed to {new}" in warning
 
 
-def test_what_cannot_be_kept_is_refused_with_its_value_and_the_way_across() -> None:
-    problems, warnings = judge(
+def test_removed_variable_is_rejected_with_its_value_and_its_replacement() -> None:
+    problems, warnings = check(
         minio_lb_tls=False, minio_care_secret_key="s3cret", minio_lb_tries=5, minio_tls_ca_dir="/ca"
     )
-    assert problems == [
-        "minio_care_secret_key is set, which has no effect since release 1.0.0; remove it: "
-        "all roles sign in with minio_api_access_key and minio_api_secret_key",
-        "minio_lb_tls is False, which has no effect since release 1.0.0; remove it: "
-        "minio_tls_source decides for clients, nodes and monitoring alike whether there is TLS",
-    ]
-    assert warnings == [
-        "the collection decides what minio_lb_tries said in release 0.1.0; remove the line"
-    ]
+    secret, tls = problems
+    assert secret.startswith("minio_care_secret_key is set") and "minio_api_secret_key" in secret
+    assert "s3cret" not in secret
+    assert tls.startswith("minio_lb_tls is False") and "minio_tls_source" in tls
+    (ignored,) = warnings
+    assert ignored.startswith("minio_lb_tries") and "remove" in ignored
 
 
-def test_playbooks_without_preflight_refuse_it_too(tmp_path: Path) -> None:
+def test_playbooks_without_preflight_also_reject_removed_variables(tmp_path: Path) -> None:
     inventory = {
         "minio_server": {
             "hosts": {"minio1": {"ansible_host": "192.0.2.11"}},

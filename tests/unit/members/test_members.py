@@ -1,4 +1,4 @@
-"""Which hosts are down, leave or are renamed, from what the hosts say of themselves."""
+"""Detection of hosts that are down, removed or renamed, from their membership records."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def variables(name):
 
 
 def installed(groups):
-    """What each host answers after a run with these groups."""
+    """Each host's member_info result after a run with these groups."""
     names = {name for hosts in groups.values() for name in hosts}
     bare = {"record": {}, "written": 0, "nodes": [], "installed": False, "parts": []}
     run = survey(groups, dict.fromkeys(names, {"member": bare}))
@@ -58,11 +58,11 @@ def leaving(run):
         ),
     ],
 )
-def test_host_gives_up_the_parts_of_the_group_that_it_left(change, expected):
+def test_host_removed_from_a_group_loses_the_components_of_that_group(change, expected):
     assert leaving(survey({**GROUPS, **change}, installed(GROUPS))) == expected
 
 
-def test_host_that_left_the_inventory_is_found_in_the_record():
+def test_host_removed_from_the_inventory_is_found_in_the_membership_record():
     answers = installed({**GROUPS, "minio_lb": [*NODES, "lb1"]})
     run = survey(GROUPS, answers)
     assert leaving(run) == {"lb1": ["load_balancer", "watchdog", "exporter", "host"]}
@@ -74,7 +74,7 @@ def test_host_that_left_the_inventory_is_found_in_the_record():
     assert leaving(survey(GROUPS, answers, forget="lb2,lb1")) == {}
 
 
-def test_dead_host_that_left_a_group_stays_in_the_record():
+def test_unreachable_host_removed_from_a_group_stays_in_the_membership_record():
     run = survey(
         {**GROUPS, "minio_lb": NODES[1:]}, {**installed(GROUPS), "minio1": DEAD}, needs="quorum"
     )
@@ -83,7 +83,7 @@ def test_dead_host_that_left_a_group_stays_in_the_record():
     )
 
 
-def test_node_of_a_volume_list_keeps_its_server_and_stays_in_the_record():
+def test_node_still_in_a_volume_list_keeps_its_minio_server():
     fewer = {"minio_server": NODES[:2], "minio_lb": NODES[:2], "minio_monitoring": ["minio1"]}
     run = survey(fewer, installed(GROUPS))
     assert leaving(run) == {"minio3": ["load_balancer", "monitoring"]}
@@ -91,21 +91,21 @@ def test_node_of_a_volume_list_keeps_its_server_and_stays_in_the_record():
     assert record["members"]["minio3"]["parts"] == ["watchdog", "exporter", "server", "host"]
 
 
-def test_load_balancer_taken_from_another_cluster_names_no_leavers():
+def test_record_of_a_load_balancer_from_another_cluster_removes_no_hosts():
     answers = installed({"minio_server": NODES[:2], "minio_lb": ["lb1"]})
     bare = {"record": {}, "written": 0, "nodes": [], "installed": False, "parts": []}
     groups = {"minio_server": ["minio3"], "minio_lb": ["lb1"]}
     assert leaving(survey(groups, {**answers, "minio3": {"member": bare}})) == {}
 
 
-def test_clones_with_other_addresses_name_no_leavers(monkeypatch):
+def test_records_on_cloned_hosts_with_new_addresses_remove_no_hosts(monkeypatch):
     answers = installed({**GROUPS, "minio_lb": [*NODES, "lb1"]})
     for number, name in enumerate(NODES):
         monkeypatch.setitem(ADDRESSES, name, 100 + number)
     assert leaving(survey(GROUPS, answers)) == {}
 
 
-def test_last_load_balancer_leaves_only_with_consent():
+def test_removing_the_last_load_balancer_requires_allow_outage():
     groups, answers = {**GROUPS, "minio_lb": []}, installed(GROUPS)
     (problem,) = survey(groups, answers)["problems"]
     assert "minio_lb" in problem and "minio_server_allow_outage" in problem
@@ -113,7 +113,7 @@ def test_last_load_balancer_leaves_only_with_consent():
     assert survey(groups, answers, needs="any")["problems"] == []
 
 
-def test_limit_must_not_leave_out_a_load_balancer_that_leaves():
+def test_limit_must_include_a_load_balancer_that_is_being_removed():
     answers = installed(GROUPS)
     hostvars = {name: {**variables(name), "__minio_member": answers[name]} for name in NODES}
     outside = [{**answers["minio1"], "__minio_outsider": "minio1"}]
@@ -130,7 +130,7 @@ def test_renamed_load_balancer_is_not_removed():
     )
 
 
-def test_host_of_another_cluster_gives_up_nothing():
+def test_nothing_is_removed_from_a_host_of_another_cluster():
     answers = installed(GROUPS)
     for answer in answers.values():
         answer["member"]["record"]["cluster"] = "other"
@@ -161,7 +161,7 @@ def test_playbook_continues_without_hosts_that_it_does_not_need(needs, down, ref
         {"failed": True, "msg": "sudo"},
     ],
 )
-def test_refused_login_is_no_dead_host(denied):
+def test_rejected_login_fails_the_run_and_does_not_count_as_a_host_that_is_down(denied):
     (problem,) = survey(GROUPS, {**installed(GROUPS), "minio3": denied}, needs="quorum")["problems"]
     assert "minio3" in problem and "ansible_user" in problem
 
@@ -173,13 +173,13 @@ def test_first_installation_needs_every_host():
     ]
 
 
-def test_nodes_keep_the_order_of_the_cluster():
+def test_reordering_the_inventory_does_not_reorder_existing_nodes():
     run = survey({**GROUPS, "minio_server": NODES[::-1]}, installed(GROUPS))
     pools = [{"hosts": NODES[::-1]}, {"hosts": ["new2", "new1"]}]
     assert members.ordered(pools, run["order"]) == [{"hosts": NODES}, {"hosts": ["new2", "new1"]}]
 
 
-def test_renamed_node_keeps_its_place_also_after_an_interrupted_run():
+def test_renamed_node_keeps_its_volume_list_position_even_after_an_interrupted_run():
     names = ["store2", "minio1", "minio3"]
     groups, answers = {**GROUPS, "minio_server": names, "minio_lb": names}, installed(GROUPS)
     answers["store2"] = answers["minio2"]
@@ -204,5 +204,5 @@ def test_renamed_node_keeps_its_place_also_after_an_interrupted_run():
         ([["/mnt/d{1...4}"]], []),
     ],
 )
-def test_order_is_read_from_the_volume_list(pools, expected):
+def test_node_order_is_read_from_the_volume_list(pools, expected):
     assert membership.nodes(pools) == expected

@@ -1,4 +1,4 @@
-"""What a run prints with the checkout's ansible.cfg."""
+"""The console output of a run with this repository's ansible.cfg."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def test_run_shows_changes_messages_and_failures_and_ends_with_a_summary(tmp_pat
     ]
 
 
-def test_summary_names_restarts_and_leaves_out_their_draining():
+def test_summary_lists_restarts_and_omits_load_balancer_draining():
     summary = Summary()
     assert summary.lines() == ["Changed nothing."]
     drained = {

@@ -1,4 +1,4 @@
-"""Faults that verify.yml and preflight find in a cluster that serves."""
+"""Faults that verify.yml and preflight find in a cluster that is still serving requests."""
 
 from __future__ import annotations
 
@@ -7,6 +7,10 @@ import pytest
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import system as host
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import verify
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import system
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.model import (
+    Cluster,
+    Findings,
+)
 
 NODES = {"minio1": "192.0.2.11", "minio2": "192.0.2.12"}
 
@@ -74,7 +78,7 @@ def cluster():
         ),
     ],
 )
-def test_fault_fails_its_own_check(change, name, words):
+def test_each_fault_fails_only_the_matching_verify_check(change, name, words):
     info, probes = cluster()
     change(info, probes)
     checks = verify.judge_protection(verify.Expected(list(NODES), 2, 2, "", 0), info, probes, 1, [])
@@ -82,7 +86,7 @@ def test_fault_fails_its_own_check(change, name, words):
     assert failed["name"] == name and words in failed["detail"]
 
 
-def test_node_that_the_inventory_drains_is_no_fault():
+def test_node_drained_in_the_inventory_passes_verify():
     info, probes = cluster()
     probes["minio2"]["load_balancer"]["drained"] = ["minio1"]
     checks = verify.judge_protection(
@@ -92,13 +96,15 @@ def test_node_that_the_inventory_drains_is_no_fault():
 
 
 @pytest.mark.parametrize(("mib", "counts"), [(5000, [0, 0]), (1000, [0, 1]), (100, [1, 0])])
-def test_preflight_warns_about_a_small_system_disk_and_refuses_a_full_one(mib, counts):
-    assert [
-        len(found) for found in system.judge("minio1", {"free": {"/var": mib * 2**20}})
-    ] == counts
+def test_preflight_warns_about_a_small_system_disk_and_rejects_a_full_one(mib, counts):
+    found = Findings()
+    system.check_free_space(
+        Cluster({"minio1": {"free": {"/var": mib * 2**20}}}, {}, {}, {}, {}, {}), found
+    )
+    assert [len(found.problems), len(found.warnings)] == counts
 
 
-def test_block_in_the_hosts_file_is_needed_for_names_that_nothing_else_has(monkeypatch):
+def test_managed_hosts_block_is_needed_only_for_names_that_resolve_nowhere_else(monkeypatch):
     monkeypatch.setattr(host, "_in_dns", lambda name: name == "c")
     block = (
         "# BEGIN MinIO nodes of x\n192.0.2.1 a\n192.0.2.2 b\n192.0.2.3 c\n# END MinIO nodes of x\n"

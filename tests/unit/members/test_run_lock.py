@@ -1,4 +1,4 @@
-"""The run lock between real runs of ansible-playbook on this machine."""
+"""The run lock, tested with concurrent ansible-playbook processes on localhost."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def until(condition):
         if condition():
             return
         time.sleep(0.1)
-    pytest.fail("not within two minutes")
+    pytest.fail("the condition did not become true within two minutes")
 
 
 @pytest.fixture
@@ -51,7 +51,7 @@ def start(tmp_path):
     (tmp_path / "busy").unlink()
 
 
-def test_second_run_is_refused_until_the_first_is_killed(start, tmp_path):
+def test_run_lock_blocks_a_second_run_until_the_first_is_killed(start, tmp_path):
     lock = tmp_path / "run/lock"
     with start("-e", "wait=0 holds=true secret=hidden") as first:
         until(lock.exists)
@@ -64,7 +64,7 @@ def test_second_run_is_refused_until_the_first_is_killed(start, tmp_path):
     assert "work.yml, started by" in said and "minio_lock_timeout" in said and "hidden" not in said
 
 
-def test_lock_of_a_dead_controller_expires_and_a_finished_run_releases_its_own(start, tmp_path):
+def test_stale_run_lock_expires_and_a_finished_run_releases_its_lock(start, tmp_path):
     lock = tmp_path / "run/lock"
     lock.parent.mkdir()
     uptime = int(float(Path("/proc/uptime").read_text().split()[0]))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A sound cluster of three nodes and a balancer, for tests that break one thing of it."""
+"""A valid cluster of three nodes and a load balancer. Each test breaks one thing in it."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
 )
 
 TASKS = Path(__file__).parents[3] / "roles/minio_preflight/tasks/variables.yml"
-# What the role tells the second half of preflight about each host.
+# The per-host inputs that the role passes to the host checks.
 (INPUTS,) = (
     task["ansible.builtin.set_fact"]["__minio_preflight_inputs"]
     for task in yaml.safe_load(TASKS.read_text(encoding="utf-8"))
@@ -37,6 +37,11 @@ PORTS = {
 MASTER = "kV4v0m7sQp2XzR9cWb1LtY6nHd3FgJ8aUe5i"
 PASSWORD = "q7Rz-mV2x_Kt9wLpE4uHs8Yd"
 DEPLOYMENT = "0e0a1b3c-5f57-4d0b-9a76-0d3d3b0a1b2c"
+
+
+def mentions(message: str, *parts: str) -> bool:
+    """Whether the message contains all parts: usually the variable, the value and the fix."""
+    return all(part in message for part in parts)
 
 
 def spec(number: int = 1, **values: t.Any) -> dict[str, t.Any]:
@@ -83,10 +88,10 @@ def variables(drives: int = 1) -> tuple[list[dict[str, t.Any]], list[dict[str, t
     return inputs, secrets
 
 
-def judge_variables(
+def check_variables(
     change: t.Callable[[t.Any], None] = lambda all_: None, drives: int = 1, **options: t.Any
 ) -> dict[str, t.Any]:
-    """`change` gets the variables as an object with hosts, secrets and groups."""
+    """Run the variable checks after `change` has modified the Cluster."""
     cluster = Cluster(drives)
     change(cluster)
     return preflight_variables.judge(
@@ -95,7 +100,7 @@ def judge_variables(
 
 
 class Cluster:
-    """Everything that is judged, by host."""
+    """The variables and facts of each host."""
 
     def __init__(self, drives: int = 1, used: bool = False) -> None:
         inputs, secrets = variables(drives)
@@ -108,7 +113,7 @@ class Cluster:
             self.write_formats()
 
     def set(self, **values: t.Any) -> None:
-        """For all hosts; drives are the nodes' only."""
+        """Set values on all hosts, but `drives` only on the nodes."""
         for host in self.hosts:
             self.hosts[host].update(
                 {
@@ -131,7 +136,7 @@ class Cluster:
         return self.facts[host]["drives"][number - 1]
 
     def write_formats(self) -> None:
-        """What the server leaves on the drives of the plan."""
+        """Add the format.json that MinIO would write to each planned drive."""
         for pool in self.plan()["pools"]:
             sets = [
                 [f"{place['host']}-{place['drive'][-1]}" for place in layout]
@@ -147,14 +152,14 @@ class Cluster:
                     }
 
 
-def judge_hosts(
+def check_hosts(
     change: t.Callable[[Cluster], None] = lambda cluster: None, drives: int = 1, used: bool = False
 ) -> dict[str, t.Any]:
     cluster = Cluster(drives, used)
     plan = cluster.plan()
     change(cluster)
     inputs = [{key: entry[key] for key in INPUTS} for entry in cluster.hosts.values()]
-    return preflight_hosts.judge(
+    return preflight_hosts.check(
         [{"facts": cluster.facts[host]} for host in cluster.hosts],
         inputs,
         cluster.groups,
@@ -164,7 +169,7 @@ def judge_hosts(
 
 
 def facts(host: str, drives: int) -> dict[str, t.Any]:
-    """What oracle1.minio.host_facts returns for a good host: bare, its drives made and mounted."""
+    """The host_facts of a fresh, valid host whose drives are formatted and mounted."""
     number = [*NODES, "lb1"].index(host) + 11
     return {
         "hostname": host,
@@ -254,7 +259,7 @@ def mounted(number: int) -> dict[str, t.Any]:
 
 
 def unmount(drive: dict[str, t.Any], **device: t.Any) -> None:
-    """The drive before the role has touched it; `device` changes what is known of its device."""
+    """Make the drive unmounted, as before the first run. `device` overrides its device facts."""
     drive.update(
         mounted=False,
         mount=None,

@@ -1,16 +1,18 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Addresses of hosts that cannot be theirs, before any host is asked."""
+"""Checks of the hosts' addresses and the VIP."""
 
 from __future__ import annotations
+
+import re
 
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._addresses import entry_address
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import addresses
 
-from .cluster import judge_variables
+from .cluster import check_variables, mentions
 
 
 def hosts(*reached, **shared):
@@ -24,16 +26,16 @@ GOOD = hosts("192.0.2.11", "192.0.2.12", "192.0.2.13")
 
 
 @pytest.mark.parametrize(
-    ("told", "problem"),
+    ("configured", "problem"),
     [
-        # Guests behind NAT, as Vagrant writes them.
+        # VMs behind NAT, as in a Vagrant inventory.
         (
             hosts("127.0.0.1", "localhost", "127.0.0.1"),
-            "Ansible reaches minio1, minio2, minio3 at 127.0.0.1, where they do not find each other; set minio_address of each",
+            "Ansible reaches minio1, minio2, minio3 at 127.0.0.1",
         ),
         (
             hosts("192.0.2.11", "192.0.2.11"),
-            "minio1, minio2 have the same address 192.0.2.11; give a machine one name in all groups, or set minio_address of each",
+            "minio1, minio2 have the same address 192.0.2.11",
         ),
         (
             {**GOOD, "lb1": {"ansible_host": "10.0.0.1", "minio_address": "192.0.2.13"}},
@@ -45,11 +47,11 @@ GOOD = hosts("192.0.2.11", "192.0.2.12", "192.0.2.13")
         ),
         (
             hosts("192.0.2.11", "192.0.2.12", minio_lb_address="192.0.2.11"),
-            "minio_lb_address is 192.0.2.11, the address of minio1 itself",
+            "minio_lb_address is 192.0.2.11, the host address of minio1",
         ),
         (
             {"minio1": {"minio_address": "192.0.2.0/24"}},
-            "minio1: minio_address is '192.0.2.0/24'; give the address of this host alone",
+            "minio1: minio_address is '192.0.2.0/24'",
         ),
         (
             {"minio1": {"minio_address": "192.0.2.11:9001"}},
@@ -66,17 +68,17 @@ GOOD = hosts("192.0.2.11", "192.0.2.12", "192.0.2.13")
         ),
     ],
 )
-def test_an_address_that_cannot_be_a_host_s_own_is_refused(told, problem):
-    (found,) = addresses.judge(told)
-    assert found.startswith(problem)
+def test_duplicate_or_malformed_host_address_is_rejected(configured, problem):
+    (found,) = addresses.check(configured)
+    assert found.startswith(problem) and re.search("; (use|set|choose) ", found)
 
 
 @pytest.mark.parametrize(
-    "told",
+    "configured",
     [
         GOOD,
         {host: {**values, "minio_lb_address": "192.0.2.10"} for host, values in GOOD.items()},
-        # Behind one door, each with an address of its own, or named in DNS.
+        # Hosts behind one SSH gateway, each with its own minio_address or a DNS name.
         {
             host: {"ansible_host": "127.0.0.1", "minio_address": values["ansible_host"]}
             for host, values in GOOD.items()
@@ -92,12 +94,12 @@ def test_an_address_that_cannot_be_a_host_s_own_is_refused(told, problem):
     ],
     ids=str,
 )
-def test_hosts_that_find_each_other_pass(told):
-    assert addresses.judge(told) == []
+def test_hosts_that_can_reach_each_other_pass(configured):
+    assert addresses.check(configured) == []
 
 
 def found(*hosts, groups=("minio_server", "minio_lb"), **options):
-    """`hosts`: address with its prefix, and variables."""
+    """Check the facts of `hosts`, each given as (address/prefix, variables)."""
     hostvars = {}
     for number, (address, variables) in enumerate(hosts, 1):
         plain, prefix = address.split("/")
@@ -115,34 +117,30 @@ def found(*hosts, groups=("minio_server", "minio_lb"), **options):
                 "interfaces": ["eth0"],
             },
         }
-    return addresses.judge_found(dict.fromkeys(groups, list(hostvars)), hostvars, **options)
+    return addresses.check_facts(dict.fromkeys(groups, list(hostvars)), hostvars, **options)
 
 
-def test_a_floating_address_of_another_network_is_a_warning():
+def test_vip_outside_the_load_balancer_subnet_is_a_warning():
     hosts = ("192.0.2.11/24", {}), ("198.51.100.12/24", {})
     got = found(*hosts, floating="192.0.2.10")
-    assert got == {
-        "problems": [],
-        "warnings": [
-            "minio_lb_address 192.0.2.10 is in no network of minio2; clients reach it there only if their router knows the way"
-        ],
-    }
+    (warning,) = got["warnings"]
+    assert got["problems"] == [] and mentions(warning, "minio_lb_address 192.0.2.10", "of minio2;")
     assert (
         found(*hosts) == found(hosts[0], floating="192.0.2.10") == {"problems": [], "warnings": []}
     )
 
 
-def test_a_balancer_may_hold_the_floating_address_but_not_own_it():
-    """keepalived adds it without a network."""
+def test_load_balancer_may_hold_the_vip_but_not_as_its_host_address():
+    """keepalived adds the VIP as a /32."""
     assert found(("192.0.2.10/32", {}), floating="192.0.2.10")["problems"] == []
     (problem,) = found(
         ("192.0.2.10/24", {"ansible_host": "minio1.example.com"}), floating="192.0.2.10"
     )["problems"]
-    assert problem.startswith("minio_lb_address is 192.0.2.10, the address of minio1 itself")
+    assert problem.startswith("minio_lb_address is 192.0.2.10, the host address of minio1")
 
 
-def test_nodes_that_all_have_the_address_of_their_nat_are_refused():
-    """Where names are written to /etc/hosts, and Ansible knows the hosts by names of its own."""
+def test_nodes_with_the_same_nat_address_are_rejected():
+    """Applies if the role writes /etc/hosts and ansible_host is not an IP address."""
     guests = [("10.0.2.15/24", {"ansible_host": "gateway"})] * 3
     (problem,) = found(*guests, names_are_written=True)["problems"]
     assert (
@@ -167,7 +165,7 @@ def test_nodes_that_all_have_the_address_of_their_nat_are_refused():
         ("", "", "minio1"),
     ],
 )
-def test_this_computer_asks_the_host_and_not_itself(reached, own, entry):
+def test_controller_prefers_ansible_host_unless_it_is_loopback(reached, own, entry):
     assert (
         entry_address(
             {"inventory_hostname": "minio1", "ansible_host": reached, "minio_address": own}
@@ -179,13 +177,13 @@ def test_this_computer_asks_the_host_and_not_itself(reached, own, entry):
 @pytest.mark.parametrize(
     ("name", "fix"),
     [
-        ("minio_1", "the server takes no underscore, so call it minio-1 in the inventory"),
-        ("minio-", "use the name that the peers resolve, without scheme, port or path"),
-        ("a" * 64, "use the name that the peers resolve"),
-        ("minio..example.com", "use the name that the peers resolve"),
+        ("minio_1", "minio-1"),
+        ("minio-", "resolve"),
+        ("a" * 64, "resolve"),
+        ("minio..example.com", "resolve"),
     ],
 )
-def test_a_name_that_the_server_does_not_take_is_refused(name, fix):
+def test_host_name_that_minio_does_not_accept_is_rejected(name, fix):
     def rename(cluster):
         cluster.groups["minio_server"] = [name, "minio2", "minio3"]
         cluster.hosts[name] = {**cluster.hosts.pop("minio1"), "host": name}
@@ -195,7 +193,15 @@ def test_a_name_that_the_server_does_not_take_is_refused(name, fix):
         )
         cluster.hosts[name]["drives"] = cluster.hosts["minio2"]["drives"]
 
-    (problem,) = judge_variables(rename)["problems"]
-    assert problem.startswith(
-        f"minio_server_pools, pool 1: {name!r} is no host name or address; {fix}"
-    )
+    (problem,) = check_variables(rename)["problems"]
+    assert mentions(problem, "minio_server_pools, pool 1", repr(name), fix)
+
+
+def test_each_port_of_each_node_in_the_play_is_probed_unless_the_vpn_is_on():
+    hostvars = {name: {"inventory_hostname": name, **values} for name, values in GOOD.items()}
+    arguments = list(GOOD), hostvars, ["minio2", "lb1"], [9001, "9146"]
+    assert addresses.peers(*arguments) == {
+        "node_at": {"192.0.2.12": "minio2"},
+        "probes": ["192.0.2.12 9001", "192.0.2.12 9146"],
+    }
+    assert addresses.peers(*arguments, vpn=True) == {"node_at": {}, "probes": []}

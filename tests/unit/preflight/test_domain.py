@@ -9,10 +9,12 @@ import pytest
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import options, variables
 
+from .cluster import mentions
+
 DOMAIN = "s3.example.com"
 
 
-def judge(node="minio1", **values):
+def check(node="minio1", **values):
     """The problems and warnings about domains, for a node and a load balancer with these variables."""
     groups = {"minio_server": [node], "minio_lb": ["lb1"]}
     found = variables.judge(
@@ -39,7 +41,7 @@ def judge(node="minio1", **values):
     ],
 )
 def test_valid_domains_pass(values):
-    assert judge(**values) == ([], [])
+    assert check(**values) == ([], [])
 
 
 @pytest.mark.parametrize(
@@ -57,13 +59,13 @@ def test_valid_domains_pass(values):
         True,
     ],
 )
-def test_what_is_no_domain_is_rejected_with_its_value_and_the_fix(value):
-    (problem,), _warnings = judge(minio_domain=value)
+def test_invalid_domain_is_rejected_with_its_value_and_the_fix(value):
+    (problem,), _warnings = check(minio_domain=value)
     assert problem.startswith(f"minio_domain is {value!r}; write one DNS name in lower case")
 
 
-def test_a_list_is_rejected_once():
-    assert judge(minio_domain=[DOMAIN]) == (["minio_domain is a list; use a text"], [])
+def test_list_as_domain_is_reported_once():
+    assert check(minio_domain=[DOMAIN]) == (["minio_domain is a list; use a string"], [])
 
 
 @pytest.mark.parametrize(
@@ -76,22 +78,20 @@ def test_a_list_is_rejected_once():
     ],
 )
 def test_a_host_name_below_the_domain_is_rejected(values):
-    assert judge(minio_domain="example.com", **values)[0] == [
-        "minio_domain is 'example.com', so the server would take one.example.com for buckets; use "
-        "a domain without hosts below it, for example s3.example.com"
-    ]
+    (problem,), _warnings = check(minio_domain="example.com", **values)
+    assert mentions(problem, "minio_domain is 'example.com'", "one.example.com", "s3.example.com")
 
 
-def test_a_host_name_below_the_domain_of_an_older_inventory_is_a_warning():
-    problems, (warning,) = judge(
+def test_host_name_below_a_domain_set_only_in_server_settings_is_a_warning():
+    problems, (warning,) = check(
         "one.example.com", minio_server_settings={"MINIO_DOMAIN": "example.com"}
     )
-    assert not problems and "would take one.example.com for buckets" in warning
+    assert not problems and mentions(warning, "MINIO_DOMAIN", "one.example.com")
 
 
 @pytest.mark.parametrize("other", ["s3.example.net", ""])
 def test_a_server_setting_that_contradicts_the_domain_is_rejected(other):
-    (problem,), _warnings = judge(
+    (problem,), _warnings = check(
         minio_domain=DOMAIN, minio_server_settings={"MINIO_DOMAIN": other}
     )
     assert f"MINIO_DOMAIN in minio_server_settings is {other!r}; remove MINIO_DOMAIN" in problem

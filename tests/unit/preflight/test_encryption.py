@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A cluster that encrypts keeps its key, whatever the inventory says."""
+"""Preflight rejects inventory changes that would lose the key of an encrypted cluster."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from ansible_collections.oracle1.minio.plugins.module_utils._facts import encryp
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import encryption
 
-from .cluster import MASTER, NODES, TASKS, judge_hosts
+from .cluster import MASTER, NODES, TASKS, check_hosts
 
 DEFAULTS = TASKS.parents[2] / "minio_cluster/defaults/main.yml"
 FILE = "/etc/minio/encryption.key"
 
 
 def key(master: str = MASTER) -> str:
-    """What the default of the variable gives."""
+    """The default of minio_server_encryption_key for this master secret."""
     assert (
         yaml.safe_load(DEFAULTS.read_text(encoding="utf-8"))["minio_server_encryption_key"]
         == "minio:{{ lookup('oracle1.minio.secret', 'encryption', length=32) | b64encode }}"
@@ -48,61 +48,61 @@ def settings(**values: str) -> dict[str, object]:
 
 
 @pytest.mark.parametrize(
-    ("old", "told", "problem"),
+    ("old", "variables", "problem"),
     [
         (PLAIN, {}, ""),
         (PLAIN, ON, ""),
         (BUILT_IN, ON, ""),
         (BUILT_IN, {**ON, "minio_server_encryption": "buckets"}, ""),
-        (BUILT_IN, {}, "set minio_server_encryption: buckets, and only buckets"),
-        # The old key is not lost with the master secret that it came from.
-        (BUILT_IN, NEW_MASTER, f"minio_server_encryption_key. It is in {FILE} on minio1"),
+        (BUILT_IN, {}, "set minio_server_encryption: buckets"),
+        # After the master secret changes, the message says where to find the old key.
+        (BUILT_IN, NEW_MASTER, f"minio_server_encryption_key. The old key is in {FILE} on minio1"),
         (BUILT_IN, {**NEW_MASTER, "minio_server_encryption_key": key()}, ""),
-        # From a variable of the operator's own to the built-in one and back.
+        # Moving the key between minio_server_settings and minio_server_encryption_key.
         (BUILT_IN, settings(MINIO_KMS_SECRET_KEY=key()), ""),
         (SETTING, settings(MINIO_KMS_SECRET_KEY="own:" + "A" * 43 + "="), ""),
         (SETTING, {**settings(MINIO_KMS_SECRET_KEY="own:" + "A" * 43 + "="), **ON}, ""),
         (SETTING, {**ON, "minio_server_encryption_key": "own:" + "A" * 43 + "="}, ""),
-        (SETTING, ON, "It is in /etc/default/minio on minio1"),
+        (SETTING, ON, "/etc/default/minio on minio1"),
         (SETTING, {}, "put its MINIO_KMS_ variables back into minio_server_settings"),
         (SETTING, settings(MINIO_KMS_SECRET_KEY_FILE="/etc/key"), ""),
         (KES, settings(MINIO_KMS_KES_ENDPOINT="https://other.example.com:7373"), ""),
         (KES, {**settings(MINIO_KMS_KES_ENDPOINT="https://kes.example.com:7373"), **ON}, ""),
-        (KES, ON, "needs KES, and the variables give the nodes a static key"),
+        (KES, ON, "with KES, but the inventory configures a static key"),
         (
             BUILT_IN,
             settings(MINIO_KMS_KES_ENDPOINT="https://kes.example.com:7373"),
-            "then run this with -e minio_preflight_key_moved=true",
+            "-e minio_preflight_key_moved=true",
         ),
     ],
 )
-def test_what_may_change(old, told, problem):
+def test_encryption_change_is_rejected_if_it_loses_the_key(old, variables, problem):
     def change(cluster):
         for name in NODES:
             cluster.facts[name]["encryption"] = old
-        cluster.options["encryption"] = encryption.wanted(told)
+        cluster.options["encryption"] = encryption.wanted(variables)
 
-    problems = judge_hosts(change)["problems"]
+    problems = check_hosts(change)["problems"]
     assert len(problems) == bool(problem), problems
     assert problem in "".join(problems)
     assert key() not in "".join(problems)
 
 
-def test_another_service_may_have_the_old_key():
+def test_switch_to_another_kms_passes_with_key_moved():
     new = encryption.wanted(settings(MINIO_KMS_KES_ENDPOINT="https://kes.example.com:7373"))
-    assert encryption.judge({"minio1": BUILT_IN}, new, moved=True) == ([], [])
+    assert encryption.compare({"minio1": BUILT_IN}, new, moved=True) == ([], [])
 
 
-def test_what_cannot_be_taken_back_is_said_before_it_begins():
+def test_enabling_encryption_warns_that_it_is_irreversible():
     def first(cluster):
         cluster.options["encryption"] = encryption.wanted(ON)
 
-    assert "cannot be taken back" in "".join(judge_hosts(first)["warnings"])
-    assert "cannot be taken back" not in "".join(judge_hosts()["warnings"])
+    assert "cannot be undone" in "".join(check_hosts(first)["warnings"])
+    assert "cannot be undone" not in "".join(check_hosts()["warnings"])
 
 
-def test_a_new_node_gets_the_key_that_the_others_have():
+def test_new_node_without_a_key_passes_if_the_cluster_key_is_unchanged():
     nodes = {"minio1": BUILT_IN, "minio2": PLAIN}
-    assert encryption.judge(nodes, encryption.wanted(ON), moved=False) == ([], [])
-    (problem,), _warnings = encryption.judge(nodes, encryption.wanted(NEW_MASTER), moved=False)
-    assert problem.startswith("minio1: the data is encrypted with another key")
+    assert encryption.compare(nodes, encryption.wanted(ON), moved=False) == ([], [])
+    (problem,), _warnings = encryption.compare(nodes, encryption.wanted(NEW_MASTER), moved=False)
+    assert problem.startswith("minio1: minio_server_encryption_key differs")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Unfit hosts and the message that each must give."""
+"""The host checks: each fault is reported with the host, the value and the fix."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
     hosts as preflight_hosts,
 )
 
-from .cluster import NODES, Cluster, judge_hosts, spec, unmount
+from .cluster import NODES, Cluster, check_hosts, mentions, spec, unmount
 
 GIB = 1024**3
 
@@ -37,7 +37,7 @@ def unmounted(name="minio1", **values):
 
 
 def clock(name, ahead, seconds=0.2):
-    """The host's clock is `ahead`; the call took `seconds`, half of them before the host read its clock."""
+    """Set a clock `ahead` seconds fast. The host reads it halfway through a call of `seconds`."""
     return host(
         name,
         time={
@@ -67,7 +67,7 @@ def option(**values):
 
 
 def releases(wanted, **others):
-    """minio_release, and the catalogue: the distribution and the version of each."""
+    """Set minio_release, and a catalogue of name=(distribution, version)."""
     entries = [
         {"component": "server", "release": name, "distribution": distribution, "version": version}
         for name, (distribution, version) in others.items()
@@ -86,7 +86,7 @@ def listener(name, port, process, unit="session-3.scope"):
 
 
 def used(name, program, *by):
-    """Somebody else has the program there."""
+    """Mark the service on that host as in use by another installation."""
     return lambda cluster: cluster.facts[name]["programs"][program].update(used=list(by))
 
 
@@ -96,257 +96,251 @@ def monitored(cluster):
 
 BAD = {
     # machines
-    "another name of the cluster": (
+    "changed cluster name": (
         host("minio2", cluster="berlin"),
-        "minio2: the cluster's name is berlin, and minio_cluster_name is oracle1. All credentials and "
-        "certificates are made from the name, so they would change; set minio_cluster_name: berlin",
+        ["minio2", "minio_cluster_name is oracle1", "set minio_cluster_name: berlin"],
     ),
-    "another distribution": (
+    "changed distribution": (
         both(
             host("minio2", release="SILO.oracle1.33e620cb"),
             releases("MINIO", MINIO=NEW, SILO=("silo", NEW[1])),
         ),
-        "the nodes have SILO, which is silo, and minio_release is MINIO, which is minio; set minio_release: SILO, "
-        "or change all nodes together with playbooks/migrate_to_silo.yml",
+        ["minio_release is MINIO", "set minio_release: SILO", "migrate_to_silo.yml"],
     ),
-    "an older release than the one that runs": (
+    "downgrade": (
         both(
             *(host(name, release="NEW.oracle1.33e620cb") for name in NODES),
             releases("OLD", OLD=OLD, NEW=NEW),
         ),
-        "the nodes run NEW, and minio_release is the older OLD, which may not be able to read what they have written; "
-        "set minio_release: NEW in the inventory. To go back all the same, run playbooks/upgrade.yml",
+        ["OLD", "set minio_release: NEW", "minio_upgrade_allow_downgrade"],
     ),
     "one machine twice": (
         host("minio2", addresses=["192.0.2.11", "fe80::11"]),
-        "minio1 and minio2 are one machine (192.0.2.11); correct ansible_host",
+        ["minio1 and minio2", "192.0.2.11", "ansible_host"],
     ),
     "mixed architectures": (
         host("minio3", architecture="arm64"),
-        "the nodes mix architectures (amd64 on minio1, minio2; arm64 on minio3)",
+        ["amd64 on minio1, minio2", "arm64 on minio3"],
     ),
     "unknown architecture": (
         host("minio1", architecture="riscv64"),
-        "minio1: no release is built for riscv64; use hosts with amd64 or arm64",
+        ["minio1", "riscv64", "amd64 or arm64"],
     ),
     "few cores": (
         host("minio2", cores=1),
-        "minio2 has 1 of 2 cores, less than the minimum for production; give it more, or accept it with minio_preflight_resources: warn",
+        ["minio2", "1 of 2 cores", "minio_preflight_resources: warn"],
     ),
-    "little memory": (host("minio2", memory=2 * GIB), "minio2 has 2.0 of 4 GiB of memory"),
+    "little memory": (host("minio2", memory=2 * GIB), ["minio2", "2.0 of 4 GiB"]),
     "small drives": (
         lambda c: [c.drive(name).update(size=50_000_000_000) for name in NODES],
-        "minio1 has 50.0 GB of 100 GB of drives",
+        ["minio1", "50.0 GB of 100 GB"],
     ),
-    "another Python": (
+    "Python without cryptography": (
         host("minio1", other_python="/opt/python/bin/python3"),
-        "minio1 cannot make its certificate with /opt/python/bin/python3, which lacks",
+        ["minio1", "/opt/python/bin/python3", "ansible_python_interpreter"],
     ),
-    "a proxy between the nodes": (
+    "HTTP proxy between the nodes": (
         host("minio1", proxied=["minio2"]),
-        "minio1: MinIO would ask minio2 through a proxy, which systemd gives to all services",
+        ["minio1", "minio2", "no_proxy"],
     ),
-    "a cluster that somebody has stopped": (
+    "stopped with stop.yml": (
         host("minio2", stopped=True),
-        "minio2: stopped on purpose, by playbooks/stop.yml; run playbooks/start.yml when",
+        ["minio2", "stop.yml", "start.yml"],
     ),
     # clocks
     "clock ahead": (
         clock("minio2", 10),
-        "the clock of minio2 is at least 9.4 s ahead of minio3, more than 2 s",
+        ["minio2", "9.4 s ahead of minio3", "minio_preflight_clock_skew", "2 s", "chrony"],
     ),
     "clock behind": (
         clock("minio3", -5),
-        "the clock of minio2 is at least 4.8 s ahead of minio3, more than 2 s",
+        ["minio2", "4.8 s ahead of minio3"],
     ),
     # ports
     "port taken": (
         listener("minio1", 9001, "java"),
-        "minio1: port 9001 is taken by java; stop it or choose another port (minio_server_api_port)",
+        ["minio1", "port 9001", "java", "minio_server_api_port"],
     ),
-    "port of the balancer taken": (
+    "load balancer port taken": (
         listener("lb1", 9000, "haproxy", "haproxy.service"),
-        "lb1: port 9000 is taken by haproxy; stop it or choose another port (minio_lb_port)",
+        ["lb1", "port 9000", "haproxy;", "minio_lb_port"],
     ),
-    "port of monitoring taken": (
+    "Prometheus port taken": (
         both(monitored, listener("minio3", 9090, "systemd", "cockpit.socket")),
-        "minio3: port 9090 is taken by cockpit.socket; stop it or choose another port (minio_prometheus_port)",
+        ["minio3", "port 9090", "cockpit.socket", "minio_prometheus_port"],
     ),
-    "the company's exporter": (
+    "exporter port taken": (
         both(monitored, listener("lb1", 9100, "node_exporter", "node_exporter.service")),
-        "lb1: port 9100 is taken by node_exporter; stop it or choose another port (minio_prometheus_node_port)",
+        ["lb1", "port 9100", "node_exporter;", "minio_prometheus_node_port"],
     ),
     "MinIO in a container": (
         listener("minio1", 9001, "docker-proxy", "docker.service"),
-        "minio1: port 9001 is taken by a container (docker ps --filter publish=9001)",
+        ["minio1", "docker ps --filter publish=9001"],
     ),
-    "MinIO in a shell": (listener("minio1", 9001, "minio"), "minio1: port 9001 is taken by minio"),
+    "MinIO in a shell": (listener("minio1", 9001, "minio"), ["minio1", "port 9001", "by minio;"]),
     "nginx on a node": (
         listener("minio1", 9001, "nginx", "nginx.service"),
-        "minio1: port 9001 is taken by nginx",
+        ["minio1", "port 9001", "nginx"],
     ),
-    "systemd on a node": (
+    "socket unit on a node": (
         listener("minio1", 9001, "systemd", "minio-lb.socket"),
-        "minio1: port 9001 is taken by minio-lb.socket",
+        ["minio1", "port 9001", "minio-lb.socket"],
     ),
-    # what others have
-    "a MinIO that somebody installed": (
+    # existing installations
+    "existing MinIO": (
         both(
             used("minio1", "minio", "/etc/systemd/system/minio.service"),
             listener("minio1", 9001, "minio", "minio.service"),
         ),
-        "minio1 has a MinIO that others installed (/etc/systemd/system/minio.service); docs/migrate.md shows how",
+        ["minio1", "/etc/systemd/system/minio.service", "docs/migrate.md"],
     ),
-    "an nginx with sites": (
+    "existing nginx with sites": (
         used("lb1", "nginx", "/etc/nginx/sites-enabled/intranet"),
-        "lb1 has an nginx with other sites (/etc/nginx/sites-enabled/intranet); take the host out of the group minio_lb",
+        ["lb1", "/etc/nginx/sites-enabled/intranet", "minio_lb"],
     ),
-    "a Prometheus with samples": (
+    "existing Prometheus with data": (
         both(monitored, used("minio3", "prometheus", "/var/lib/prometheus/metrics2/01/meta.json")),
-        "minio3 has another Prometheus (/var/lib/prometheus/metrics2/01/meta.json); name another host",
+        ["minio3", "/var/lib/prometheus/metrics2/01/meta.json", "minio_monitoring"],
     ),
-    "a packaged exporter": (
+    "existing node exporter": (
         both(
             monitored,
             used("minio1", "prometheus-node-exporter", "prometheus-node-exporter.service"),
         ),
-        "minio1 has another node exporter (",
+        ["minio1", "prometheus-node-exporter.service", "package"],
     ),
-    "a Grafana": (
+    "existing Grafana": (
         both(monitored, used("minio3", "grafana-server", "/usr/sbin/grafana")),
-        "minio3 has another Grafana",
+        ["minio3", "/usr/sbin/grafana", "minio_grafana_install: false"],
     ),
-    "owner unseen": (
+    "port taken by an unknown process": (
         listener("minio1", 9000, None),
-        "minio1: port 9000 is taken by a process that cannot be seen (run as root)",
+        ["minio1", "port 9000", "run as root"],
     ),
     # names
-    "name unknown": (
+    "unresolvable peer": (
         peer("minio1", "minio2", addresses=[], error="Name or service not known"),
-        "minio1 cannot resolve minio2 (Name or service not known); add it to DNS, or set minio_server_manage_hosts_file: true",
+        ["minio1", "minio2", "Name or service not known", "minio_server_manage_hosts_file: true"],
     ),
-    "name is elsewhere": (
+    "own name resolves to another address": (
         peer("minio1", "minio1", addresses=["192.0.2.99"]),
-        "minio1 resolves its own name to 192.0.2.99, none of its addresses (192.0.2.11)",
+        ["minio1", "192.0.2.99", "192.0.2.11", "DNS"],
     ),
     "peer is loopback": (
         peer("minio1", "minio2", addresses=["127.0.1.1"]),
-        "minio1 resolves minio2 to 127.0.1.1, which is minio1 itself",
+        ["minio1", "minio2 to 127.0.1.1", "DNS"],
     ),
-    "peer is itself": (
+    "peer resolves to the node itself": (
         peer("minio1", "minio2", addresses=["192.0.2.11"]),
-        "minio1 resolves minio2 to 192.0.2.11, which is minio1 itself",
+        ["minio1", "minio2 to 192.0.2.11", "DNS"],
     ),
     "two peers at one address": (
         peer("minio1", "minio3", addresses=["192.0.2.12"]),
-        "minio1 resolves minio2, minio3 to the same address 192.0.2.12",
+        ["minio1", "minio2, minio3", "192.0.2.12"],
     ),
-    "a controller in another network": (
+    "controller outside the admin networks": (
         host("minio1", refused_client="203.0.113.5"),
-        "minio1 would refuse playbooks from this computer (203.0.113.5); add its network to minio_admin_networks",
+        ["minio1", "203.0.113.5", "minio_admin_networks"],
     ),
-    "name until the next boot": (
+    "hosts file overwritten by cloud-init": (
         host("minio1", lost_at_boot=["minio2"]),
-        "minio1 has minio2 in /etc/hosts, which cloud-init writes again at each boot",
+        ["minio1", "minio2", "cloud-init", "minio_server_manage_hosts_file: true"],
     ),
     # mounted drives
     "root file system": (
         drive(on_root=True),
-        "minio1:/mnt/minio/drive1 lies on the root file system, which the server refuses",
+        ["minio1:/mnt/minio/drive1", "root file system"],
     ),
     "network file system": (
         mount(fstype="nfs4"),
-        "minio1:/mnt/minio/drive1 is nfs4; use a local XFS file system",
+        ["minio1:/mnt/minio/drive1", "nfs4", "XFS"],
     ),
-    "read-only": (mount(options=["ro"]), "minio1:/mnt/minio/drive1 is mounted read-only"),
+    "read-only": (mount(options=["ro"]), ["minio1:/mnt/minio/drive1", "read-only"]),
     "mounts below": (
         drive(submounts=["/mnt/minio/drive1/a"]),
-        "has other mounts below it (/mnt/minio/drive1/a), which the server refuses; unmount them",
+        ["minio1:/mnt/minio/drive1", "/mnt/minio/drive1/a", "unmount"],
     ),
     "other device mounted": (
         device(number="8:99", path="/dev/sdz"),
-        "is mounted from /dev/sdb, but minio_server_drives names /dev/sdz",
+        ["/dev/sdb", "minio_server_drives", "/dev/sdz"],
     ),
     "label on no device": (
         device(exists=False, block=False, path=""),
-        "is mounted from /dev/sdb, but the label in minio_server_drives is on no device",
+        ["/dev/sdb", "label", "minio_server_drives"],
     ),
     "symbolic link": (
         drive(symlink=True),
-        "minio1:/mnt/minio/drive1 is a symbolic link, which is no mount point; give the real path",
+        ["minio1:/mnt/minio/drive1", "symbolic link"],
     ),
     "format.json unreadable": (
         drive(format_error="/mnt/minio/drive1/.minio.sys/format.json: Input/output error"),
-        "Input/output error; repair or replace the drive",
+        ["Input/output error", "replace_drive.yml"],
     ),
     # drives not mounted yet
     "no mount, no device": (
         unmounted(named_by="", path="", exists=False, block=False),
-        "is no mount point and names no device; mount it, or give device, uuid or label",
+        ["minio1:/mnt/minio/drive1", "device, uuid or label", "minio_server_drives"],
     ),
     "label missing": (
         unmounted(path="", exists=False, block=False),
-        "a file system with the label MINIO1 does not exist; attach the drive or correct minio_server_drives",
+        ["label MINIO1", "does not exist", "minio_server_drives"],
     ),
     "device missing": (
         unmounted(named_by="device", path="/dev/sdx", exists=False, block=False),
-        "minio1:/mnt/minio/drive1: /dev/sdx does not exist",
+        ["minio1:/mnt/minio/drive1", "/dev/sdx", "does not exist"],
     ),
     "device is a file": (
         unmounted(named_by="device", path="/dev/null", block=False),
-        "/dev/null is no block device; name the drive's device",
+        ["/dev/null", "block device"],
     ),
     "mounted elsewhere": (
         unmounted(mounted_at=["/srv"]),
-        "/dev/sdb is mounted at /srv; name another device or unmount it",
+        ["/dev/sdb", "/srv", "unmount"],
     ),
-    "device busy": (unmounted(busy=True), "/dev/sdb is in use by something else"),
-    "signature unread": (
+    "device busy": (unmounted(busy=True), ["/dev/sdb", "in use"]),
+    "unreadable signature": (
         unmounted(signature=None),
-        "the signature of /dev/sdb could not be read; run as root and install blkid",
+        ["/dev/sdb", "blkid"],
     ),
-    "bare and not to be formatted": (
+    "blank device without format": (
         unmounted(signature="", fstype=""),
-        "/dev/sdb carries no file system and format is false; make one (mkfs.xfs /dev/sdb), or set format: true",
+        ["mkfs.xfs /dev/sdb", "format: true"],
     ),
     "partition table": (
         unmounted(signature="gpt", fstype=""),
-        "/dev/sdb has a partition table (gpt) and is never formatted; name one of its partitions",
+        ["gpt", "partitions", "wipefs -a /dev/sdb"],
     ),
     "LVM": (
         unmounted(signature="LVM2_member", fstype="LVM2_member"),
-        "/dev/sdb carries LVM2_member, which is no file system for MinIO, and is never formatted",
+        ["LVM2_member", "wipefs -a /dev/sdb"],
     ),
-    "written under the mount point": (
+    "MinIO data in the unmounted directory": (
         both(unmounted(), drive(format_json={"this": "x", "sets": [["x"]], "deployment_id": "d"})),
-        "is not mounted, yet MinIO has written below it on /",
+        ["minio1:/mnt/minio/drive1", "not mounted", "on /;"],
     ),
 }
 
 
-def test_fit_hosts_have_no_problems():
-    got = judge_hosts()
+def test_valid_hosts_have_no_problems():
+    got = check_hosts()
     assert (got["problems"], got["warnings"]) == ([], [])
 
 
-# What one mistake makes true beside its own message.
+# Further problems that the same fault causes.
 ALSO = {
     "one machine twice": ["which is minio2 itself", "minio2 resolves its own name to 192.0.2.12"],
-    "unknown architecture": ["the nodes mix architectures"],
-    "small drives": ["has 50.0 GB of 100 GB of drives"],
+    "unknown architecture": ["mix CPU architectures"],
+    "small drives": ["50.0 GB of 100 GB"],
 }
 
 
 @pytest.mark.parametrize("name", BAD)
-def test_unfit_hosts_are_named_with_their_fix(name):
-    change, message = BAD[name]
-    problems = judge_hosts(change)["problems"]
-    assert any(message in problem for problem in problems), problems
-    assert [
-        problem
-        for problem in problems
-        if not any(words in problem for words in (message, *ALSO.get(name, [])))
-    ] == []
+def test_host_fault_is_reported_with_its_fix(name):
+    change, parts = BAD[name]
+    problems = check_hosts(change)["problems"]
+    others = [problem for problem in problems if not mentions(problem, *parts)]
+    assert others != problems, problems
+    assert [text for text in others if not any(one in text for one in ALSO.get(name, []))] == []
 
 
 @pytest.mark.parametrize(
@@ -366,8 +360,8 @@ def test_unfit_hosts_are_named_with_their_fix(name):
         (both(*[unmounted(name, signature="", fstype="") for name in NODES]), 3),
     ],
 )
-def test_bare_hosts_pass_when_their_drives_will_be_made(change, count):
-    assert len(judge_hosts(change)["problems"]) == count
+def test_unmounted_drives_pass_if_they_have_a_file_system_or_may_be_formatted(change, count):
+    assert len(check_hosts(change)["problems"]) == count
 
 
 @pytest.mark.parametrize(
@@ -379,16 +373,16 @@ def test_a_running_cluster_passes(process, unit):
             listener(name, 9001, "minio", "minio.service")(cluster)
         listener("lb1", 9000, process, unit)(cluster)
 
-    got = judge_hosts(running, drives=4, used=True)
+    got = check_hosts(running, drives=4, used=True)
     assert (got["problems"], got["warnings"]) == ([], [])
 
 
 @pytest.mark.parametrize(
     "change",
     [
-        # With corrections, where one node has none.
+        # A patched build of the release that one node runs unpatched.
         both(host("minio2", release="NEW"), releases("NEW.oracle1.33e620cb", NEW=NEW)),
-        # An upgrade that was interrupted may go back.
+        # An interrupted upgrade may be rolled back.
         both(
             host("minio1", release="NEW"),
             host("minio2", release="OLD"),
@@ -401,29 +395,31 @@ def test_a_running_cluster_passes(process, unit):
         ),
     ],
 )
-def test_a_release_that_the_nodes_may_go_to(change):
-    assert judge_hosts(change)["problems"] == []
+def test_patched_build_rollback_and_allowed_downgrade_pass(change):
+    assert check_hosts(change)["problems"] == []
 
 
 @pytest.mark.parametrize(
     "change",
     [
-        # It is elsewhere than where the cluster has its own.
+        # The cluster does not run these services on this host.
         both(
             monitored,
             used("minio1", "prometheus", "prometheus.service"),
             used("minio1", "nginx", "/etc/nginx/conf.d/a.conf"),
         ),
-        # Nobody asks for an exporter.
+        # Without a monitoring host, no node exporter is installed.
         used("minio1", "prometheus-node-exporter", "prometheus-node-exporter.service"),
         both(used("minio1", "minio", "/etc/systemd/system/minio.service"), option(adopted=True)),
         both(
-            monitored, used("minio3", "grafana-server", "/usr/sbin/grafana"), option(grafana=False)
+            monitored,
+            used("minio3", "grafana-server", "/usr/sbin/grafana"),
+            option(grafana_install=["false"]),
         ),
     ],
 )
-def test_what_is_not_taken_may_be_there(change):
-    assert judge_hosts(change)["problems"] == []
+def test_existing_service_passes_if_the_roles_do_not_manage_it(change):
+    assert check_hosts(change)["problems"] == []
 
 
 CLOSED = both(
@@ -433,25 +429,23 @@ CLOSED = both(
 )
 
 
-class TestWays:
-    """Between the hosts, before anything listens there."""
+class TestBlockedPorts:
+    """Connectivity between the hosts, checked before MinIO listens."""
 
-    def test_a_firewall_that_drops_requests_is_told_once_for_each_node(self):
-        (problem,) = judge_hosts(CLOSED)["problems"]
-        assert problem.startswith(
-            "minio2 does not answer minio1, minio3 on port 9001, 9146: a firewall"
-        )
+    def test_blocked_ports_are_reported_once_per_node(self):
+        (problem,) = check_hosts(CLOSED)["problems"]
+        assert mentions(problem, "minio1, minio3 to minio2", "9001, 9146", "firewall")
 
     @pytest.mark.parametrize("opened", [{"firewalld": True}, {"ufw": []}])
-    def test_one_that_the_roles_open_is_no_problem(self, opened):
-        assert judge_hosts(both(CLOSED, host("minio2", **opened)))["problems"] == []
+    def test_port_blocked_by_firewalld_or_ufw_passes_because_the_roles_open_it(self, opened):
+        assert check_hosts(both(CLOSED, host("minio2", **opened)))["problems"] == []
 
 
-class TestSharedAddress:
+class TestVip:
     AT = "192.0.2.100"
 
-    def judge(self, *changes):
-        got = judge_hosts(
+    def check(self, *changes):
+        got = check_hosts(
             both(
                 option(shared_address=self.AT),
                 lambda c: c.groups.update(minio_lb=["minio1", "lb1"]),
@@ -460,78 +454,75 @@ class TestSharedAddress:
         )
         return got["problems"]
 
-    def test_a_free_one_and_one_that_a_balancer_holds_pass(self):
+    def test_vip_passes_if_free_or_held_by_our_load_balancer(self):
         running = [
             host("minio1", shared_address="this host"),
             host("lb1", shared_address="02:42:c6:12:16:0b"),
         ]
-        assert self.judge() == self.judge(*running) == []
+        assert self.check() == self.check(*running) == []
 
-    def test_one_that_another_machine_has_is_refused(self):
-        (problem,) = self.judge(
+    def test_vip_in_use_by_another_machine_is_rejected(self):
+        (problem,) = self.check(
             host("minio1", shared_address="02:42:c6:12:16:0c"),
             host("lb1", shared_address="02:42:c6:12:16:0c"),
         )
-        assert problem.startswith(
-            "another machine (02:42:c6:12:16:0c) has minio_lb_address 192.0.2.100 already; give"
-        )
+        assert mentions(problem, "minio_lb_address 192.0.2.100", "02:42:c6:12:16:0c")
 
-    def test_the_number_of_another_keepalived_is_refused(self):
+    def test_vrrp_router_id_of_another_keepalived_is_rejected(self):
         others = host("lb1", router_ids=[7, 51])
-        (problem,) = self.judge(others, option(router_id=51))
-        assert problem.startswith(
-            "lb1 has a keepalived with virtual_router_id 51; set minio_lb_router_id"
-        )
-        assert self.judge(others, option(router_id=52)) == []
+        (problem,) = self.check(others, option(router_id=51))
+        assert mentions(problem, "lb1", "virtual_router_id 51", "minio_lb_router_id")
+        assert self.check(others, option(router_id=52)) == []
 
-    def test_nothing_is_said_while_a_balancer_does_not_answer(self):
+    def test_vip_check_is_skipped_while_a_load_balancer_is_unreachable(self):
         groups = {"minio_lb": ["lb1", "lb2"]}
         assert (
-            self.judge(
+            self.check(
                 host("lb1", shared_address="02:42:c6:12:16:0c"), lambda c: c.groups.update(groups)
             )
             == []
         )
 
 
-def test_midnight_commander_is_told_where_it_is():
-    (said,) = judge_hosts(host("minio1", hidden_client="/usr/bin/mc"))["warnings"]
-    assert said.startswith("minio1 has another mc, perhaps Midnight Commander") and said.endswith(
-        "the other /usr/bin/mc"
-    )
+def test_warning_gives_the_path_of_midnight_commander():
+    (said,) = check_hosts(host("minio1", hidden_client="/usr/bin/mc"))["warnings"]
+    assert mentions(said, "minio1", "Midnight Commander", "/usr/bin/mc")
 
 
-def test_one_device_used_twice():
+def test_two_drives_on_one_device_are_rejected():
     def change(cluster):
         cluster.drive("minio1", 2).update(number="8:16")
         cluster.drive("minio1", 2)["mount"].update(number="8:16")
         cluster.drive("minio1", 2)["device"].update(number="8:16")
 
-    (problem,) = judge_hosts(change, drives=4)["problems"]
-    assert "minio1: /mnt/minio/drive1, /mnt/minio/drive2 are one device (8:16)" in problem
+    (problem,) = check_hosts(change, drives=4)["problems"]
+    assert mentions(problem, "minio1: /mnt/minio/drive1, /mnt/minio/drive2", "8:16")
 
 
 def test_partitions_of_one_disk_are_a_warning():
-    got = judge_hosts(drive("minio1", 2, disk="sdb"), drives=4)
+    got = check_hosts(drive("minio1", 2, disk="sdb"), drives=4)
     assert got["problems"] == []
-    assert got["warnings"] == [
-        "minio1: /mnt/minio/drive1, /mnt/minio/drive2 are partitions of one disk (sdb) and fail together"
-    ]
+    (warning,) = got["warnings"]
+    assert mentions(warning, "minio1: /mnt/minio/drive1, /mnt/minio/drive2", "sdb")
 
 
 @pytest.mark.parametrize(
-    "change, message",
+    "change, parts",
     [
         (
             drive("minio3", size=500_000_000_000),
-            "the drives differ by 50 % (minio3:/mnt/minio/drive1 has 500.0 GB, minio1:/mnt/minio/drive1 1.0 TB), and of each "
-            "the server uses no more than the smallest has",
+            [
+                "50 %",
+                "minio3:/mnt/minio/drive1 has 500.0 GB",
+                "minio1:/mnt/minio/drive1 has 1.0 TB",
+            ],
         ),
         (
             unmounted("minio2", size=500_000_000_000),
-            "the drives differ by 50 % (minio2:/mnt/minio/drive1 has 500.0 GB",
+            ["50 %", "minio2:/mnt/minio/drive1 has 500.0 GB"],
         ),
-        # After a boot the kernel calls it otherwise; the role keeps what is mounted (test_server_drives.py).
+        # The device name changed at a reboot. The role keeps the mounted drive
+        # (test_server_drives.py).
         (
             both(
                 mount(uuid="1234"),
@@ -540,14 +531,14 @@ def test_partitions_of_one_disk_are_a_warning():
                     drives=[{"path": "/mnt/minio/drive1", "device": "/dev/sdc"}]
                 ),
             ),
-            "is mounted from /dev/sdb and stays so, while minio_server_drives names /dev/sdc: such names may change at each boot",
+            ["/dev/sdb", "minio_server_drives", "/dev/sdc", "/dev/disk/by-id"],
         ),
     ],
 )
-def test_drives_that_are_accepted_with_a_warning(change, message):
-    got = judge_hosts(change)
+def test_unequal_drive_sizes_and_unstable_device_names_are_warnings(change, parts):
+    got = check_hosts(change)
     assert got["problems"] == []
-    assert any(message in warning for warning in got["warnings"]), got["warnings"]
+    assert any(mentions(warning, *parts) for warning in got["warnings"]), got["warnings"]
 
 
 class TestClocks:
@@ -556,67 +547,64 @@ class TestClocks:
         [
             (1.9, 0.0, False),
             (2.1, 0.0, True),
-            # What the call took may be the whole difference: not refused before it is certain.
+            # The call's latency could explain the whole difference, so the check passes.
             (2.5, 1.5, False),
             (4.0, 1.5, True),
             (-4.0, 1.5, True),
         ],
     )
-    def test_only_what_is_certain_is_refused(self, ahead, seconds, refused):
+    def test_clock_skew_is_rejected_only_if_latency_cannot_explain_it(
+        self, ahead, seconds, refused
+    ):
         change = both(*[clock(name, 0, 0.0) for name in NODES], clock("minio2", ahead, seconds))
-        got = judge_hosts(both(change))
+        got = check_hosts(both(change))
         assert any("the clock of" in problem for problem in got["problems"]) is refused
 
-    def test_a_slow_connection_alone_is_no_skew(self):
+    def test_slow_connection_is_not_reported_as_clock_skew(self):
         change = both(clock("minio1", 0, 30.0), clock("minio2", 0, 0.1), clock("minio3", 0, 0.1))
-        assert judge_hosts(change)["problems"] == []
+        assert check_hosts(change)["problems"] == []
 
-    def test_nodes_that_agree_but_differ_from_the_controller_are_a_warning(self):
-        got = judge_hosts(both(*[clock(name, 60, 0.2) for name in NODES]))
+    def test_clock_skew_between_controller_and_nodes_is_a_warning(self):
+        got = check_hosts(both(*[clock(name, 60, 0.2) for name in NODES]))
         assert got["problems"] == []
-        assert (
-            "the clock of minio1 is at least 59.9 s away from the controller's"
-            in got["warnings"][0]
-        )
+        assert mentions(got["warnings"][0], "minio1", "controller", "59.9 s")
 
-    def test_an_undisciplined_clock_is_a_warning(self):
+    def test_clock_without_ntp_is_a_warning(self):
         def change(cluster):
             cluster.facts["minio1"]["time"]["synchronized"] = False
             cluster.facts["minio2"]["time"]["synchronized"] = None
 
-        (warning,) = judge_hosts(change)["warnings"]
-        assert "no time service keeps the clock of minio1; install chrony" in warning
+        (warning,) = check_hosts(change)["warnings"]
+        assert mentions(warning, "clock of minio1;", "chrony")
 
 
-class TestSwitches:
-    def test_few_resources_warn(self):
-        got = judge_hosts(both(host("minio1", cores=1), option(resources="warn")))
-        assert (got["problems"], got["warnings"]) == (
-            [],
-            ["minio1 has 1 of 2 cores, less than the minimum for production"],
-        )
+class TestOptions:
+    def test_resources_warn_turns_a_small_node_into_a_warning(self):
+        got = check_hosts(both(host("minio1", cores=1), option(resources="warn")))
+        (warning,) = got["warnings"]
+        assert got["problems"] == [] and mentions(warning, "minio1", "1 of 2 cores")
 
-    def test_few_resources_are_ignored(self):
-        got = judge_hosts(both(host("minio1", cores=1), option(resources="ignore")))
+    def test_resources_ignore_accepts_a_small_node_silently(self):
+        got = check_hosts(both(host("minio1", cores=1), option(resources="ignore")))
         assert (got["problems"], got["warnings"]) == ([], [])
 
-    def test_who_would_be_refused_is_named_before_it_is(self):
+    def test_firewall_record_mode_lists_clients_that_enforce_would_block(self):
         firewall = host(
             "minio1", firewall={"loaded": "rules_x", "strangers": ["203.0.113.7 to port 9001"]}
         )
-        (said,) = judge_hosts(both(firewall, option(firewall="record")))["warnings"]
-        assert "enforce would refuse on minio1: 203.0.113.7 to port 9001" in said
-        assert judge_hosts(firewall)["warnings"] == []
+        (said,) = check_hosts(both(firewall, option(firewall="record")))["warnings"]
+        assert mentions(said, "minio1", "203.0.113.7 to port 9001", "minio_server_networks")
+        assert check_hosts(firewall)["warnings"] == []
 
-    def test_a_machine_sold_with_four_gigabytes_is_enough(self):
-        assert judge_hosts(host("minio1", memory=int(3.8 * GIB)))["problems"] == []
+    def test_host_with_a_nominal_4_gib_meets_the_memory_minimum(self):
+        assert check_hosts(host("minio1", memory=int(3.8 * GIB)))["problems"] == []
 
-    def test_sizes_within_the_tolerance_pass(self):
+    def test_drive_sizes_within_the_tolerance_pass(self):
         change = drive("minio3", size=960_000_000_000)
-        assert judge_hosts(change)["warnings"] == []
-        assert judge_hosts(both(change, option(drive_size_tolerance=1)))["warnings"]
+        assert check_hosts(change)["warnings"] == []
+        assert check_hosts(both(change, option(drive_size_tolerance=1)))["warnings"]
 
-    def test_a_file_system_is_not_compared_with_a_bare_device(self):
+    def test_file_system_size_is_not_compared_with_raw_device_size(self):
         change = both(
             *[drive(name, size=1_000_000_000) for name in NODES],
             *[
@@ -626,65 +614,59 @@ class TestSwitches:
             unmounted("minio2"),
             option(resources="ignore"),
         )
-        assert judge_hosts(change)["problems"] == []
+        assert check_hosts(change)["problems"] == []
 
-    def test_names_may_be_missing_when_the_role_writes_them(self):
+    def test_unresolvable_peer_passes_if_the_role_manages_etc_hosts(self):
         change = peer("minio1", "minio2", addresses=[], error="Name or service not known")
-        assert judge_hosts(both(change, option(manage_hosts_file=True)))["problems"] == []
+        assert check_hosts(both(change, option(manage_hosts_file=True)))["problems"] == []
 
 
 class TestFormat:
-    """The plan against what the drives hold."""
+    """The planned layout compared with the drives' format.json."""
 
-    def test_another_number_of_nodes(self):
+    def test_changed_number_of_nodes_in_a_pool_is_rejected(self):
         def change(cluster):
             for name in NODES:
                 cluster.drive(name)["format_json"]["sets"] = [["a", "b", "c", "d"]]
 
-        problem = judge_hosts(change, used=True)["problems"][0]
-        assert (
-            "were made as 1 set of 4, 4 drives, the plan is 1 set of 3, 3 drives; a pool keeps its number of drives"
-            in problem
-        )
+        problem = check_hosts(change, used=True)["problems"][0]
+        assert mentions(problem, "1 set of 4", "1 set of 3", "minio_server_pools")
 
-    def test_one_drive_from_another_layout(self):
-        problem = judge_hosts(
+    def test_drive_formatted_for_another_erasure_set_size_is_rejected(self):
+        problem = check_hosts(
             lambda c: c.drive("minio3")["format_json"].update(sets=[["minio3-1", "x"]]), used=True
         )["problems"][0]
-        assert "the drives (minio3:/mnt/minio/drive1) were made as 1 set of 2, 2 drives" in problem
+        assert mentions(problem, "(minio3:/mnt/minio/drive1)", "1 set of 2")
 
-    def test_a_drive_of_another_cluster(self):
-        problem = judge_hosts(
+    def test_drive_of_another_cluster_is_rejected(self):
+        problem = check_hosts(
             lambda c: c.drive("minio2")["format_json"].update(deployment_id="other"), used=True
         )["problems"][0]
-        assert "the drives belong to 2 deployments" in problem
+        assert "2 different deployments" in problem
         assert "other on minio2:/mnt/minio/drive1" in problem
 
-    def test_a_copied_drive(self):
+    def test_cloned_drive_is_rejected(self):
         def change(cluster):
             cluster.drive("minio2")["format_json"] = dict(cluster.drive("minio1")["format_json"])
 
-        problem = judge_hosts(change, used=True)["problems"][0]
-        assert (
-            "minio1:/mnt/minio/drive1, minio2:/mnt/minio/drive1 hold the same drive id, one is a copy"
-            in problem
-        )
+        problem = check_hosts(change, used=True)["problems"][0]
+        assert mentions(problem, "minio1:/mnt/minio/drive1, minio2:/mnt/minio/drive1", "clone")
 
-    def test_swapped_drives(self):
+    def test_swapped_drives_are_rejected(self):
         def change(cluster):
             one, two = cluster.drive("minio1", 1), cluster.drive("minio1", 2)
             one["format_json"], two["format_json"] = two["format_json"], one["format_json"]
 
-        (problem,) = judge_hosts(change, drives=4, used=True)["problems"]
-        assert "hosts or drives changed their order" in problem
+        (problem,) = check_hosts(change, drives=4, used=True)["problems"]
+        assert "restore the order" in problem
         assert "minio1:/mnt/minio/drive1 was drive 4 of set 1, now drive 1 of set 1" in problem
 
-    def test_reordered_hosts(self):
+    def test_reordered_hosts_are_rejected(self):
         cluster = Cluster(used=True)
         cluster.set(
             pools=[{"hosts": ["minio2", "minio1", "minio3"], "drives": ["/mnt/minio/drive1"]}]
         )
-        got = preflight_hosts.judge(
+        got = preflight_hosts.check(
             [{"facts": facts} for facts in cluster.facts.values()],
             cluster.hosts.values(),
             cluster.groups,
@@ -695,30 +677,24 @@ class TestFormat:
             in got["problems"][0]
         )
 
-    def test_an_id_outside_of_its_own_sets(self):
-        (problem,) = judge_hosts(
+    def test_drive_id_missing_from_its_own_format_json_is_rejected(self):
+        (problem,) = check_hosts(
             lambda c: c.drive("minio2")["format_json"].update(this="gone"), used=True
         )["problems"]
-        assert "minio2:/mnt/minio/drive1: its id is in none of its own erasure sets" in problem
+        assert mentions(problem, "minio2:/mnt/minio/drive1", "drive ID", "wipe")
 
-    def test_one_empty_drive_among_old_ones_heals(self):
-        got = judge_hosts(drive("minio2", format_json=None), used=True)
+    def test_one_empty_drive_in_a_used_pool_warns_that_it_will_be_healed(self):
+        got = check_hosts(drive("minio2", format_json=None), used=True)
         assert got["problems"] == []
-        assert (
-            "minio2:/mnt/minio/drive1 is empty among drives that hold data; the server will heal as onto a replaced drive"
-            in got["warnings"][0]
-        )
+        assert mentions(got["warnings"][0], "minio2:/mnt/minio/drive1 is empty", "heal")
 
-    def test_more_empty_drives_than_the_set_can_lose(self):
+    def test_more_empty_drives_than_the_erasure_set_can_lose_are_rejected(self):
         change = both(drive("minio2", format_json=None), drive("minio3", format_json=None))
-        (problem,) = judge_hosts(change, used=True)["problems"]
-        assert (
-            "minio2:/mnt/minio/drive1, minio3:/mnt/minio/drive1 are empty among drives that hold data, more than the 1 that set 1 can lose"
-            in problem
-        )
+        (problem,) = check_hosts(change, used=True)["problems"]
+        assert mentions(problem, "minio2:/mnt/minio/drive1, minio3:/mnt/minio/drive1", "only 1")
 
-    def test_a_drive_that_is_not_mounted_is_not_taken_for_empty(self):
-        got = judge_hosts(
+    def test_unmounted_drive_does_not_count_as_empty(self):
+        got = check_hosts(
             both(
                 *[unmounted(name) for name in NODES[1:]],
                 drive("minio2", format_json=None),
@@ -729,8 +705,8 @@ class TestFormat:
         assert got["problems"] == []
 
 
-def test_the_table_shows_capacity_and_hosts():
-    table = judge_hosts(drive("minio3", size=990_000_000_000), used=True)["table"]
+def test_printed_plan_shows_capacity_and_hosts():
+    table = check_hosts(drive("minio3", size=990_000_000_000), used=True)["table"]
     text = "\n".join(table)
     assert "capacity                         3.0 TB raw, 2.0 TB usable" in text
     assert (
@@ -756,25 +732,24 @@ def test_the_table_shows_capacity_and_hosts():
         (unmounted(exists=False, block=False, size=0), "/mnt/minio/drive1 missing"),
     ],
 )
-def test_the_table_says_what_becomes_of_a_drive(change, word):
-    row = next(line for line in judge_hosts(change)["table"] if line.startswith("minio1"))
+def test_printed_plan_shows_the_state_of_each_drive(change, word):
+    row = next(line for line in check_hosts(change)["table"] if line.startswith("minio1"))
     assert row.endswith(word)
 
 
-def test_a_cluster_of_release_0_1_0_keeps_what_clients_use_or_is_asked():
+def test_cluster_from_0_1_0_must_set_variables_whose_defaults_changed():
     def change(cluster, former=True):
         cluster.facts["minio2"]["former"] = former
-        cluster.options["unset"] = [
-            "minio_server_api_port",
-            "minio_grafana_port",
-            "minio_firewall",
+        cluster.options["inventory_variables"] = [
+            "minio_server_console_port",
+            "minio_lb_console_port",
         ]
 
-    (problem,) = judge_hosts(change)["problems"]
+    (problem,) = check_hosts(change)["problems"]
     # There is no monitoring host.
     assert "minio_server_api_port: 9000; minio_firewall: record (docs" in problem
-    assert judge_hosts(lambda cluster: change(cluster, False))["problems"] == []
-    assert judge_hosts(host("minio2", former=True))["problems"] == []
+    assert check_hosts(lambda cluster: change(cluster, False))["problems"] == []
+    assert check_hosts(host("minio2", former=True))["problems"] == []
 
 
 @pytest.mark.parametrize(
@@ -784,14 +759,14 @@ def test_a_cluster_of_release_0_1_0_keeps_what_clients_use_or_is_asked():
         (host("minio1", fapolicyd=True), "fapolicyd"),
     ],
 )
-def test_warning_names_the_remedy(change, words):
-    got = judge_hosts(change)
+def test_ungrown_file_system_and_fapolicyd_are_warnings_with_a_fix(change, words):
+    got = check_hosts(change)
     assert got["problems"] == [] and any(words in warning for warning in got["warnings"])
 
 
-def test_name_that_resolves_to_another_machine_is_refused():
+def test_name_that_resolves_to_another_machine_is_rejected():
     def stale(cluster):
         cluster.facts["minio1"]["peers"][1]["addresses"] = ["192.0.2.99"]
 
-    (problem,) = judge_hosts(stale)["problems"]
+    (problem,) = check_hosts(stale)["problems"]
     assert "minio1 resolves minio2 to 192.0.2.99" in problem

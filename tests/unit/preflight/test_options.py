@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Variables of every role, above all of the monitoring: what is wrong with one, and the message with the fix."""
+"""Validation of all roles' variables against their argument specs and the extra rules."""
 
 from __future__ import annotations
 
@@ -15,6 +15,8 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
     options as preflight_options,
 )
 
+from .cluster import mentions
+
 GROUPS = {
     "minio_server": ["minio1", "minio2", "minio3"],
     "minio_lb": ["lb1"],
@@ -23,250 +25,256 @@ GROUPS = {
 SECRET = "s3cr3t-of-the-test"
 
 
-def judge(host="mon1", **values):
-    return preflight_options.judge({host: preflight_options.collect(values)}, GROUPS)
+def check(host="mon1", **values):
+    return preflight_options.check({host: preflight_options.collect(values)}, GROUPS)
 
 
-def receiver(**ways):
-    return {"minio_prometheus_receivers": [{"name": "operators", **ways}]}
+def receiver(**channels):
+    return {"minio_prometheus_receivers": [{"name": "operators", **channels}]}
 
 
 BAD = {
     # minio_prometheus
-    "a text for a number": (
+    "string for an integer": (
         {"minio_prometheus_port": "http"},
-        "minio_prometheus_port is 'http'; use a whole number (default: 9090)",
+        ["minio_prometheus_port is 'http'", "integer", "9090"],
     ),
-    "a port of none": (
+    "port out of range": (
         {"minio_prometheus_port": 70000},
-        "minio_prometheus_port is 70000; use a number from 1 to 65535 (default: 9090)",
+        ["minio_prometheus_port is 70000", "1 to 65535", "9090"],
     ),
-    "a truth for a number": (
+    "boolean for an integer": (
         {"minio_prometheus_interval": True},
-        "minio_prometheus_interval is True; use a whole number (default: 15)",
+        ["minio_prometheus_interval is True", "integer", "15"],
     ),
-    "an empty number": (
+    "null for an integer": (
         {"minio_prometheus_interval": None},
-        "minio_prometheus_interval is empty; use a whole number, or remove the line for the default",
+        ["minio_prometheus_interval is empty", "remove the line"],
     ),
-    "no interval": (
+    "zero interval": (
         {"minio_prometheus_interval": 0},
-        "minio_prometheus_interval is 0; use 1 or more",
+        ["minio_prometheus_interval is 0", "1 or more"],
     ),
-    "no pace": (
+    "zero pace": (
         {"minio_prometheus_pace": 0},
-        "minio_prometheus_pace is 0; use a number from 0.01 to 100 (default: 1.0)",
+        ["minio_prometheus_pace is 0", "0.01 to 100", "1.0"],
     ),
-    "a percentage of more": (
+    "percentage above 100": (
         {"minio_prometheus_limits": {"error_percent": 120}},
-        "minio_prometheus_limits.error_percent is 120; use a number from 1 to 100 (default: 1)",
+        ["minio_prometheus_limits.error_percent is 120", "1 to 100"],
     ),
-    "a negative count": (
+    "negative count": (
         {"minio_prometheus_limits": {"replication_backlog": -1}},
-        "minio_prometheus_limits.replication_backlog is -1; use 0 or more",
+        ["minio_prometheus_limits.replication_backlog is -1", "0 or more"],
     ),
-    "critical before warning": (
+    "critical threshold below warning": (
         {"minio_prometheus_limits": {"capacity_critical_percent": 70}},
-        "minio_prometheus_limits.capacity_warning_percent is 80 and "
-        "minio_prometheus_limits.capacity_critical_percent is 70; the first must be less than the second",
+        [
+            "minio_prometheus_limits.capacity_warning_percent is 80",
+            "capacity_critical_percent is 70",
+            "less than",
+        ],
     ),
-    "days the wrong way round": (
+    "critical days above warning days": (
         {"minio_prometheus_limits": {"certificate_critical_days": "40"}},
-        "minio_prometheus_limits.certificate_critical_days is 40 and "
-        "minio_prometheus_limits.certificate_warning_days is 30; the first must be less than the second",
+        [
+            "minio_prometheus_limits.certificate_critical_days is 40",
+            "certificate_warning_days is 30",
+            "less than",
+        ],
     ),
-    "a group that waits too long": (
+    "group_wait above group_interval": (
         {"minio_prometheus_group_wait": 900},
-        "minio_prometheus_group_wait is 900 and minio_prometheus_group_interval is 300; "
-        "the first must be at most the second",
+        ["minio_prometheus_group_wait is 900", "minio_prometheus_group_interval is 300", "at most"],
     ),
-    "a truth of words": (
+    "word for a boolean": (
         {"minio_grafana_required": "perhaps"},
-        "minio_grafana_required is 'perhaps'; use true or false (default: true)",
+        ["minio_grafana_required is 'perhaps'", "true or false", "default: true"],
     ),
-    "a text for a list": (
+    "string for a list": (
         {"minio_prometheus_buckets": "photos"},
-        "minio_prometheus_buckets is 'photos'; begin each entry with a dash",
+        ["minio_prometheus_buckets is 'photos'", "use a list"],
     ),
-    "a bucket of no name": (
+    "invalid bucket name": (
         {"minio_prometheus_buckets": ["My Photos"]},
-        "minio_prometheus_buckets is a list; name buckets",
+        ["minio_prometheus_buckets", "3 to 63"],
     ),
-    "a list for a text": (
+    "list for a string": (
         {"minio_prometheus_web_user": ["a"]},
-        "minio_prometheus_web_user is a list; use a text",
+        ["minio_prometheus_web_user is a list", "string"],
     ),
-    "a user with a colon": (
+    "user with a colon": (
         {"minio_prometheus_web_user": "a:b"},
-        "minio_prometheus_web_user is 'a:b'; use a name without blanks and colons",
+        ["minio_prometheus_web_user is 'a:b'", "colons"],
     ),
-    "an address without a scheme": (
+    "URL without a scheme": (
         {"minio_prometheus_external_url": "prometheus.example.com"},
-        "minio_prometheus_external_url is 'prometheus.example.com'; "
-        "begin it with http:// or https://",
+        ["minio_prometheus_external_url is 'prometheus.example.com'", "https://"],
     ),
-    "a time without a unit": (
+    "time without a unit": (
         {"minio_prometheus_retention_time": 30},
-        "minio_prometheus_retention_time is 30; write a number with its unit, for example 30d",
+        ["minio_prometheus_retention_time is 30", "30d"],
     ),
-    "a size of another kind": (
+    "size with an unknown unit": (
         {"minio_prometheus_retention_size": "8 GiB"},
-        "minio_prometheus_retention_size is '8 GiB'; write a number with its unit, for example 8GB",
+        ["minio_prometheus_retention_size is '8 GiB'", "8GB"],
     ),
-    "a receiver of no way": (
+    "receiver without a channel": (
         receiver(),
-        "minio_prometheus_receivers, operators: says nothing of how; add one of email, webhook, slack, pagerduty",
+        ["minio_prometheus_receivers", "operators", "email, webhook, slack, pagerduty"],
     ),
-    "a receiver without its name": (
+    "receiver without a name": (
         {"minio_prometheus_receivers": [{"webhook": {"url": "https://a"}}]},
-        "minio_prometheus_receivers[1] lacks name; name of the receiver",
+        ["minio_prometheus_receivers[1] lacks name"],
     ),
-    "a misspelt way": (
+    "misspelt channel": (
         receiver(web_hook={"url": "https://a"}),
-        "minio_prometheus_receivers[1] has the unknown key web_hook; did you mean webhook?",
+        ["minio_prometheus_receivers[1]", "web_hook", "webhook?"],
     ),
-    "a mail to nobody": (
+    "email without a recipient": (
         receiver(email={"from": "a@example.com", "smarthost": "b:25"}),
-        "minio_prometheus_receivers[1].email lacks to; addresses",
+        ["minio_prometheus_receivers[1].email lacks to"],
     ),
-    "the same name twice": (
+    "duplicate receiver": (
         {
             "minio_prometheus_receivers": 2
             * receiver(webhook={"url": "https://a"})["minio_prometheus_receivers"]
         },
-        "minio_prometheus_receivers: operators is there more than once",
+        ["minio_prometheus_receivers", "operators", "more than once"],
     ),
-    "a route to nobody": (
+    "route to an unknown receiver": (
         {
             **receiver(webhook={"url": "https://a"}),
             "minio_prometheus_routes": [{"receiver": "on-call"}],
         },
-        "minio_prometheus_routes: there is no receiver 'on-call'; name one of operators",
+        ["minio_prometheus_routes", "'on-call'", "operators"],
     ),
-    "a storage of no address": (
+    "remote write without a URL": (
         {"minio_prometheus_remote_write": [{"name": "x"}]},
-        "minio_prometheus_remote_write[1] lacks url",
+        ["minio_prometheus_remote_write[1] lacks url"],
     ),
-    "a job of ours": (
+    "built-in job name": (
         {"minio_prometheus_extra_scrape_configs": [{"job_name": "node"}]},
-        "minio_prometheus_extra_scrape_configs: the job node is there already",
+        ["minio_prometheus_extra_scrape_configs", "job node", "job_name"],
     ),
-    "two on one port": (
+    "Alertmanager on Prometheus' port": (
         {"minio_prometheus_alertmanager_port": 9090},
-        "minio_prometheus_alertmanager_port and minio_prometheus_port are both 9090 on mon1",
+        ["minio_prometheus_alertmanager_port", "minio_prometheus_port", "9090 on mon1"],
     ),
     # minio_grafana
     "Grafana on Prometheus' port": (
         {"minio_grafana_port": 9090},
-        "minio_grafana_port and minio_prometheus_port are both 9090 on mon1; give one of them another port",
+        ["minio_grafana_port", "minio_prometheus_port", "9090 on mon1", "another port"],
     ),
     "settings without a section": (
         {"minio_grafana_settings": {"enabled": True}},
-        "minio_grafana_settings.enabled is no section",
+        ["minio_grafana_settings.enabled", "section"],
     ),
-    "a directory that is relative": (
+    "relative directory": (
         {"minio_grafana_dashboards_dir": "dashboards"},
-        "minio_grafana_dashboards_dir is 'dashboards'; give an absolute path",
+        ["minio_grafana_dashboards_dir is 'dashboards'", "absolute path"],
     ),
     # minio_report, minio_diagnose
-    "a report of no time": ({"minio_report_hours": 0}, "minio_report_hours is 0; use 0.1 or more"),
-    "a report in a directory": (
+    "report over zero hours": (
+        {"minio_report_hours": 0},
+        ["minio_report_hours is 0", "0.1 or more"],
+    ),
+    "directory for a file": (
         {"minio_report_path": "/srv/reports/"},
-        "minio_report_path is '/srv/reports/'; name a file, not a directory",
+        ["minio_report_path is '/srv/reports/'", "file"],
     ),
-    "a report from nowhere": (
+    "Prometheus URL without a scheme": (
         {"minio_grafana_prometheus_url": "mon1:9090"},
-        "minio_grafana_prometheus_url is 'mon1:9090'; begin it with http:// or https://",
+        ["minio_grafana_prometheus_url is 'mon1:9090'", "https://"],
     ),
-    "half an hour of journals": (
+    "fraction for an integer": (
         {"minio_diagnose_hours": 0.5},
-        "minio_diagnose_hours is 0.5; use a whole number (default: 24)",
+        ["minio_diagnose_hours is 0.5", "integer", "24"],
     ),
-    # minio_watchdog
     # others
-    "a limit of none": (
+    "unknown limit": (
         {"minio_prometheus_limits": {"capacity_percent": 70}},
-        "minio_prometheus_limits has the unknown key capacity_percent; did you mean",
+        ["minio_prometheus_limits", "capacity_percent", "did you mean"],
     ),
-    "a backup on no host": (
+    "unknown backup host": (
         {"minio_backup_host": "minio9"},
-        "minio_backup_host names minio9, which is not in the inventory's groups",
+        ["minio_backup_host", "minio9", "inventory"],
     ),
-    "an empty address": (
+    "null VIP": (
         {"minio_lb_address": None},
-        'minio_lb_address is empty; write "", or remove the line',
+        ["minio_lb_address is empty", '""'],
     ),
-    "a floating network": (
+    "CIDR for the VIP": (
         {"minio_lb_address": "192.0.2.0/24"},
-        "minio_lb_address is '192.0.2.0/24'; give a free IP address",
+        ["minio_lb_address is '192.0.2.0/24'", "IP address"],
     ),
-    "a floating address in brackets": (
+    "VIP in brackets": (
         {"minio_lb_address": "[2001:db8::10]"},
-        "minio_lb_address is '[2001:db8::10]'; give a free IP address",
+        ["minio_lb_address is '[2001:db8::10]'", "IP address"],
     ),
-    "a floating name": (
+    "DNS name for the VIP": (
         {"minio_lb_address": "s3.example.com"},
-        "minio_lb_address is 's3.example.com'; give a free IP address of the load balancers' network",
+        ["minio_lb_address is 's3.example.com'", "IP address"],
     ),
-    "a network of names": (
+    "name for a CIDR": (
         {"minio_admin_networks": ["192.0.2.0/24", "office"]},
-        "minio_admin_networks has 'office'; give a network such as 192.0.2.0/24",
+        ["minio_admin_networks", "'office'", "CIDR"],
     ),
-    "a network of too many bits": (
+    "prefix too long": (
         {"minio_server_networks": ["192.0.2.0/33"]},
-        "minio_server_networks has '192.0.2.0/33'; give a network",
+        ["minio_server_networks", "'192.0.2.0/33'", "CIDR"],
     ),
-    "an exception for a name": (
+    "DNS name in a rule exception": (
         {"minio_lb_exceptions": {"replication": ["other.example.com"]}},
-        "minio_lb_exceptions.replication has 'other.example.com'; give",
+        ["minio_lb_exceptions.replication", "'other.example.com'", "CIDR"],
     ),
-    "a generation in words": (
+    "word for a key version": (
         {"minio_secret_generations": {"root": "two"}},
-        "minio_secret_generations is a dictionary; give each secret's name a whole number",
+        ["minio_secret_generations", "integer"],
     ),
-    "everybody as a proxy": (
+    "trusted proxy 0.0.0.0/0": (
         {"minio_lb_trusted_proxies": ["192.0.2.7", "0.0.0.0/0"]},
-        "minio_lb_trusted_proxies is a list; name your proxies alone",
+        ["minio_lb_trusted_proxies", "/0"],
     ),
-    "a proxy with a password": (
+    "proxy with a password": (
         {"minio_http_proxy": "http://me:geheim@proxy.example.com:3128"},
-        "minio_http_proxy is 'http://...@proxy.example.com:3128'; write http://NAME:PORT",
+        ["minio_http_proxy is 'http://...@proxy.example.com:3128'", "http://NAME:PORT"],
     ),
-    "an exception from no rule": (
+    "exception from an unknown rule": (
         {"minio_lb_exceptions": {"replicaton": []}},
-        "minio_lb_exceptions has the unknown key replicaton; did you mean replication?",
+        ["minio_lb_exceptions", "replicaton", "replication?"],
     ),
-    "a file for an authority": (
+    "path for a CA bundle": (
         {"minio_tls_extra_authorities": "/srv/paris.crt"},
-        "minio_tls_extra_authorities is '/srv/paris.crt'; give the text of the certificates",
+        ["minio_tls_extra_authorities is '/srv/paris.crt'", "PEM"],
     ),
-    "a mode of none": (
+    "unknown TLS profile": (
         {"minio_lb_tls_profile": "old"},
-        "minio_lb_tls_profile is 'old'; use one of intermediate, modern",
+        ["minio_lb_tls_profile is 'old'", "intermediate, modern"],
     ),
-    "certificates that are renewed at once": (
+    "renewal period equals validity": (
         {"minio_tls_renew_before_days": 365},
-        "minio_tls_renew_before_days is 365 and minio_tls_validity_days is 365",
+        ["minio_tls_renew_before_days is 365", "minio_tls_validity_days is 365"],
     ),
-    "a text for truth": (
+    "string for a boolean": (
         {"minio_server_allow_down": "si"},
-        "minio_server_allow_down is 'si'; use true or false (default: false)",
+        ["minio_server_allow_down is 'si'", "true or false", "default: false"],
     ),
-    "an address with a password": (
+    "URL with a password": (
         {"minio_grafana_prometheus_url": f"ftp://me:{SECRET}@a"},
-        "minio_grafana_prometheus_url is 'ftp://...@a'; begin it with http",
+        ["minio_grafana_prometheus_url is 'ftp://...@a'", "https://"],
     ),
 }
 
 
 @pytest.mark.parametrize("name", BAD)
-def test_a_bad_value_is_named_with_its_fix(name):
-    values, message = BAD[name]
-    problems, _warnings = judge(**values)
-    assert len(problems) == 1 and problems[0].startswith(message), problems
+def test_invalid_value_is_reported_with_its_fix(name):
+    values, parts = BAD[name]
+    problems, _warnings = check(**values)
+    assert len(problems) == 1 and mentions(problems[0], *parts), problems
 
 
-def test_texts_whose_length_roles_ask_for_are_known():
+def test_every_string_that_a_role_passes_to_the_length_filter_is_checked_for_null():
     roles = [
         path.read_text(encoding="utf-8")
         for path in preflight_options.ROLES.rglob("*")
@@ -281,15 +289,15 @@ def test_texts_whose_length_roles_ask_for_are_known():
     assert asked & texts == preflight_options.LENGTHS
 
 
-def test_the_defaults_of_every_role_are_sound():
+def test_defaults_of_every_role_are_valid():
     options = preflight_options.known()
-    # Some are words for readers, such as `the root user.`
+    # Skip defaults that are prose for the documentation, such as `the root user.`
     values = {
         name: option["default"]
         for name, option in options.items()
         if "default" in option and not re.search(r"\{\{| .*[.]$", str(option["default"]))
     }
-    assert len(values) > 80 and judge(**values) == ([], [])
+    assert len(values) > 80 and check(**values) == ([], [])
 
 
 @pytest.mark.parametrize(
@@ -332,22 +340,22 @@ def test_the_defaults_of_every_role_are_sound():
     ],
     ids=str,
 )
-def test_a_good_value_passes(values):
-    assert judge(**values) == ([], [])
+def test_valid_value_passes(values):
+    assert check(**values) == ([], [])
 
 
-def test_two_ports_only_meet_on_hosts_that_have_both():
-    assert judge("lb1", minio_prometheus_node_port=9090) == ([], [])
-    (problem,), _warnings = judge("lb1", minio_prometheus_node_port=9010)
+def test_ports_conflict_only_on_hosts_that_run_both_services():
+    assert check("lb1", minio_prometheus_node_port=9090) == ([], [])
+    (problem,), _warnings = check("lb1", minio_prometheus_node_port=9010)
     assert problem.startswith(
         "minio_prometheus_node_port and minio_lb_console_port are both 9010 on lb1"
     )
 
 
-def test_the_same_problem_on_several_hosts_is_said_once():
+def test_same_problem_on_several_hosts_is_reported_once():
     found = preflight_options.collect({"minio_prometheus_port": "x"})
     assert (
-        len(preflight_options.judge(dict.fromkeys(("minio1", "minio2", "mon1"), found), GROUPS)[0])
+        len(preflight_options.check(dict.fromkeys(("minio1", "minio2", "mon1"), found), GROUPS)[0])
         == 1
     )
 
@@ -359,12 +367,12 @@ def test_the_same_problem_on_several_hosts_is_said_once():
         ("minio_grafana_colour_of_everything", "check its spelling or remove it"),
     ],
 )
-def test_a_name_that_no_role_reads_is_a_warning(name, hint):
-    assert judge(**{name: 1}) == ([], [f"no role reads {name}; {hint}"])
+def test_unknown_variable_is_a_warning(name, hint):
+    assert check(**{name: 1}) == ([], [f"no role reads {name}; {hint}"])
 
 
 class Templates(dict):
-    """Variables of a host, some of which refer to something that is not there."""
+    """Host variables whose templates fail with an undefined variable."""
 
     def __getitem__(self, name):
         raise AnsibleUndefinedVariable(self.get(name))
@@ -375,45 +383,42 @@ class Templates(dict):
     [
         (
             "'vault_hook' is undefined",
-            [
-                "minio_report_path refers to vault_hook, which is not defined; define it, a secret in the vault, or remove the reference"
-            ],
+            ["minio_report_path refers to vault_hook"],
             [],
         ),
         (
             "object of type 'dict' has no attribute 'default_ipv4'",
             [],
-            [
-                "minio_report_path refers to what is known only when the hosts are reached; its role judges it"
-            ],
+            ["minio_report_path depends on host facts"],
         ),
         (
             "'ansible_default_ipv4' is undefined",
             [],
-            [
-                "minio_report_path refers to what is known only when the hosts are reached; its role judges it"
-            ],
+            ["minio_report_path depends on host facts"],
         ),
     ],
 )
-def test_a_reference_to_nothing_is_named_and_one_to_facts_is_left_to_the_role(
+def test_undefined_reference_is_a_problem_and_reference_to_facts_a_warning(
     error, problems, warnings
 ):
     found = preflight_options.collect(Templates(minio_report_path=error))
-    assert preflight_options.judge({"mon1": found}, GROUPS) == (problems, warnings)
+    for messages, starts in zip(
+        preflight_options.check({"mon1": found}, GROUPS), (problems, warnings)
+    ):
+        assert len(messages) == len(starts) and all(map(str.startswith, messages, starts))
 
 
-def test_jobs_in_awx_need_no_secrets_that_only_awx_is_told():
+def test_undefined_secret_in_an_awx_variable_is_ignored():
     found = preflight_options.collect(
         Templates(minio_awx_notification="'vault_slack_token' is undefined")
     )
-    assert preflight_options.judge({"mon1": found}, GROUPS) == ([], [])
+    assert preflight_options.check({"mon1": found}, GROUPS) == ([], [])
 
 
-def test_no_secret_is_ever_in_a_message():
+def test_messages_never_contain_a_secret():
     secrets = [name for name, option in preflight_options.known().items() if option.get("no_log")]
     assert len(secrets) > 5
-    problems, warnings = judge(
+    problems, warnings = check(
         **{name: [SECRET] for name in secrets},
         **{
             "minio_prometheus_receivers": [
@@ -430,7 +435,7 @@ def test_no_secret_is_ever_in_a_message():
     assert len(problems) >= 8 and SECRET not in str(problems + warnings)
 
 
-def test_the_jobs_that_an_operator_cannot_take_are_those_of_the_configuration():
+def test_reserved_job_names_match_the_generated_prometheus_config():
     ports = dict.fromkeys(("minio", "cluster", "node", "prometheus", "alertmanager"), 1)
     inputs = {
         "cluster": "c",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The playbook on hosts that cannot be reached: with bad variables it fails before it tries to reach them."""
+"""preflight.yml with unreachable hosts: invalid variables fail before any SSH connection."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ GOOD = {
 
 @pytest.fixture(name="preflight")
 def fixture_preflight(tmp_path):
-    """Run preflight with variables; gives its output, exit status, and whether a connection was tried."""
+    """Run preflight.yml. Return its output, its exit status, and whether it called ssh."""
     calls = tmp_path / "calls"
     ssh = tmp_path / "ssh"
     ssh.write_text(f'#!/bin/sh\necho "$@" >> {calls}\nexit 255\n')
@@ -102,7 +102,7 @@ def test_bad_variables_fail_before_any_connection(preflight, tmp_path):
     assert not connected
     for message in (
         "Nothing was touched",
-        "parity 2 is more than half",
+        "minio_server_parity: 1",
         "minio_server_root_password is a well-known default",
         "MINIO_CACHE_DRIVES",
         "bucket reports: quoota",
@@ -110,7 +110,7 @@ def test_bad_variables_fail_before_any_connection(preflight, tmp_path):
         assert message in output
 
 
-def test_bad_variables_of_the_monitoring_fail_before_any_connection(preflight):
+def test_invalid_monitoring_variables_fail_before_any_connection(preflight):
     output, status, connected = preflight(
         {
             **GOOD,
@@ -142,7 +142,7 @@ def test_bad_variables_of_the_monitoring_fail_before_any_connection(preflight):
 
 
 def cluster(first, *others, **variables):
-    """An inventory with two nodes beside the first and a load balancer of its own."""
+    """An inventory with these nodes and a dedicated load balancer."""
     nodes = {name: {"ansible_host": address} for name, address in [first, *others]}
     return {
         "minio_server": {"hosts": nodes, "vars": variables},
@@ -166,9 +166,7 @@ def cluster(first, *others, **variables):
                 ("minio3", "192.0.2.13"),
                 minio_server_drives=["/mnt/minio/drive1"],
             ),
-            [
-                "minio1: minio_server_drives[1] is '/mnt/minio/drive1', no dictionary; write path: /mnt/minio/drive1"
-            ],
+            ["minio1: minio_server_drives[1] is '/mnt/minio/drive1'"],
         ),
         (
             cluster(
@@ -179,16 +177,16 @@ def cluster(first, *others, **variables):
                 minio_lb_address="192.0.2.21",
             ),
             [
-                "'minio_1' is no host name or address; the server takes no underscore",
-                "Ansible reaches minio_1, minio2 at 127.0.0.1, where they do not find each other; set minio_address of each host",
-                "minio_lb_address is 192.0.2.21, the address of lb1 itself",
-                'minio_tls_source differs: move it to group_vars/all ("none" on minio_1, minio2, minio3; "private_ca" on lb1)',
+                "minio-1",
+                "Ansible reaches minio_1, minio2 at 127.0.0.1",
+                "minio_lb_address is 192.0.2.21, the host address of lb1",
+                '("none" on minio_1, minio2, minio3; "private_ca" on lb1)',
             ],
         ),
     ],
     ids=["a list of paths", "addresses, names and groups"],
 )
-def test_an_inventory_as_people_write_it_is_judged_before_any_connection(
+def test_common_inventory_mistakes_fail_before_any_connection(
     preflight, tmp_path, inventory, messages
 ):
     hosts = tmp_path / "inventory.json"
@@ -199,20 +197,20 @@ def test_an_inventory_as_people_write_it_is_judged_before_any_connection(
         assert message in output
 
 
-def test_good_variables_get_as_far_as_the_connection(preflight):
+def test_valid_variables_proceed_to_the_ssh_connection(preflight):
     output, status, connected = preflight(GOOD)
     assert "Nothing was touched" not in output
     assert (status != 0, connected) == (True, True)
-    assert "minio1 cannot be used" in output and "whether ssh connects from this computer" in output
+    assert "minio1 cannot be used" in output and "ansible_user" in output
 
 
-def test_a_secret_is_shown_at_no_verbosity(preflight):
+def test_root_password_is_not_printed_even_with_vvv(preflight):
     output, _status, _connected = preflight({**GOOD, "minio_server_parity": 2}, None, "-vvv")
     assert "Nothing was touched" in output
     assert PASSWORD not in output
 
 
-def test_the_inventory_for_production_is_refused_for_nothing_but_its_placeholders(preflight):
+def test_sample_prod_inventory_fails_only_on_its_placeholder_secret(preflight):
     output, status, connected = preflight({}, "inventories/prod")
     assert (status != 0, connected) == (True, False)
     problems = [
@@ -222,7 +220,7 @@ def test_the_inventory_for_production_is_refused_for_nothing_but_its_placeholder
     assert "minio_master_secret is a placeholder" in problems[0]
 
 
-def test_a_variable_that_refers_to_nothing_is_named(preflight):
+def test_reference_to_an_undefined_variable_is_reported(preflight):
     output, status, connected = preflight(
         {**GOOD, "minio_server_root_password": "{{ vault_of_nobody }}"}
     )
@@ -231,7 +229,7 @@ def test_a_variable_that_refers_to_nothing_is_named(preflight):
     assert "is not set" not in output
 
 
-def test_an_inventory_without_nodes_is_refused(preflight):
+def test_inventory_without_nodes_is_rejected(preflight):
     output, status, _connected = preflight({}, os.devnull)
     assert status != 0
     assert "The inventory has no hosts in the group minio_server" in output
@@ -246,10 +244,10 @@ PLACES = {
 }
 
 
-def test_two_clusters_with_equal_hosts_share_nothing_on_the_controller(
+def test_two_clusters_with_the_same_host_names_share_no_controller_files_or_secrets(
     preflight, tmp_path, monkeypatch
 ):
-    """As docs/getting_started.md says how to begin the second one."""
+    """Creates the second inventory with the commands from docs/getting_started.md."""
     (tmp_path / "password").write_text("of the vaults")
     monkeypatch.setenv("ANSIBLE_VAULT_PASSWORD_FILE", str(tmp_path / "password"))
     monkeypatch.setenv("PATH", f"{PLAYBOOK.parent}:{os.environ['PATH']}")
@@ -307,7 +305,7 @@ def test_two_clusters_with_equal_hosts_share_nothing_on_the_controller(
 
 @pytest.mark.nightly
 @pytest.mark.parametrize("version", ["2.15.13", "2.17.14"])
-def test_ansible_that_is_too_old_is_refused_by_the_first_task(tmp_path, version):
+def test_outdated_ansible_core_is_rejected_by_the_first_task(tmp_path, version):
     uvx = [
         PLAYBOOK.with_name("uvx"),
         "-q",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The pools of the inventory against those that the nodes were told and the drives were made for."""
+"""The inventory's pools compared with the nodes' volume lists and formatted drives."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ ONE, TWO = ["minio1", "minio2", "minio3"], ["minio4", "minio5", "minio6"]
 ODD = ["alpha", "beta", "gamma"]
 
 
-def told(*pools, scheme="https"):
-    """The pools as a node is told them."""
+def volume_list(*pools, scheme="https"):
+    """The pools as they appear in a node's configuration."""
     planned = plan([{"hosts": hosts, "drives": [DRIVE]} for hosts in pools], scheme=scheme)
     return [[volume] for volume in planned["volumes"]] or [
         pool["args"] for pool in planned["config_pools"]
@@ -27,7 +27,7 @@ def told(*pools, scheme="https"):
 
 
 def servers(known, made):
-    """Nodes that were told the pools `known`, of which those in `made` have data."""
+    """Facts of nodes configured with the pools `known`. The nodes in `made` have data."""
     return {
         name: {
             "pools": known,
@@ -40,40 +40,54 @@ def servers(known, made):
 
 
 CASES = [
-    ("as it is", [ONE], told(ONE), ONE, "", ""),
-    ("nothing is stored yet", [ONE, TWO], told(ONE), [], "", ""),
+    ("unchanged", [ONE], volume_list(ONE), ONE, "", ""),
+    ("nothing is stored yet", [ONE, TWO], volume_list(ONE), [], "", ""),
     ("bare hosts", [ONE], [], [], "", ""),
-    ("another port and scheme", [ONE], told(ONE, scheme="http"), ONE, "", ""),
-    ("names without a pattern", [ODD], told(ODD), ODD, "", ""),
-    ("a new pool", [ONE, TWO], told(ONE), ONE, "", "add it with playbooks/expand.yml"),
-    ("a new pool, by its playbook", [ONE, TWO], told(ONE), ONE, "append", ""),
-    ("half way", [ONE, TWO], told(ONE, TWO), ONE, "append", ""),
+    ("another port and scheme", [ONE], volume_list(ONE, scheme="http"), ONE, "", ""),
+    ("names without a pattern", [ODD], volume_list(ODD), ODD, "", ""),
+    ("a new pool", [ONE, TWO], volume_list(ONE), ONE, "", "add it with playbooks/expand.yml"),
+    ("a new pool, with expand.yml", [ONE, TWO], volume_list(ONE), ONE, "append", ""),
+    ("interrupted expansion", [ONE, TWO], volume_list(ONE, TWO), ONE, "append", ""),
     (
         "a pool is left out",
         [ONE],
-        told(ONE, TWO),
+        volume_list(ONE, TWO),
         ONE,
         "",
         "lacks a pool of the cluster (minio{4...6}/mnt/minio/drive1 on",
     ),
-    ("a pool is left out, by its playbook", [ONE], told(ONE, TWO), ONE, "remove", ""),
-    ("the first one is left out", [TWO], told(ONE, TWO), TWO, "", "lacks a pool of the cluster"),
+    ("a pool is left out, with remove_pool.yml", [ONE], volume_list(ONE, TWO), ONE, "remove", ""),
+    (
+        "the first pool is left out",
+        [TWO],
+        volume_list(ONE, TWO),
+        TWO,
+        "",
+        "lacks a pool of the cluster",
+    ),
     (
         "another order",
         [TWO, ONE],
-        told(ONE, TWO),
+        volume_list(ONE, TWO),
         ONE + TWO,
         "",
-        "changes pools that the cluster has",
+        "changes existing pools",
     ),
-    ("put before", [TWO, ONE], told(ONE), ONE, "append", "changes pools that the cluster has"),
+    (
+        "new pool inserted first",
+        [TWO, ONE],
+        volume_list(ONE),
+        ONE,
+        "append",
+        "changes existing pools",
+    ),
     (
         "a pool is exchanged",
         [ONE, ODD],
-        told(ONE, TWO),
+        volume_list(ONE, TWO),
         ONE + ODD,
         "remove",
-        "changes pools that the cluster has",
+        "changes existing pools",
     ),
 ]
 
@@ -81,9 +95,11 @@ CASES = [
 @pytest.mark.parametrize(
     ("_what", "pools", "known", "made", "allowed", "problem"), CASES, ids=[row[0] for row in CASES]
 )
-def test_a_list_of_pools(_what, pools, known, made, allowed, problem):
+def test_pools_may_change_only_through_expand_and_remove_pool(
+    _what, pools, known, made, allowed, problem
+):
     wanted = plan([{"hosts": hosts, "drives": [DRIVE]} for hosts in pools])
-    problems = preflight_pools.judge(wanted, servers(known, made), allowed)
+    problems = preflight_pools.compare(wanted, servers(known, made), allowed)
     assert len(problems) == bool(problem) and problem in "".join(problems), problems
 
 
@@ -118,15 +134,15 @@ pools:
         ),
     ],
 )
-def test_what_a_node_was_told_is_read_from_its_files_and_nothing_else(
+def test_volume_list_is_read_from_the_environment_file_or_config_yml(
     environment, configuration, expected
 ):
     assert system.pools(environment, configuration) == expected
 
 
-def test_renamed_node_needs_consent_to_the_outage():
+def test_renaming_a_node_requires_allow_outage():
     names = [ONE[0], ODD[0], *ONE[2:]]
-    wanted, found = plan([{"hosts": names, "drives": [DRIVE]}]), servers(told(ONE), names)
-    (problem,) = preflight_pools.judge(wanted, found, renamed={ODD[0]: ONE[1]})
+    wanted, found = plan([{"hosts": names, "drives": [DRIVE]}]), servers(volume_list(ONE), names)
+    (problem,) = preflight_pools.compare(wanted, found, renamed={ODD[0]: ONE[1]})
     assert f"{ONE[1]} to {ODD[0]}" in problem and "minio_server_allow_outage" in problem
-    assert preflight_pools.judge(wanted, found, renamed={ODD[0]: ONE[1]}, allow_outage=True) == []
+    assert preflight_pools.compare(wanted, found, renamed={ODD[0]: ONE[1]}, allow_outage=True) == []

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Variables that several roles read: which may be set for one group, and which for all hosts only."""
+"""Shared variables: which must be equal on all hosts, and which may be set for one group."""
 
 from __future__ import annotations
 
@@ -13,19 +13,21 @@ import yaml
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import options, shared
 
+from .cluster import mentions
+
 ROLES = Path(__file__).parents[3] / "roles"
 GROUPS = {"minio_server": ["minio1", "minio2"], "minio_lb": ["lb1"], "minio_monitoring": ["mon1"]}
 
 
-def judge(changed, **more):
-    """Every host has the defaults; `changed` has values for the hosts of a group."""
-    told = {host: dict(options.defaults()) for members in GROUPS.values() for host in members}
-    default = {host: list(values) for host, values in told.items()}
+def check(changed, **more):
+    """Check hosts that have the defaults, overridden per group by `changed`."""
+    configured = {host: dict(options.defaults()) for members in GROUPS.values() for host in members}
+    default = {host: list(values) for host, values in configured.items()}
     for group, values in changed.items():
         for host in GROUPS[group]:
-            told[host].update(values)
+            configured[host].update(values)
             default[host] = [name for name in default[host] if name not in values]
-    return shared.judge(told, default, {**GROUPS, **more})
+    return shared.check(configured, default, {**GROUPS, **more})
 
 
 @pytest.mark.parametrize(
@@ -45,15 +47,11 @@ def judge(changed, **more):
         ("minio_server", "minio_server_settings", {"MINIO_DOMAIN": "s3.example.com"}),
     ],
 )
-def test_what_other_groups_read_is_set_for_all(group, name, value):
+def test_variable_that_other_groups_read_must_be_equal_on_all_hosts(group, name, value):
     # minio_master_secret has no default.
     given = {"minio_master_secret": None} if name == "minio_master_secret" else {}
-    (problem,), warnings = judge({**{other: given for other in GROUPS}, group: {name: value}})
-    assert (
-        problem.startswith(name)
-        and "differs: move it to group_vars/all (" in problem
-        and warnings == []
-    )
+    (problem,), warnings = check({**{other: given for other in GROUPS}, group: {name: value}})
+    assert problem.startswith(name) and "group_vars/all" in problem and warnings == []
     assert "text" not in problem
 
 
@@ -90,31 +88,29 @@ def test_what_other_groups_read_is_set_for_all(group, name, value):
         ("minio_monitoring", {"minio_grafana_port": 3000, "minio_grafana_admin_password": "x"}),
     ],
 )
-def test_what_only_one_group_reads_may_be_set_there(group, values):
-    assert judge({group: values}) == ([], [])
+def test_variable_that_one_group_reads_may_be_set_for_that_group(group, values):
+    assert check({group: values}) == ([], [])
 
 
-def test_what_works_with_two_values_is_a_warning():
-    problems, (warning,) = judge({"minio_monitoring": {"minio_prometheus_port": 9095}})
-    assert (problems, warning) == (
-        [],
-        "minio_prometheus_port differs: move it to group_vars/all (9090 on minio1, minio2, lb1; 9095 on mon1)",
-    )
+def test_differing_prometheus_port_is_only_a_warning():
+    problems, (warning,) = check({"minio_monitoring": {"minio_prometheus_port": 9095}})
+    assert problems == []
+    assert mentions(warning, "minio_prometheus_port", "9090 on minio1, minio2, lb1; 9095 on mon1")
 
 
-def test_what_is_made_of_another_variable_is_not_named_beside_it():
-    told = {
+def test_default_derived_from_a_differing_variable_is_not_reported_again():
+    configured = {
         "minio1": {"minio_cluster_name": "a", "minio_tls_shared_name": "a.minio.internal"},
         "lb1": {"minio_cluster_name": "b", "minio_tls_shared_name": "b.minio.internal"},
     }
-    (problem,), _warnings = shared.judge(
-        told, dict.fromkeys(told, ["minio_tls_shared_name"]), GROUPS
+    (problem,), _warnings = shared.check(
+        configured, dict.fromkeys(configured, ["minio_tls_shared_name"]), GROUPS
     )
     assert problem.startswith("minio_cluster_name differs")
 
 
 def readers(role):
-    """The variables that a role's tasks, templates and internal variables read, also by way of those of the shared role."""
+    """The variables that a role reads, directly or through the variables of minio_cluster."""
     files = [
         path
         for path in (ROLES / role).rglob("*")
@@ -141,13 +137,14 @@ def readers(role):
     return found
 
 
-def test_the_lists_are_those_of_the_code():
+def test_tables_of_shared_variables_match_what_the_roles_read():
     known = set(options.specs()[options.SHARED])
-    assert known >= shared.OWN and known >= shared.DOUBTFUL
+    assert known >= shared.OWN and known >= shared.WARN_ONLY
     assert set(shared.READERS) - known == {"minio_server_manage_hosts_file"}
     nodes = {name for name, groups in shared.READERS.items() if groups == ("minio_server",)}
-    # Of the pools, balancers read the names of the hosts, which come from the inventory's groups; of the settings the domain. Their rules are
-    # those that the nodes' real releases need, beside the one that they are told.
+    # Load balancers read only the host names from the pools (these come from the inventory groups)
+    # and only the domain from the settings. Their blocking rules cover the releases that the nodes
+    # actually run, in addition to their own minio_release.
     allowed = {
         "minio_server_hosts",
         "minio_server_pools",

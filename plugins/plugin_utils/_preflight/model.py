@@ -1,0 +1,40 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The two arguments of every host check: the cluster to check, and the findings to add to."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any, Callable
+
+Facts = Mapping[str, Any]
+
+
+@dataclass(frozen=True)
+class Cluster:
+    """The facts of the hosts in the play, and the desired state to compare them with."""
+
+    # Facts from oracle1.minio.host_facts, by host name.
+    hosts: Mapping[str, Facts]
+    # The same for the MinIO nodes only. A drive that is being replaced counts as unmounted.
+    nodes: Mapping[str, Facts]
+    # Each host's __minio_preflight_inputs, such as its `cluster_name` and `drives`.
+    inputs: Mapping[str, Facts]
+    groups: Mapping[str, Sequence[str]]
+    # Result of oracle1.minio.topology.
+    plan: Facts
+    # The role's variables without the prefix minio_preflight_, and the keys of hosts.RUN_OPTIONS.
+    options: Facts
+
+
+@dataclass
+class Findings:
+    """Messages for the operator. A problem stops the run; a warning is printed below the plan."""
+
+    problems: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+
+
+Check = Callable[[Cluster, Findings], None]

@@ -1,0 +1,182 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Host checks of the network: firewalls, HTTP proxy, name resolution and the VIP."""
+
+from __future__ import annotations
+
+import ipaddress
+
+from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
+from ansible_collections.oracle1.minio.plugins.module_utils._common.names import misresolved
+from ansible_collections.oracle1.minio.plugins.module_utils._facts.vip import OURS
+
+from .model import Check, Cluster, Findings
+
+
+def check_controller_access(cluster: Cluster, found: Findings) -> None:
+    for name, facts in cluster.hosts.items():
+        if facts["refused_client"]:
+            found.problems.append(
+                f"{name} would reject admin API requests from the controller "
+                f"({facts['refused_client']}); add the controller's network to "
+                "minio_admin_networks, or set minio_api_proxy_command"
+            )
+
+
+def check_recorded_clients(cluster: Cluster, found: Findings) -> None:
+    for name, facts in cluster.hosts.items():
+        if cluster.options["firewall"] == "record" and facts["firewall"]["strangers"]:
+            found.warnings.append(
+                f"minio_firewall is record; with enforce, {name} would block: "
+                f"{join(facts['firewall']['strangers'])}. To allow a client, add it to "
+                "minio_server_networks or minio_admin_networks"
+            )
+
+
+def check_http_proxy(cluster: Cluster, found: Findings) -> None:
+    for name, facts in cluster.hosts.items():
+        if facts["proxied"]:
+            found.problems.append(
+                f"{name}: MinIO would reach {join(facts['proxied'])} through the HTTP proxy set "
+                "in systemd's environment (systemctl show-environment); add the nodes to "
+                "no_proxy there"
+            )
+
+
+def check_hosts_file(cluster: Cluster, found: Findings) -> None:
+    for name, facts in cluster.hosts.items():
+        if facts.get("only_in_block"):
+            found.warnings.append(
+                f"minio_server_manage_hosts_file is false, but {name} resolves "
+                f"{join(facts['only_in_block'])} only through the collection's block in "
+                "/etc/hosts; the block stays until these names are in DNS"
+            )
+        if facts["lost_at_boot"]:
+            _bad_resolution(
+                cluster,
+                found,
+                f"{name} has {join(facts['lost_at_boot'])} in /etc/hosts, which cloud-init "
+                "overwrites at each boot (manage_etc_hosts); move these names to DNS, or set "
+                "minio_server_manage_hosts_file: true",
+            )
+
+
+def check_name_resolution(cluster: Cluster, found: Findings) -> None:
+    """Each node must resolve its own name to itself, and each peer to a distinct address."""
+    for name, facts in cluster.hosts.items():
+        own = set(facts["addresses"])
+        by_address: dict[str, list[str]] = {}
+        for peer in facts["peers"]:
+            other = peer["name"]
+            if peer["error"]:
+                if not cluster.options["manage_hosts_file"]:
+                    found.problems.append(
+                        f"{name} cannot resolve {other} ({peer['error']}); add it to DNS, or set "
+                        "minio_server_manage_hosts_file: true"
+                    )
+                continue
+            addresses = [address for address in peer["addresses"] if not _ip(address).is_loopback]
+            if other == name:
+                if addresses and not own & set(addresses):
+                    routable = sorted(address for address in own if not is_link_local(address))
+                    _bad_resolution(
+                        cluster,
+                        found,
+                        f"{name} resolves its own name to {join(addresses)}, but its addresses "
+                        f"are {join(routable)}; correct DNS or /etc/hosts",
+                    )
+            elif not addresses or own & set(addresses):
+                _bad_resolution(
+                    cluster,
+                    found,
+                    f"{name} resolves {other} to {join(peer['addresses'])}, which is {name} "
+                    "itself; correct DNS or /etc/hosts",
+                )
+            else:
+                for address in addresses:
+                    by_address.setdefault(address, []).append(other)
+        for address, others in by_address.items():
+            if len(others) > 1:
+                _bad_resolution(
+                    cluster,
+                    found,
+                    f"{name} resolves {join(others)} to the same address {address}; give each "
+                    "node its own address",
+                )
+
+
+def check_peer_addresses(cluster: Cluster, found: Findings) -> None:
+    """Report names that resolve to the wrong machine, unless an earlier check has failed.
+
+    An earlier problem often explains the wrong address better.
+    """
+    for text in [] if found.problems else misresolved(cluster.nodes):
+        _bad_resolution(cluster, found, text)
+
+
+def check_blocked_ports(cluster: Cluster, found: Findings) -> None:
+    """Report node ports that time out. The roles open firewalld and ufw, so those are exempt."""
+    blocked: dict[str, dict[str, set[str]]] = {}
+    for name, facts in cluster.hosts.items():
+        for probe in facts["silent"]:
+            address, port = probe.split()
+            node = cluster.options["node_at"][address]
+            if not cluster.hosts[node]["firewalld"] and cluster.hosts[node]["ufw"] is None:
+                entry = blocked.setdefault(node, {"ports": set(), "from": set()})
+                entry["ports"].add(port)
+                entry["from"].add(name)
+    for node, entry in blocked.items():
+        found.problems.append(
+            f"connections from {join(sorted(entry['from']))} to {node} time out on port "
+            f"{join(sorted(entry['ports']))}: a host or network firewall drops them; allow traffic "
+            "between the cluster's hosts (docs/firewall.md lists the ports)"
+        )
+
+
+def check_vip(cluster: Cluster, found: Findings) -> None:
+    """Reject a VIP or a VRRP router ID that is already in use. Needs all load balancers' facts."""
+    vip, router_id = cluster.options["shared_address"], cluster.options["router_id"]
+    balancers = cluster.groups.get("minio_lb") or []
+    if not vip or not set(balancers) <= set(cluster.hosts):
+        return
+    for name in balancers:
+        if router_id in cluster.hosts[name]["router_ids"]:
+            found.problems.append(
+                f"{name} has another keepalived with virtual_router_id {router_id}; set "
+                "minio_lb_router_id to a VRRP router ID that is unused on that network"
+            )
+    holders = {cluster.hosts[name]["shared_address"] for name in balancers} - {""}
+    if holders and OURS not in holders:
+        found.problems.append(
+            f"minio_lb_address {vip} is in use by another machine ({join(sorted(holders))}); "
+            "choose a free address in the load balancers' network"
+        )
+
+
+def _bad_resolution(cluster: Cluster, found: Findings, text: str) -> None:
+    """Add a problem, or only a warning if the role will fix it in /etc/hosts."""
+    if cluster.options["manage_hosts_file"]:
+        found.warnings.append(f"{text}; the role will write /etc/hosts")
+    else:
+        found.problems.append(text)
+
+
+def is_link_local(address: str) -> bool:
+    return _ip(address).is_link_local
+
+
+def _ip(address: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address:
+    return ipaddress.ip_address(address.partition("%")[0])
+
+
+CHECKS: tuple[Check, ...] = (
+    check_controller_access,
+    check_recorded_clients,
+    check_http_proxy,
+    check_hosts_file,
+    check_name_resolution,
+    check_peer_addresses,
+    check_blocked_ports,
+    check_vip,
+)

@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The structure of the host checks: one table, one signature, and no copies of defaults."""
+
+from __future__ import annotations
+
+import inspect
+import pkgutil
+from importlib import import_module
+
+import pytest
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils import _preflight
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import hosts, options
+
+from .cluster import TASKS, Cluster, mentions
+
+NOTHING = {"problems": [], "warnings": [], "table": []}
+
+
+def test_every_host_check_is_in_the_table_once():
+    defined = [
+        function
+        for module in pkgutil.iter_modules(_preflight.__path__)
+        for name, function in vars(import_module(f"{_preflight.__name__}.{module.name}")).items()
+        if name.startswith("check_")
+        and list(inspect.signature(function).parameters) == ["cluster", "found"]
+    ]
+    assert len(hosts.CHECKS) == len(defined) and set(hosts.CHECKS) == set(defined)
+
+
+def test_new_role_variable_reaches_the_checks_through_its_argument_spec_alone(monkeypatch):
+    spec = {"type": "int", "default": 3}
+    monkeypatch.setitem(options.specs()[options.ROLE], "minio_preflight_new", spec)
+    assert options.role_settings({})["new"] == 3
+    assert options.role_settings({"minio_preflight_new": "7"})["new"] == 7
+
+
+def test_role_variables_are_not_repeated_in_the_run_options():
+    assert not set(options.role_settings({})) & set(hosts.RUN_OPTIONS)
+    text = (TASKS.parents[1] / "vars/main.yml").read_text(encoding="utf-8")
+    assert "minio_preflight_" not in text.partition("\n__minio_preflight_options:")[2].replace(
+        "__minio_preflight_", ""
+    )
+
+
+@pytest.mark.parametrize(("value", "expected"), [("false", False), ("yes", True), (True, True)])
+def test_boolean_role_variable_may_be_a_string(value, expected):
+    assert options.role_settings({"minio_preflight_key_moved": value})["key_moved"] is expected
+
+
+def test_role_variable_overrides_the_default_of_a_check():
+    cluster = Cluster()
+    results = [{"facts": facts} for facts in cluster.facts.values()]
+    settings = {"minio_preflight_min_cores": "8"}
+    got = hosts.check(results, cluster.hosts.values(), cluster.groups, cluster.plan(), {}, settings)
+    assert mentions(got["problems"][0], "minio1", "4 of 8 cores")
+
+
+def test_report_merges_problems_and_prints_warnings_below_the_plan():
+    got = hosts.report(
+        {"problems": ["host"], "warnings": ["b"], "table": ["plan"]},
+        {"problems": ["address"], "warnings": ["c"]},
+        options.defaults()["minio_release"],
+        variable_warnings=["a"],
+        fault_warnings=["d"],
+        ca_problems=["CA"],
+    )
+    assert got["problems"] == ["host", "address", "CA"]
+    assert got["lines"] == ["plan", "warning: a", "warning: b", "warning: c", "warning: d"]
+
+
+def test_report_warns_about_an_uncertified_release():
+    (line,) = hosts.report(NOTHING, NOTHING, "RELEASE.X")["lines"]
+    assert mentions(line, "warning: ", "make certify RELEASE=RELEASE.X")
