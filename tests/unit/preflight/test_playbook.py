@@ -333,4 +333,4 @@ def test_outdated_ansible_core_is_rejected_by_the_first_task(tmp_path, version):
     assert f"ansible-core {version}" in said and "python3.11 -m venv" in said, (
         done.stdout + done.stderr
     )
-    assert done.returncode != 0 and "Check the inventory and the hosts" not in said
+    assert done.returncode != 0 and said.count("PLAY [") == 1
