@@ -60,13 +60,15 @@ def check_resources(cluster: Cluster, found: Findings) -> None:
     for name, facts in cluster.nodes.items():
         short = []
         if facts["cores"] < options["min_cores"]:
-            short.append(f"{facts['cores']} of {options['min_cores']} cores")
+            short.append(f"{facts['cores']} cores (needs {options['min_cores']})")
         if facts["memory"] < options["min_memory"] * GIB * MEMORY_SHARE:
-            short.append(f"{facts['memory'] / GIB:.1f} of {options['min_memory']} GiB of memory")
+            short.append(
+                f"{facts['memory'] / GIB:.1f} GiB of memory (needs {options['min_memory']})"
+            )
         sizes = [drives.size(drive) for drive in facts["drives"]]
         # The drive checks report a drive of unknown size.
         if all(sizes) and sum(sizes) < options["min_capacity"] * 1e9:
-            short.append(f"{drives.gb(sum(sizes))} of {options['min_capacity']} GB of storage")
+            short.append(f"{drives.gb(sum(sizes))} of storage (needs {options['min_capacity']} GB)")
         if not short:
             continue
         text = f"{name} is below the minimum for production: it has {join(short)}"

@@ -55,7 +55,7 @@ def test_role_variable_overrides_the_default_of_a_check():
     results = [{"facts": facts} for facts in cluster.facts.values()]
     settings = {"minio_preflight_min_cores": "8"}
     got = hosts.check(results, cluster.hosts.values(), cluster.groups, cluster.plan(), {}, settings)
-    assert mentions(got["problems"][0], "minio1", "4 of 8 cores")
+    assert mentions(got["problems"][0], "minio1", "4 cores (needs 8)")
 
 
 def test_report_merges_problems_and_prints_warnings_below_the_plan():

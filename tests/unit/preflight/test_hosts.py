@@ -128,12 +128,12 @@ BAD = {
     ),
     "few cores": (
         host("minio2", cores=1),
-        ["minio2", "1 of 2 cores", "minio_preflight_resources: warn"],
+        ["minio2", "1 cores (needs 2)", "minio_preflight_resources: warn"],
     ),
-    "little memory": (host("minio2", memory=2 * GIB), ["minio2", "2.0 of 4 GiB"]),
+    "little memory": (host("minio2", memory=2 * GIB), ["minio2", "2.0 GiB of memory (needs 4)"]),
     "small drives": (
         lambda c: [c.drive(name).update(size=50_000_000_000) for name in NODES],
-        ["minio1", "50.0 GB of 100 GB"],
+        ["minio1", "50.0 GB of storage (needs 100 GB)"],
     ),
     "Python without cryptography": (
         host("minio1", other_python="/opt/python/bin/python3"),
@@ -330,7 +330,7 @@ def test_valid_hosts_have_no_problems():
 ALSO = {
     "one machine twice": ["which is minio2 itself", "minio2 resolves its own name to 192.0.2.12"],
     "unknown architecture": ["mix CPU architectures"],
-    "small drives": ["50.0 GB of 100 GB"],
+    "small drives": ["50.0 GB of storage (needs 100 GB)"],
 }
 
 
@@ -582,7 +582,7 @@ class TestOptions:
     def test_resources_warn_turns_a_small_node_into_a_warning(self):
         got = check_hosts(both(host("minio1", cores=1), option(resources="warn")))
         (warning,) = got["warnings"]
-        assert got["problems"] == [] and mentions(warning, "minio1", "1 of 2 cores")
+        assert got["problems"] == [] and mentions(warning, "minio1", "1 cores (needs 2)")
 
     def test_resources_ignore_accepts_a_small_node_silently(self):
         got = check_hosts(both(host("minio1", cores=1), option(resources="ignore")))
