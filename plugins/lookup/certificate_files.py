@@ -101,7 +101,7 @@ class LookupModule(LookupBase):
             floating,
             str(domain),
         )
-        return _certificates.judge(files, names, others)
+        return _certificates.validate(files, names, others)
 
     def _read(self, path: str) -> bytes | str | None:
         """Return the decrypted content, an error message, or None if the file is missing."""

@@ -301,7 +301,7 @@ def main() -> None:
     module = Module(argument_spec=arguments(), supports_check_mode=True)
     # Keep new files private until their owner and mode are set.
     os.umask(0o077)
-    module.exit_json(**Part(module).bring_about())
+    module.exit_json(**Part(module).converge())
 
 
 if __name__ == "__main__":

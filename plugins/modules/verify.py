@@ -124,11 +124,11 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import P
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify import (
     Expected,
     failure,
-    judge_accounts,
-    judge_info,
-    judge_probes,
-    judge_protection,
-    judge_redundancy,
+    check_accounts,
+    check_info,
+    check_probes,
+    check_protection,
+    check_redundancy,
     round_trip,
     table,
 )
@@ -164,18 +164,18 @@ def main() -> None:
             for name in ("nodes", "drives", "write_quorum", "release", "certificate_days")
         }
     )
-    checks = judge_probes(wanted, params["probes"])
+    checks = check_probes(wanted, params["probes"])
     try:
         connection = client_module.Connection(**arguments(module))
         client = client_module.Client(connection)
         info = client.admin("GET", "info", attempt="read the cluster's state").json()
-        checks += judge_info(wanted, info)
-        checks.append(judge_accounts(client, wanted.release, runs=checks[-1]["ok"]))
-        checks += judge_protection(
+        checks += check_info(wanted, info)
+        checks.append(check_accounts(client, wanted.release, runs=checks[-1]["ok"]))
+        checks += check_protection(
             wanted, info, params["probes"], params["parity"], params["drained"]
         )
         if params["redundancy"]:
-            checks.append(judge_redundancy(params["redundancy"]))
+            checks.append(check_redundancy(params["redundancy"]))
         checks.append(round_trip(client, params["bucket"]))
     except Problem as error:
         checks.append({"name": "admin API", "ok": False, "detail": str(error)})

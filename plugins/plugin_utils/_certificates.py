@@ -36,7 +36,7 @@ class UnusableFile(ValueError):
     """A file is unusable. The message has the reason and the fix."""
 
 
-def judge(
+def validate(
     files: Mapping[str, tuple[str, bytes | str | None]],
     names: Mapping[str, str],
     other_names: Mapping[str, str] | None = None,

@@ -39,6 +39,10 @@ CODE = (
     "._prometheus",
     "._releases",
     "._restart_plan",
+    "._server",
+    "._tls",
+    "._host_plan",
+    "._monitoring",
 )
 
 

@@ -80,7 +80,7 @@ func main() {
 	readWithEachNodeDown(cluster, load)
 	cluster.unmount()
 
-	violations := judge(history)
+	violations := checkHistory(history)
 	report(os.Stdout, history, violations, 3)
 	if len(violations) > 0 || o.keep {
 		saveReport(directory, history, violations)

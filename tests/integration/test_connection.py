@@ -131,7 +131,7 @@ def test_verify_accepts_a_single_node_that_reports_another_host_name(server):
         .admin("GET", "info", attempt="look")
         .json()
     )
-    checks = verify.judge_info(verify.Expected(["minio1"], 4, 3, "another", 0), info)
+    checks = verify.check_info(verify.Expected(["minio1"], 4, 3, "another", 0), info)
     assert [check["name"] for check in checks if not check["ok"]] == ["release"]
 
 

@@ -14,7 +14,7 @@ from botocore.exceptions import ClientError
 from conftest import ACCESS_KEY, SECRET_KEY, binary, pairs, refusing, runner, running
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Client, Connection
-from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify import judge_accounts
+from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify import check_accounts
 
 SECRET = "one-user-secret-nobody-may-see"
 
@@ -131,13 +131,13 @@ def test_guard_statement_blocks_a_bulk_delete_from_reaching_another_bucket(unpat
 
     admin = Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY))
     assert [reaches(client) for client in clients] == [True, True]
-    assert f"user:{user} can delete in buckets of others" in judge_accounts(admin)["detail"]
+    assert f"user:{user} can delete in buckets of others" in check_accounts(admin)["detail"]
     assert run("policy", {"name": policy, "policy": everything})["changed"]
     assert run("service_account", {"account_access_key": "of-the-root", "policy": everything})[
         "changed"
     ]
     assert [reaches(client) for client in clients] == [False, False]
-    assert f"user:{user}" not in judge_accounts(admin)["detail"]
+    assert f"user:{user}" not in check_accounts(admin)["detail"]
 
 
 # The Deny statement that collection 1.0.0 added to every policy.

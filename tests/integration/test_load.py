@@ -84,4 +84,4 @@ def test_read_is_classified_by_the_acknowledged_writes_of_its_key(history, read,
     worker = Worker(0, None)
     for step, digest in history:
         getattr(worker, step)("key", digest)
-    assert worker.judge("key", read) == verdict
+    assert worker.check_read("key", read) == verdict

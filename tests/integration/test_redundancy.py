@@ -55,7 +55,7 @@ def test_rolling_restart_waits_for_the_repair_journals_instead_of_a_full_heal(
             assert found["source"] == "server" and found["pending"] >= 30 and found["since"]
             nodes.start(node, wait=False)
             until("the node to serve", lambda: restart.all_serve(order(nodes, 1)))
-            assert readiness.make(order(nodes, node), "serving", "all", 17, 120) == ""
+            assert readiness.wait_until_healthy(order(nodes, node), "serving", "all", 17, 120) == ""
             assert on_drive(nodes, node, paths)
 
 
@@ -76,7 +76,7 @@ def test_update_to_the_patched_server_heals_while_the_first_node_is_initializing
             ready = asked.node.live if node == 1 else asked.node.cluster
             until("the node to answer", lambda ask=ready: ask().status == 200)
             reached = "joined" if node == 1 else "serving"
-            assert readiness.make(asked, reached, "all", 17, 120, full=True) == ""
+            assert readiness.wait_until_healthy(asked, reached, "all", 17, 120, full=True) == ""
             assert on_drive(nodes, node, paths)
         assert readiness.await_repairs(order(nodes, 1), 120) == 0
         assert {nodes.get(n, bucket, versioning="").one("Status") for n in nodes.all} == {"Enabled"}

@@ -161,7 +161,7 @@ class Worker:
         self.may[key] = self.may.get(key, {ABSENT}) | {digest}
         self.doubtful.add(key)
 
-    def judge(self, key: str, digest: str) -> str:
+    def check_read(self, key: str, digest: str) -> str:
         """Classify a read that returned this digest (ABSENT for 404). Returns an empty string if it is correct."""
         may = self.may[key]
         if digest in may:
@@ -419,7 +419,7 @@ class Load:
             digest = ABSENT
         except ERRORS:
             return
-        wrong = worker.judge(key, digest)
+        wrong = worker.check_read(key, digest)
         if wrong:
             self._note(operation, f"wrong: {wrong}", key, begin)
 
@@ -524,7 +524,7 @@ class Load:
             if not (isinstance(error, ClientError) and code_of(error) == "NoSuchKey"):
                 return kind_of(error)
             digest = ABSENT
-        return worker.judge(key, digest)
+        return worker.check_read(key, digest)
 
     def remove(self) -> None:
         """Delete the bucket and its contents, including old versions."""

@@ -83,7 +83,7 @@ class Part:
             "kernel": {},
         }
 
-    def bring_about(self) -> dict[str, Any]:
+    def converge(self) -> dict[str, Any]:
         """Converge the host and return the module's result.
 
         Stops early if packages are missing: the action plugin installs them.

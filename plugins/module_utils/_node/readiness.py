@@ -53,7 +53,9 @@ def reach(
             restart.prepare_for(order, unit, params["guard"], log_lines)
             if not unit.running:
                 return "", ""
-            return "", make(order, "", "others", settle, params["heal_timeout"], order.pools_differ)
+            return "", wait_until_healthy(
+                order, "", "others", settle, params["heal_timeout"], order.pools_differ
+            )
         except NotServing as error:
             raise restart.RestartRefused(f"{error}. Nothing was restarted") from error
     # The repair journal has no record of writes that drives missed under an unpatched release.
@@ -65,8 +67,10 @@ def reach(
     reached = restart.wait(order, unit.invocation if action == "restarted" else None)
     if state != "serving":
         # Wait even without an action: systemd may have just started the server after a reboot.
-        return reached, make(order, reached, "all", settle, params["heal_timeout"], unpatched)
-    make(order, reached, "own", settle, 0)
+        return reached, wait_until_healthy(
+            order, reached, "all", settle, params["heal_timeout"], unpatched
+        )
+    wait_until_healthy(order, reached, "own", settle, 0)
     warning = "" if params["allow_down"] else restart.check_cluster(order)
     left = restart.state(order)["reasons"]
     if left:
@@ -77,7 +81,7 @@ def reach(
     return reached, warning
 
 
-def make(
+def wait_until_healthy(
     order: Order, reached: str, scope: str, settle: float, heal_timeout: float, full: bool = False
 ) -> str:
     """Wait until drives are connected (`settle`) and healed (`heal_timeout`). 0 skips a step.

@@ -56,7 +56,7 @@ def _fault(seen: Mapping[str, Any] | None) -> str:
     return seen["error"] or f"status {seen['status']}"
 
 
-def judge_probes(
+def check_probes(
     expected: Expected, probes: dict[str, dict[str, Any] | None]
 ) -> list[dict[str, Any]]:
     """Check each host's health probe, write quorum and certificate expiry.
@@ -95,7 +95,7 @@ def judge_probes(
     ]
 
 
-def judge_redundancy(nodes: Mapping[str, Mapping[str, Any] | None]) -> dict[str, Any]:
+def check_redundancy(nodes: Mapping[str, Mapping[str, Any] | None]) -> dict[str, Any]:
     """Check that no node has pending repairs. `nodes` has the redundancy_info result by host."""
     known = {
         host: seen["redundancy"] for host, seen in nodes.items() if seen and "redundancy" in seen
@@ -114,7 +114,7 @@ def judge_redundancy(nodes: Mapping[str, Mapping[str, Any] | None]) -> dict[str,
     )
 
 
-def judge_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]:
+def check_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]:
     """Check in the server info that all nodes and drives are online and run the right release."""
     servers = {server["endpoint"].rsplit(":", 1)[0]: server for server in info.get("servers", [])}
     if len(servers) == len(expected.nodes) == 1:
@@ -153,7 +153,7 @@ def judge_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]
     ]
 
 
-def judge_protection(
+def check_protection(
     expected: Expected,
     info: Mapping[str, Any],
     probes: Mapping[str, Mapping[str, Any] | None],
@@ -183,7 +183,7 @@ def judge_protection(
     return checks
 
 
-def judge_accounts(client: Client, release: str = "", runs: bool = True) -> dict[str, Any]:
+def check_accounts(client: Client, release: str = "", runs: bool = True) -> dict[str, Any]:
     """Report accounts and policies that need attention. This check informs and never fails.
 
     An unpatched release lets some accounts delete in other buckets, so those accounts are listed.

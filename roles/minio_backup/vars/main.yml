@@ -51,7 +51,7 @@ __minio_backup_settings:
   keep_days: "{{ minio_backup_keep_days | int }}"
   directory: "{{ minio_backup_dir }}"
   recipient: "{{ __minio_backup_settings_file | dirname }}/recipient.crt"
-  endpoints: "{{ [inventory_hostname] | union(__minio_nodes) | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) }}"
+  endpoints: "{{ ([inventory_hostname] + __minio_nodes) | unique | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) }}"
   ca_file: "{{ __minio_ca_file if __minio_tls else '' }}"
   access_key: "{{ __minio_backup_account }}"
   secret_key: "{{ lookup('oracle1.minio.secret', 'user:' ~ __minio_backup_account) }}"

@@ -6,17 +6,17 @@
 
 - name: mount | Reject unusable drives
   ansible.builtin.assert:
-    that: __minio_server_judged.problems | length == 0
-    fail_msg: "{{ __minio_server_judged.problems | join('; ') }}"
+    that: __minio_server_drive_plan.problems | length == 0
+    fail_msg: "{{ __minio_server_drive_plan.problems | join('; ') }}"
     quiet: true
 
 - name: mount | Create file systems
   ansible.builtin.include_tasks: format.yml
-  when: __minio_server_judged.drives | selectattr('make') | length > 0
+  when: __minio_server_drive_plan.drives | selectattr('make') | length > 0
 
 - name: mount | Write-protect the mount points
   ansible.builtin.include_tasks: mount_point.yml
-  loop: "{{ __minio_server_judged.drives | rejectattr('mounted') }}"
+  loop: "{{ __minio_server_drive_plan.drives | rejectattr('mounted') }}"
   loop_control:
     loop_var: __minio_server_drive
     label: "{{ __minio_server_drive.path }}"
@@ -28,11 +28,11 @@
     fstype: xfs
     opts: "{{ __minio_server_drive.options }}"
     state: mounted
-  loop: "{{ __minio_server_judged.drives | selectattr('due') }}"
+  loop: "{{ __minio_server_drive_plan.drives | selectattr('due') }}"
   loop_control:
     loop_var: __minio_server_drive
     label: "{{ __minio_server_drive.path }}"
 
 - name: mount | Check the mounted drives
   ansible.builtin.include_tasks: facts.yml
-  when: __minio_server_judged.drives | rejectattr('mounted') | length > 0
+  when: __minio_server_drive_plan.drives | rejectattr('mounted') | length > 0

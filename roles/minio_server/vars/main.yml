@@ -40,7 +40,7 @@ __minio_server_checksum: >-
 __minio_server_lacks_binary: "{{ __minio_server_found.results[0].stdout | default('') != __minio_server_checksum }}"
 __minio_server_fetched: "{{ minio_release_cache_dir }}/nodes/{{ __minio_server_checksum | split | first }}"
 
-__minio_server_judged: "{{ minio_server_drives | oracle1.minio.server_drives(__minio_server_seen.facts.drives) }}"
+__minio_server_drive_plan: "{{ minio_server_drives | oracle1.minio.server_drives(__minio_server_seen.facts.drives) }}"
 __minio_server_paths: "{{ minio_server_drives | map(attribute='path') | map('regex_replace', '/+$', '') }}"
 __minio_server_drives_program: "{{ __minio_server_install_dir }}/minio_drives.py"
 __minio_server_empty_drives: >-

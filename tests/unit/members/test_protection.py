@@ -81,7 +81,7 @@ def cluster():
 def test_each_fault_fails_only_the_matching_verify_check(change, name, words):
     info, probes = cluster()
     change(info, probes)
-    checks = verify.judge_protection(verify.Expected(list(NODES), 2, 2, "", 0), info, probes, 1, [])
+    checks = verify.check_protection(verify.Expected(list(NODES), 2, 2, "", 0), info, probes, 1, [])
     (failed,) = [check for check in checks if not check["ok"]]
     assert failed["name"] == name and words in failed["detail"]
 
@@ -89,7 +89,7 @@ def test_each_fault_fails_only_the_matching_verify_check(change, name, words):
 def test_node_drained_in_the_inventory_passes_verify():
     info, probes = cluster()
     probes["minio2"]["load_balancer"]["drained"] = ["minio1"]
-    checks = verify.judge_protection(
+    checks = verify.check_protection(
         verify.Expected(list(NODES), 2, 2, "", 0), info, probes, 1, ["minio1"]
     )
     assert all(check["ok"] for check in checks)

@@ -522,7 +522,7 @@ def test_partitions_of_one_disk_are_a_warning():
             ["50 %", "minio2:/mnt/minio/drive1 has 500.0 GB"],
         ),
         # The device name changed at a reboot. The role keeps the mounted drive
-        # (test_server_drives.py).
+        # (test_drive_plan.py).
         (
             both(
                 mount(uuid="1234"),

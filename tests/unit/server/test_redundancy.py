@@ -15,7 +15,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node import (
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Answer, Node
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify import (
-    judge_redundancy,
+    check_redundancy,
 )
 
 HOSTS = ("minio1", "minio2", "minio3")
@@ -166,7 +166,7 @@ def test_verify_fails_while_objects_lack_redundancy(cluster, tmp_path, live, sta
         idle = {"since": 0, "reason": "", "failed": [], "checked": time.time()}
         (tmp_path / redundancy.STATUS).write_text(json.dumps({**idle, **status}))
     found = redundancy.of_node(cluster(live).node, str(tmp_path))
-    check = judge_redundancy({"minio1": {"redundancy": found.as_result()}})
+    check = check_redundancy({"minio1": {"redundancy": found.as_result()}})
     assert check["ok"] == ok and check["detail"].startswith(detail)
 
 

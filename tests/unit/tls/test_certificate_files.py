@@ -75,7 +75,7 @@ GOOD = {CERT: CHAIN, KEY: HOST.secret(), CA: AUTHORITY.pem}
 
 def validate(now=NOW, names=("minio1",), other_names=(), **changed):
     files = {name: (f"{name}.pem", content) for name, content in {**GOOD, **changed}.items()}
-    return certificates.judge(
+    return certificates.validate(
         files,
         dict.fromkeys(names, "for which the nodes ask"),
         dict.fromkeys(other_names, "where others ask"),

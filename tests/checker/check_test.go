@@ -98,7 +98,7 @@ func TestBadHistoryViolatesItsRule(t *testing.T) {
 		"timeout of a new key with one down":  {withOutage(sequence(plain, put(1).is(TimedOut).during(20, 40)), 20), notAvailable},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if found := judge(c.history); len(found) != 1 || found[0].Rule != c.rule {
+			if found := checkHistory(c.history); len(found) != 1 || found[0].Rule != c.rule {
 				t.Errorf("want %q, got %+v", c.rule, found)
 			}
 		})
@@ -124,7 +124,7 @@ func TestGoodHistoryPasses(t *testing.T) {
 		"timeout of a key that may be locked":   withOutage(sequence(plain, put(1), get(0).is(TimedOut)), 0),
 	} {
 		t.Run(name, func(t *testing.T) {
-			if found := judge(history); len(found) != 0 {
+			if found := checkHistory(history); len(found) != 0 {
 				t.Errorf("got %+v", found)
 			}
 		})
@@ -136,7 +136,7 @@ func TestManyIndeterminateWritesOfASettingAreDecided(t *testing.T) {
 	for value := 3; value < 100; value++ {
 		ops = append(ops, put(value).is(Failed))
 	}
-	if found := judge(sequence(plain, append(ops, get(1))...)); len(found) != 1 || found[0].Rule != wrongRead {
+	if found := checkHistory(sequence(plain, append(ops, get(1))...)); len(found) != 1 || found[0].Rule != wrongRead {
 		t.Errorf("got %+v", found)
 	}
 }
@@ -144,7 +144,7 @@ func TestManyIndeterminateWritesOfASettingAreDecided(t *testing.T) {
 func TestReportNamesKeyFirstWrongAnswerAndFault(t *testing.T) {
 	history := partitioned(sequence(plain, put(1), put(2), put(3).is(Failed), get(1), notFound), 2, 18, 22)
 	var text strings.Builder
-	report(&text, history, judge(history), 1)
+	report(&text, history, checkHistory(history), 1)
 	for _, want := range []string{`plain/key: GET answered "#1"; correct is #2 or #3`, "PUT #2: acknowledged", "fault: partition", "1 faults injected, 1 violations"} {
 		if !strings.Contains(text.String(), want) {
 			t.Errorf("%q is not in:\n%s", want, &text)

@@ -41,8 +41,8 @@ type Violation struct {
 	Span                // the period in which faults may have caused the violation
 }
 
-// judge checks the history and reports at most one violation of each kind per key.
-func judge(h *History) []Violation {
+// checkHistory checks the history and reports at most one violation of each kind per key.
+func checkHistory(h *History) []Violation {
 	violations := slices.Clone(h.violations)
 	for _, r := range h.Registers {
 		slices.SortStableFunc(r.Ops, func(a, b Op) int { return cmp.Compare(a.Call, b.Call) })
