@@ -123,12 +123,12 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.connection impo
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify import (
     Expected,
-    failure,
     check_accounts,
     check_info,
     check_probes,
     check_protection,
     check_redundancy,
+    failure,
     round_trip,
     table,
 )
