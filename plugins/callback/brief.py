@@ -40,7 +40,7 @@ class CallbackModule(Default):
         super().__init__()
         self._summary = Summary()
         self._timer: threading.Timer | None = None
-        self._turn = threading.RLock()
+        self._lock = threading.RLock()
         self._waiting_play: Any = None
 
     @property
@@ -53,18 +53,18 @@ class CallbackModule(Default):
         return super().get_option(k)
 
     def _end_task(self) -> None:
-        with self._turn:
+        with self._lock:
             if self._timer:
                 self._timer.cancel()
             self._timer = None
 
     def _show_slow(self, task: Any) -> None:
-        with self._turn:
+        with self._lock:
             if self._timer is threading.current_thread():
                 self._print_task_banner(task)
 
     def _print_task_banner(self, task: Any) -> None:
-        with self._turn:
+        with self._lock:
             if self._last_task_banner != task._uuid or not self._brief:
                 super()._print_task_banner(task)
 

@@ -17,7 +17,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._common.basics impor
 from ansible_collections.oracle1.minio.plugins.module_utils._common.envfile import is_secret
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import running_servers
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import escaped
-from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import drives as judging
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import drives as drive_checks
 from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.topology import plan
 
 Server = Mapping[str, Any]
@@ -50,7 +50,7 @@ _SCRIPTS = (
     "MINIO_FORCE_NEW_KEYS",
 )
 # Ansible connection variables to copy into the inventory. Passwords are excluded.
-_REACH = (
+_CONNECTION = (
     "ansible_host",
     "ansible_port",
     "ansible_user",
@@ -86,8 +86,8 @@ def adoption(
         for machine, several in found.items()
         for server in several
     ]
-    problems = _judge(found, servers) or (
-        _judge_hosts(servers, hosts) if hosts else _judge_staying(servers)
+    problems = _check_cluster(found, servers) or (
+        _check_new_hosts(servers, hosts) if hosts else _check_in_place(servers)
     )
     if problems:
         return {"problems": problems}
@@ -112,7 +112,7 @@ def adoption(
         for path, drive in zip(paths, server["drives"])
     }
     return {
-        "problems": planned["problems"] or judging.judge_format(planned["pools"], places)[0],
+        "problems": planned["problems"] or drive_checks.judge_format(planned["pools"], places)[0],
         "nodes": [
             {"name": name, "machine": server["machine"]}
             if not hosts
@@ -122,7 +122,7 @@ def adoption(
         "machines": {
             machine: {
                 name: hostvars[machine][name]
-                for name in _REACH
+                for name in _CONNECTION
                 if hostvars and name in hostvars[machine]
             }
             for machine in found
@@ -205,7 +205,7 @@ def _place(drive: Mapping[str, Any]) -> int:
     return ids.index(content["this"]) if content["this"] in ids else len(ids)
 
 
-def _judge(found: Mapping[str, Sequence[Server]], servers: Sequence[Server]) -> list[str]:
+def _check_cluster(found: Mapping[str, Sequence[Server]], servers: Sequence[Server]) -> list[str]:
     """Reasons why the cluster cannot be adopted, each with its fix."""
     idle = [machine for machine, several in found.items() if not several]
     if idle:
@@ -264,7 +264,7 @@ def _judge(found: Mapping[str, Sequence[Server]], servers: Sequence[Server]) -> 
     return []
 
 
-def _judge_hosts(servers: Sequence[Server], hosts: Sequence[str]) -> list[str]:
+def _check_new_hosts(servers: Sequence[Server], hosts: Sequence[str]) -> list[str]:
     """Check that there is exactly one new host for each old server."""
     if len(hosts) == len(servers):
         return []
@@ -274,7 +274,7 @@ def _judge_hosts(servers: Sequence[Server], hosts: Sequence[str]) -> list[str]:
     ]
 
 
-def _judge_staying(servers: Sequence[Server]) -> list[str]:
+def _check_in_place(servers: Sequence[Server]) -> list[str]:
     """Reasons why the cluster cannot be adopted on its current hosts."""
     move = "list new hosts in minio_adopt_hosts"
     machines = [server["machine"] for server in servers]

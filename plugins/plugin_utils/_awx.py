@@ -80,7 +80,7 @@ def problems(
         f"{name} looks like a number, date or boolean. AWX would convert it, and jobs would get a "
         "different secret. Choose a value that YAML reads as a string"
         for name, value in secrets.items()
-        if not _arrives(name, str(value))
+        if not _survives_yaml(name, str(value))
     ]
     if inventory.startswith(("/", "..")):
         said.append(
@@ -106,7 +106,7 @@ def job_problems(found: Mapping[str, Any], name: str, given: Mapping[str, Any]) 
     `given`: image, inventory, project_url, ssh_key_file and vault_credential from the minio_awx_*
     variables, the enabled inventory `plugins`, and `hosts` with the ansible_host of each node.
     """
-    said = _takeover(found, name, given)
+    said = _check_other_cluster(found, name, given)
     credentials = {item["name"] for item in found["credentials"]}
     if not given["image"] and not _has_environment(found):
         said.append(
@@ -145,7 +145,9 @@ def _has_environment(found: Mapping[str, Any]) -> bool:
     )
 
 
-def _takeover(found: Mapping[str, Any], name: str, given: Mapping[str, Any]) -> list[str]:
+def _check_other_cluster(
+    found: Mapping[str, Any], name: str, given: Mapping[str, Any]
+) -> list[str]:
     """Report a problem if the AWX objects with this name belong to another cluster."""
     # Without hosts, no inventory sync has succeeded yet, so a wrong path may still be corrected.
     if not (found["sources"] and found["projects"] and found["hosts"]):
@@ -170,7 +172,7 @@ def _takeover(found: Mapping[str, Any], name: str, given: Mapping[str, Any]) -> 
     ]
 
 
-def _arrives(name: str, secret: str) -> bool:
+def _survives_yaml(name: str, secret: str) -> bool:
     """Whether a secret survives AWX's YAML parsing. Digits do, except in the master secret."""
     tag = yaml.SafeLoader("").resolve(yaml.ScalarNode, secret, (True, False))
     digits = secret.isdecimal() and not secret.startswith("0")

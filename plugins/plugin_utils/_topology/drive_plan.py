@@ -49,7 +49,7 @@ def judge(drives: Sequence[Facts], found: Sequence[Facts]) -> dict[str, Any]:
     for given in drives:
         drive = {**given, "format": boolean(given.get("format"), strict=False)}
         path = drive["path"].rstrip("/")
-        entry, problem = _judge(drive, facts[path])
+        entry, problem = _plan_drive(drive, facts[path])
         line = [entry["src"], "xfs", OPTIONS]
         entry["options"] = OPTIONS
         entry["due"] = entry["mount"] and (not entry["mounted"] or facts[path].get("fstab") != line)
@@ -59,7 +59,7 @@ def judge(drives: Sequence[Facts], found: Sequence[Facts]) -> dict[str, Any]:
     return {"drives": result, "problems": problems}
 
 
-def _judge(drive: Facts, found: Facts) -> tuple[dict[str, Any], str]:
+def _plan_drive(drive: Facts, found: Facts) -> tuple[dict[str, Any], str]:
     named = [key for key in ("device", "uuid", "label") if drive.get(key)]
     entry: dict[str, Any] = {
         "device": drive.get("device") or "",
@@ -81,10 +81,10 @@ def _judge(drive: Facts, found: Facts) -> tuple[dict[str, Any], str]:
     if (found.get("mount") or {}).get("uuid") and may_change(drive["device"]):
         entry["src"] = f"UUID={found['mount']['uuid']}"
         return entry, ""
-    return entry, _judge_device(drive, found, entry)
+    return entry, _plan_device(drive, found, entry)
 
 
-def _judge_device(drive: Facts, found: Facts, entry: dict[str, Any]) -> str:
+def _plan_device(drive: Facts, found: Facts, entry: dict[str, Any]) -> str:
     """Fill in the entry of a drive that is given by device. Returns the problem, or ''."""
     device, path = found["device"], drive["device"]
     signature = device["signature"]

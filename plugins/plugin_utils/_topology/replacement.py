@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 Facts = Mapping[str, Any]
 
 
-def judge_drive(
+def plan_replacement(
     drive: Facts, host: str, plan: Facts, info: Facts, healthy: bool = False
 ) -> dict[str, Any]:
     """Plan the replacement of a drive.
@@ -85,7 +85,7 @@ def judge_drive(
     return result
 
 
-def judge_content(drive: Facts, name: str, expected: Any, deployment: Any) -> list[str]:
+def check_content(drive: Facts, name: str, expected: Any, deployment: Any) -> list[str]:
     """Check that the file system on the new device is empty or belongs at this mount point.
 
     `name`: the mount point, as host:path.

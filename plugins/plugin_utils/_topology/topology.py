@@ -172,12 +172,12 @@ def plan(
         return result
 
     ec = default_parity(parsed[0].set_size) if wanted is None else wanted
-    _judge_parity(parsed, ec, wanted, problems)
+    _check_parity(parsed, ec, wanted, problems)
     if problems:
         return result
     result.update(_numbers(parsed, ec))
     result.update(_arguments(parsed, scheme, port, override))
-    _judge_losses(parsed, ec, bool(override), allow_node_loss, problems, warnings)
+    _check_losses(parsed, ec, bool(override), allow_node_loss, problems, warnings)
     _advise(parsed, ec, warnings)
     result["table"] = _table(result, parsed, ec, single)
     return result
@@ -208,7 +208,7 @@ def _parse(pools: Any, parity: Any, problems: list[str]) -> tuple[list[Pool], in
             _add_parity(pool["parity"], f"pool {number}", parities, problems)
         if hosts and drives:
             parsed.append(Pool(number, hosts, [drive.rstrip("/") or "/" for drive in drives]))
-    _judge_names(parsed, problems)
+    _check_names(parsed, problems)
     if len(parities) > 1:
         said = join(f"EC:{value} ({join(places)})" for value, places in sorted(parities.items()))
         problems.append(
@@ -248,7 +248,7 @@ def _names(value: Any, number: int, key: str, problems: list[str]) -> list[str]:
     return [str(item) for item in value]
 
 
-def _judge_names(pools: list[Pool], problems: list[str]) -> None:
+def _check_names(pools: list[Pool], problems: list[str]) -> None:
     seen: dict[str, int] = {}
     for pool in pools:
         for what, names in (("host", pool.hosts), ("drive", pool.drives)):
@@ -313,7 +313,7 @@ def _lay_out(pool: Pool, single: bool, override: int) -> None:
     pool.sets = len(pool.endpoints) // pool.set_size if pool.set_size else 0
 
 
-def _judge_parity(pools: list[Pool], parity: int, wanted: int | None, problems: list[str]) -> None:
+def _check_parity(pools: list[Pool], parity: int, wanted: int | None, problems: list[str]) -> None:
     for pool in pools:
         most = pool.set_size // 2
         if parity <= most:
@@ -410,7 +410,7 @@ def _url(pool: Pool, host: str, drive: str, scheme: str, port: int) -> str:
     return f"{scheme}://{f'[{host}]' if ':' in host else host}:{port}{drive}"
 
 
-def _judge_losses(
+def _check_losses(
     pools: list[Pool],
     parity: int,
     override: bool,

@@ -9,10 +9,10 @@
     tasks_from: restart
     apply:
       become: true
-  when: __minio_configure_waits
+  when: __minio_configure_restart
 
 - name: Apply the objects that needed the restart
   ansible.builtin.import_tasks: reconcile.yml
   when:
     - not ansible_check_mode
-    - __minio_configure_waits
+    - __minio_configure_restart

@@ -4,7 +4,7 @@ __minio_configure_names: "{{ query('ansible.builtin.varnames', '^minio_configure
 __minio_configure_parts: "{{ dict(__minio_configure_names | zip(query('ansible.builtin.vars', *__minio_configure_names))) }}"
 
 # Whether the run changed a setting that MinIO reads only at startup.
-__minio_configure_waits: "{{ __minio_configure_applied.results | selectattr('restart_needed', 'defined') | selectattr('restart_needed') | length > 0 }}"
+__minio_configure_restart: "{{ __minio_configure_applied.results | selectattr('restart_needed', 'defined') | selectattr('restart_needed') | length > 0 }}"
 
 # The credentials that credentials.yml can show. Values set in the inventory or the manifest are shown unchanged,
 # except that ansible-core 2.22 and later prints $REDACTED$ for values from a vault.

@@ -13,13 +13,13 @@
 - name: move | Reject drives of another cluster
   # If site.yml ran first, the drives belong to a new, empty cluster, and the cutover would send clients to that cluster.
   ansible.builtin.assert:
-    that: __minio_move_strange | length == 0
+    that: __minio_move_foreign | length == 0
     quiet: true
     fail_msg: >-
-      {{ inventory_hostname }}:{{ __minio_move_strange | join(', ') }} already belongs to another cluster, for example because site.yml ran before
+      {{ inventory_hostname }}:{{ __minio_move_foreign | join(', ') }} already belongs to another cluster, for example because site.yml ran before
       the migration. If its data is not needed, stop MinIO on this node and empty the drive. Then run move.yml again.
   vars:
-    __minio_move_strange: >-
+    __minio_move_foreign: >-
       {{ __minio_server_seen.facts.drives | selectattr('format_json')
       | rejectattr('format_json.deployment_id', 'eq', minio_move_from.deployment) | map(attribute='path') | list }}
 

@@ -9,22 +9,22 @@
 
 - name: replace_drive | Check that the drive is safe to replace
   ansible.builtin.assert:
-    that: __minio_topology_judged.problems | length == 0
+    that: __minio_topology_replacement.problems | length == 0
     quiet: true
-    success_msg: "{{ __minio_topology_judged.note }}"
-    fail_msg: "{{ (['Nothing was changed.'] + __minio_topology_judged.problems) | join('\n- ') }}"
+    success_msg: "{{ __minio_topology_replacement.note }}"
+    fail_msg: "{{ (['Nothing was changed.'] + __minio_topology_replacement.problems) | join('\n- ') }}"
   run_once: true # noqa: run-once[task] one drive for all hosts
 
 - name: replace_drive | Show the plan and the remaining fault tolerance
   ansible.builtin.debug:
-    msg: "{{ [minio_topology_host ~ ': ' ~ __minio_topology_judged.note] + __minio_topology_judged.margin }}"
+    msg: "{{ [minio_topology_host ~ ': ' ~ __minio_topology_replacement.note] + __minio_topology_replacement.margin }}"
   run_once: true # noqa: run-once[task] one drive for all hosts
 
 - name: replace_drive | Check what the new device contains
   ansible.builtin.include_tasks: drives/inspect.yml
   when:
     - inventory_hostname == minio_topology_host
-    - __minio_topology_judged.inspect | length > 0
+    - __minio_topology_replacement.inspect | length > 0
     - not ansible_check_mode
 
 - name: replace_drive | Restore redundancy before a working drive is removed
@@ -37,26 +37,26 @@
     __minio_server_round: {nodes: ["{{ minio_topology_host }}"], guard: false}
   when:
     - minio_topology_healthy | bool
-    - __minio_topology_judged.unmount
+    - __minio_topology_replacement.unmount
 
 # The previous heal may have taken hours, and other drives may have failed since.
 - name: replace_drive | Check again that the drive is safe to remove
-  when: __minio_topology_judged.unmount
+  when: __minio_topology_replacement.unmount
   block:
     - name: replace_drive | Read the cluster state again
       ansible.builtin.import_tasks: pools/state.yml
 
     - name: replace_drive | Fail if the drive is no longer safe to remove
       ansible.builtin.fail:
-        msg: "{{ (['The old drive was not unmounted.'] + __minio_topology_judged.problems) | join('\n- ') }}"
+        msg: "{{ (['The old drive was not unmounted.'] + __minio_topology_replacement.problems) | join('\n- ') }}"
       run_once: true # noqa: run-once[task] one drive for all hosts
-      when: __minio_topology_judged.problems | length > 0
+      when: __minio_topology_replacement.problems | length > 0
 
 - name: replace_drive | Unmount the old drive
   ansible.builtin.include_tasks: drives/unmount.yml
   when:
     - inventory_hostname == minio_topology_host
-    - __minio_topology_judged.unmount
+    - __minio_topology_replacement.unmount
 
 - name: replace_drive | Format and mount the new drive
   ansible.builtin.include_role:

@@ -25,14 +25,14 @@
 - name: replace_node | Fail if the new node could not join the cluster
   ansible.builtin.fail:
     msg: >-
-      Nothing was changed. {{ inventory_hostname }} and the new node would differ in: {{ __minio_topology_unlike | join(', ') }}.
+      Nothing was changed. {{ inventory_hostname }} and the new node would differ in: {{ __minio_topology_mismatches | join(', ') }}.
       MinIO nodes compare these at startup. Replace the node with the same inventory and collection version that deployed the other
       nodes, then run site.yml.
   vars:
-    __minio_topology_unlike: "{{ __minio_server_state.reasons | oracle1.minio.blocking_changes(joining=true) }}"
+    __minio_topology_mismatches: "{{ __minio_server_state.reasons | oracle1.minio.blocking_changes(joining=true) }}"
   when:
     - inventory_hostname != minio_topology_host
-    - __minio_topology_unlike | length > 0
+    - __minio_topology_mismatches | length > 0
 
 - name: replace_node | Show the plan and the remaining fault tolerance
   ansible.builtin.debug:

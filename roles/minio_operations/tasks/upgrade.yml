@@ -17,7 +17,7 @@
 
 - name: upgrade | Plan the upgrade
   ansible.builtin.set_fact:
-    __minio_upgrade_judged: >-
+    __minio_upgrade_plan: >-
       {{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['__minio_upgrade_state', 'running_release'])))
       | oracle1.minio.upgrade(__minio_release,
       __minio_release_builds.entries, __minio_releases.advisories, allow_downgrade=minio_upgrade_allow_downgrade | bool,
@@ -26,13 +26,13 @@
 
 - name: upgrade | Show what the new release changes
   ansible.builtin.debug:
-    msg: "{{ __minio_upgrade_judged.lines }}"
+    msg: "{{ __minio_upgrade_plan.lines }}"
   run_once: true
 
 - name: upgrade | Reject an unsafe upgrade
   ansible.builtin.assert:
-    that: __minio_upgrade_judged.problems | length == 0
-    fail_msg: "{{ (['Nothing was changed.'] + __minio_upgrade_judged.problems) | join('\n- ') }}"
+    that: __minio_upgrade_plan.problems | length == 0
+    fail_msg: "{{ (['Nothing was changed.'] + __minio_upgrade_plan.problems) | join('\n- ') }}"
     quiet: true
 
 - name: upgrade | Copy the release to every node and smoke-test it
@@ -58,7 +58,7 @@
   rescue:
     - name: upgrade | Announce the rollback
       ansible.builtin.debug:
-        msg: "{{ __minio_release }} failed; rolling back to {{ __minio_upgrade_judged.previous | default('nothing', true) }}"
+        msg: "{{ __minio_release }} failed; rolling back to {{ __minio_upgrade_plan.previous | default('nothing', true) }}"
       run_once: true
 
     - name: upgrade | Roll back to the previous release
@@ -66,15 +66,15 @@
         name: oracle1.minio.minio_server
         tasks_from: switch
       vars:
-        __minio_server_release_dir: "{{ __minio_server_install_dir }}/{{ __minio_upgrade_judged.previous }}"
+        __minio_server_release_dir: "{{ __minio_server_install_dir }}/{{ __minio_upgrade_plan.previous }}"
         # A failure on one node fails all hosts, and ansible_play_hosts then lists only the first. Roll back all of them.
         __minio_server_present: "{{ ansible_play_hosts_all }}"
-      when: __minio_upgrade_judged.previous | length > 0
+      when: __minio_upgrade_plan.previous | length > 0
 
     - name: upgrade | Report the failure
       ansible.builtin.fail:
         msg: >-
-          {{ __minio_release }} failed{{ ', and every node runs ' ~ __minio_upgrade_judged.previous ~ ' again'
-          if __minio_upgrade_judged.previous else '' }}. Cause:
+          {{ __minio_release }} failed{{ ', and every node runs ' ~ __minio_upgrade_plan.previous ~ ' again'
+          if __minio_upgrade_plan.previous else '' }}. Cause:
           {{ ansible_play_hosts_all | map('extract', hostvars, ['ansible_failed_result', 'msg']) | select('defined') | first
           | default('see above') }}

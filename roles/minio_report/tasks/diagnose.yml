@@ -50,7 +50,7 @@
 - name: diagnose | Store the archive on the hosts
   ansible.builtin.include_tasks: keep.yml
   vars:
-    __minio_report_made: "{{ minio_diagnose_path | expanduser | realpath }}"
+    __minio_report_file: "{{ minio_diagnose_path | expanduser | realpath }}"
     __minio_report_seen: "{{ __minio_diagnose_seen }}"
   when: __minio_report_kept
 

@@ -10,8 +10,8 @@
 
 - name: keep | Copy the file to each reachable host
   ansible.builtin.copy:
-    src: "{{ __minio_report_made }}"
-    dest: "{{ minio_report_keep_dir }}/{{ __minio_report_made | basename }}"
+    src: "{{ __minio_report_file }}"
+    dest: "{{ minio_report_keep_dir }}/{{ __minio_report_file | basename }}"
     owner: root
     group: root
     mode: "0600"

@@ -35,7 +35,7 @@
 - name: write | Store the report on the hosts
   ansible.builtin.include_tasks: keep.yml
   vars:
-    __minio_report_made: "{{ minio_report_path | expanduser | realpath }}"
+    __minio_report_file: "{{ minio_report_path | expanduser | realpath }}"
     __minio_report_seen: "{{ __minio_report_probe }}"
   when: __minio_report_kept
 

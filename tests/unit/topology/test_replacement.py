@@ -124,7 +124,7 @@ CASES = [
 def test_replacement_plan_chooses_the_action_and_rejects_unsafe_cases(
     _what, facts, seen, healthy, action, problem
 ):
-    found = replacement.judge_drive(facts, "minio2", PLAN, seen, healthy)
+    found = replacement.plan_replacement(facts, "minio2", PLAN, seen, healthy)
     assert found["action"] == action and found["unmount"] == (action == "swap")
     assert (
         any(problem in text for text in found["problems"]) if problem else found["problems"] == []
@@ -134,7 +134,7 @@ def test_replacement_plan_chooses_the_action_and_rejects_unsafe_cases(
 @pytest.mark.parametrize(("signature", "inspected"), [("", ""), ("xfs", "/dev/sdc")])
 def test_new_device_is_inspected_only_if_it_has_a_file_system(signature, inspected):
     assert (
-        replacement.judge_drive(
+        replacement.plan_replacement(
             drive(None, signature=signature), "minio2", PLAN, info(minio2="offline")
         )["inspect"]
         == inspected
@@ -160,12 +160,12 @@ HOSTS = {
     ],
 )
 def test_new_drive_must_be_empty_or_belong_at_this_mount_point(found, problem):
-    problems = replacement.judge_content(drive(**found), f"minio2:{PATH}", PLAN, HOSTS)
+    problems = replacement.check_content(drive(**found), f"minio2:{PATH}", PLAN, HOSTS)
     assert any(problem in text for text in problems) if problem else problems == []
 
 
 def test_drive_with_data_is_rejected_if_the_expected_drive_id_is_unknown():
-    assert replacement.judge_content(drive(), f"minio2:{PATH}", PLAN, {})
+    assert replacement.check_content(drive(), f"minio2:{PATH}", PLAN, {})
 
 
 def test_fault_tolerance_is_reported_per_erasure_set():

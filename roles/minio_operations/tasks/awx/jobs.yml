@@ -25,13 +25,13 @@
     diff_mode: "{{ __minio_awx_template.type | default('run') == 'check' }}"
     credentials: "{{ __minio_awx_credentials + [minio_awx_vault_credential] | select }}"
     # Concurrent jobs would conflict on the cluster, and a job slice would see only some of the nodes.
-    instance_groups: "{{ [__minio_awx_name] if __minio_awx_template.name in __minio_awx_alone else omit }}"
-    prevent_instance_group_fallback: "{{ __minio_awx_template.name in __minio_awx_alone }}"
+    instance_groups: "{{ [__minio_awx_name] if __minio_awx_template.name in __minio_awx_serialized else omit }}"
+    prevent_instance_group_fallback: "{{ __minio_awx_template.name in __minio_awx_serialized }}"
     allow_simultaneous: false
     job_slice_count: 1
     survey_enabled: "{{ __minio_awx_template.survey is defined }}"
     survey_spec: "{{ __minio_awx_template.survey | oracle1.minio.awx_survey if __minio_awx_template.survey is defined else omit }}"
-    notification_templates_error: "{{ __minio_awx_told }}"
+    notification_templates_error: "{{ __minio_awx_notifications }}"
   loop: "{{ __minio_awx_templates }}"
   loop_control:
     loop_var: __minio_awx_template

@@ -7,8 +7,8 @@
     allow_simultaneous: false
     survey_enabled: true
     survey_spec: "{{ (__minio_awx_templates | selectattr('name', 'eq', 'Upgrade') | first).survey | oracle1.minio.awx_survey }}"
-    notification_templates_error: "{{ __minio_awx_told }}"
-    notification_templates_approvals: "{{ __minio_awx_told }}"
+    notification_templates_error: "{{ __minio_awx_notifications }}"
+    notification_templates_approvals: "{{ __minio_awx_notifications }}"
 
 - name: awx | workflow | Create the workflow nodes
   awx.awx.workflow_job_template_node:

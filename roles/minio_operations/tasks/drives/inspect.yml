@@ -1,8 +1,8 @@
 ---
 - name: drives | inspect | Mount the drive read-only at a temporary path
   ansible.posix.mount:
-    path: "{{ __minio_topology_look }}"
-    src: "{{ __minio_topology_judged.inspect }}"
+    path: "{{ __minio_topology_inspect_dir }}"
+    src: "{{ __minio_topology_replacement.inspect }}"
     fstype: xfs
     # nouuid: the drive may be a clone of a mounted one. norecovery: replaying the XFS log would write to the drive.
     opts: ro,norecovery,nouuid
@@ -11,12 +11,12 @@
 
 - name: drives | inspect | Check what the drive contains
   oracle1.minio.host_facts:
-    drives: [{path: "{{ __minio_topology_look }}"}]
+    drives: [{path: "{{ __minio_topology_inspect_dir }}"}]
   register: __minio_topology_inspected
 
 - name: drives | inspect | Unmount the drive
   ansible.posix.mount:
-    path: "{{ __minio_topology_look }}"
+    path: "{{ __minio_topology_inspect_dir }}"
     state: absent
   changed_when: false
 

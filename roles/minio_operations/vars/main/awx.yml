@@ -64,7 +64,7 @@ __minio_awx_templates:
       - {variable: minio_topology_writes_stopped, question: "Have all clients stopped writing?", choices: *switch}
 
 # Job templates that change the cluster. They share an instance group that runs one job at a time.
-__minio_awx_alone:
+__minio_awx_serialized:
   [Site, Configure, Restart, Stop, Start, Upgrade, Rotate the CA, Rotate credentials, Replace a drive, Replace a node, Decommission a pool, Rebalance]
 
 # Scheduled jobs. Times are in UTC.
@@ -85,7 +85,7 @@ __minio_awx_steps:
 # Names of this cluster's objects in AWX.
 __minio_awx_name: "{{ minio_cluster_name }} MinIO"
 __minio_awx_credentials: "{{ minio_awx_secrets | map('regex_replace', '^', __minio_awx_name ~ ' ') + [__minio_awx_name ~ ' SSH'] }}"
-__minio_awx_told: "{{ [__minio_awx_name] if minio_awx_notification else [] }}"
+__minio_awx_notifications: "{{ [__minio_awx_name] if minio_awx_notification else [] }}"
 
 # This run's inventory, relative to the repository root. With several -i options: the file that lists the nodes, or the folder of those files.
 __minio_awx_files: "{{ groups['minio_server'] | map('extract', hostvars, 'inventory_file') | unique }}"

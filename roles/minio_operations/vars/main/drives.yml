@@ -10,8 +10,8 @@ __minio_topology_margins: "{{ __minio_topology | oracle1.minio.set_margins(__min
 # The drive facts of every node in the play, and the resulting plan for the drive to replace.
 __minio_topology_facts: >-
   {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__minio_topology_seen', 'facts']))) }}
-__minio_topology_judged: >-
+__minio_topology_replacement: >-
   {{ __minio_topology_facts[minio_topology_host].drives | selectattr('path', 'equalto', minio_topology_drive) | first
   | oracle1.minio.drive_replacement(minio_topology_host, __minio_topology, __minio_topology_cluster.info, minio_topology_healthy | bool) }}
 # Temporary mount point, where an existing file system is inspected read-only before it is used as a drive.
-__minio_topology_look: /run/oracle1-minio-look
+__minio_topology_inspect_dir: /run/oracle1-minio-look
