@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import PurePosixPath
 from typing import Any
@@ -16,6 +17,18 @@ from ._derive import MASTER
 # AWX returns this placeholder instead of a secret. Sending it back keeps the stored secret.
 ENCRYPTED = "$encrypted$"
 INVENTORY_PLUGIN = "oracle1.minio.awx_project"
+# The fix for a failed sync, by a phrase in its error lines. The first match wins.
+_SYNC_FIXES = {
+    "galaxy": (
+        "AWX installs requirements.yml from Ansible Galaxy whenever it fetches the project. If it "
+        "cannot reach Galaxy, remove the credential Ansible Galaxy from the organisation in AWX. "
+        "Your execution environment already contains these collections."
+    ),
+    "vault secret": (
+        "AWX imports the inventory without a vault password. Move encrypted files out of "
+        "group_vars and host_vars (docs/awx.md)."
+    ),
+}
 
 
 def survey(questions: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
@@ -134,6 +147,49 @@ def job_problems(found: Mapping[str, Any], name: str, given: Mapping[str, Any]) 
             f"awx.yml from that folder: enable_plugins = {', '.join([INVENTORY_PLUGIN, *others])}"
         )
     return said
+
+
+def missing(
+    found: Mapping[str, Any],
+    name: str,
+    credentials: Iterable[str],
+    templates: Iterable[str],
+    image: bool,
+    notification: bool,
+) -> list[str]:
+    """The objects that others refer to and that AWX does not have yet.
+
+    `found`: the objects in AWX, by kind. `name`: the name of this cluster's objects in AWX.
+    `credentials`: full names. `templates`: names without the cluster's prefix.
+    `image`, `notification`: whether an execution environment and a notification are configured.
+    """
+
+    def names(kind: str) -> set[str]:
+        return {item["name"] for item in found[kind]}
+
+    present = {
+        "the project": found["projects"],
+        "the inventory": found["inventories"],
+        "the execution environment": found["environments"] or not image,
+        "the notification": found["notifications"] or not notification,
+        "the instance group": name in names("groups"),
+    }
+    full_names = [f"{name} - {template}" for template in templates]
+    return [
+        *(label for label, exists in present.items() if not exists),
+        *(credential for credential in credentials if credential not in names("credentials")),
+        *(template for template in full_names if template not in names("templates")),
+    ]
+
+
+def sync_errors(log: str) -> list[str]:
+    """The error lines in the log of a failed project or inventory sync, and a fix if known."""
+    lines = re.sub(r"\x1b\[[0-9;]*m", "", log).splitlines()
+    errors = [line for line in lines if re.search("(?i)error|fatal|fail|decrypt", line)]
+    for pattern, fix in _SYNC_FIXES.items():
+        if any(re.search(pattern, line, re.IGNORECASE) for line in errors):
+            return [*errors, fix]
+    return errors
 
 
 def _has_environment(found: Mapping[str, Any]) -> bool:

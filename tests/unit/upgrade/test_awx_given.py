@@ -116,3 +116,35 @@ def test_settings_that_would_break_jobs_or_target_another_cluster_are_rejected(
 ) -> None:
     lines = awx.job_problems({**FOUND, **found}, "prod MinIO", {**GIVEN, **given})
     assert len(lines) == bool(said) and said in "".join(lines)
+
+
+EMPTY: dict[str, Any] = {
+    kind: []
+    for kind in "projects inventories environments notifications groups credentials templates".split()
+}
+
+
+def test_missing_objects_include_optional_ones_only_if_configured() -> None:
+    required = ["the project", "the inventory", "the instance group", "p SSH", "p - Site"]
+    assert awx.missing(EMPTY, "p", ["p SSH"], ["Site"], False, False) == required
+    optional = set(awx.missing(EMPTY, "p", ["p SSH"], ["Site"], True, True)) - set(required)
+    assert optional == {"the execution environment", "the notification"}
+
+
+def test_objects_that_exist_in_awx_are_not_reported_as_missing() -> None:
+    found = {kind: [{"name": "p"}, {"name": "p SSH"}, {"name": "p - Site"}] for kind in EMPTY}
+    assert awx.missing(found, "p", ["p SSH"], ["Site", "Heal"], True, True) == ["p - Heal"]
+
+
+@pytest.mark.parametrize(
+    ("error", "fix"),
+    [
+        ("ERROR! cannot reach Galaxy", "remove the credential Ansible Galaxy"),
+        ("Attempting to decrypt but no vault secrets found", "Move encrypted files"),
+        ("fatal: repository not found", ""),
+    ],
+)
+def test_failed_sync_reports_its_error_lines_and_a_known_fix(error: str, fix: str) -> None:
+    line, *rest = awx.sync_errors(f"ok: fetch galaxy roles\n\x1b[0;31m{error}\x1b[0m\n")
+    assert line == error
+    assert len(rest) == bool(fix) and fix in "".join(rest)

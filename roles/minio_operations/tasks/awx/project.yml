@@ -64,19 +64,11 @@
   rescue:
     - name: awx | project | Report the error from the AWX job log
       ansible.builtin.fail:
-        msg: "{{ [ansible_failed_result.msg] + __minio_awx_said + __minio_awx_remedy }}"
+        msg: "{{ [ansible_failed_result.msg] + __minio_awx_log | oracle1.minio.awx_sync_errors }}"
       vars:
         # The latest failed sync of this run. Filter by status, because AWX follows an inventory sync with a project sync that succeeds.
         __minio_awx_last: >-
           {{ query('awx.awx.controller_api', 'unified_jobs', query_params={'unified_job_template__name': __minio_awx_name, 'status': 'failed',
           'id__gt': __minio_awx_found.jobs | first | default(0), 'order_by': '-id', 'page_size': 1}) | first | default({}) }}
-        __minio_awx_said: >-
-          {{ [] if not __minio_awx_last else
-          (query('awx.awx.controller_api', __minio_awx_last.related.stdout, query_params={'format': 'json'})[0].content
-          | regex_replace('\x1b\[[0-9;]*m', '')).splitlines() | select('search', '(?i)error|fatal|fail|decrypt') }}
-        __minio_awx_remedy: >-
-          {{ ['AWX installs requirements.yml from Ansible Galaxy whenever it fetches the project. If it cannot reach Galaxy, remove the credential
-          Ansible Galaxy from the organisation in AWX. Your execution environment already contains these collections.']
-          if __minio_awx_said | select('search', '(?i)galaxy')
-          else ['AWX imports the inventory without a vault password. Move encrypted files out of group_vars and host_vars (docs/awx.md).']
-          if __minio_awx_said | select('search', '(?i)vault secret') else [] }}
+        __minio_awx_log: >-
+          {{ query('awx.awx.controller_api', __minio_awx_last.related.stdout, query_params={'format': 'json'})[0].content if __minio_awx_last else '' }}

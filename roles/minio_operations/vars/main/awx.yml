@@ -105,13 +105,7 @@ __minio_awx_given:
 
 # Objects that other objects refer to and that do not exist in AWX yet.
 __minio_awx_missing: >-
-  {{ ([] if __minio_awx_found.projects else ['the project'])
-  + ([] if __minio_awx_found.inventories else ['the inventory'])
-  + ([] if __minio_awx_found.environments or not minio_awx_image else ['the execution environment'])
-  + ([] if __minio_awx_found.notifications or not minio_awx_notification else ['the notification'])
-  + ([] if __minio_awx_name in __minio_awx_found.groups | map(attribute='name') else ['the instance group'])
-  + __minio_awx_credentials | reject('in', __minio_awx_found.credentials | map(attribute='name') | list) | list
-  + (__minio_awx_templates | map(attribute='name') + ['Upgrade with approval']) | map('regex_replace', '^', __minio_awx_name ~ ' - ')
-  | reject('in', __minio_awx_found.templates | map(attribute='name') | list) | list }}
+  {{ __minio_awx_found | oracle1.minio.awx_missing(__minio_awx_name, __minio_awx_credentials,
+  __minio_awx_templates | map(attribute='name') + ['Upgrade with approval'], image=minio_awx_image is truthy, notification=minio_awx_notification is truthy) }}
 __minio_awx_first_check: "{{ ansible_check_mode and __minio_awx_missing | length > 0 }}"
 __minio_awx_pods: "{{ __minio_awx_found.groups | selectattr('name', 'eq', 'default') | selectattr('is_container_group') | first | default({}) }}"

@@ -11,11 +11,7 @@ __minio_topology_pool_drives: "{{ (minio_server_pools | selectattr('hosts', 'con
 __minio_topology_contents: >-
   {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__minio_topology_content', 'content']))) }}
 # Integrity faults that are fixed in the inventory's release. They count only if every node runs that release.
-__minio_topology_fixed: >-
-  {{ __minio_release_builds.entries | selectattr('component', 'eq', 'server') | selectattr('release', 'eq', __minio_release)
-  | map(attribute='fixed_faults', default=[]) | flatten
-  if ansible_play_hosts | map('extract', hostvars, '__minio_topology_server') | map(attribute='running_release', default='') | unique == [__minio_release]
-  else [] }}
+__minio_topology_fixed: "{{ __minio_release_builds.entries | oracle1.minio.fixed_faults(__minio_release, ansible_play_hosts, hostvars) }}"
 __minio_topology_moving: >-
   {{ __minio_topology_contents
   | oracle1.minio.pool_moving(__minio_topology_leaving, __minio_topology_motion, minio_topology_set_aside | bool, __minio_topology_fixed) }}

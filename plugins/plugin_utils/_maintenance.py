@@ -1,0 +1,91 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Evaluate the task results of heal.yml, decommission.yml and rebalance.yml. No I/O."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+Result = Mapping[str, Any]
+HostVars = Mapping[str, Mapping[str, Any]]
+
+UNPATCHED = (
+    "This release lacks the integrity patches. Its heal cannot find or repair tags, retention and "
+    "legal holds that a drive missed, outdated inline data, or hidden objects, whose keys are "
+    "nested under another object's key (a/b under a). Update to the patched build."
+)
+
+
+def split_names(values: Iterable[Any]) -> list[str]:
+    """Split each value at commas and whitespace. Surveys and -e pass a list as one string."""
+    return [name for value in values for name in re.findall(r"[^\s,]+", str(value))]
+
+
+def unpatched_nodes(hosts: Sequence[str], hostvars: HostVars) -> list[str]:
+    """The reachable nodes, or an empty list if one of them runs the patched build.
+
+    Only the patched server tracks pending repairs itself, which redundancy_info reports as the
+    source `server`.
+    """
+    results = {host: hostvars[host].get("__minio_report_redundancy", {}) for host in hosts}
+    sources = {
+        host: result["redundancy"]["source"]
+        for host, result in results.items()
+        if "redundancy" in result
+    }
+    return [] if "server" in sources.values() else list(sources)
+
+
+def heal_report(
+    results: Sequence[Result], buckets: Sequence[str], unpatched: Sequence[str], hostvars: HostVars
+) -> dict[str, Any]:
+    """The report of heal.yml: `buckets`, `bucket_settings`, `problems` and `not_checked`.
+
+    `results`: of the module heal, one for each of `buckets`, or one for the whole cluster.
+    `unpatched`: the nodes that ran heal_unpatched.yml. The first one repaired the bucket settings.
+    """
+    heals = [result["heal"] for result in results]
+    settings = hostvars[unpatched[0]].get("__minio_heal_settings", {}) if unpatched else {}
+    problems = [problem for heal in heals for problem in heal["problems"]]
+    return {
+        "buckets": heals if buckets else heals[0]["buckets"],
+        "bucket_settings": settings.get("repaired", []),
+        "problems": [*problems, *settings.get("problems", [])],
+        "not_checked": (
+            {"reason": UNPATCHED, "hidden_objects": _hidden_objects(unpatched, hostvars)}
+            if unpatched
+            else {}
+        ),
+    }
+
+
+def _hidden_objects(nodes: Sequence[str], hostvars: HostVars) -> list[str]:
+    """The nested keys on the nodes' drives, sorted and deduplicated without regard to case."""
+    names: dict[str, str] = {}
+    for node in nodes:
+        # A node with a missing drive has no content.
+        content = hostvars[node].get("__minio_heal_content", {}).get("content", {})
+        for name in content.get("nested", {}).get("names", []):
+            names.setdefault(name.lower(), name)
+    return sorted(names.values(), key=str.lower)
+
+
+def fixed_faults(
+    entries: Sequence[Result], release: str, hosts: Sequence[str], hostvars: HostVars
+) -> list[str]:
+    """The integrity faults that `release` fixes, or an empty list unless every node runs it."""
+    running = {
+        hostvars[host].get("__minio_topology_server", {}).get("running_release", "")
+        for host in hosts
+    }
+    if running != {release}:
+        return []
+    return [
+        fault
+        for entry in entries
+        if entry["component"] == "server" and entry["release"] == release
+        for fault in entry.get("fixed_faults", [])
+    ]

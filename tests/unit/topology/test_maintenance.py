@@ -1,0 +1,74 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Evaluation of the task results of heal.yml, decommission.yml and rebalance.yml."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils import _maintenance as maintenance
+
+
+def test_names_are_split_at_commas_and_whitespace():
+    assert maintenance.split_names(["a, b\nc", "", 123]) == ["a", "b", "c", "123"]
+
+
+@pytest.mark.parametrize(
+    ("second", "unpatched"),
+    [
+        ({"redundancy": {"source": "none"}}, ["minio1", "minio2"]),
+        ({"redundancy": {"source": "server"}}, []),
+        ({"unreachable": True}, ["minio1"]),
+    ],
+)
+def test_reachable_nodes_are_unpatched_unless_one_server_tracks_repairs(second, unpatched):
+    hostvars = {
+        "minio1": {"__minio_report_redundancy": {"redundancy": {"source": "none"}}},
+        "minio2": {"__minio_report_redundancy": second},
+    }
+    assert maintenance.unpatched_nodes(list(hostvars), hostvars) == unpatched
+
+
+def test_heal_report_lists_each_bucket_of_a_cluster_heal_or_a_bucket_heal():
+    heal = {"buckets": ["a", "b"], "problems": []}
+    assert maintenance.heal_report([{"heal": heal}], [], [], {}) == {
+        "buckets": ["a", "b"],
+        "bucket_settings": [],
+        "problems": [],
+        "not_checked": {},
+    }
+    assert maintenance.heal_report([{"heal": heal}], ["a"], [], {})["buckets"] == [heal]
+
+
+def test_heal_report_of_an_unpatched_release_adds_bucket_settings_and_hidden_objects():
+    hostvars = {
+        "minio1": {
+            "__minio_heal_settings": {"repaired": ["a"], "problems": ["settings differ"]},
+            "__minio_heal_content": {"content": {"nested": {"names": ["b/x/y", "a/x/y"]}}},
+        },
+        "minio2": {"__minio_heal_content": {"content": {"nested": {"names": ["a/x/y"]}}}},
+        "minio3": {"__minio_heal_content": {"msg": "no format.json"}},
+    }
+    results = [{"heal": {"buckets": [], "problems": ["object lost"]}}]
+    report = maintenance.heal_report(results, [], list(hostvars), hostvars)
+    assert report["bucket_settings"] == ["a"]
+    assert report["problems"] == ["object lost", "settings differ"]
+    assert report["not_checked"]["hidden_objects"] == ["a/x/y", "b/x/y"]
+
+
+@pytest.mark.parametrize(
+    ("second", "fixed"),
+    [({"running_release": "new"}, ["DATA-7"]), ({"running_release": "old"}, []), ({}, [])],
+)
+def test_fault_counts_as_fixed_only_if_every_node_runs_the_release(second, fixed):
+    entries = [
+        {"component": "server", "release": "old", "fixed_faults": ["DATA-1"]},
+        {"component": "server", "release": "new", "fixed_faults": ["DATA-7"]},
+        {"component": "client", "release": "new", "fixed_faults": ["DATA-2"]},
+    ]
+    hostvars = {
+        "minio1": {"__minio_topology_server": {"running_release": "new"}},
+        "minio2": {"__minio_topology_server": second},
+    }
+    assert maintenance.fixed_faults(entries, "new", list(hostvars), hostvars) == fixed
