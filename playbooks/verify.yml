@@ -11,4 +11,6 @@
       ansible.builtin.import_role:
         name: oracle1.minio.minio_report
         tasks_from: verify
+        # The entry point has no options, so save the validation task in every run.
+        rolespec_validate: false
       tags: [verify]

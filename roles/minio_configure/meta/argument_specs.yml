@@ -60,3 +60,6 @@ argument_specs:
         type: str
         default: ''
         version_added: 1.2.0
+
+  credentials:
+    short_description: Internal. Show an account's credentials, or write them to a file or a client folder

@@ -190,3 +190,93 @@ argument_specs:
           If empty, no notifications are sent.
         type: dict
         default: {}
+
+  accounts:
+    short_description: Internal. Rotate service accounts
+
+  adopt:
+    short_description: Internal. Generate an inventory for an existing cluster
+
+  awx:
+    short_description: Internal. Set up the project, credentials and job templates in AWX
+
+  decommission:
+    short_description: Internal. Move a pool's objects to the other pools
+
+  heal:
+    short_description: Internal. Check every object and repair missing or damaged parts
+
+  migrate:
+    short_description: Internal. Switch all nodes to another distribution of MinIO at once
+
+  move:
+    short_description: Internal. Copy the old cluster's drives to the new nodes, and optionally cut over
+
+  move_live:
+    short_description: Internal. Set up or remove site replication with the old cluster
+
+  rebalance:
+    short_description: Internal. Rebalance objects across the pools
+
+  replace_drive:
+    short_description: Internal. Replace a drive and wait until it is healed
+
+  replace_node:
+    short_description: Internal. Check that the other nodes can rebuild a node's data
+
+  resync:
+    short_description: Internal. Replicate all objects to the replication targets again
+
+  start:
+    short_description: Internal. Start stopped nodes and resume client traffic
+
+  stop:
+    short_description: Internal. Drain and stop the cluster or some nodes
+
+  power/boot:
+    short_description: Internal. Wait until the hosts have booted
+
+  pools/state:
+    short_description: Internal. Read the cluster's drives, pools and buckets
+
+  pools/check_emptied:
+    short_description: Internal. Check that no readable object is left on the drives of a decommissioned pool
+
+  pools/compare:
+    short_description: Internal. Validate the difference between the inventory's pools and the cluster's
+    options: &pool_change
+      __minio_topology_kind:
+        description: The pool change that the playbook makes. Any other change is rejected.
+        type: str
+        choices: [append, remove]
+
+  pools/switch:
+    short_description: Internal. Restart the nodes with the new list of pools
+    options: *pool_change
+
+  remove_pool:
+    short_description: Internal. Check that the removed pool is decommissioned and its hosts are in minio_decommissioned
+    options: *pool_change
+
+  drives/check_names:
+    short_description: Internal. Check that the node or drive to replace is in the inventory
+    options:
+      __minio_topology_needs_drive:
+        description: Whether to check C(minio_topology_drive) as well as C(minio_topology_host).
+        type: bool
+        required: true
+
+  drives/heal:
+    short_description: Internal. Wait until new drives are healed
+    options:
+      __minio_topology_healed:
+        description: The drives to wait for, as C(host:path).
+        type: list
+        elements: str
+
+  upgrade:
+    short_description: Internal. Run a rolling upgrade, with rollback on failure
+    options:
+      __minio_upgrade_migrate:
+        description: Whether the new release belongs to another distribution of MinIO. All nodes then restart at once. False if unset.
+        type: bool

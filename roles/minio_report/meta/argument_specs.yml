@@ -49,3 +49,13 @@ argument_specs:
         description: A directory on the hosts for a copy of the report and the archive, because AWX deletes a job's files. If empty, no copy is made.
         type: str
         default: "{{ '/var/lib/oracle1-minio/reports' if awx_job_id is defined else '' }}"
+
+  verify:
+    short_description: Check the health of the cluster and run an S3 round trip
+
+  diagnose:
+    short_description: Collect logs and configuration of all hosts in one archive
+
+  redundancy:
+    short_description: Internal. Check each node for objects with reduced redundancy
+    description: Registers the result of M(oracle1.minio.redundancy_info) as C(__minio_report_redundancy).
