@@ -11,6 +11,6 @@
         msg: "{{ __minio_pending }}"
       vars:
         __minio_pending: "{{ __minio_run | oracle1.minio.members_waiting(hostvars) if __minio_run is defined else [] }}"
-      run_once: true # noqa: run-once[task] one cluster for all hosts
+      run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
       when: __minio_pending | length > 0
       tags: [always]

@@ -56,7 +56,7 @@
   tasks:
     - name: Run the resume step of minio_move_tasks
       ansible.builtin.include_tasks: "{{ minio_move_tasks }}"
-      run_once: true # noqa: run-once[task] one cluster for all hosts
+      run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
       vars:
         minio_move_step: resume
       when:

@@ -8,7 +8,7 @@
     fail_msg: >-
       Nothing was read. Set the S3 endpoint of the existing cluster (-e minio_adopt_endpoint=http://old.example.com:9000)
       and a new folder for its inventory (-e minio_adopt_into=inventories/adopted).
-  run_once: true # noqa: run-once[task] one cluster for all machines
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: adopt | Find running MinIO servers
   oracle1.minio.running_servers_info:
@@ -22,11 +22,11 @@
     quiet: true
     success_msg: The cluster can be adopted
     fail_msg: "{{ (['Nothing was written.'] + __minio_adopted.problems) | join('\n- ') }}"
-  run_once: true # noqa: run-once[task] one cluster for all machines
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: adopt | Write the inventory on the controller
   delegate_to: localhost
-  run_once: true # noqa: run-once[task] one cluster for all machines
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"

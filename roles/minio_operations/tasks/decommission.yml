@@ -8,12 +8,12 @@
     quiet: true
     success_msg: "{{ __minio_topology_room.note }}"
     fail_msg: "{{ (['Nothing was changed.'] + __minio_topology_room.problems) | join('\n- ') }}"
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: decommission | Show how much data will move
   ansible.builtin.debug:
     msg: "{{ __minio_topology_room.note }}"
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: decommission | Require that clients have stopped writing
   ansible.builtin.include_tasks: pools/refuse_writes.yml
@@ -45,5 +45,5 @@
       {{ 'Pool ' ~ minio_topology_pool ~ ' accepts no new objects. Run decommission.yml again to finish emptying it.' if minio_topology_stop | bool
       else 'Pool ' ~ minio_topology_pool ~ ' is empty, and clients may write again. Remove it from minio_server_pools, move its hosts
       from the group minio_server to the group minio_decommissioned, and run remove_pool.yml soon. Its nodes must stay online until then.' }}
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   when: not ansible_check_mode

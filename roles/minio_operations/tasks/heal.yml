@@ -13,7 +13,7 @@
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   delegate_to: localhost
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"

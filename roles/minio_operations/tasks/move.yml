@@ -65,5 +65,5 @@
     msg: >-
       The data is copied to the new nodes, and the old cluster is still online. Run move.yml again at any time to copy new data. To cut over,
       add -e minio_move_switch=true. The downtime is the duration of the last copy plus about a minute.
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   when: not minio_move_switch | bool

@@ -13,7 +13,7 @@
       Replication was not set up. It requires minio_move_old_endpoint (the old cluster's URL as seen from the new hosts; current value:
       {{ minio_move_old_endpoint or 'empty' }}), the old hosts in the group minio_old, the old root user as the first user in
       minio_configure_manifest_old_root, and a host in minio_lb. playbooks/adopt.yml writes all of these except the URL.
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: move_live | Open a port for the old cluster
   ansible.builtin.include_tasks: takeover/open_port.yml
@@ -23,7 +23,7 @@
 
 - name: move_live | Set up site replication from the controller
   delegate_to: localhost
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
@@ -68,7 +68,7 @@
   retries: 3
   delay: 5
   delegate_to: localhost
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"

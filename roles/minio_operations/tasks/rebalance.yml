@@ -13,7 +13,7 @@
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   delegate_to: localhost
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
@@ -38,7 +38,7 @@
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   delegate_to: localhost
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
@@ -49,4 +49,4 @@
       {{ 'The pools are unevenly filled, so objects would move.' if ansible_check_mode and __minio_topology_uneven.pool.uneven | default(false)
       else __minio_topology_rebalance.pool.rebalance.state ~ ': ' ~ __minio_topology_rebalance.pool.rebalance.versions ~ ' versions moved ('
       ~ (__minio_topology_rebalance.pool.rebalance.bytes | human_readable) ~ ')' }}
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once

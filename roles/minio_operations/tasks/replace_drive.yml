@@ -13,12 +13,12 @@
     quiet: true
     success_msg: "{{ __minio_topology_replacement.note }}"
     fail_msg: "{{ (['Nothing was changed.'] + __minio_topology_replacement.problems) | join('\n- ') }}"
-  run_once: true # noqa: run-once[task] one drive for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: replace_drive | Show the plan and the remaining fault tolerance
   ansible.builtin.debug:
     msg: "{{ [minio_topology_host ~ ': ' ~ __minio_topology_replacement.note] + __minio_topology_replacement.margin }}"
-  run_once: true # noqa: run-once[task] one drive for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: replace_drive | Check what the new device contains
   ansible.builtin.include_tasks: drives/inspect.yml
@@ -49,7 +49,7 @@
     - name: replace_drive | Fail if the drive is no longer safe to remove
       ansible.builtin.fail:
         msg: "{{ (['The old drive was not unmounted.'] + __minio_topology_replacement.problems) | join('\n- ') }}"
-      run_once: true # noqa: run-once[task] one drive for all hosts
+      run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
       when: __minio_topology_replacement.problems | length > 0
 
 - name: replace_drive | Unmount the old drive

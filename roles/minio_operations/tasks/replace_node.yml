@@ -10,7 +10,7 @@
     fail_msg: >-
       {{ (['Nothing was changed. The data of ' ~ minio_topology_host ~ ' cannot be rebuilt until the other drives are back online:']
       + __minio_topology_unable | map(attribute='text') | list) | join('\n- ') }}
-  run_once: true # noqa: run-once[task] one node for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
     __minio_topology_unable: "{{ __minio_topology_margins | selectattr('may_be_rebuilt', 'false') }}"
 
@@ -38,4 +38,4 @@
   ansible.builtin.debug:
     msg: >-
       {{ [minio_topology_host ~ ' will be reinstalled; the other nodes are not changed'] + __minio_topology_margins | map(attribute='text') | list }}
-  run_once: true # noqa: run-once[task] one node for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once

@@ -16,4 +16,4 @@
     msg: >-
       {{ ansible_play_hosts | join(', ') }}: {{ 'would be stopped' if ansible_check_mode else 'stopped, and safe to power off' }}. MinIO does not
       start at boot until you run playbooks/start.yml. Alerts about these nodes are silenced for up to {{ minio_stop_hours }} hours.
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once

@@ -10,7 +10,7 @@
     group/oracle1.minio.minio: "{{ __minio_api }}"
   register: __minio_upgrade_policies
   delegate_to: localhost
-  run_once: true # noqa: run-once[task] one cluster
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"

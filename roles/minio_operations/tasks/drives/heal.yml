@@ -8,7 +8,7 @@
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   delegate_to: localhost
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
@@ -18,5 +18,5 @@
     msg: >-
       {{ __minio_topology_heal.heal.healed }} objects ({{ __minio_topology_heal.heal.bytes_healed | human_readable }}) were rebuilt,
       {{ __minio_topology_heal.heal.failed }} failed
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   when: not ansible_check_mode

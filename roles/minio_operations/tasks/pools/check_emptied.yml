@@ -14,6 +14,6 @@
     fail_msg: >-
       Nothing was changed. MinIO reports the pool as decommissioned, but {{ __minio_topology_remains.text }}. Put the pool back into
       minio_server_pools and its hosts back into the group minio_server, then run decommission.yml again.
-  run_once: true # noqa: run-once[task] one pool for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
     __minio_topology_leaving: "{{ ansible_play_hosts_all }}"

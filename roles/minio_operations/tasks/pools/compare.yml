@@ -8,9 +8,9 @@
     quiet: true
     success_msg: "{{ __minio_topology_change.note }}"
     fail_msg: "{{ (['Nothing was changed.'] + __minio_topology_change.problems) | join('\n- ') }}"
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: pools | compare | Show which pools are added or removed
   ansible.builtin.debug:
     msg: "{{ __minio_topology_change.note }}"
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once

@@ -9,7 +9,7 @@
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   delegate_to: localhost
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
@@ -26,7 +26,7 @@
 - name: pools | move_objects | Report unreadable leftover objects
   ansible.builtin.debug:
     msg: "{{ __minio_topology_remains.note }}"
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   when:
     - not minio_topology_stop | bool
     - not ansible_check_mode

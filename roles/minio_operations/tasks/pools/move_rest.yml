@@ -15,4 +15,4 @@
     fail_msg: >-
       Pool {{ minio_topology_pool }} was decommissioned twice, but {{ __minio_topology_remains.text }}. Do not remove the pool. Stop the clients
       that still write, and run decommission.yml again.
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once

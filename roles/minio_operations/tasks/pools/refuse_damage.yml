@@ -15,12 +15,12 @@
     that: __minio_topology_moving.problems | length == 0
     quiet: true
     fail_msg: "{{ (['Nothing was changed.'] + __minio_topology_moving.problems) | join('\n- ') }}"
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: pools | refuse_damage | Report unfinished uploads
   ansible.builtin.debug:
     msg: "{{ __minio_topology_moving.note }}"
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   when: __minio_topology_moving.note | length > 0
 
 - name: pools | refuse_damage | Set superseded copies aside
@@ -46,4 +46,4 @@
     fail_msg: >-
       Nothing was moved. New superseded copies appeared after the old ones were set aside, so a client is still writing. Stop that client,
       and run the playbook again.
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once

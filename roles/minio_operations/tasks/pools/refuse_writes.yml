@@ -8,4 +8,4 @@
       Nothing was changed. While MinIO moves objects, it can undo concurrent writes: an overwritten object may get its old content back,
       a deleted object may reappear, and multipart uploads fail with NoSuchUpload. Stop all clients that write objects or change buckets
       and accounts. Reads can continue. Then confirm with -e minio_topology_writes_stopped=true
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once

@@ -6,7 +6,7 @@
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   delegate_to: localhost
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
@@ -14,4 +14,4 @@
 - name: pools | state | Show how many drive failures each erasure set tolerates
   ansible.builtin.debug:
     msg: "{{ __minio_topology | oracle1.minio.set_margins(__minio_topology_cluster.info) | map(attribute='text') | list }}"
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once

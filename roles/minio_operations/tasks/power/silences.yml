@@ -1,7 +1,7 @@
 ---
 - name: power | silences | Update the Alertmanager silences for stopped nodes
   no_log: true
-  run_once: true # noqa: run-once[task] one cluster for all hosts
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   ignore_unreachable: true
   any_errors_fatal: false
   module_defaults:
