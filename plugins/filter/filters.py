@@ -90,7 +90,7 @@ FILTERS = {
     "server_binary": "plugin_utils._server.majority_binary",
     "server_checks": "plugin_utils._server.restart_checks",
     "server_drive_files": "plugin_utils._server.drive_files",
-    "server_drives": "plugin_utils._topology.drive_plan.judge",
+    "server_drives": "plugin_utils._topology.drive_plan.plan_drives",
     "server_empty_drives": "plugin_utils._server.empty_drives",
     "server_environment": "module_utils._common.envfile.lines",
     "server_plan": "plugin_utils._restart_plan.plan",

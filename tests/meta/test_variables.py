@@ -370,7 +370,7 @@ def evaluate_nested(name: str, value: Any) -> Any:
     if name == "minio_server_drives.format":
         drive = {"path": "/mnt/minio/drive1", "device": "/dev/sdb", "format": value}
         blank = {"exists": True, "signature": "", "uuid": "", "mounted_at": []}
-        return drive_plan.judge(
+        return drive_plan.plan_drives(
             [drive], [{"path": drive["path"], "mounted": False, "device": blank}]
         )
     if name == "minio_release_extra.tagged":

@@ -33,7 +33,7 @@ def may_change(device: str) -> bool:
     return bool(re.fullmatch(r"/dev/(sd|hd|vd|xvd|nvme|mmcblk|dm-|md|pmem)[^/]*", device))
 
 
-def judge(drives: Sequence[Facts], found: Sequence[Facts]) -> dict[str, Any]:
+def plan_drives(drives: Sequence[Facts], found: Sequence[Facts]) -> dict[str, Any]:
     """Plan each of `drives` (minio_server_drives) from the facts that host_facts `found`.
 
     Returns `problems`, each with its fix, and `drives`, each with:

@@ -10,9 +10,9 @@ import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts.drives import fstab
 from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.drive_plan import (
-    judge,
     mount_unit,
     new_drives,
+    plan_drives,
 )
 
 PROGRAM = Path(__file__).resolve().parents[3] / "roles/minio_server/files/minio_drives.py"
@@ -103,7 +103,7 @@ REFUSED = [
 def test_valid_drive_gets_the_expected_format_and_mount_plan(
     drive: dict[str, Any], found: dict[str, Any], expected: dict[str, Any]
 ) -> None:
-    plan = judge([drive], [found])
+    plan = plan_drives([drive], [found])
     assert plan["problems"] == []
     assert {key: plan["drives"][0][key] for key in expected} == expected
 
@@ -112,7 +112,7 @@ def test_valid_drive_gets_the_expected_format_and_mount_plan(
 def test_invalid_drive_is_rejected_and_never_formatted(
     drive: dict[str, Any], found: dict[str, Any], message: str
 ) -> None:
-    plan = judge([drive], [found])
+    plan = plan_drives([drive], [found])
     assert (
         len(plan["problems"]) == 1
         and message in plan["problems"][0]
@@ -280,7 +280,7 @@ def test_mountinfo_is_parsed_into_device_numbers_by_mount_point(program: Any) ->
 )
 def test_drive_needs_no_change_if_it_is_mounted_and_fstab_matches(mounted, line, due):
     found = {"path": "/mnt/a", "mounted": mounted, "mount": None, "fstab": line}
-    (entry,) = judge([{"path": "/mnt/a", "label": "A"}], [found])["drives"]
+    (entry,) = plan_drives([{"path": "/mnt/a", "label": "A"}], [found])["drives"]
     assert (entry["mount"], entry["due"]) == (True, due)
 
 
