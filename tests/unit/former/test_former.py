@@ -165,7 +165,7 @@ def test_backups_from_0_1_0_decrypt_and_new_backups_use_the_same_key(tmp_path: P
     assert restore.opened(archive, found.key, None).about["cluster"] == "oracle1"
     # The old private key may be kept offline, and passed as key_path.
     own = recipient(tmp_path)
-    with pytest.raises(NotPossible, match="the key does not open it"):
+    with pytest.raises(NotPossible, match="the key is wrong"):
         restore.opened(archive, own.key, None)
     params = {"key": None, "key_path": str(RELEASED / ".backup/recipient.key")}
     assert restore.opened(archive, restore._keys(params), None).about["cluster"] == "oracle1"
