@@ -235,9 +235,9 @@ def test_format_json_of_a_server_is_read(tmp_path):
 @pytest.mark.parametrize(
     "text, error",
     [
-        ("", "not understood (JSONDecodeError)"),
-        ("{}", "not understood (KeyError)"),
-        ("[1]", "not understood (TypeError)"),
+        ("", "(JSONDecodeError)"),
+        ("{}", "(KeyError)"),
+        ("[1]", "(TypeError)"),
     ],
 )
 def test_corrupt_format_json_is_an_error_and_not_an_empty_drive(tmp_path, text, error):
@@ -245,7 +245,7 @@ def test_corrupt_format_json_is_an_error_and_not_an_empty_drive(tmp_path, text, 
     (tmp_path / ".minio.sys" / "format.json").write_text(text)
     content, why = drives.read_format(str(tmp_path))
     assert content is None
-    assert why.endswith(error)
+    assert "format.json" in why and why.endswith(error)
 
 
 @pytest.mark.parametrize(
