@@ -276,7 +276,7 @@ def test_live_migration_replicates_containers_while_clients_use_both_clusters(co
     with Load(containers.endpoint, *containers.root, rate=5) as load:
         interrupt(
             "move_live",
-            lambda titles: titles[-1].endswith("Replicate what was there before"),
+            lambda titles: titles[-1].endswith("Replicate the existing objects"),
             *live,
         )
         run = play("move_live", *live)
@@ -318,7 +318,7 @@ def test_containers_migrate_to_new_hosts_while_clients_write(containers):
     ) as load:
         interrupt(
             "move",
-            lambda titles: titles[-1].endswith("takeover | copy | Copy what is new"),
+            lambda titles: titles[-1].endswith("takeover | copy | Copy new and changed files"),
             *inventory,
         )
         run = play("move", *inventory)
@@ -360,7 +360,7 @@ def test_existing_cluster_is_adopted_in_place(kind):
         for host in hosts:
             give_account(host)
         run = cluster.adopt(",".join(hosts))
-        assert run.status != 0 and "is a folder and no mount point" in run.text
+        assert run.status != 0 and "is not a mount point; bind-mount it" in run.text
         for host in hosts:
             # Apply the fix that the error message gives.
             ssh(

@@ -46,7 +46,7 @@ def test_verify_names_a_wrong_address_and_the_broken_link():
         found = failures()
     MACHINES.wait_whole()
     assert f"minio1 resolves minio2 to {wrong}" in found
-    assert "minio1:9001 does not reach minio2:9001" in found or "minio2 is offline" in found
+    assert "minio1:9001 cannot reach minio2:9001" in found or "minio2 is offline" in found
 
 
 def test_parity_cannot_be_changed_by_hand(cluster):

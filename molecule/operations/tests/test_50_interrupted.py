@@ -12,7 +12,7 @@ POINTS = {
         1,
     ),
     "a node is drained": ("round | Run your own tasks", 1),
-    "a node is restarted": ("Restart the server when the others can do without it", 1),
+    "a node is restarted": ("Restart MinIO once the node is safe to stop", 1),
     "two of three nodes have the settings": ("round | Show which node is next", 3),
 }
 

@@ -200,7 +200,7 @@ def test_switching_all_nodes_at_once_and_back_loses_no_data(cluster):
     for release in (OLD, NEW):
         with clients(cluster) as load:
             run = play("migrate_to_silo", "-e", f"minio_release={release}")
-        assert run.status == 0 and "nodes of two distributions form no cluster" in run.text, (
+        assert run.status == 0 and "different distributions cannot form a cluster" in run.text, (
             run.text[-3000:]
         )
         assert {running(node) for node in NODES} == {release}

@@ -78,7 +78,7 @@ def test_backup_is_encrypted_for_the_recipient_key(cluster):
     # Restore rejects a cluster that is not empty, and a wrong cluster name.
     for confirm, words in (
         ("oracle1", "the cluster is not empty"),
-        ("other", "Nothing was touched"),
+        ("other", "confirm with -e minio_backup_restore_confirm=oracle1"),
     ):
         refused = play(
             "restore",
@@ -157,8 +157,7 @@ def test_deep_scan_finds_and_heals_a_corrupted_part(s3, bucket):
     )
     assert (
         run.status == 0
-        and run.result("heal | Compare the copies of every object")["results"][0]["heal"]["healed"]
-        == 1
+        and run.result("heal | Check and repair every object")["results"][0]["heal"]["healed"] == 1
     ), run.text[-3000:]
     assert ssh("minio2", "sha256sum", part).stdout == good
     assert s3.get_object(Bucket=bucket, Key="whole")["Body"].read() == body

@@ -46,7 +46,7 @@ def test_one_run_enables_ldap_login_and_application_keys_keep_working(cluster, d
     restarts = [
         {host for host, result in task["hosts"].items() if result.get("changed")}
         for task in run.tasks
-        if task["task"]["name"].endswith("Restart the server when the others can do without it")
+        if task["task"]["name"].endswith("Restart MinIO once the node is safe to stop")
     ]
     assert [names for names in restarts if names] == [{node} for node in NODES]
     assert cluster.refusals("edge", secret("user:edge", generation)) == {""}

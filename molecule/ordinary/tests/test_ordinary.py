@@ -21,7 +21,7 @@ def test_conflicts_are_reported_before_any_change(tmp_path):
     assert refused.status and refused.changed() == []
     for words in (
         "minio3: port 9090 is taken by cockpit.socket",
-        "minio1 has an nginx with other sites",
+        "minio1 has an nginx that serves other sites",
     ):
         assert words in refused.text, refused.text[-3000:]
 

@@ -268,7 +268,7 @@ def test_watchdog_does_not_kill_a_slow_server(cluster, s3, bucket, slowly):
     if slowly is starved:
         # The server was unresponsive long enough to be killed, but the watchdog saw that it was still working.
         assert (
-            "silent but at work"
+            "is busy: not killed"
             in ssh(SLOW, "journalctl", "-u", "minio-watchdog", "--since", "-60s").stdout
         )
 

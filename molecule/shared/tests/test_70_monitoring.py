@@ -83,7 +83,7 @@ def test_crash_looping_service_fails_the_run_and_shows_its_log():
     wait_until("Prometheus is ready again", lambda: "is Ready" in ssh(MONITOR, *asked).stdout)
     assert (
         run.status != 0
-        and "prometheus.service does not stay up" in run.text
+        and "prometheus.service does not stay running" in run.text
         and "this one is broken" in run.text
     ), run.text[-3000:]
 

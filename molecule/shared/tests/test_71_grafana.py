@@ -98,7 +98,7 @@ def test_new_password_and_certificate_are_applied_after_a_failed_run():
     ssh(MONITOR, "chmod", "0400", "/var/lib/grafana/password")
     failed = play("monitoring", *GRAFANA, *new)
     ssh(MONITOR, "chmod", "0600", "/var/lib/grafana/password")
-    assert failed.status != 0 and failed.result("Set the administrator's password")["failed"]
+    assert failed.status != 0 and failed.result("Reset the admin password")["failed"]
 
     done = play("monitoring", *GRAFANA, "--tags", "tls", *new)
     assert done.status == 0, done.text[-3000:]

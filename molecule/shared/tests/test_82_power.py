@@ -54,7 +54,10 @@ def test_stopping_one_host_causes_no_failed_requests():
         refused = play("stop", "--limit", "minio1", "-e", "__minio_server_guard_timeout=5")
         assert refused.status != 0 and "lose write quorum" in refused.text, refused.text[-3000:]
         refused = play("preflight")
-        assert refused.status != 0 and "minio2: stopped on purpose" in refused.text
+        assert (
+            refused.status != 0
+            and "minio2: MinIO was stopped with playbooks/stop.yml" in refused.text
+        )
         assert unit("minio1") == ["active", "enabled"]
 
         reboot("minio2")

@@ -8,7 +8,7 @@ from conftest import BALANCER, LAB, MONITOR, NODES, play, ssh
 
 def test_destroy_with_the_wrong_cluster_name_changes_nothing():
     run = play("destroy", "-e", "minio_destroy_confirm=another")
-    assert run.status != 0 and "Nothing was touched" in run.text
+    assert run.status != 0 and "Confirm with -e minio_destroy_confirm=oracle1" in run.text
     assert all(
         ssh(node, "systemctl", "is-active", "minio").stdout.strip() == "active" for node in NODES
     )

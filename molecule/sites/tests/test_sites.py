@@ -91,7 +91,7 @@ def sites(tmp_path_factory) -> dict[str, Site]:
 
 
 def apart(site: Site) -> dict:
-    return site.play("status").result("Ask for healing, replication and tiers")["info"][
+    return site.play("status").result("Read the status of healing, replication and tiers")["info"][
         "replication"
     ]
 

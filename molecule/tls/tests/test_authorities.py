@@ -179,7 +179,7 @@ def run_until(task: str, *arguments: str) -> None:
 
 def test_ca_rotation_completes_after_repeated_interruptions():
     third = ["-e", "minio_tls_ca_generation=3", "-e", "minio_tls_rotation_until=dropped"]
-    trust = "publish | Install the certificates of the authorities, and link the names that the server reads"
+    trust = "publish | Install the CA bundle and the symlinks for MinIO"
     for task in (
         trust,
         "private_ca | Install the certificate",

@@ -164,14 +164,16 @@ def test_pools_are_rebalanced_while_clients_read(cluster, written):
     with ballast(FIRST, 700):
         with clients(cluster):
             foreseen = green(play("rebalance", "--check", *EXPANDED))
-        assert foreseen.result("Show what was moved")["msg"].startswith("The pools are uneven")
+        assert foreseen.result("Show the rebalance result")["msg"].startswith(
+            "The pools are unevenly filled"
+        )
         refused(play("rebalance", *EXPANDED), "Stop all clients that write")
-        refused(play("rebalance", STOPPED, *EXPANDED), "would be served as they once were")
+        refused(play("rebalance", STOPPED, *EXPANDED), "objects would revert to an older version")
         with clients(cluster, mix=READING) as reading:
             done = green(play("rebalance", STOPPED, ASIDE, *EXPANDED))
     kept(reading, "rebalance")
     assert (
-        done.result("Show what was moved")["msg"].startswith("complete: ")
+        done.result("Show the rebalance result")["msg"].startswith("complete: ")
         and "complete: 0 " not in done.text
     )
     assert written.report().problems(failed=None) == []
@@ -210,9 +212,9 @@ def rewritten(cluster):
 
 def test_decommission_is_rejected_if_it_would_bring_back_stale_objects(rewritten, policies):
     seen = play("decommission", *SECOND_POOL, STOPPED, *EXPANDED)
-    refused(seen, "would be served as they once were")
+    refused(seen, "objects would revert to an older version")
     assert (
-        "settings would become what they once were" in seen.text
+        "accounts and policies, would revert" in seen.text
         and ".minio.sys/config/iam/policies/replaced-" in seen.text
     )
 
@@ -271,7 +273,7 @@ def test_pool_is_decommissioned_while_clients_read_and_late_uploads_are_kept(
     assert "decommission of pool 2: " in moved.text
     assert [load.report().problems(failed=None) for load in (written, rewritten)] == [[], []]
 
-    refused(play("remove_pool", *SHRUNK), "The server calls the pool decommissioned, but ")
+    refused(play("remove_pool", *SHRUNK), "MinIO reports the pool as decommissioned, but ")
     green(play("decommission", *SECOND_POOL, STOPPED, *EXPANDED))
     assert all(cluster.boto3().head_object(Bucket=written.bucket, Key=key) for key in status)
 
@@ -294,17 +296,17 @@ def test_empty_pool_is_removed_while_clients_write(cluster, written, rewritten, 
 
 
 def test_healthy_drive_is_not_replaced():
-    refused(play("replace_drive", *DRIVE, *REPLACED), "a drive that works is not replaced")
+    refused(play("replace_drive", *DRIVE, *REPLACED), "a healthy drive is not replaced")
 
 
 def test_dead_drive_is_replaced_while_clients_write(cluster):
     with clients(cluster) as load:
         ssh("minio2", "xfs_io", "-x", "-c", "shutdown", "/mnt/minio/drive1")
-        refused(play("replace_drive", *DRIVE), "name the device, uuid or label of the new drive")
+        refused(play("replace_drive", *DRIVE), "set the device, uuid or label of the new drive")
         others = [process(node) for node in ("minio1", "minio3")]
         done = green(play("replace_drive", *DRIVE, *REPLACED))
     kept(load, "replace-drive")
-    assert done.result("Wait until the drives have all their data")["heal"]["failed"] == 0
+    assert done.result("Wait until the drives are healed")["heal"]["failed"] == 0
     assert "/dev/vdc" in ssh("minio2", "findmnt", "-nfo", "SOURCE", "/mnt/minio/drive1").stdout
     assert [process(node) for node in ("minio1", "minio3")] == others
     again = green(play("replace_drive", *DRIVE, *REPLACED))
@@ -352,4 +354,4 @@ def test_reinstalled_host_rejoins_as_a_node(cluster):
     ],
 )
 def test_replace_drive_rejects_an_unknown_host_or_drive(arguments):
-    refused(play("replace_drive", *arguments), "Nothing was touched. minio_topology_host is")
+    refused(play("replace_drive", *arguments), "Nothing was changed. minio_topology_host is")
