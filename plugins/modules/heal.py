@@ -94,7 +94,7 @@ options:
     description:
       - >-
         File to which a progress line is appended every few seconds during O(wait), such as
-        C(minio2:/mnt/minio/drive1 heals: 512 objects, 43 %, 1.2 GiB of 2.8 GiB, 23.1 MiB/s,
+        C(minio2:/mnt/minio/drive1 is healing: 512 objects, 43 %, 1.2 GiB of 2.8 GiB, 23.1 MiB/s,
         1 min 10 s left).
       - If omitted and the module runs on the controller, the lines are displayed while the task
         runs.
