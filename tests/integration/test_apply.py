@@ -99,7 +99,7 @@ def test_secret_key_that_no_longer_authenticates_is_replaced_once(converge, run,
 
 def test_new_user_requires_a_secret_key(run, server):
     result = run("apply", {"manifest": {"users": [{"name": server.new("user")}]}}, check=True)
-    assert result["failed"] and "secret_key is needed" in result["msg"]
+    assert result["failed"] and "secret_key is required" in result["msg"]
 
 
 def test_module_log_has_the_object_count_but_no_object_names(run, server, monkeypatch):
@@ -178,9 +178,9 @@ def test_all_manifest_errors_are_reported_before_any_request(run, server):
     before = len(server.wire.requests)
     result = run("apply", {"manifest": manifest})
     for words in (
-        "bucket fine: the manifest names it 2 times",
-        "bucket odd: cannot understand quota",
-        "policy p: cannot understand policy",
+        "bucket fine: listed 2 times in the manifest",
+        "bucket odd: cannot parse quota",
+        "policy p: cannot parse policy",
     ):
         assert words in result["msg"]
     assert len(server.wire.requests) == before
@@ -274,7 +274,7 @@ def test_unreachable_cluster_is_assumed_empty_only_in_check_mode(server, tmp_pat
         and checked["counts"]["created"] == 5
         and checked["observation"]["buckets"] == "assumed_empty"
     )
-    assert "taken for one that does not exist yet" in str(checked["warnings"])
+    assert "check mode assumes a new, empty server" in str(checked["warnings"])
     real = execute("apply", wish, check=False)
     assert real["failed"] and "no answer from" in real["msg"]
     strict = execute("apply", {**wish, "assume_empty_if_unreachable": False}, check=True)

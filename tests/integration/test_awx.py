@@ -234,7 +234,9 @@ def test_unreachable_galaxy_error_names_the_fix(awx):
     )
     # At this point only the project exists in AWX.
     checked = run(awx, "--check")
-    assert checked.returncode == 0 and "AWX lacks the inventory" in checked.stdout, checked.stdout
+    assert checked.returncode == 0 and "Missing in AWX: the inventory" in checked.stdout, (
+        checked.stdout
+    )
 
 
 def test_playbook_fails_if_awx_cannot_read_the_inventory(awx):

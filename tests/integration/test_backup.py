@@ -249,7 +249,10 @@ def test_cors_rules_that_an_unpatched_server_drops_are_reported(settings, recipi
     assert save(settings).returncode == 0
     with running(tmp_path / "unpatched", executable=unpatched()) as old:
         result = runner(old)("restore", opening(recipient, archive=str(archive(settings))))
-    assert "bucket kept cors: cannot set the cors: this server has no CORS" in json.dumps(result)
+    assert (
+        "bucket kept cors: cannot set the cors: this server does not support per-bucket CORS"
+        in json.dumps(result)
+    )
 
 
 def test_restore_rejects_an_archive_that_is_undecryptable_or_from_another_cluster(
@@ -262,10 +265,10 @@ def test_restore_rejects_an_archive_that_is_undecryptable_or_from_another_cluste
     other = tmp_path / "other.key"
     subprocess.run(["openssl", "genrsa", "-out", other, "2048"], check=True, capture_output=True)
     for wish, words in (
-        ({"cluster": "other"}, "it is of the cluster oracle1"),
-        ({"archive": str(bad)}, "or it was altered"),
-        ({"key": other.read_text()}, "does not open it"),
-        ({"key_passphrase": "wrong"}, "does not open it"),
+        ({"cluster": "other"}, "from the cluster oracle1, but the option cluster is other"),
+        ({"archive": str(bad)}, "the archive was altered"),
+        ({"key": other.read_text()}, "the key is wrong"),
+        ({"key_passphrase": "wrong"}, "the key is wrong"),
         ({"archive": "/nowhere"}, "there is no file /nowhere"),
     ):
         result = runner(original)("restore", {**opening(recipient, archive=str(good)), **wish})

@@ -156,9 +156,9 @@ def test_failing_job_fails_the_task_after_its_last_attempt(
     params["replicate"]["flags"] = {"retry": {"attempts": attempts, "delay": "300ms"}}
     params["wait_timeout"] = 20
     result = run("batch_job", params)
-    assert result["failed"] and f"it ended as failed: 5 objects done, {told}" in result["msg"], (
-        result["msg"]
-    )
+    assert (
+        result["failed"] and f"the job ended as failed: 5 objects done, {told}" in result["msg"]
+    ), result["msg"]
     [job] = [
         job
         for job in run("batch_job", {"action": "list"})["batch_job"]["jobs"]
@@ -186,7 +186,9 @@ def test_running_job_is_reused_instead_of_started_again_and_can_be_cancelled(
             and joined["requests"]["writes"] == 0
         )
         late = run("batch_job", {**params, "wait": True, "wait_timeout": 0})
-        assert late["failed"] and "it goes on, and did not end within 0 seconds" in late["msg"]
+        assert (
+            late["failed"] and "after 0 seconds, and the operation is still running" in late["msg"]
+        )
         assert run("batch_job", {**params, "unless_active": False}, check=True)["changed"] is True
         cancel = {"action": "cancel", "id": started["batch_job"]["id"]}
         assert run("batch_job", cancel, check=True)["changed"] is True

@@ -398,10 +398,13 @@ def test_object_lock_is_fixed_at_creation_and_conflicting_options_are_rejected(
     )
     converge("bucket", {"name": plain, "object_lock": False})
     for wish, words in (
-        ({"name": plain, "object_lock": True}, "can only be chosen at creation"),
-        ({"name": locked, "object_lock": False}, "can only be chosen at creation"),
+        ({"name": plain, "object_lock": True}, "can only be set at creation"),
+        ({"name": locked, "object_lock": False}, "can only be set at creation"),
         ({"name": locked, "versioning": "suspended"}, "cannot be suspended"),
-        ({"name": locked, "versioning_excluded_prefixes": ["x"]}, "nor exclude anything"),
+        (
+            {"name": locked, "versioning_excluded_prefixes": ["x"]},
+            "cannot be suspended or have exclusions",
+        ),
         (
             {"name": locked, "lifecycle": [{"id": "a", "delete_marker_expire_days": 1}]},
             "not possible with object lock",
@@ -436,7 +439,7 @@ def test_non_empty_bucket_is_removed_only_with_force(converge, run, server):
         result = run("bucket", {"name": name, "state": "absent"}, check=check)
         assert (
             result["failed"]
-            and f"bucket {name}: cannot remove it: it holds objects" in result["msg"]
+            and f"bucket {name}: cannot remove it: the bucket contains objects" in result["msg"]
         )
     # force applies only to removal. With state: present it deletes nothing.
     assert converge("bucket", {"name": name, "force": True})["changed"] is False
@@ -458,7 +461,7 @@ def test_a_locked_bucket_is_removed_only_when_it_is_empty(converge, run, server)
     server.boto3().put_object(Bucket=full, Key="a", Body=b"1")
     for check in (True, False):
         result = run("bucket", {"name": full, "state": "absent", "force": True}, check=check)
-        assert result["failed"] and "object lock is on" in result["msg"]
+        assert result["failed"] and "object lock is enabled" in result["msg"]
     converge("bucket", {"name": empty, "state": "absent"})
 
 
@@ -476,7 +479,7 @@ REFUSED = [
     ),
     ({"tags": {"a": "semi;colon"}}, "tag 'a'"),
     ({"quota": "lots"}, "is not a size"),
-    ({"access": "public", "policy": {}}, "contradict each other"),
+    ({"access": "public", "policy": {}}, "access and policy conflict"),
     ({"versioning_exclude_folders": True}, "need versioning: enabled"),
     (
         {"versioning": "suspended", "versioning_excluded_prefixes": ["x"]},
@@ -492,9 +495,9 @@ REFUSED = [
         {"object_lock": True, "default_retention": {"mode": "governance", "days": 1, "years": 1}},
         "either days or years",
     ),
-    ({"object_lock": True, "default_retention": {"days": 1}}, "has a mode"),
-    ({"encryption": {"algorithm": "sse-kms"}}, "kms_key_id is needed"),
-    ({"encryption": {"algorithm": "sse-s3", "kms_key_id": KMS_KEY}}, "kms_key_id is needed"),
+    ({"object_lock": True, "default_retention": {"days": 1}}, "needs a mode"),
+    ({"encryption": {"algorithm": "sse-kms"}}, "kms_key_id is required"),
+    ({"encryption": {"algorithm": "sse-s3", "kms_key_id": KMS_KEY}}, "kms_key_id is required"),
     (
         {"encryption": {"algorithm": "sse-kms", "kms_key_id": "unknown"}},
         "kms key unknown does not exist",
@@ -511,10 +514,10 @@ REFUSED = [
         },
         "notification target arn:minio:sqs::OTHER:kafka does not exist",
     ),
-    ({"notification": [{"id": "a", "arn": NOTIFICATION_TARGET}]}, "has no events"),
+    ({"notification": [{"id": "a", "arn": NOTIFICATION_TARGET}]}, "events is empty"),
     (
         {"notification": [{"id": "a", "arn": NOTIFICATION_TARGET, "events": ["put"]}]},
-        "this server has no event put",
+        "unknown event put",
     ),
     ({"notification": [{"id": "", "state": "absent"}]}, "needs the id"),
 ]

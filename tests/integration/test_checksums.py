@@ -54,7 +54,7 @@ def test_tampered_source_is_not_built(tmp_path, monkeypatch):
     options = Options(cache=tmp_path / "cache", go=go.executable)
     with pytest.raises(
         ReleaseError,
-        match="the source is not what the module checksum database knows; nothing was built",
+        match="the source does not match the module checksum database; nothing was built",
     ):
         ensure(client, "arm64", options)
     assert not list((tmp_path / "cache").rglob("mc"))

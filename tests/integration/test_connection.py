@@ -144,7 +144,7 @@ def test_untrusted_certificate_fails_despite_assume_empty_if_unreachable(secure)
         manifest={"buckets": [{"name": "abc"}]},
         assume_empty_if_unreachable=True,
     )
-    assert result["failed"] and "the certificate was not accepted (set ca_path" in result["msg"]
+    assert result["failed"] and "certificate verification failed (set ca_path" in result["msg"]
 
 
 def test_temporary_credentials_work_only_with_their_session_token(server, run):
@@ -189,5 +189,5 @@ def test_missing_library_error_names_the_library_and_the_fix(server, monkeypatch
     assert (
         result["failed"]
         and "urllib3" in result["msg"]
-        and "library minio brings it" in result["msg"]
+        and "installed with the minio library" in result["msg"]
     )

@@ -166,7 +166,7 @@ def test_successor_account_has_the_same_permissions_and_both_work_until_retireme
         )
 
     early = replace(minio_accounts_retire=True)
-    assert early.returncode != 0 and "the successor was not made yet" in early.stdout + early.stderr
+    assert early.returncode != 0 and "gate-1 cannot be removed" in early.stdout + early.stderr
     # An AWX survey passes booleans as strings.
     made = replace(minio_accounts_retire="false")
     assert made.returncode == 0, made.stdout + made.stderr

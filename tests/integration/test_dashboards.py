@@ -352,8 +352,8 @@ def test_existing_grafana_gets_the_data_source_and_dashboards(tmp_path: Path) ->
     ("variables", "said"),
     [
         ({"minio_grafana_admin_password": "admin123"}, "fewer than 12 characters, is well known"),
-        ({"minio_grafana_admin_password": "Admin-and-more-1"}, "holds the name admin"),
-        ({}, "has no Grafana and does not reach its packages"),
+        ({"minio_grafana_admin_password": "Admin-and-more-1"}, "contains the user name admin"),
+        ({}, "has no Grafana and cannot reach the package repository"),
     ],
 )
 def test_weak_password_or_unreachable_grafana_repository_fails_with_the_reason(
@@ -402,7 +402,12 @@ server.serve()
     [
         ("", "the password of the test", 0, '"status": "OK"'),
         ("/absent", "the password of the test", 1, "are empty: HTTP Error 404"),
-        ("", "changed in Grafana", 0, "The data source was not checked: Grafana answers 401"),
+        (
+            "",
+            "changed in Grafana",
+            0,
+            "The data source was not checked: Grafana responded with 401",
+        ),
     ],
 )
 def test_role_runs_the_health_check_of_grafanas_data_source(

@@ -90,6 +90,6 @@ def test_make_demo_resumes_after_an_interrupt(line: str) -> None:
         next(text for text in run.stdout if line in text)
         time.sleep(1)
         os.killpg(run.pid, signal.SIGINT)
-        assert "Interrupted. `make demo` again goes on from here" in run.communicate(timeout=60)[0]
+        assert "Interrupted. Run `make demo` again" in run.communicate(timeout=60)[0]
     make()
     assert serves()

@@ -161,7 +161,7 @@ def test_prune_keeps_the_policy_that_a_users_access_key_is_built_from(run, serve
 def test_attachment_to_an_unknown_ldap_user_or_group_fails(run):
     result = run("policy_attachment", {"entity": f"ldap_user:{NOBODY}", "policies": ["readonly"]})
     assert result["msg"] == (
-        f"policy_attachment ldap_user:{NOBODY}: cannot refer to it:"
+        f"policy_attachment ldap_user:{NOBODY}: cannot resolve a reference:"
         f" ldap user {NOBODY} does not exist"
     )
     result = run(
@@ -170,7 +170,7 @@ def test_attachment_to_an_unknown_ldap_user_or_group_fails(run):
     )
     assert (
         "cannot attach readonly: " in result["msg"]
-        and "below group_search_base_dn" in result["msg"]
+        and "under group_search_base_dn" in result["msg"]
     )
 
 
@@ -198,9 +198,9 @@ def test_local_users_and_groups_are_rejected_when_ldap_is_enabled(run):
         ("policy_attachment", {"entity": "group:readers", "policies": ["readonly"]}),
     ):
         for check in (True, False):
-            assert "takes its users and groups from LDAP" in run(module, params, check=check)["msg"]
+            assert "gets its users and groups from LDAP" in run(module, params, check=check)["msg"]
     result = run("user", {"name": "edge", "user_secret_key": SECRET})
-    assert "takes its users and groups from LDAP" in result["msg"], result
+    assert "gets its users and groups from LDAP" in result["msg"], result
 
 
 def test_service_account_of_an_ldap_user_is_created_updated_and_removed(converge, run, server):
@@ -209,10 +209,13 @@ def test_service_account_of_an_ldap_user_is_created_updated_and_removed(converge
     converge("service_account", {**key, "name": "hers", "description": "for her scripts"})
     assert server.signs("of-alice", SECRET)
     assert run("service_account", {**key, "user": ALICE}, check=True)["changed"] is False
-    assert "can only be chosen at creation" in run("service_account", {**key, "user": "bob"})["msg"]
+    assert "can only be set at creation" in run("service_account", {**key, "user": "bob"})["msg"]
     converge("service_account", {**key, "status": "disabled", "description": "not any more"})
     converge("service_account", {"account_access_key": "of-alice", "state": "absent"})
-    for user, words in ((ALICE, "by the short name"), ("nobody", "user nobody does not exist")):
+    for user, words in (
+        (ALICE, "must be the LDAP login name"),
+        ("nobody", "user nobody does not exist"),
+    ):
         assert (
             words
             in run("service_account", {**key, "account_access_key": "of-nobody", "user": user})[

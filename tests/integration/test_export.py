@@ -148,7 +148,7 @@ def test_export_fails_if_no_log_masking_would_corrupt_it(run, server):
     }
     assert run("apply", {"manifest": manifest})["changed"]
     refused = run("manifest_info", {**kinds, "access_key": "admin", "secret_key": word})
-    assert refused["failed"] and "is also a word in policy of-logs. Ansible" in refused["msg"]
+    assert refused["failed"] and "also occurs as text in policy of-logs. Ansible" in refused["msg"]
     assert f"{word}-logs" in str(run("manifest_info", kinds)["manifest"])
     run(
         "apply",

@@ -69,7 +69,7 @@ def test_group_converges_from_every_state(converge, run, server, people, first, 
     )
     if stays_disabled and "policies" in wish:
         assert (
-            "does not change the policies of a disabled group"
+            "cannot change the policies of a disabled group"
             in run("group", {"name": name, **wish})["msg"]
         )
         return
@@ -93,8 +93,8 @@ def test_a_group_is_created_and_removed(converge, run, server, people, number):
         for check in (True, False):
             result = run("group", gone, check=check)
             assert result["msg"] == (
-                f"group {name}: cannot remove it: it has members, {', '.join(members)}: "
-                "set force: true to take them out first"
+                f"group {name}: cannot remove it: the group has the members {', '.join(members)}: "
+                "set force: true to remove them from it first"
             )
     assert converge("group", {**gone, "force": True})["diff"]["after"] == {}
     assert converge("group", gone)["changed"] is False
@@ -199,8 +199,8 @@ def test_invalid_group_name_or_unknown_reference_is_rejected(run, server, people
     for params, words in (
         ({"name": server.new("group"), "members": ["nobody"]}, "user nobody does not exist"),
         ({"name": server.new("group"), "policies": ["nope"]}, "policy nope does not exist"),
-        ({"name": "a,b"}, "no comma"),
-        ({"name": " a"}, "no space"),
+        ({"name": "a,b"}, "must not contain an equals sign or a comma"),
+        ({"name": " a"}, "start or end with a space"),
     ):
         for check in refusing(words):
             result = run("group", params, check=check)
@@ -219,7 +219,7 @@ def test_root_user_and_service_accounts_cannot_be_group_members(run, server):
         assert run("group", {"name": "people-only", "members": ["no-member"]}, check=check)[
             "msg"
         ] == (
-            "group people-only: cannot look for no-member: Specified IAM action is not allowed (XMinioIAMActionNotAllowed, HTTP 403)"
+            "group people-only: cannot look up no-member: Specified IAM action is not allowed (XMinioIAMActionNotAllowed, HTTP 403)"
         )
 
 
@@ -297,18 +297,18 @@ def test_invalid_attachment_is_rejected_with_the_entity_and_reason(run, server):
         ),
         (
             {"entity": "nobody", "policies": ["readonly"]},
-            "is written as one of user:NAME, group:NAME",
+            "one of the forms user:NAME, group:NAME",
         ),
         (
             {"entity": "role:x", "policies": ["readonly"]},
-            "is written as one of user:NAME, group:NAME",
+            "one of the forms user:NAME, group:NAME",
         ),
         ({"entity": "ldap_user:edge", "policies": ["readonly"]}, "distinguished name"),
         (
             {"entity": "ldap_user:uid=edge,dc=example", "policies": ["readonly"]},
             "LDAP is not enabled",
         ),
-        ({"entity": "user:x"}, "policies is needed"),
+        ({"entity": "user:x"}, "policies is required"),
     ):
         for check in refusing(words):
             result = run("policy_attachment", params, check=check)
@@ -345,7 +345,7 @@ def test_attached_policy_is_not_removed(run, converge, server, people):
 def test_built_in_policy_is_not_removed(run, name):
     for check in (True, False):
         assert (
-            "built into the server"
+            "is a built-in policy"
             in run("policy", {"name": name, "state": "absent"}, check=check)["msg"]
         )
 

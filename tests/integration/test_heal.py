@@ -191,7 +191,7 @@ def test_heal_aborted_by_another_heal_is_not_reported_as_finished(left, path):
     heal = Heal(ask, "many", {"recursive": True})
     time.sleep(0.5)
     Heal(ask, path, {"recursive": True, "dryRun": True})
-    with pytest.raises(Interrupted, match="ended before it had looked at everything"):
+    with pytest.raises(Interrupted, match="stopped before it scanned all objects"):
         for _look in range(20):
             heal.read()
 
@@ -209,7 +209,7 @@ def test_heal_fails_if_the_server_scans_nothing_under_the_prefix(run, server, bu
     server.boto3().put_object(Bucket=bucket, Key="a b/1", Body=b"x")
     assert server.mc("admin", "heal", "--recursive", f"s3/{bucket}/a b/")["objects_scanned"] == 0
     result = run("heal", {"bucket": bucket, "prefix": "a b/"})
-    assert result["failed"] and "finds nothing under a prefix" in result["msg"]
+    assert result["failed"] and "finds no objects to heal under a prefix" in result["msg"]
 
 
 def test_role_accepts_bucket_names_as_a_comma_separated_string(server, tmp_path):

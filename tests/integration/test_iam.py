@@ -131,7 +131,10 @@ def test_guard_statement_blocks_a_bulk_delete_from_reaching_another_bucket(unpat
 
     admin = Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY))
     assert [reaches(client) for client in clients] == [True, True]
-    assert f"user:{user} can delete in buckets of others" in check_accounts(admin)["detail"]
+    assert (
+        f"user:{user} can delete objects in other accounts' buckets"
+        in check_accounts(admin)["detail"]
+    )
     assert run("policy", {"name": policy, "policy": everything})["changed"]
     assert run("service_account", {"account_access_key": "of-the-root", "policy": everything})[
         "changed"
@@ -194,7 +197,7 @@ def test_policy_is_created_and_removed(converge, run, server):
     name = server.new("policy")
     assert (
         run("policy", {"name": name}, check=True)["msg"]
-        == f"policy {name}: cannot create it: policy is needed"
+        == f"policy {name}: cannot create it: policy is required"
     )
     assert converge("policy", {"name": name, "policy": READ})["diff"]["before"] == {}
     assert run("policy", {"name": name})["changed"] is False
@@ -208,7 +211,11 @@ def test_iam_policy_with_a_principal_is_rejected(run, server):
         result = run(
             "policy", {"name": name, "policy": document("s3:GetObject", Principal="*")}, check=check
         )
-        assert result["failed"] and "has no Principal" in result["msg"] and name in result["msg"]
+        assert (
+            result["failed"]
+            and "must not have a Principal" in result["msg"]
+            and name in result["msg"]
+        )
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(USERS))
@@ -236,9 +243,7 @@ def test_policies_of_a_disabled_user_cannot_be_changed(converge, run, server):
     )
     for check in (True, False):
         result = run("user", {"name": name, "policies": ["readwrite"]}, check=check)
-        assert (
-            result["failed"] and "does not change the policies of a disabled user" in result["msg"]
-        )
+        assert result["failed"] and "cannot change the policies of a disabled user" in result["msg"]
     assert (
         converge("user", {"name": name, "policies": ["readwrite"], "status": "enabled"})["changed"]
         is True
@@ -267,10 +272,10 @@ def test_user_secret_key_is_updated_only_with_update_secret_always(run, server):
 
 def test_invalid_user_is_rejected_with_its_name_and_the_reason(run, server):
     for params, words in (
-        ({"name": server.new("user")}, "user_secret_key is needed"),
+        ({"name": server.new("user")}, "user_secret_key is required"),
         ({"name": server.new("user"), "user_secret_key": "short"}, "at least 8 bytes"),
         ({"name": "ab", "user_secret_key": SECRET}, "at least 3 bytes"),
-        ({"name": "a,b", "user_secret_key": SECRET}, "no comma"),
+        ({"name": "a,b", "user_secret_key": SECRET}, "must not contain an equals sign or a comma"),
         (
             {"name": server.new("user"), "user_secret_key": SECRET, "policies": ["nope"]},
             "policy nope does not exist",
@@ -407,13 +412,13 @@ def test_invalid_service_account_options_are_rejected(run, server, parent):
     far = (datetime.now(timezone.utc) + timedelta(days=400)).isoformat()
     new = {"account_access_key": "new-account", "account_secret_key": SECRET}
     for params, words in (
-        ({**key, "user": "other"}, "can only be chosen at creation"),
-        ({**key, "description": ""}, "cannot make a description empty"),
+        ({**key, "user": "other"}, "can only be set at creation"),
+        ({**key, "description": ""}, "cannot clear the description"),
         ({**key, "expiration": far}, "365 days"),
         ({**new, "expiration": far}, "365 days"),
-        ({**new, "expiration": "tomorrow"}, "is not a time"),
-        ({"account_access_key": "no-secret"}, "account_secret_key is needed"),
-        ({**new, "name": "1st"}, "begins with a letter"),
+        ({**new, "expiration": "tomorrow"}, "is not a timestamp"),
+        ({"account_access_key": "no-secret"}, "account_secret_key is required"),
+        ({**new, "name": "1st"}, "must start with a letter"),
         ({**new, "user": "nobody"}, "user nobody does not exist"),
         ({**new, "user": "disabled"}, "user disabled does not exist"),
     ):

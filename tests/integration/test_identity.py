@@ -299,27 +299,39 @@ def test_invalid_ldap_or_openid_settings_are_rejected(run, directory, provider):
         {"name": "new", "config_url": provider, "client_id": "new", "client_secret": SECRET},
     )
     for module, params, words in (
-        ("ldap", {**ldap, "name": "other"}, "one configuration of LDAP"),
-        ("ldap", {**ldap, "lookup_bind_dn": ""}, "lookup_bind_dn is needed"),
-        ("ldap", {**ldap, "lookup_bind_password": None}, "lookup_bind_password is needed"),
+        ("ldap", {**ldap, "name": "other"}, "only one LDAP configuration"),
+        ("ldap", {**ldap, "lookup_bind_dn": ""}, "lookup_bind_dn is required"),
+        ("ldap", {**ldap, "lookup_bind_password": None}, "lookup_bind_password is required"),
         (
             "ldap",
             {**ldap, "lookup_bind_password": "with enable=off in it"},
-            "lookup_bind_password cannot be written",
+            "misread the value of lookup_bind_password",
         ),
-        ("ldap", {**ldap, "user_dn_search_filter": "(uid=x)"}, "user_dn_search_filter needs a %s"),
-        ("ldap", {**ldap, "group_search_base_dn": []}, "need each other"),
-        ("ldap", {**ldap, "group_search_filter": "(cn=x)"}, "group_search_filter needs a %d"),
-        ("ldap", {**ldap, "user_dn_search_base_dn": ["a;b"]}, "separates the items"),
-        ("openid", {**openid, "name": "a:b"}, "no colon"),
-        ("openid", {**openid, "client_id": None}, "client_id is needed"),
-        ("openid", {**openid, "display_name": "my vendor=x"}, "display_name cannot be written"),
-        ("openid", {**openid, "display_name": "two\nlines"}, "display_name cannot be written"),
+        (
+            "ldap",
+            {**ldap, "user_dn_search_filter": "(uid=x)"},
+            "user_dn_search_filter is (uid=x): it must contain %s",
+        ),
+        ("ldap", {**ldap, "group_search_base_dn": []}, "group_search_base_dn must be set together"),
+        (
+            "ldap",
+            {**ldap, "group_search_filter": "(cn=x)"},
+            "group_search_filter is (cn=x): it must contain %d",
+        ),
+        (
+            "ldap",
+            {**ldap, "user_dn_search_base_dn": ["a;b"]},
+            "'a;b' is empty or contains the list separator",
+        ),
+        ("openid", {**openid, "name": "a:b"}, "must not be empty or contain a colon"),
+        ("openid", {**openid, "client_id": None}, "client_id is required"),
+        ("openid", {**openid, "display_name": "my vendor=x"}, "misread the value of display_name"),
+        ("openid", {**openid, "display_name": "two\nlines"}, "misread the value of display_name"),
         ("openid", {**openid, "role_policy": ["nope"]}, "policy nope does not exist"),
         (
             "openid",
             {**openid, "role_policy": ["readonly"], "claim_name": "groups"},
-            "exclude each other",
+            "role_policy and claim_name are mutually exclusive",
         ),
     ):
         for check in refusing(words):
@@ -353,7 +365,7 @@ def test_openid_settings_from_the_servers_environment_cannot_be_changed(director
                 result = execute("openid", {**server.connection, "name": "staff", **wish}, check)
                 assert (
                     "display_name" in result["msg"]
-                    and "comes from the server's environment" in result["msg"]
+                    and "is set in the server's environment" in result["msg"]
                 )
 
 

@@ -71,7 +71,7 @@ def test_prune_keeps_objects_whose_names_the_server_normalizes_as_paths(run, con
 @pytest.mark.parametrize("other", ["/readers", "readers/", "./readers", "readers "])
 def test_two_spellings_of_one_policy_are_rejected(run, other):
     policies = [{"name": name, "policy": READ} for name in (other, "readers")]
-    assert "names it 2 times" in run("apply", {"manifest": {"policies": policies}})["msg"]
+    assert "listed 2 times" in run("apply", {"manifest": {"policies": policies}})["msg"]
 
 
 def test_prune_keeps_an_object_whose_manifest_entry_has_an_invalid_name(run, server):

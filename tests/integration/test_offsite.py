@@ -132,7 +132,7 @@ def test_resync_fails_for_a_bucket_without_replication(run, server):
     bucket = server.new()
     server.boto3().create_bucket(Bucket=bucket)
     for wish, words in (
-        ({"buckets": [bucket]}, "has no target"),
+        ({"buckets": [bucket]}, "has no replication target"),
         ({"buckets": ["nowhere"]}, "bucket nowhere does not exist"),
     ):
         result = run("replication_resync", wish)

@@ -86,7 +86,7 @@ def test_decommission_moves_every_version_and_is_idempotent(many, tmp_path):
     repeated = run("pool", {**start, "pool": "0"})
     assert repeated["changed"] is False and repeated["requests"]["writes"] == 0
     over = run("pool", {"action": "cancel_decommission", "pool": "0"})
-    assert over["failed"] and "it is complete: take the pool out" in over["msg"]
+    assert over["failed"] and "already complete; remove the pool" in over["msg"]
 
 
 @pytest.mark.nightly
@@ -102,7 +102,7 @@ def test_running_decommission_can_be_cancelled(many):
     again = run("pool", start)
     assert again["changed"] is False and again["requests"]["writes"] == 0
     refused = run("pool", {"action": "decommission", "pool": "1"}, check=True)
-    assert refused["failed"] and "no other pool takes objects" in refused["msg"]
+    assert refused["failed"] and "no other pool can take its objects" in refused["msg"]
     busy = run("pool", {"action": "rebalance"}, check=True)
     assert busy["failed"] and "a pool is being decommissioned" in busy["msg"]
 
@@ -227,10 +227,11 @@ def test_single_pool_cannot_be_decommissioned_or_rebalanced(run):
         "rebalance"
     ]["state"] == "none"
     assert (
-        "no other pool takes objects" in run("pool", {"action": "decommission", "pool": "0"})["msg"]
+        "no other pool can take its objects"
+        in run("pool", {"action": "decommission", "pool": "0"})["msg"]
     )
     assert "there is only one pool" in run("pool", {"action": "rebalance"})["msg"]
     assert (
-        "there is no such pool; there are: 0 ("
+        "there is no such pool; the pools are: 0 ("
         in run("pool", {"action": "cancel_decommission", "pool": "7"})["msg"]
     )

@@ -241,7 +241,7 @@ def test_non_empty_bucket_is_pruned_only_with_prune_force(converge, run, server)
         assert removed(result) == {"bucket bare"}
         for bucket in ("full", "old-versions"):
             assert (
-                f"bucket {bucket}: cannot remove it: it holds objects or versions of objects; prune_force: true removes them"
+                f"bucket {bucket}: cannot remove it: the bucket contains objects or object versions; prune_force: true deletes them"
                 in result["msg"]
             )
     assert s3.get_object(Bucket="full", Key="key")["Body"].read() == b"content"
@@ -296,8 +296,8 @@ def test_pruning_a_kind_without_entries_requires_prune_empty(run, server):
             "apply", {"manifest": manifest, "prune": ["users", "groups"], "prune_empty": ["groups"]}
         )
         assert result["msg"] == (
-            "prune: the manifest holds no users, so that all of the server's would go: take it out of prune, or name it "
-            "in prune_empty, too, if that is what you want"
+            "prune: the manifest has no users, so all of them would be removed from the server: "
+            "remove the kind from prune, or add it to prune_empty to confirm"
         )
         assert len(server.wire.requests) == before
     assert (

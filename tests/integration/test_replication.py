@@ -441,7 +441,7 @@ def test_target_secret_is_sent_for_a_new_access_key_or_with_update_secret_always
     result = run("bucket", wish("replica-1", "a-wrong-secret-of-it", update_secret="always"))
     assert (
         result["failed"]
-        and "change the target" in result["msg"]
+        and "update the target" in result["msg"]
         and "a-wrong-secret-of-it" not in result["msg"]
     )
     result = converge("bucket", wish("replica-2", "secret-of-the-other"))
@@ -465,14 +465,14 @@ REFUSED = [
         {"versioning": "suspended", "replication": [{**RULE, "target": to("one")}]},
         "replication needs versioning: enabled",
     ),
-    (state(RULE), "it needs a target"),
+    (state(RULE), "target is required"),
     (state({**RULE, "priority": -1, "target": to("one")}), "at least 0"),
     (state({**RULE, "tags": {"a": "b"}, "target": to("one")}), "delete_markers: false"),
     (state({**RULE, "target": to("one", bandwidth="1MB")}), "at least 100MB"),
     (state({**RULE, "target": to("one", health_check_seconds=-1)}), "at least 0"),
     (
         state({**RULE, "target": {**to("one"), "endpoint": "http://user:word@127.0.0.1:9000"}}),
-        "without path and credentials",
+        "without a path or credentials",
     ),
     (state({**RULE, "target": {**to("one"), "endpoint": "127.0.0.1:9000"}}), "http://host:port"),
     (
@@ -489,14 +489,14 @@ REFUSED = [
     ),
     (
         state({**RULE, "target": to("one")}, {"id": "b", "priority": 2, "target": to("two")}),
-        "this server has one per endpoint",
+        "rules set different values for bucket",
     ),
     (
         state(
             {**RULE, "target": to("one", sync=True)},
             {"id": "b", "priority": 2, "target": to("one", sync=False)},
         ),
-        "disagree on the sync",
+        "different values for sync",
     ),
     (
         state({**RULE, "target": to("one")}, {**RULE, "target": to("one")}),
@@ -530,7 +530,7 @@ def test_versioning_cannot_be_suspended_while_replication_rules_exist(
         result = run("bucket", {"name": name, "versioning": "suspended"}, check=check)
         assert (
             result["failed"]
-            and "cannot be suspended while there are replication rules" in result["msg"]
+            and "cannot be suspended while the bucket has replication rules" in result["msg"]
         )
     converge(
         "bucket",
@@ -551,7 +551,7 @@ def test_force_does_not_remove_a_non_empty_bucket_with_replication_rules(
     server.boto3().put_object(Bucket=name, Key="a", Body=b"1")
     for check in (True, False):
         result = run("bucket", {"name": name, "state": "absent", "force": True}, check=check)
-        assert result["failed"] and "replication rules are in force" in result["msg"]
+        assert result["failed"] and "bucket with enabled replication rules" in result["msg"]
     run("bucket", {"name": name, "replication": [], "replication_authoritative": True})
     converge("bucket", {"name": name, "state": "absent", "force": True})
 
@@ -604,7 +604,7 @@ def test_replication_is_restored_when_the_new_rules_are_rejected(
         server.boto3().put_object(Bucket=name, Key="a", Body=b"still sent")
         assert arrives(second, name, "a", b"still sent")
     else:
-        assert "was not restored" in result["msg"]
+        assert "the rollback failed" in result["msg"]
 
 
 def test_missing_or_unversioned_target_bucket_is_reported(run, server, second, located):
@@ -619,7 +619,7 @@ def test_missing_or_unversioned_target_bucket_is_reported(run, server, second, l
         )
         assert (
             result["failed"]
-            and f"make the target http://127.0.0.1:{second.port}/{bucket}" in result["msg"]
+            and f"create the target http://127.0.0.1:{second.port}/{bucket}" in result["msg"]
         ), result
         assert words in result["msg"] and SECRET_KEY not in result["msg"]
 
@@ -639,7 +639,7 @@ def test_1000_replication_rules_are_accepted_and_1001_are_rejected(
     for check in (True, False):
         assert run("bucket", wish(1000), check=check).get("changed") is True
         assert (
-            "a replication has up to 1000 rules, not 1001"
+            "a replication configuration must have at most 1000 rules, not 1001"
             in run("bucket", wish(1001), check=check)["msg"]
         )
     monkeypatch.setattr(Limit, "problem", lambda limit, measured: None)

@@ -83,6 +83,6 @@ def test_unreachable_host_is_reported_along_with_the_reachable_ones(
             assert any("127.0.0.1/" in name for name in archive.getnames())
         assert "away: could not be reached" in done.stdout
         # The diagnosis must fail, or the AWX workflow would succeed despite its failed step.
-        assert done.returncode != 0 and "Something failed" in done.stdout
+        assert done.returncode != 0 and "an earlier step failed" in done.stdout
     else:
         assert done.returncode == 0 and "Hosts: away cannot be reached." in made.read_text()

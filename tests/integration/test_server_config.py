@@ -389,21 +389,24 @@ def test_key_overridden_by_the_environment_is_reported_and_cannot_be_changed(run
 @pytest.mark.parametrize(
     ("params", "words"),
     [
-        ({"name": "apis"}, "has no subsystem apis, only api, audit_kafka"),
+        ({"name": "apis"}, "unknown subsystem apis; the server supports api, audit_kafka"),
         (
             {"name": "api", "settings": {"request_max": 1}},
-            "api has no request_max, only cluster_deadline, comment",
+            "api has no key request_max; valid keys are cluster_deadline, comment",
         ),
         (
             {"name": "audit_webhook:x", "secrets": {"token": TOKEN}},
-            "audit_webhook has no token, only auth_token",
+            "audit_webhook has no key token; valid keys are auth_token",
         ),
         ({"name": "api:x", "settings": {"requests_max": 1}}, "api has no targets"),
-        ({"name": "audit_webhook:a b", "settings": {"endpoint": "x"}}, "a target's name has"),
-        ({"name": "audit_webhook:x"}, "settings is needed"),
+        (
+            {"name": "audit_webhook:a b", "settings": {"endpoint": "x"}},
+            "the name must be subsystem:target",
+        ),
+        ({"name": "audit_webhook:x"}, "settings is required"),
         (
             {"name": "audit_webhook:x", "settings": {"endpoint": "x", "auth_token": "misplaced"}},
-            "auth_token holds a credential",
+            "auth_token contains a credential",
         ),
         (
             {
@@ -415,7 +418,7 @@ def test_key_overridden_by_the_environment_is_reported_and_cannot_be_changed(run
         ),
         (
             {"name": "notify_amqp:x", "settings": {"url": f"amqp://user:{TOKEN}@192.0.2.1"}},
-            "understand settings: url holds a credential",
+            "parse settings: url contains a credential",
         ),
         (
             {
@@ -425,16 +428,16 @@ def test_key_overridden_by_the_environment_is_reported_and_cannot_be_changed(run
                     "connection_string": f"host=192.0.2.1 user=minio password={TOKEN} dbname=e",
                 },
             },
-            "connection_string holds a credential",
+            "connection_string contains a credential",
         ),
         (
             {
                 "name": "notify_mysql:x",
                 "settings": {"table": "e", "dsn_string": f"minio:{TOKEN}@tcp(192.0.2.1:3306)/e"},
             },
-            "dsn_string holds a credential",
+            "dsn_string contains a credential",
         ),
-        ({"name": "api", "settings": {"cors_allow_origin": "a\nb"}}, "has a line break"),
+        ({"name": "api", "settings": {"cors_allow_origin": "a\nb"}}, "contains a line break"),
         (
             {"name": "api", "settings": {"cors_allow_origin": {"a": 1}}},
             "cors_allow_origin is a dictionary",
@@ -445,15 +448,15 @@ def test_key_overridden_by_the_environment_is_reported_and_cannot_be_changed(run
                 "secrets": {"auth_token": {"a": TOKEN}},
                 "settings": {"endpoint": "x"},
             },
-            "auth_token: it is a list or a dictionary",
+            "auth_token: expected a string, got a list or a dictionary",
         ),
         (
             {"name": "api", "settings": {"comment": "odirect=off"}},
-            "cannot carry the value of comment",
+            "misread the value of comment",
         ),
         (
             {"name": "api", "settings": {"comment": 'a "b" c=d'}},
-            "cannot carry the value of comment",
+            "misread the value of comment",
         ),
     ],
 )
@@ -537,7 +540,7 @@ def test_value_with_special_characters_is_stored_verbatim_or_rejected(converge, 
     result = run("config", {"name": "api", "settings": {"comment": value}})
     stored = config_module._stored(client, "api")["comment"]
     if result.get("failed"):
-        assert "cannot carry the value of comment" in result["msg"] and stored == "another"
+        assert "misread the value of comment" in result["msg"] and stored == "another"
     else:
         assert (
             stored == value

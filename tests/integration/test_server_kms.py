@@ -149,7 +149,7 @@ def test_kms_key_cannot_be_removed(run, server):
     for check in (True, False):
         result = run("kms_key", {"name": "default", "state": "absent"}, check=check)
         assert result["msg"].startswith(
-            "kms_key default: cannot remove it: this server cannot remove keys"
+            "kms_key default: cannot remove it: the server cannot delete KMS keys"
         )
 
 

@@ -138,13 +138,13 @@ def test_token_file_is_rewritten_if_invalid_expiring_or_with_the_wrong_mode(tmp_
 def test_unwritable_path_and_invalid_token_options_are_reported(tmp_path):
     result = token(ACCESS_KEY, SECRET_KEY, path=str(tmp_path / "absent" / "token"))
     assert result["failed"] and result["msg"].startswith(
-        f"prometheus_token {ACCESS_KEY}: cannot keep it in {tmp_path}/absent/token: No such file"
+        f"prometheus_token {ACCESS_KEY}: cannot store the token in {tmp_path}/absent/token: No such file"
     )
     # A token signed with an empty secret key would replace a working token.
     assert "account_secret_key is empty" in token(ACCESS_KEY, "", path=str(tmp_path / "token"))[
         "msg"
     ] and not list(tmp_path.iterdir())
     assert (
-        "renew_before_days is from 0"
+        "renew_before_days must be at least 0"
         in token(ACCESS_KEY, SECRET_KEY, valid_days=3, renew_before_days=3)["msg"]
     )

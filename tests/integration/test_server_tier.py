@@ -73,7 +73,7 @@ def test_tier_location_changes_only_by_removing_and_recreating_the_tier(
     refused = run("tier", {"name": name, **on(remote, **TIERS[second])})
     assert (
         refused["failed"]
-        and "can only be chosen at creation" in refused["msg"]
+        and "can only be set at creation" in refused["msg"]
         and name in refused["msg"]
     )
     assert converge("tier", {"name": name, "state": "absent"})["diff"]["after"] == {}
@@ -147,13 +147,13 @@ def test_tier_credentials_change_only_with_update_secret_always(converge, run, s
     first = {**wish, "tier_access_key": "first", "tier_secret_key": SECRET + "first"}
     second = {**wish, "tier_access_key": "second", "tier_secret_key": SECRET + "second"}
     converge("tier", first)
-    assert "together with the secret, with update_secret: always" in run("tier", second)["msg"]
+    assert "give the secret and set update_secret: always" in run("tier", second)["msg"]
     wrong = run(
         "tier", {**second, "tier_secret_key": "not-the-secret-of-it", "update_secret": "always"}
     )
     assert (
         wrong["failed"]
-        and f"tier {name}: cannot set its credential: " in wrong["msg"]
+        and f"tier {name}: cannot set its credentials: " in wrong["msg"]
         and "not-the-secret" not in str(wrong)
     )
     result = converge("tier", {**second, "update_secret": "always"}, repeats=False)
@@ -222,19 +222,19 @@ def test_tier_examples_run_and_print_no_secret(server, remote, tmp_path):
 @pytest.mark.parametrize(
     ("wish", "words"),
     [
-        ({"name": "lower"}, "a tier's name is in upper case"),
-        ({"name": "STANDARD"}, "a tier's name is in upper case"),
-        ({"type": None}, "type is needed"),
-        ({"bucket": None}, "bucket is needed"),
+        ({"name": "lower"}, "a tier name must be uppercase"),
+        ({"name": "STANDARD"}, "a tier name must be uppercase"),
+        ({"type": None}, "type is required"),
+        ({"bucket": None}, "bucket is required"),
         ({"tier_endpoint": None}, "a tier of type minio needs endpoint"),
-        ({"tier_secret_key": None}, "tier_secret_key is needed"),
-        ({"storage_class": "STANDARD"}, "a tier of type minio has no storage_class"),
+        ({"tier_secret_key": None}, "tier_secret_key is required"),
+        ({"storage_class": "STANDARD"}, "a tier of type minio does not support storage_class"),
         (
             {"tier_endpoint": "http://127.0.0.1:9/path"},
-            "without a path, which this server would drop",
+            "without a path, which the server would drop",
         ),
-        ({"tier_endpoint": "127.0.0.1:9000"}, "endpoint is http://host:port"),
-        ({"type": "azure"}, "a tier of type azure has no access_key"),
+        ({"tier_endpoint": "127.0.0.1:9000"}, "endpoint must be http://host:port"),
+        ({"type": "azure"}, "a tier of type azure does not support access_key"),
         ({"type": "azure", "tier_access_key": None}, "a tier of type azure needs account_name"),
         (
             {
@@ -247,12 +247,12 @@ def test_tier_examples_run_and_print_no_secret(server, remote, tmp_path):
         ),
         (
             {"type": "azure", "tier_access_key": None, "account_name": "a", "client_id": "c"},
-            "tenant_id and client_id belong together",
+            "tenant_id and client_id must be set together",
         ),
-        ({"type": "gcs", "tier_access_key": None}, "a tier of type gcs has no endpoint"),
+        ({"type": "gcs", "tier_access_key": None}, "a tier of type gcs does not support endpoint"),
         (
             {"type": "gcs", "tier_access_key": None, "tier_endpoint": None},
-            "the text of its credentials.json",
+            "the JSON content of its credentials.json",
         ),
     ],
 )

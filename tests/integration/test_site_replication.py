@@ -253,9 +253,9 @@ def test_invalid_or_unsafe_site_list_is_rejected_before_any_write(sites):
     berlin, before = runner(sites["berlin"]), len(sites["berlin"].wire.writes)
     sites["rome"].boto3().create_bucket(Bucket="occupied")
     table = [
-        (wish(sites, "berlin", "rome"), "site rome holds 1 buckets"),
-        (wish(sites, "berlin"), "at least two sites are needed"),
-        (wish(sites, "paris"), "berlin, must be among the sites"),
+        (wish(sites, "berlin", "rome"), "site rome has 1 buckets"),
+        (wish(sites, "berlin"), "at least two sites are required"),
+        (wish(sites, "paris"), "sites must include this cluster, berlin"),
         (
             {
                 "name": "berlin",
@@ -268,7 +268,7 @@ def test_invalid_or_unsafe_site_list_is_rejected_before_any_write(sites):
                 "name": "berlin",
                 "sites": [site(sites, "berlin"), site(sites, "paris", secret_key=None)],
             },
-            "paris lacks them",
+            "they are missing for paris",
         ),
         (
             {
@@ -288,7 +288,7 @@ def test_invalid_or_unsafe_site_list_is_rejected_before_any_write(sites):
             {"name": "berlin", "sites": [site(sites, "berlin"), site(sites, "berlin")]},
             "two sites have the name berlin",
         ),
-        ({"name": "berlin"}, "sites is needed"),
+        ({"name": "berlin"}, "sites is required"),
     ]
     for params, message in table:
         for check in (True, False):
@@ -349,7 +349,7 @@ def test_removing_site_replication_also_removes_its_bucket_replication_rules(
 
     monkeypatch.setattr(site_replication, "_send", healed)
     ended = berlin("site_replication", {"name": "berlin", "state": "absent"})
-    assert "end it there, too" in ended["msg"] if answer else ended["changed"]
+    assert "end it there too" in ended["msg"] if answer else ended["changed"]
     # The other site also has leftover rules, although its site replication has ended.
     put_back("paris", "berlin")
     for run, name, changed in (
@@ -374,7 +374,7 @@ def test_cluster_in_site_replication_cannot_change_its_name_or_join_another(site
         in paris("site_replication", {"name": "berlin", "state": "absent"})["msg"]
     )
     both = {"name": "rome", "sites": [site(sites, "rome"), site(sites, "paris")]}
-    assert "already belongs to a site replication" in rome("site_replication", both)["msg"]
+    assert "is already part of a site replication" in rome("site_replication", both)["msg"]
     without = {"name": "berlin", "sites": [{"name": "paris", "state": "absent"}]}
     assert "at least two sites" in runner(sites["berlin"])("site_replication", without)["msg"]
 
@@ -391,7 +391,7 @@ def test_unreachable_site_fails_the_task_without_leaking_its_secret_key(sites):
     )
     assert (
         result["failed"]
-        and "cannot link the sites" in result["msg"]
+        and "cannot add the sites" in result["msg"]
         and SECRET_KEY not in json.dumps(result)
     )
     assert told(sites["berlin"]) == {}

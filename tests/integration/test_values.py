@@ -66,7 +66,7 @@ def test_bucket_policy_with_a_user_as_principal_is_rejected_because_minio_ignore
     policy = {"Statement": [statement(Resource=f"arn:aws:s3:::{name}/*", Principal=principal)]}
     for check in (True, False):
         refused = run("bucket", {"name": name, "policy": policy}, check=check)
-        assert "only about requests without a signature: write a policy of IAM" in refused["msg"]
+        assert "only to anonymous requests: write an IAM policy" in refused["msg"]
     s3.put_bucket_policy(Bucket=name, Policy=json.dumps({"Version": "2012-10-17", **policy}))
     with pytest.raises(ClientError, match="Access Denied"):
         server.boto3(f"{name}-alice", SECRET).get_object(Bucket=name, Key="a")
@@ -94,14 +94,14 @@ def test_lifecycle_accepts_the_json_that_mc_exports(converge, run, server):
 def test_numeric_tag_value_is_converted_to_a_string_with_a_warning(run, server):
     result = run("bucket", {"name": server.new(), "tags": {"year": 2026, "team": "a"}})
     assert result["bucket"]["tags"] == {"team": "a", "year": "2026"}
-    assert "tags year 2026. Write them in quotes" in str(result["warnings"])
+    assert "tags year 2026. Put them in quotes" in str(result["warnings"])
 
 
 @pytest.mark.parametrize("name", ["Reports 2024", "größe", "my_bucket"])
 def test_error_for_an_invalid_bucket_name_suggests_a_valid_one(run, server, name):
     better = {"Reports 2024": "reports-2024", "größe": "groe", "my_bucket": "my-bucket"}[name]
     result = run("apply", {"manifest": {"buckets": [{"name": name}]}})
-    assert result["msg"].endswith(f"a letter or a digit at both ends, such as {better}")
+    assert result["msg"].endswith(f"start and end with a letter or digit, such as {better}")
 
 
 # Unquoted YAML values, which Ansible passes to filters and modules as numbers, dates and booleans.
@@ -127,8 +127,8 @@ policies:
 """
 # Invalid bucket options, and the error that each must cause.
 MISTAKES = {
-    "tags: {keep: no}": "tag keep: an unquoted yes, no, on, off, true or false is a truth value",
-    "versioning_excluded_prefixes: [tmp/, null]": "versioning_excluded_prefixes: it is empty",
+    "tags: {keep: no}": "tag keep: expected a string, but YAML reads an unquoted yes, no",
+    "versioning_excluded_prefixes: [tmp/, null]": "versioning_excluded_prefixes: the value is null",
 }
 
 
