@@ -112,7 +112,7 @@ def adoption(
         for path, drive in zip(paths, server["drives"])
     }
     return {
-        "problems": planned["problems"] or drive_checks.judge_format(planned["pools"], places)[0],
+        "problems": planned["problems"] or drive_checks.compare_format(planned["pools"], places)[0],
         "nodes": [
             {"name": name, "machine": server["machine"]}
             if not hosts

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import base64
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
@@ -22,6 +23,18 @@ UNPATCHED = (
 def split_names(values: Iterable[Any]) -> list[str]:
     """Split each value at commas and whitespace. Surveys and -e pass a list as one string."""
     return [name for value in values for name in re.findall(r"[^\s,]+", str(value))]
+
+
+def same_mount(tables: Iterable[Result], path: str) -> bool:
+    """Whether all mount tables, as slurp read them, have the same device at a path."""
+    devices = set()
+    for table in tables:
+        text = base64.b64decode(table["content"]).decode(errors="replace")
+        rows = [line.split(" ") for line in text.splitlines()]
+        # The last mount at a path hides the earlier ones.
+        mounts = {row[4].replace(r"\040", " "): row[2] for row in rows}
+        devices.add(mounts.get(path.rstrip("/")))
+    return len(devices) == 1
 
 
 def unpatched_nodes(hosts: Sequence[str], hostvars: HostVars) -> list[str]:

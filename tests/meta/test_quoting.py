@@ -214,7 +214,7 @@ def problems(given: Mapping[str, Any]) -> list[str]:
         del values["minio_prometheus_limits"]
     host = {"host": "minio1", "drives": values["minio_server_drives"]}
     secrets = {"host": "minio1", "options": ours("plugin_utils._preflight.options").collect(values)}
-    return ours("plugin_utils._preflight.variables").judge([host], [secrets], GROUPS)["problems"]
+    return ours("plugin_utils._preflight.variables").check_all([host], [secrets], GROUPS)["problems"]
 
 
 def changed(value: Any, tail: str) -> Iterator[Any]:

@@ -1,11 +1,17 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Disable Hypothesis deadlines, so that property tests do not fail on a slow machine."""
+"""Settings for all unit tests."""
 
 from __future__ import annotations
 
+import os
+
 from hypothesis import HealthCheck, settings
 
+# Inventories of the tests have sample addresses, which no playbook may connect to.
+os.environ.setdefault("ANSIBLE_SSH_EXECUTABLE", "false")
+
+# Without deadlines, property tests do not fail on a slow machine.
 settings.register_profile("patient", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("patient")

@@ -298,7 +298,7 @@ def check_sizes(cluster: Cluster, found: Findings) -> None:
 def check_pools(cluster: Cluster, found: Findings) -> None:
     """Compare the planned pools with the drives' format.json, then with the nodes' volume lists."""
     options = cluster.options
-    problems, warnings = judge_format(cluster.plan["pools"], by_place(cluster))
+    problems, warnings = compare_format(cluster.plan["pools"], by_place(cluster))
     found.warnings.extend(warnings)
     # A change inside a pool shows in both comparisons, and the first describes it in more detail.
     found.problems.extend(
@@ -313,7 +313,7 @@ def check_pools(cluster: Cluster, found: Findings) -> None:
     )
 
 
-def judge_format(
+def compare_format(
     pools: Sequence[Facts], drives: Mapping[Place, Facts]
 ) -> tuple[list[str], list[str]]:
     """Compare the plan with each drive's format.json. Return problems and warnings.

@@ -45,7 +45,7 @@ _CLUSTER_NAME = re.compile(r"^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\Z")
 Input = Mapping[str, Any]
 
 
-def judge(
+def check_all(
     inputs: Iterable[Input],
     secrets: Iterable[Input],
     groups: Mapping[str, Sequence[str]],

@@ -43,7 +43,7 @@ def test_removed_variable_is_rejected_with_its_value_and_its_replacement() -> No
 def test_playbooks_without_preflight_also_reject_removed_variables(tmp_path: Path) -> None:
     inventory = {
         "minio_server": {
-            "hosts": {"minio1": {"ansible_host": "192.0.2.11"}},
+            "hosts": {"minio1": {"ansible_host": "127.0.0.1"}},
             "vars": {"minio_master_secret": "a master secret of the tests, long enough"},
         }
     }
@@ -55,7 +55,7 @@ def test_playbooks_without_preflight_also_reject_removed_variables(tmp_path: Pat
             "-i",
             str(tmp_path / "hosts.yml"),
             "-e",
-            "minio_care_endpoint=https://192.0.2.11:9000",
+            "minio_care_endpoint=https://127.0.0.1:9000",
         ],
         cwd=ROOT,
         text=True,

@@ -94,7 +94,7 @@ def check_variables(
     """Run the variable checks after `change` has modified the Cluster."""
     cluster = Cluster(drives)
     change(cluster)
-    return preflight_variables.judge(
+    return preflight_variables.check_all(
         list(cluster.hosts.values()), list(cluster.secrets.values()), cluster.groups, **options
     )
 
@@ -128,7 +128,7 @@ class Cluster:
             self.secrets[host].update(copy.deepcopy(values))
 
     def plan(self) -> dict[str, t.Any]:
-        return preflight_variables.judge(
+        return preflight_variables.check_all(
             list(self.hosts.values()), list(self.secrets.values()), self.groups
         )["plan"]
 

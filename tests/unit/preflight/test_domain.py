@@ -17,7 +17,7 @@ DOMAIN = "s3.example.com"
 def check(node="minio1", **values):
     """The problems and warnings about domains, for a node and a load balancer with these variables."""
     groups = {"minio_server": [node], "minio_lb": ["lb1"]}
-    found = variables.judge(
+    found = variables.check_all(
         [{"host": host} for host in (node, "lb1")],
         [{"host": host, "options": options.collect(values)} for host in (node, "lb1")],
         groups,

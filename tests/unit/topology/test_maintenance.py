@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import base64
+
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _maintenance as maintenance
@@ -72,3 +74,14 @@ def test_fault_counts_as_fixed_only_if_every_node_runs_the_release(second, fixed
         "minio2": {"__minio_topology_server": second},
     }
     assert maintenance.fixed_faults(entries, "new", list(hostvars), hostvars) == fixed
+
+
+@pytest.mark.parametrize(
+    ("seen", "same"), [(["8:32"], True), (["8:16", "8:32"], True), (["8:16"], False), ([], False)]
+)
+def test_server_sees_the_new_drive_only_if_it_is_the_last_mount_at_its_path(seen, same):
+    def table(devices):
+        rows = ["1 0 8:1 / / rw", *(rf"2 1 {device} / /mnt/a\040b rw" for device in devices)]
+        return {"content": base64.b64encode("\n".join(rows).encode()).decode()}
+
+    assert maintenance.same_mount([table(seen), table(["8:32"])], "/mnt/a b") is same

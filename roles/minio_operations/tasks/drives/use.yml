@@ -18,8 +18,4 @@
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
     tasks_from: restart_node
-  when: not __minio_topology_process.running or __minio_topology_devices | unique | length > 1
-  vars:
-    __minio_topology_devices: >-
-      {{ __minio_topology_mounts.results | map(attribute='content') | map('b64decode')
-      | map('regex_findall', '(?m)^\S+ \S+ (\S+) \S+ ' ~ (minio_topology_drive | regex_escape) ~ ' ') | map('last') | list }}
+  when: not __minio_topology_process.running or not __minio_topology_mounts.results | oracle1.minio.same_mount(minio_topology_drive)
