@@ -5,7 +5,7 @@
       - minio_backup_restore_confirm == minio_cluster_name
       - minio_backup_restore_archive | length > 0
     fail_msg: >-
-      Nothing was touched. Name the backup with -e minio_backup_restore_archive=<NAME.tar.cms, a file on the controller or in {{ minio_backup_dir }} of
+      Nothing was changed. Name the backup with -e minio_backup_restore_archive=<NAME.tar.cms, a file on the controller or in {{ minio_backup_dir }} of
       {{ __minio_backup_host }}>, and confirm with -e minio_backup_restore_confirm={{ minio_cluster_name }}: minio_backup_restore_confirm is
       {{ minio_backup_restore_confirm | to_json }}, minio_backup_restore_archive is {{ minio_backup_restore_archive | to_json }}.
     quiet: true

@@ -30,5 +30,5 @@
     that: __minio_preflight_problems | length == 0
     quiet: true
     success_msg: The variables of all hosts are valid.
-    fail_msg: "{{ (['Nothing was touched. Correct these variables:'] + __minio_preflight_problems) | join('\n- ') }}"
+    fail_msg: "{{ (['Nothing was changed. Correct these variables:'] + __minio_preflight_problems) | join('\n- ') }}"
   run_once: true # noqa: run-once[task] checks all hosts at once

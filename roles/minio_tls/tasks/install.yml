@@ -4,7 +4,7 @@
     that: __minio_tls_authority.problems | length == 0
     quiet: true
     success_msg: The hosts trust no other CA
-    fail_msg: "Nothing was touched. {{ __minio_tls_authority.problems | join('. ') }}. See docs/tls.md."
+    fail_msg: "Nothing was changed. {{ __minio_tls_authority.problems | join('. ') }}. See docs/tls.md."
   when: minio_tls_source == 'private_ca'
 
 - name: install | Prepare the host

@@ -3,7 +3,7 @@
 - name: rotation | Require the private CA and every host
   ansible.builtin.assert:
     that: __minio_tls_problems | select | length == 0
-    fail_msg: "Nothing was touched. {{ __minio_tls_problems | select | join('; ') }}"
+    fail_msg: "Nothing was changed. {{ __minio_tls_problems | select | join('; ') }}"
     success_msg: The CA can be rotated
     quiet: true
   vars:

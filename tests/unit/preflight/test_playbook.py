@@ -101,7 +101,7 @@ def test_bad_variables_fail_before_any_connection(preflight, tmp_path):
     assert status != 0
     assert not connected
     for message in (
-        "Nothing was touched",
+        "Nothing was changed",
         "minio_server_parity: 1",
         "minio_server_root_password is a well-known default",
         "MINIO_CACHE_DRIVES",
@@ -199,14 +199,14 @@ def test_common_inventory_mistakes_fail_before_any_connection(
 
 def test_valid_variables_proceed_to_the_ssh_connection(preflight):
     output, status, connected = preflight(GOOD)
-    assert "Nothing was touched" not in output
+    assert "Nothing was changed" not in output
     assert (status != 0, connected) == (True, True)
     assert "minio1 cannot be used" in output and "ansible_user" in output
 
 
 def test_root_password_is_not_printed_even_with_vvv(preflight):
     output, _status, _connected = preflight({**GOOD, "minio_server_parity": 2}, None, "-vvv")
-    assert "Nothing was touched" in output
+    assert "Nothing was changed" in output
     assert PASSWORD not in output
 
 
