@@ -49,7 +49,7 @@ def test_a_new_module_is_documented_formatted_and_part_of_the_manifest(checkout)
     )
     assert run(checkout, "python", "-c", use).stdout == "['comment', 'name', 'state']\n"
     assert (
-        "Creates, changes and removes one"
+        "Creates, updates and removes one"
         in run(checkout, "ansible-doc", "oracle1.minio.bucket_label").stdout
     )
     for check in (["check"], ["format", "--check"]):
