@@ -13,9 +13,8 @@ __minio_server_account:
 __minio_server_start_timeout: "{{ [2 * minio_server_heal_timeout | int, 600] | max }}"
 __minio_server_stop_timeout: 120
 
-# A healthy node may not use a peer's drive yet, because MinIO reconnects drives only every 15 seconds. So before the next restart, and at the end of
-# a run, each node is queried whether it uses all drives. If it denies the query, it must instead have been ready for this many seconds (2 on the
-# patched server). 0 disables the check.
+# Seconds to wait after a node's start, because MinIO reconnects its peers' drives only every 15 seconds (the patched server needs 2). The wait
+# applies only if the admin API denies our query for the connected drives. 0 disables both the query and the wait.
 __minio_server_settle_seconds: 17
 # Seconds to wait until the node can stop without losing quorum.
 __minio_server_guard_timeout: 120
