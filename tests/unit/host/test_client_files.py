@@ -24,7 +24,7 @@ ARGUMENTS = {
 }
 
 
-def test_playbook_writes_a_private_folder_idempotently_and_prints_no_secret(tmp_path):
+def test_credentials_playbook_writes_client_files_without_printing_the_secret_key(tmp_path):
     secret = "a-secret-nobody-may-see"
     variables = {
         "minio_configure_manifest": {"users": [{"name": "app", "secret_key": secret}]},
@@ -49,21 +49,21 @@ def written(tmp_path, **arguments):
     return {file["path"].removeprefix(f"{tmp_path}/"): file for file in found["files"]}
 
 
-def test_env_file_quotes_special_characters_and_unsets_a_stale_session_token(tmp_path):
+def test_client_env_file_quotes_special_shell_characters(tmp_path):
     env = written(tmp_path, install_dir="/etc/it's $HOME/")["env"]["secret"]
     shown = 'printf "%s|" "$AWS_SECRET_ACCESS_KEY" "$SSL_CERT_FILE" "$AWS_SESSION_TOKEN"'
     said = subprocess.check_output(["sh", "-c", f"AWS_SESSION_TOKEN=old\n{env}{shown}"], text=True)
     assert said == f"{SECRET}|/etc/it's $HOME/ca.crt||"
 
 
-def test_no_file_refers_to_a_ca_without_tls(tmp_path):
+def test_client_files_mention_no_ca_certificate_when_tls_is_off(tmp_path):
     files = written(tmp_path, ca="", endpoint="http://192.0.2.10:9000/")
     assert files["ca.crt"]["state"] == files["mc/certs/CAs/ca.crt"]["state"] == "absent"
     assert not any("ca.crt" in file.get("secret", "") for file in files.values())
     assert "AWS_ALLOW_HTTP=true" in files["env"]["secret"]
 
 
-def test_kubernetes_secret_has_a_valid_name(tmp_path):
+def test_generated_kubernetes_secret_has_a_valid_resource_name(tmp_path):
     secret = json.loads(written(tmp_path)["kubernetes-secret.json"]["secret"])
     assert secret["metadata"]["name"] == "minio-app-1"
 
@@ -80,14 +80,14 @@ def test_kubernetes_secret_has_a_valid_name(tmp_path):
         ({"credential": {"access_key": "a", "secret_key": "hidden #1"}}, "choose another key"),
     ],
 )
-def test_invalid_setting_is_rejected_with_its_fix(tmp_path, arguments, words):
+def test_invalid_client_folder_option_is_rejected_with_a_suggested_fix(tmp_path, arguments, words):
     found = _client_files.folder(**{**ARGUMENTS, "path": str(tmp_path), **arguments})
     (problem,) = found["problems"]
     assert words in problem and "hidden" not in problem and found["files"] == []
 
 
 @pytest.mark.parametrize(("path", "words"), [(".", "did not write"), ("env", "not a directory")])
-def test_folder_with_unrelated_files_is_never_overwritten(tmp_path, path, words):
+def test_client_files_are_not_written_into_a_folder_with_unrelated_files(tmp_path, path, words):
     (tmp_path / "env").write_text("MINE=1\n")
     (problem,) = _client_files.folder(**ARGUMENTS, path=str(tmp_path / path))["problems"]
     assert words in problem and "Name a new or empty folder" in problem
@@ -97,7 +97,7 @@ def test_folder_with_unrelated_files_is_never_overwritten(tmp_path, path, words)
     ("settings", "configured", "region"),
     [({}, None, "us-east-1"), ({}, "b", "b"), ({"MINIO_SITE_REGION": "a"}, "b", "a")],
 )
-def test_region_comes_from_server_environment_then_manifest_then_default(
+def test_client_region_comes_from_server_environment_else_manifest_else_default(
     settings, configured, region
 ):
     parts = {"part": {"config": [{"name": "site", "settings": {"region": configured}}]}}

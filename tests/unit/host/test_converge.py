@@ -66,7 +66,7 @@ def files(tmp_path: Path) -> list[dict[str, Any]]:
     ]
 
 
-def test_files_are_created_idempotently_with_parents_and_modes(files, tmp_path):
+def test_host_module_creates_files_and_parent_directories_idempotently(files, tmp_path):
     first = run(files=files)
     assert (first["changed"], first["paths"]) == (True, [item["path"] for item in files])
     assert [
@@ -87,7 +87,7 @@ def test_check_mode_reports_the_same_diff_as_a_real_run_and_writes_nothing(files
 
 
 @pytest.mark.parametrize("key", ["owner", "group"])
-def test_missing_owner_or_group_is_a_change_in_check_mode_and_fails_a_real_run(files, key):
+def test_unknown_file_owner_or_group_fails_a_real_run_but_not_check_mode(files, key):
     run(files=files)
     foreseen = run(files=files[1:2], check=True, **{key: NOBODY})
     assert foreseen["paths"] == [files[1]["path"]] and foreseen["diff"][0]["after"] == {key: NOBODY}
@@ -114,7 +114,7 @@ def test_only_files_with_changed_content_or_mode_are_reported(files, tmp_path):
     assert mode(tmp_path / "etc/example/rules") == "0644"
 
 
-def test_failed_validation_leaves_the_file_unchanged_and_skips_later_files(files, tmp_path):
+def test_file_is_left_unchanged_when_its_validate_command_fails(files, tmp_path):
     run(files=files)
     refused = {"path": files[1]["path"], "content": "bad\n", "validate": "grep -q rule %s"}
     found = run(files=[refused, {"path": f"{tmp_path}/later", "content": ""}])
@@ -126,7 +126,7 @@ def test_failed_validation_leaves_the_file_unchanged_and_skips_later_files(files
     assert good["changed"] and (tmp_path / "etc/example/rules").read_text() == "rule 2\n"
 
 
-def test_validate_command_can_use_the_path_inside_a_shell(tmp_path):
+def test_file_path_placeholder_works_inside_a_sh_c_validate_command(tmp_path):
     found = run(
         files=[
             {
@@ -170,7 +170,9 @@ def test_file_replaces_a_symlink_without_touching_its_target(tmp_path):
 
 
 @pytest.mark.parametrize(("state", "there"), [("file", "directory"), ("directory", "file")])
-def test_file_and_directory_never_replace_each_other(tmp_path, state, there):
+def test_host_module_fails_instead_of_replacing_a_directory_with_a_file_or_vice_versa(
+    tmp_path, state, there
+):
     (tmp_path / "a").mkdir() if there == "directory" else (tmp_path / "a").write_text("")
     found = run(
         files=[
@@ -184,7 +186,7 @@ def test_file_and_directory_never_replace_each_other(tmp_path, state, there):
     assert found["failed"] and f"{tmp_path}/a already exists and is" in found["msg"]
 
 
-def test_file_contents_appear_only_in_the_diff(files, monkeypatch):
+def test_file_contents_appear_in_the_diff_but_not_in_logs_or_other_results(files, monkeypatch):
     logged: list[str] = []
     monkeypatch.setattr(
         AnsibleModule, "log", lambda self, msg, **more: logged.append(f"{msg} {more}")
@@ -220,7 +222,7 @@ def test_systemctl_show_output_is_split_by_unit():
         (unit(ActiveState="activating", SubState="auto-restart"), False, True),
     ],
 )
-def test_started_unit_is_enabled_and_started_only_if_needed(found, enable, start):
+def test_systemd_unit_is_enabled_and_started_only_if_it_is_not_already(found, enable, start):
     wish = [{"name": name, "state": "started"} for name in "ab"]
     due = units.due(wish, [found, unit()])
     assert due == {"enable": ["a"] * enable, "start": ["a"] * start, "stop": [], "disable": []}
@@ -239,12 +241,12 @@ def test_started_unit_is_enabled_and_started_only_if_needed(found, enable, start
     ],
     ids=["runs", "static", "stopped", "failed", "unknown", "without its file", "dying"],
 )
-def test_stopped_unit_is_stopped_and_disabled_only_if_needed(found, stop, disable):
+def test_systemd_unit_is_stopped_and_disabled_only_if_it_is_not_already(found, stop, disable):
     due = units.due([{"name": "a", "state": "stopped"}], [found])
     assert due == {"enable": [], "start": [], "stop": ["a"] * stop, "disable": ["a"] * disable}
 
 
-def test_sockets_are_reopened_only_for_a_service_that_is_not_running():
+def test_socket_units_are_restarted_only_if_their_service_is_not_running():
     wish = [{"name": name, "state": "started"} for name in "ab"]
     triggers = {"TriggeredBy": "ports.socket daily.timer"}
     found = [unit(**triggers), unit(**triggers, ActiveState="failed")]
@@ -252,7 +254,7 @@ def test_sockets_are_reopened_only_for_a_service_that_is_not_running():
     assert units.sockets(wish, found) == ["ports.socket"]
 
 
-def test_unit_is_stale_if_a_file_is_missing_or_newer_than_its_stamp(tmp_path):
+def test_service_needs_a_reload_if_a_config_file_is_missing_or_changed_since_loading(tmp_path):
     old, stamp, new, link = (tmp_path / name for name in ("old", "stamp", "new", "link"))
     for second, path in enumerate((old, stamp, new)):
         path.write_text("")
@@ -279,7 +281,7 @@ def started(second: float, restarts: int = 0, **more: str) -> dict[str, str]:
     )
 
 
-def test_without_a_stamp_files_are_compared_with_the_process_start_time(tmp_path):
+def test_service_needs_a_restart_if_a_config_file_is_newer_than_its_process(tmp_path):
     (tmp_path / "file").write_text("")
     wish = [
         {
@@ -293,7 +295,7 @@ def test_without_a_stamp_files_are_compared_with_the_process_start_time(tmp_path
     ]
 
 
-def test_unit_needs_a_restart_after_its_user_joins_a_group(monkeypatch):
+def test_service_needs_a_restart_after_its_system_user_joins_a_group(monkeypatch):
     wish = [{"name": "a", "reads": [{"files": [], "stamp": None, "state": "restarted"}]}]
     seen = [started(time.monotonic(), MainPID=str(os.getpid()))]
     # The unit's Group= differs from the user's primary group.
@@ -340,7 +342,7 @@ AGAIN = {**DYING, "Result": "success"}
         "keeps exiting",
     ],
 )
-def test_new_process_is_watched_until_it_is_stable_or_fails(monkeypatch, seen, ended):
+def test_started_service_is_polled_until_it_keeps_running_or_fails(monkeypatch, seen, ended):
     monkeypatch.setattr(
         units, "time", SimpleNamespace(monotonic=lambda: 100.0, sleep=lambda seconds: None)
     )
@@ -371,7 +373,7 @@ esac
     return lambda: [line.split()[0] for line in log.read_text().splitlines()]
 
 
-def test_unit_is_enabled_and_started_idempotently(systemd, tmp_path):
+def test_host_module_enables_and_starts_a_systemd_unit_idempotently(systemd, tmp_path):
     wish = {
         "units": [{"name": "a.service", "reads": [{"files": [], "stamp": str(tmp_path / "bin")}]}]
     }
@@ -389,14 +391,16 @@ def test_unit_is_enabled_and_started_idempotently(systemd, tmp_path):
     ]
 
 
-def test_stopping_a_unit_does_not_wait_for_a_stable_process(systemd):
+def test_host_module_does_not_poll_a_systemd_unit_after_stopping_it(systemd):
     run(units=[{"name": "a.service"}])
     done = run(units=[{"name": "a.service", "state": "stopped"}])
     assert done["changed"] and done["stopped"] == ["a.service"] and done["stale"] == []
     assert systemd()[5:] == ["show", "stop", "disable"]
 
 
-def test_stale_unit_is_reported_but_not_restarted(systemd, tmp_path):
+def test_host_module_reports_that_a_service_needs_a_restart_but_does_not_restart_it(
+    systemd, tmp_path
+):
     wish = {
         "units": [{"name": "a.service", "reads": [{"files": [], "stamp": str(tmp_path / "none")}]}]
     }
@@ -409,7 +413,7 @@ def test_stale_unit_is_reported_but_not_restarted(systemd, tmp_path):
     )
 
 
-def test_crash_looping_unit_fails_with_its_last_log_lines(systemd, tmp_path):
+def test_crash_looping_service_fails_the_task_with_its_last_log_lines(systemd, tmp_path):
     (tmp_path / "bin/journalctl").write_text(
         '#!/bin/sh\necho "the log of $*"; echo "open /key: permission denied"\n'
     )
@@ -429,7 +433,7 @@ def test_crash_looping_unit_fails_with_its_last_log_lines(systemd, tmp_path):
     assert "--unit=a.service" in found["msg"]
 
 
-def test_systemctl_error_is_reported(tmp_path, monkeypatch):
+def test_host_module_fails_with_the_error_message_of_systemctl(tmp_path, monkeypatch):
     (tmp_path / "systemctl").write_text("#!/bin/sh\necho no bus >&2\nexit 1\n")
     (tmp_path / "systemctl").chmod(0o755)
     monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
@@ -437,7 +441,7 @@ def test_systemctl_error_is_reported(tmp_path, monkeypatch):
     assert found["failed"] and "no bus" in found["msg"]
 
 
-def test_only_fully_installed_packages_count_as_installed():
+def test_half_configured_or_removed_packages_do_not_count_as_installed():
     assert packages.installed(
         "nginx installed\nlibc6:amd64 installed\nold config-files\nhalf half-configured\n"
         "package silly is not installed\n"
@@ -531,7 +535,7 @@ def test_package_module_runs_only_for_missing_packages_and_not_in_check_mode(
     assert result["changed"] is (bool(missing) and check)
 
 
-def test_secret_is_written_to_the_file_but_not_to_the_result(tmp_path):
+def test_secret_file_content_is_written_to_disk_but_not_to_the_module_result(tmp_path):
     item = {"path": f"{tmp_path}/key", "secret": "a long password", "mode": "0600"}
     first = run(files=[item])
     assert (tmp_path / "key").read_text() == "a long password" and mode(tmp_path / "key") == "0600"
@@ -551,7 +555,7 @@ def test_symlink_replaces_a_file_but_not_a_directory(tmp_path):
 
 
 @pytest.mark.parametrize("end", ["\n", ""], ids=["", "without a last newline"])
-def test_block_is_added_updated_and_removed_without_touching_other_lines(tmp_path, end):
+def test_managed_text_block_is_edited_without_touching_other_lines_of_the_file(tmp_path, end):
     (tmp_path / "hosts").write_text(f"127.0.0.1 localhost{end}")
     item = {"path": f"{tmp_path}/hosts", "state": "block", "marker": "nodes of a"}
     for lines in ("192.0.2.1 a\n", "192.0.2.2 b\n192.0.2.3 c\n"):
@@ -574,7 +578,7 @@ def test_block_is_added_updated_and_removed_without_touching_other_lines(tmp_pat
     ],
     ids=["Windows", "without a last newline", "half a block before it"],
 )
-def test_block_markers_are_found_after_manual_edits_and_user_lines_are_kept(tmp_path, saved):
+def test_managed_text_block_is_still_updated_after_the_file_was_edited_by_hand(tmp_path, saved):
     (tmp_path / "hosts").write_bytes(saved.encode())
     item = {"path": f"{tmp_path}/hosts", "state": "block", "marker": "a", "content": "192.0.2.2 b"}
     assert run(files=[item])["changed"] and run(files=[item])["changed"] is False
@@ -583,7 +587,7 @@ def test_block_markers_are_found_after_manual_edits_and_user_lines_are_kept(tmp_
     assert ("own" in text) == ("own" in saved)
 
 
-def test_json_is_merged_and_not_reformatted_when_no_value_changes(tmp_path):
+def test_new_keys_are_merged_into_an_existing_json_file_idempotently(tmp_path):
     path = tmp_path / "config.json"
     path.write_text('{"version":"10","aliases":{"old":{"url":"a"}}}')
     item = {"path": str(path), "state": "json", "mode": "0600"}
@@ -600,7 +604,7 @@ def test_json_is_merged_and_not_reformatted_when_no_value_changes(tmp_path):
     assert "is not valid JSON" in run(files=add)["msg"]
 
 
-def test_missing_accounts_are_created_and_existing_users_join_missing_groups(monkeypatch):
+def test_only_missing_system_users_and_group_memberships_are_created(monkeypatch):
     groups = {"root": (0, []), "tls": (5, ["there"]), "own": (6, [])}
     find = {
         name: SimpleNamespace(gr_gid=number, gr_mem=members)
@@ -620,7 +624,7 @@ def test_missing_accounts_are_created_and_existing_users_join_missing_groups(mon
     assert made["user new"][-5:] == "--home-dir /srv --groups tls new".split()
 
 
-def test_hosts_block_is_also_written_to_the_cloud_init_template(tmp_path, monkeypatch):
+def test_etc_hosts_entries_are_also_written_to_the_cloud_init_hosts_template(tmp_path, monkeypatch):
     template = tmp_path / "hosts.debian.tmpl"
     template.write_text("127.0.1.1 {{hostname}}\n")
     (tmp_path / "hosts").write_text(f"# make changes to the master file in {template}\n")
@@ -633,6 +637,6 @@ def test_hosts_block_is_also_written_to_the_cloud_init_template(tmp_path, monkey
     assert run(files=[{**item, "content": ""}])["changed"] and "BEGIN" not in template.read_text()
 
 
-def test_relative_path_is_rejected():
+def test_host_module_rejects_a_relative_file_path():
     found = run(files=[{"path": "etc/example", "state": "directory"}])
     assert found["failed"] and found["msg"] == "etc/example is not an absolute path"

@@ -44,7 +44,7 @@ def test_loaded_rules_and_untrusted_clients_are_parsed_from_nft_output():
     }
 
 
-def test_rules_not_enabled_at_boot_count_as_not_loaded(monkeypatch, tmp_path):
+def test_firewall_rules_count_as_not_loaded_if_they_are_not_enabled_at_boot(monkeypatch, tmp_path):
     monkeypatch.setattr(firewall, "AT_BOOT", str(tmp_path / "absent"))
     monkeypatch.setattr(firewall.subprocess, "run", lambda *_, **__: pytest.fail("asked nft"))
     assert firewall.state() == {"loaded": "", "strangers": []}
@@ -109,7 +109,7 @@ def test_container_bridge_addresses_are_excluded_from_client_addresses():
     ],
 )
 @pytest.mark.parametrize("vpn", [False, True])
-def test_allowed_host_addresses_come_from_dns_or_facts_and_include_the_vpn(
+def test_allowed_peer_addresses_come_from_dns_or_ansible_facts_plus_the_vpn(
     reached, resolved, written, expected, vpn
 ):
     host = {
@@ -123,7 +123,7 @@ def test_allowed_host_addresses_come_from_dns_or_facts_and_include_the_vpn(
     assert found == {"minio1": expected + ([peer_address(host)] if vpn and expected else [])}
 
 
-def test_networks_are_grouped_by_ip_family_and_merged():
+def test_allowed_networks_are_merged_into_one_list_per_ip_version():
     networks = ["192.0.2.11", "192.0.2.0/24", "fd00::1", "198.51.100.7/24"]
     assert by_family(networks) == {
         "ip": ["192.0.2.0/24", "198.51.100.0/24"],

@@ -47,18 +47,20 @@ DESIRED = {
 @pytest.mark.parametrize(
     ("has_balancers", "node", "admin"), [(True, [9001, 9002, 9146], []), (False, [9146], [9002])]
 )
-def test_node_s3_port_is_restricted_only_behind_a_load_balancer(has_balancers, node, admin):
+def test_firewall_restricts_a_nodes_s3_port_only_if_the_cluster_has_a_load_balancer(
+    has_balancers, node, admin
+):
     found = _host_plan.services({**NODE, "has_balancers": has_balancers})
     assert (found["node_ports"], found["admin_ports"]) == (node, admin)
 
 
-def test_vpn_and_vip_open_udp_ports():
+def test_firewall_opens_udp_ports_only_for_the_vpn_and_the_vip():
     found = _host_plan.services({**NODE, "is_balancer": True, "vpn": True})
     assert found["ufw_ports"] == ["51820/udp", "9001/tcp", "9145/udp"]
     assert _host_plan.services(NODE)["udp_ports"] == []
 
 
-def test_firewall_allows_peers_and_vip_and_reports_unresolved_hosts():
+def test_firewall_rule_allows_cluster_hosts_the_vip_and_admin_networks():
     addresses = {"minio1": ["192.0.2.11"], "minio2": []}
     ports = {"node_ports": [], "admin_ports": [9443]}
     found = _host_plan.firewall(addresses, ports, "192.0.2.10", ["10.0.0.0/8"], ["203.0.113.0/24"])
@@ -69,7 +71,7 @@ def test_firewall_allows_peers_and_vip_and_reports_unresolved_hosts():
 
 
 @pytest.mark.parametrize(("resolved", "reused"), [("minio2", True), ("other", False)])
-def test_preflight_facts_are_reused_if_they_cover_all_host_names(resolved, reused):
+def test_facts_from_preflight_are_reused_if_they_include_every_peer_host_name(resolved, reused):
     hostvars = {
         "minio1": {"inventory_hostname": "minio1", "minio_address": "192.0.2.11"},
         "minio2": {"inventory_hostname": "minio2", "minio_vpn": True},
@@ -93,7 +95,7 @@ def test_preflight_facts_are_reused_if_they_cover_all_host_names(resolved, reuse
         ({}, {"firewall": ""}, ["firewall"]),
     ],
 )
-def test_only_task_files_with_work_to_do_are_due(current, desired, due):
+def test_host_role_runs_only_the_task_files_that_have_something_to_change(current, desired, due):
     assert _host_plan.due_tasks({**CURRENT, **current}, {**DESIRED, **desired}) == due
 
 
@@ -108,5 +110,7 @@ def test_only_task_files_with_work_to_do_are_due(current, desired, due):
         ({"member": {"record": {"cluster": "prod", "host": "lb2"}}}, [], False),
     ],
 )
-def test_host_outside_the_inventory_needs_a_matching_member_record(result, inventory, expected):
+def test_host_missing_from_the_inventory_is_a_member_only_if_it_stores_the_cluster_name(
+    result, inventory, expected
+):
     assert _host_plan.is_member(result, "lb1", "prod", inventory) is expected

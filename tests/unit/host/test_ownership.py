@@ -44,12 +44,12 @@ def host(tmp_path, monkeypatch) -> Path:
     return tmp_path
 
 
-def test_fresh_host_has_no_owned_or_used_services(host):
+def test_fresh_host_reports_no_existing_minio_or_nginx_installation(host):
     nothing = {"ours": False, "before": False, "used": []}
     assert ownership.state() == {"minio": nothing, "nginx": nothing}
 
 
-def test_install_by_an_earlier_collection_version_is_recognized_by_its_marker_files(host):
+def test_installation_by_an_older_version_of_this_collection_is_recognized(host):
     (host / "etc/minio.service").write_text(OURS)
     (host / "drop-in").write_text("[Service]\n")
     (host / "etc/sites/console").touch()
@@ -58,7 +58,7 @@ def test_install_by_an_earlier_collection_version_is_recognized_by_its_marker_fi
     assert ownership.foreign(["minio", "nginx"]) == []
 
 
-def test_files_of_a_foreign_installation_are_listed(host):
+def test_minio_and_nginx_files_not_installed_by_this_collection_are_listed(host):
     (host / "etc/minio.service").write_text("[Unit]\nDescription=MinIO\n")
     # The default site ships with every nginx package, so it does not count as use.
     (host / "etc/sites/default").touch()
@@ -67,7 +67,9 @@ def test_files_of_a_foreign_installation_are_listed(host):
     assert ownership.used("nginx") == [f"{host}/etc/sites/intranet"]
 
 
-def test_existing_mc_binary_is_reported_before_ours_shadows_it(tmp_path, monkeypatch):
+def test_existing_mc_binary_is_reported_if_installing_another_would_hide_it_in_path(
+    tmp_path, monkeypatch
+):
     monkeypatch.setattr(ownership, "CLIENTS", (f"{tmp_path}/ours", f"{tmp_path}/other"))
     assert ownership.hidden_client() == ""
     (tmp_path / "other").touch()
@@ -76,7 +78,7 @@ def test_existing_mc_binary_is_reported_before_ours_shadows_it(tmp_path, monkeyp
     assert ownership.hidden_client() == ""
 
 
-def test_existing_files_are_backed_up_once_and_restored(host):
+def test_preexisting_minio_config_files_are_backed_up_and_can_be_restored(host):
     unit, settings = host / "etc/minio.service", host / "etc/minio"
     unit.write_text("theirs")
     settings.write_text("MINIO_KMS_SECRET_KEY=theirs")
@@ -103,7 +105,7 @@ def test_preexisting_package_or_data_is_marked_to_survive_uninstall(host, there)
     assert ownership.state()["minio"]["before"] is bool(there)
 
 
-def test_interrupted_backup_is_redone_from_scratch(host):
+def test_interrupted_backup_of_preexisting_config_files_is_redone(host):
     (host / "before/minio.part/files").mkdir(parents=True)
     (host / "etc/minio.service").write_text("theirs")
     assert ownership.foreign(["minio"]) == ["minio"]
@@ -113,7 +115,7 @@ def test_interrupted_backup_is_redone_from_scratch(host):
     assert (host / "etc/minio.service").read_text() == "theirs"
 
 
-def test_restore_does_not_change_the_mode_of_the_root_directory(host):
+def test_restoring_backed_up_files_does_not_change_the_mode_of_the_root_directory(host):
     before, mask = os.stat("/").st_mode, os.umask(0o077)
     try:
         ownership.keep("minio")
@@ -131,7 +133,7 @@ def test_modified_config_files_are_parsed_from_dpkg_and_rpm_output():
     assert ownership.changed(rpm) == ["/etc/nginx/nginx.conf"]
 
 
-def test_module_takes_over_a_service_in_use_only_with_explicit_permission(host, monkeypatch):
+def test_existing_minio_installation_is_taken_over_only_with_explicit_permission(host, monkeypatch):
     (host / "etc/minio.service").write_text("theirs")
     told = {"names": ["minio", "nginx"], "state": "kept"}
     refused = run("host_programs", **told)

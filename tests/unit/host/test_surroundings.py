@@ -54,7 +54,7 @@ def play(place, playbook, *arguments, **environment):
     )
 
 
-def test_controller_tasks_need_neither_sudo_nor_our_ansible_cfg(tmp_path):
+def test_credentials_playbook_works_without_sudo_or_the_repositorys_ansible_cfg(tmp_path):
     chosen = ("-e", "minio_credentials=root", "-e", f"minio_credentials_file={tmp_path}/root.json")
     done = play(tmp_path, "credentials.yml", *chosen)
     assert done.returncode == 0, done.stdout + done.stderr
@@ -62,7 +62,7 @@ def test_controller_tasks_need_neither_sudo_nor_our_ansible_cfg(tmp_path):
     assert (tmp_path / "root.json").stat().st_mode & 0o777 == 0o600
 
 
-def test_relative_output_path_is_resolved_against_the_working_directory(tmp_path):
+def test_relative_credentials_file_path_is_resolved_against_the_working_directory(tmp_path):
     chosen = ("-e", "minio_credentials=ca", "-e", "minio_credentials_file=oracle1-ca.crt")
     done = play(tmp_path, "credentials.yml", *chosen)
     assert done.returncode == 0, done.stdout + done.stderr
@@ -72,7 +72,7 @@ def test_relative_output_path_is_resolved_against_the_working_directory(tmp_path
     assert authority.stat().st_mode & 0o777 == 0o644
 
 
-def test_credentials_playbook_shows_a_user_from_the_manifest_file(tmp_path):
+def test_credentials_playbook_prints_the_keys_of_a_user_defined_in_the_manifest_file(tmp_path):
     manifest = tmp_path / "manifest.yml"
     manifest.write_text("users: [{name: bulk, policies: [readonly]}]")
     chosen = (
@@ -122,7 +122,7 @@ def test_hosts_use_the_system_python_unless_an_interpreter_is_configured(tmp_pat
     assert len(sent) == 3 and all((str(newer) in line) is chosen for line in sent), sent
 
 
-def test_unrecognized_sudo_prompt_fails_with_a_hint_to_use_sudo_ws(tmp_path):
+def test_unrecognized_sudo_password_prompt_fails_with_a_hint_to_set_ansible_become_exe(tmp_path):
     for name, text in {
         "ssh": 'while [ $# -gt 2 ]; do shift; done\nexec sh -c "$2"',
         "sudo": "echo '[sudo: a] Password:'\nsleep 9",
@@ -143,6 +143,6 @@ def test_unrecognized_sudo_prompt_fails_with_a_hint_to_use_sudo_ws(tmp_path):
     ), done.stdout
 
 
-def test_preflight_runs_even_if_the_default_strategy_is_free(tmp_path):
+def test_preflight_runs_even_if_ansible_is_configured_with_the_free_strategy(tmp_path):
     done = play(tmp_path, "preflight.yml", ANSIBLE_STRATEGY="free")
     assert "UNREACHABLE" in done.stdout, done.stdout + done.stderr

@@ -99,7 +99,7 @@ def hosts() -> Iterator[list[Host]]:
 
 
 @pytest.mark.parametrize("pattern", ["192.0.2.{}", "2001:db8::{}"])
-def test_waiting_client_is_reset_after_vip_failover(hosts, pattern):
+def test_open_client_connection_is_reset_after_vip_failover(hosts, pattern):
     client, first, second = hosts
     address, one, other = (pattern.format(number) for number in (10, 2, 3))
     shared = [address, "dev", "cable", *(["nodad"] if ":" in address else [])]
@@ -121,7 +121,7 @@ def test_waiting_client_is_reset_after_vip_failover(hosts, pattern):
     assert waiting.stdout.readline() == "ConnectionResetError\n"
 
 
-def test_connection_lists_span_datagrams_and_unknown_senders_are_ignored():
+def test_long_client_connection_list_is_sent_to_peers_in_several_udp_packets():
     found = [clients.Connection(9000, "192.0.2.7", port) for port in range(40)] + [
         clients.Connection(9010, "2001:db8::7", 41)
     ]
@@ -142,7 +142,7 @@ def test_connection_lists_span_datagrams_and_unknown_senders_are_ignored():
         assert list(clients.hear(link, ["192.0.2.3"])) == []
 
 
-def test_holds_is_true_only_for_a_local_address():
+def test_host_counts_as_vip_holder_only_if_the_address_is_assigned_locally():
     assert [clients.holds(address) for address in ("127.0.0.1", "192.0.2.1", "2001:db8::1")] == [
         True,
         False,

@@ -33,7 +33,7 @@ def settings(tmp_path: Path) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("count", range(1, 33))
-def test_upstream_groups_drain_each_node_and_neighbour_pair_but_never_all(count):
+def test_nginx_has_an_upstream_group_for_draining_any_node_or_two_adjacent_nodes(count):
     found = [set(group) for group in groups(nodes(count))]
     assert len(found) <= 3 * count and all(len(group) < count for group in found)
     ring = nodes(count)
@@ -44,7 +44,7 @@ def test_upstream_groups_drain_each_node_and_neighbour_pair_but_never_all(count)
 
 
 @pytest.mark.parametrize("count", range(2, 33))
-def test_nodes_drained_together_in_an_upgrade_have_an_upstream_group(count):
+def test_nginx_has_an_upstream_group_for_each_step_of_a_rolling_upgrade(count):
     due = {"running": True, "active_state": "active", "restart_due": True, "reasons": ["binary"]}
     found = plan({name: due for name in nodes(count)}, nodes(count), {"survives_nodes": 1})
     prepared = [set(group) for group in groups(nodes(count))]
@@ -52,7 +52,7 @@ def test_nodes_drained_together_in_an_upgrade_have_an_upstream_group(count):
     assert all(set(item["drained"]) in prepared for item in found["rounds"])
 
 
-def test_upstream_addresses_are_reachable_from_other_hosts():
+def test_nginx_upstream_uses_the_host_name_if_the_node_has_no_routable_ip():
     hostvars = {
         "a": {"ansible_host": "192.0.2.11"},
         "b": {"ansible_host": "127.0.0.1"},
@@ -74,7 +74,7 @@ def test_upstream_addresses_are_reachable_from_other_hosts():
     }
 
 
-def test_nodes_in_minio_lb_drained_get_their_own_upstream_group():
+def test_nginx_has_an_upstream_group_that_omits_the_nodes_in_minio_lb_drained():
     found = layout(nodes(6), SIX, drained=["minio5", "minio2"])["groups"]
     assert found[0] == {"suffix": "", "drained": []}
     assert found[-1] == {"suffix": "-2-5", "drained": ["minio2", "minio5"]}
@@ -84,14 +84,14 @@ def test_nodes_in_minio_lb_drained_get_their_own_upstream_group():
 @pytest.mark.parametrize(
     "limit", [0, 1, 9, 10, 19, 20, 99, 100, 109, 190, 999, 1000, 1024, 2047, 5000]
 )
-def test_up_to_regex_matches_exactly_the_numbers_up_to_the_limit(limit):
+def test_size_limit_regex_matches_exactly_the_numbers_from_zero_to_the_limit(limit):
     pattern = re.compile(f"^{up_to(limit)}$")
     assert [number for number in range(11_000) if pattern.match(str(number))] == list(
         range(limit + 1)
     )
 
 
-def test_up_to_regex_rejects_a_missing_or_malformed_length():
+def test_size_limit_regex_does_not_match_empty_malformed_or_too_large_numbers():
     pattern = re.compile(f"^{up_to(1048576)}$")
     assert [
         text
@@ -113,25 +113,27 @@ def test_up_to_regex_rejects_a_missing_or_malformed_length():
         (["minio3", "minio1"], ["minio1"]),
     ],
 )
-def test_drained_set_is_one_that_has_an_upstream_group(settings, wanted, chosen):
+def test_only_the_last_node_is_drained_if_nginx_cannot_drain_the_requested_combination(
+    settings, wanted, chosen
+):
     assert lb.choose(settings, wanted) == chosen
 
 
 @pytest.mark.parametrize(
     ("wanted", "words"), [(["minio9"], "minio9 is no node"), (nodes(4), "no node is left")]
 )
-def test_invalid_drain_request_is_rejected_with_a_reason(settings, wanted, words):
+def test_invalid_request_to_drain_nodes_is_rejected_with_a_reason(settings, wanted, words):
     with pytest.raises(lb.CannotDrain, match=words):
         lb.choose(settings, wanted)
 
 
-def test_draining_marks_exactly_the_requested_nodes(settings):
+def test_load_balancer_drains_exactly_the_requested_nodes(settings):
     for wanted in ([], ["minio1"], ["minio1", "minio2"], ["minio3"], []):
         lb.switch(settings, wanted)
         assert lb.drained(settings) == wanted
 
 
-def test_host_without_a_load_balancer_has_no_drain_settings(tmp_path):
+def test_missing_load_balancer_settings_file_is_read_as_none(tmp_path):
     assert lb.read(str(tmp_path / "none.json")) is None
 
 

@@ -50,7 +50,7 @@ def ask(port: int) -> socket.socket:
     return client
 
 
-def test_held_requests_are_all_released_when_the_service_stops(holding, tmp_path):
+def test_paused_client_requests_all_continue_when_the_pause_service_stops(holding, tmp_path):
     process, port = holding(60)
     clients = [ask(port) for _ in range(200)]
     time.sleep(0.5)
@@ -63,7 +63,7 @@ def test_held_requests_are_all_released_when_the_service_stops(holding, tmp_path
     assert process.wait(10) == 0 and not (tmp_path / "on").exists()
 
 
-def test_hold_service_exits_after_its_timeout(holding):
+def test_paused_client_request_continues_after_the_pause_timeout(holding):
     start = time.monotonic()
     process, port = holding(1)
     client = ask(port)
@@ -71,7 +71,7 @@ def test_hold_service_exits_after_its_timeout(holding):
     assert process.wait(10) == 0 and time.monotonic() - start >= 1
 
 
-def test_killed_hold_service_blocks_nothing_and_can_be_restarted(holding):
+def test_service_that_pauses_requests_can_be_restarted_after_being_killed(holding):
     process, port = holding(60)
     process.kill()
     process.wait()
@@ -83,12 +83,12 @@ def test_killed_hold_service_blocks_nothing_and_can_be_restarted(holding):
     assert client.recv(100).startswith(b"HTTP/1.1 204 ")
 
 
-def test_load_balancer_without_a_hold_unit_holds_nothing():
+def test_requests_are_not_paused_if_the_load_balancer_has_no_pause_service():
     settings = {"directory": "/nonexistent", "port": 9000, "addresses": {}, "groups": []}
     assert lb.held(settings) is False
     lb.hold(settings, False)
 
 
-def test_systemctl_failure_is_raised_with_its_error_message():
+def test_pausing_requests_fails_with_the_error_message_of_systemctl():
     with pytest.raises(OSError, match=r"systemctl restart minio-lb-none\.service: \S"):
         lb.hold({"hold": "minio-lb-none.service"}, True)

@@ -23,11 +23,11 @@ NODES = {
         (list(NODES), list(NODES), ["minio2", "minio3"]),
     ],
 )
-def test_down_nodes_are_ignored_unless_all_are_down(down, up, unchecked):
+def test_load_balancer_setup_skips_down_nodes_unless_all_nodes_are_down(down, up, unchecked):
     assert node_status(list(NODES), down, NODES) == {"up": up, "unchecked": unchecked}
 
 
-def test_vrrp_bypasses_the_vpn_and_prefers_the_first_load_balancer():
+def test_keepalived_uses_the_real_host_addresses_even_if_the_vpn_is_enabled():
     hostvars = {
         f"lb{number}": {"minio_address": f"192.0.2.2{number}", "minio_vpn": True}
         for number in (1, 2)

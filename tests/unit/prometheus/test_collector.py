@@ -110,7 +110,7 @@ def listener(tmp_path):
     server.server_close()
 
 
-def test_served_certificate_is_read_without_verification(listener):
+def test_expiry_of_a_servers_certificate_is_read_even_if_it_is_untrusted(listener):
     found = collect.samples({**NOTHING, "served": {"minio": f"127.0.0.1:{listener[0]}"}})
     assert found[0][2] == ENDS[2].timestamp()
 
@@ -125,7 +125,9 @@ def test_served_certificate_is_read_without_verification(listener):
     ],
     ids=["healthy", "unhealthy", "another name", "another authority"],
 )
-def test_upstream_is_up_only_if_healthy_over_verified_tls(listener, path, name, trusted, up):
+def test_node_is_reported_up_only_if_its_health_check_passes_over_verified_tls(
+    listener, path, name, trusted, up
+):
     found = collect.samples(
         {
             **NOTHING,
@@ -137,7 +139,7 @@ def test_upstream_is_up_only_if_healthy_over_verified_tls(listener, path, name, 
     assert found == [("oracle1_minio_balancer_upstream_up", {"upstream": "minio1"}, up)]
 
 
-def test_request_limit_is_read_from_the_response_headers(listener):
+def test_minio_request_limit_metric_is_read_from_http_response_headers(listener):
     config = {
         **NOTHING,
         "minio": f"https://127.0.0.1:{listener[0]}/",
@@ -163,7 +165,7 @@ def test_request_limit_is_read_from_the_response_headers(listener):
     ],
     ids=["patched", "patched and scrubbed", "idle", "outage", "healer stopped", "no healer"],
 )
-def test_pending_repairs_come_from_the_server_or_the_healer(
+def test_pending_repair_metrics_come_from_minio_or_the_healing_services_status_file(
     listener, tmp_path, path, healer, values
 ):
     status = tmp_path / "status.json"
@@ -181,7 +183,7 @@ def test_pending_repairs_come_from_the_server_or_the_healer(
     assert {name for name, _labels, _value in found} <= set(collect.HELP)
 
 
-def test_unreadable_certificate_is_reported_and_collection_continues(tmp_path):
+def test_unreadable_certificate_does_not_stop_the_collection_of_other_metrics(tmp_path):
     found = collect.samples(
         {
             **NOTHING,
@@ -197,7 +199,7 @@ def test_unreadable_certificate_is_reported_and_collection_continues(tmp_path):
     ]
 
 
-def test_nginx_counters_bypass_the_http_proxy_and_no_response_means_down(
+def test_nginx_connection_metrics_are_read_without_using_http_proxy(
     monkeypatch,
 ):
     class Nginx(BaseHTTPRequestHandler):
@@ -229,7 +231,7 @@ def test_nginx_counters_bypass_the_http_proxy_and_no_response_means_down(
     ]
 
 
-def test_environment_checksum_excludes_secrets():
+def test_secret_variables_are_excluded_from_the_minio_environment_checksum():
     assert all(
         collect.SECRET.search(name)
         for name in (
@@ -242,7 +244,7 @@ def test_environment_checksum_excludes_secrets():
     assert not collect.SECRET.search("MINIO_SITE_REGION")
 
 
-def test_output_is_valid_prometheus_text_format(tmp_path):
+def test_collector_output_is_valid_prometheus_text_format(tmp_path):
     config, output = tmp_path / "config.json", tmp_path / "out.prom"
     config.write_text(
         json.dumps(

@@ -103,7 +103,7 @@ def test_cluster_metrics_are_scraped_once_and_node_metrics_per_node():
     assert len(targets(found["node"])) == 4
 
 
-def test_scrapes_verify_tls_and_use_the_shared_name_for_nodes():
+def test_prometheus_verifies_tls_certificates_when_it_scrapes_minio():
     found = jobs()
     assert found["minio-node"]["tls_config"] == {
         "ca_file": "/ca.crt",
@@ -115,12 +115,12 @@ def test_scrapes_verify_tls_and_use_the_shared_name_for_nodes():
     assert plain["minio-node"]["scheme"] == "http" and "tls_config" not in plain["minio-node"]
 
 
-def test_node_metrics_are_dropped_from_the_cluster_job():
+def test_cluster_scrape_job_drops_per_node_metrics():
     dropped = jobs()["minio-cluster"]["metric_relabel_configs"][0]
     assert dropped["action"] == "drop" and "s3" in dropped["regex"]
 
 
-def test_without_a_load_balancer_cluster_metrics_merge_into_one_series():
+def test_cluster_metrics_scraped_from_several_nodes_get_the_same_instance_label():
     found = jobs(cluster_hosts=["minio1", "minio2"])["minio-cluster"]
     assert (
         len(targets(found)) == 2
@@ -128,7 +128,7 @@ def test_without_a_load_balancer_cluster_metrics_merge_into_one_series():
     )
 
 
-def test_listed_buckets_are_scraped_on_every_node():
+def test_request_metrics_of_configured_buckets_are_scraped_from_every_node():
     found = jobs(buckets=["zebra"])["minio-bucket-requests"]
     assert [group["labels"]["node"] for group in found["static_configs"]] == ["minio1", "minio2"]
     assert {group["labels"]["__metrics_path__"] for group in found["static_configs"]} == {
@@ -136,7 +136,7 @@ def test_listed_buckets_are_scraped_on_every_node():
     }
 
 
-def test_remote_write_is_passed_on():
+def test_remote_write_setting_is_copied_into_the_prometheus_configuration():
     assert made.config({**INPUTS, "remote_write": [{"url": "https://far.example.com/"}]})[
         "remote_write"
     ] == [{"url": "https://far.example.com/"}]
@@ -236,13 +236,15 @@ def test_promtool_accepts_the_prometheus_configuration(tmp_path):
         ([], [{"receiver": "b"}], "there is no receiver 'b'"),
     ],
 )
-def test_invalid_receivers_and_routes_are_rejected_with_a_reason(receivers, routes, words):
+def test_invalid_alertmanager_receivers_and_routes_are_rejected_with_a_reason(
+    receivers, routes, words
+):
     assert words in "; ".join(made.receiver_problems(receivers, routes))
     with pytest.raises(made.PrometheusError, match="minio_prometheus_"):
         made.alertmanager({**EVERY_WAY, "receivers": receivers, "routes": routes})
 
 
-def test_bcrypt_hash_is_stable_and_uses_the_first_72_bytes() -> None:
+def test_bcrypt_password_hash_is_deterministic_for_a_given_salt() -> None:
     # The hash that password_hash returns in ansible-core 2.19.
     assert (
         made.bcrypt_hash("secret", "abcdefghijklmnopqrstuO")

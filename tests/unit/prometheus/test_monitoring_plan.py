@@ -41,12 +41,14 @@ def plan(facts, is_monitor=True):
     ("host", "balancers", "expected"),
     [("lb2", ["lb1", "lb2"], ["lb2"]), ("minio1", ["lb1", "lb2"], ["lb1"]), ("minio1", [], NODES)],
 )
-def test_cluster_metrics_come_from_one_load_balancer_or_all_nodes(host, balancers, expected):
+def test_cluster_metrics_are_scraped_through_a_load_balancer_or_else_from_all_nodes(
+    host, balancers, expected
+):
     found = _monitoring.targets(host, HOSTVARS, NODES, balancers, [host])
     assert found["cluster_hosts"] == expected
 
 
-def test_exporter_allow_list_omits_host_names():
+def test_list_of_hosts_allowed_to_scrape_exporters_contains_only_ip_addresses():
     assert _monitoring.targets("minio1", HOSTVARS, NODES, [], NODES)["scraper_ips"] == [
         "192.0.2.11"
     ]
@@ -61,13 +63,15 @@ def test_exporter_allow_list_omits_host_names():
         ({"os_family": "RedHat"}, False, [], ARCHIVES[1:]),
     ],
 )
-def test_archives_are_used_only_without_packages(facts, is_monitor, packages, archives):
+def test_prometheus_is_installed_from_tarballs_only_if_the_os_has_no_packages(
+    facts, is_monitor, packages, archives
+):
     found = plan(facts, is_monitor)
     assert (found["packages"], found["archives"]) == (packages, archives)
     assert ("prometheus.service" in [unit["name"] for unit in found["units"]]) is is_monitor
 
 
-def test_new_archive_restarts_prometheus_and_new_rules_reload_it():
+def test_prometheus_is_restarted_for_a_new_version_but_only_reloaded_for_new_rules():
     units = {unit["name"]: unit for unit in plan({"os_family": "RedHat"})["units"]}
     restart, reload = units["prometheus.service"]["reads"]
     assert "/versions" in restart["files"] and "state" not in restart
@@ -83,21 +87,21 @@ def test_alertmanager_secrets_are_inline_only_on_ubuntu_22_04(name, version, inl
     assert plan(facts)["secrets_inside"] is inline
 
 
-def test_collector_on_a_load_balancer_probes_every_node():
+def test_metrics_collector_on_a_load_balancer_checks_the_health_of_every_node():
     found = _monitoring.collector({**COLLECTOR, "is_balancer": True})
     assert found["upstreams"] == {"minio1": "https://[2001:db8::11]:9001/minio/health/live"}
     assert found["served"] == {"balancer": "127.0.0.1:9000"}
     assert (found["health"], found["minio"]) == ("https://127.0.0.1:9000/health", "")
 
 
-def test_collector_checks_no_certificates_without_tls():
+def test_metrics_collector_checks_no_certificates_when_tls_is_off():
     found = _monitoring.collector({**COLLECTOR, "is_server": True, "tls": False})
     assert (found["served"], found["files"], found["ca_file"]) == ({}, {}, "")
     assert (found["minio"], found["healer"]) == ("http://127.0.0.1:9001/", "/healer/status.json")
 
 
 @pytest.mark.parametrize("before", [True, False])
-def test_removal_keeps_package_and_data_of_a_preexisting_prometheus(before):
+def test_uninstall_keeps_package_and_data_of_a_preexisting_prometheus(before):
     programs = {"prometheus": {"before": before}, "nginx": {"before": True}}
     found = _monitoring.removal(programs, "Debian", PACKAGES, [])
     assert ("prometheus" not in found["packages"]) is before
@@ -105,7 +109,7 @@ def test_removal_keeps_package_and_data_of_a_preexisting_prometheus(before):
 
 
 @pytest.mark.parametrize(("family", "stopped"), [("Debian", False), ("RedHat", True)])
-def test_removal_stops_services_that_have_no_package(family, stopped):
+def test_uninstall_stops_prometheus_itself_if_it_was_not_installed_as_a_package(family, stopped):
     units = _monitoring.removal({}, family, PACKAGES, [])["units"]
     assert ({"name": "prometheus.service", "state": "stopped"} in units) is stopped
 
@@ -120,7 +124,7 @@ def test_removal_stops_services_that_have_no_package(family, stopped):
         (True, False, -1, False, set()),
     ],
 )
-def test_grafana_steps_depend_on_binary_and_repository(
+def test_grafana_is_downloaded_only_if_it_is_missing_and_its_repository_is_reachable(
     install, exists, status, check_mode, expected
 ):
     binary = {"stat": {"exists": exists}} if install else {}
@@ -137,17 +141,19 @@ def test_grafana_steps_depend_on_binary_and_repository(
         ("files", "", "", "https://192.0.2.11:9090"),
     ],
 )
-def test_data_source_url_matches_the_prometheus_certificate(source, listen, external, expected):
+def test_grafana_data_source_url_uses_a_name_in_the_prometheus_certificate(
+    source, listen, external, expected
+):
     assert _grafana.prometheus_url(HOSTVARS["minio1"], source, listen, 9090, external) == expected
 
 
 @pytest.mark.parametrize(("listen", "host"), [("0.0.0.0", "127.0.0.1"), ("::1", "[::1]")])
-def test_grafana_api_url_follows_the_listen_address(listen, host):
+def test_grafana_api_url_is_derived_from_its_listen_address(listen, host):
     server = {"http_addr": listen, "protocol": "https", "http_port": 3000}
     assert _grafana.api_url(server) == f"https://{host}:3000/api"
 
 
-def test_dashboards_are_read_unchanged_and_other_files_ignored(tmp_path):
+def test_dashboard_json_files_are_read_without_template_expansion(tmp_path):
     (tmp_path / "a.json").write_text('{"legend": "{{node}}"}\n')
     (tmp_path / "notes.txt").touch()
     assert _grafana.dashboards(str(tmp_path)) == {"a.json": '{"legend": "{{node}}"}\n'}

@@ -448,7 +448,7 @@ def check(name, told, tmp_path):
 
 
 @pytest.mark.parametrize("name", sorted(CASES))
-def test_alert_is_inactive_then_pending_then_firing_then_resolved(name, tmp_path):
+def test_each_alert_fires_during_its_fault_and_resolves_afterwards(name, tmp_path):
     check(name, story(name), tmp_path)
 
 
@@ -458,7 +458,7 @@ def test_system_disk_alert_covers_root_log_and_prometheus_mounts(mountpoint, tmp
     check("MinioSystemDiskFull", json.loads(told), tmp_path)
 
 
-def test_node_outage_does_not_fire_the_full_soon_alert(tmp_path):
+def test_node_outage_does_not_fire_the_alert_that_storage_will_soon_be_full(tmp_path):
     """With one of three nodes down, MinIO reports half of the free and of the total usable capacity."""
     told = story("MinioFullSoon")
     told["tests"][0] |= {
@@ -472,7 +472,7 @@ def test_node_outage_does_not_fire_the_full_soon_alert(tmp_path):
 
 
 @pytest.mark.parametrize("name", sorted(ALERTS))
-def test_alert_has_severity_annotations_and_runbook_section(name):
+def test_each_alert_has_a_severity_a_description_and_a_runbook_link(name):
     rule = ALERTS[name]
     assert rule["labels"]["severity"] in ("critical", "warning", "info")
     assert set(rule["annotations"]) == {"summary", "description", "runbook_url"}
@@ -487,7 +487,7 @@ def test_runbook_has_exactly_one_section_per_alert() -> None:
     assert set(EXPLAINED) == set(ALERTS)
 
 
-def test_pace_scales_every_rule_duration() -> None:
+def test_minio_prometheus_pace_multiplies_the_durations_in_alert_rules() -> None:
     whole, tenth = rendered.text(), rendered.text(minio_prometheus_pace=0.1)
     durations = re.compile(r"\b\d+s\b")
     # MinioSplitView has a minimum duration, because MinIO caches its metric for a minute at any pace.

@@ -36,7 +36,7 @@ class Alertmanager:
         )
 
 
-def test_stopped_cluster_is_silenced_until_it_starts_or_the_silence_expires():
+def test_alerts_of_a_stopped_cluster_are_silenced_until_it_starts_or_the_silence_expires():
     manager = Alertmanager()
     manager.tell("oracle1", ["minio1", "minio2"], True, 24)
     alert = {"alertname": "MinioWriteQuorumLost", "cluster": "oracle1"}
@@ -47,7 +47,7 @@ def test_stopped_cluster_is_silenced_until_it_starts_or_the_silence_expires():
     assert manager.silent(**alert) and not manager.silent(NOW + timedelta(minutes=6), **alert)
 
 
-def test_stopped_node_silences_only_the_alerts_that_it_causes():
+def test_stopping_a_node_silences_only_the_alerts_that_the_stop_causes():
     manager = Alertmanager()
     manager.tell("oracle1", ["minio2"], False, 24)
     for labels, silent in (
@@ -61,7 +61,7 @@ def test_stopped_node_silences_only_the_alerts_that_it_causes():
         assert manager.silent(cluster="oracle1", **labels) == silent, labels
 
 
-def test_second_stop_extends_the_silences_without_duplicates():
+def test_stopping_a_node_again_extends_its_alert_silences_without_duplicating_them():
     manager, later = Alertmanager(), NOW + timedelta(hours=20)
     manager.tell("oracle1", ["minio2"], False, 24)
     count = len(manager.kept)
@@ -71,7 +71,7 @@ def test_second_stop_extends_the_silences_without_duplicates():
     assert manager.silent(later + timedelta(hours=23), **node)
 
 
-def test_starting_one_node_keeps_other_stopped_nodes_silenced():
+def test_starting_one_node_keeps_the_alerts_of_other_stopped_nodes_silenced():
     manager, later = Alertmanager(), NOW + timedelta(minutes=6)
     for node in ("minio2", "minio5"):
         manager.tell("oracle1", [node], False, 24)
@@ -82,7 +82,7 @@ def test_starting_one_node_keeps_other_stopped_nodes_silenced():
     assert manager.silent(later, cluster="oracle1", alertname="MinioDriveOffline")
 
 
-def test_host_without_alertmanager_gets_no_silences():
+def test_no_alert_silences_are_created_if_alertmanager_does_not_respond():
     manager = Alertmanager(answers=False)
     manager.tell("oracle1", ["minio2"], False, 24)
     assert manager.kept == {}

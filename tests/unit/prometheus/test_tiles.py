@@ -132,29 +132,31 @@ def check(folder: Path, stored: list[dict[str, str]], *expected: tuple[str, str,
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def test_every_tile_that_can_be_green_is_green_in_a_healthy_cluster(tmp_path: Path) -> None:
+def test_all_dashboard_status_panels_are_green_for_a_healthy_cluster(tmp_path: Path) -> None:
     able = [name for name, tile in TILES.items() if "green" in str(tile["fieldConfig"])]
     assert len(able) > 15
     check(tmp_path, series("", {}), *((name, "green", True) for name in able))
 
 
 @pytest.mark.parametrize("story", OUTAGES)
-def test_no_tile_is_green_in_an_outage(tmp_path: Path, story: str) -> None:
+def test_no_dashboard_panel_is_green_during_a_cluster_outage(tmp_path: Path, story: str) -> None:
     down, changed, red = OUTAGES[story]
     never_green = [(name, "green", False) for name in TILES]
     check(tmp_path, series(down, changed), *never_green, *((name, "red", True) for name in red))
 
 
-def test_no_tile_is_green_without_data(tmp_path: Path) -> None:
+def test_no_dashboard_panel_is_green_when_prometheus_has_no_data(tmp_path: Path) -> None:
     check(tmp_path, [], *((name, "green", False) for name in TILES))
 
 
-def test_a_healthy_cluster_does_not_hide_a_stopped_one(tmp_path: Path) -> None:
+def test_no_dashboard_panel_is_green_if_one_of_two_clusters_is_stopped(tmp_path: Path) -> None:
     stored = series("", {}) + series("minio-.*", {}, "two")
     check(tmp_path, stored, *((name, "green", False) for name in TILES))
 
 
-def test_one_host_down_shows_red_while_the_cluster_still_serves(tmp_path: Path) -> None:
+def test_one_host_down_turns_node_panels_red_but_leaves_the_cluster_panel_green(
+    tmp_path: Path,
+) -> None:
     stored = series(".*/minio3", {"minio_cluster_nodes_offline_total": 1})
     red = ("minio-overview: Nodes offline", "minio-overview: Targets down", "minio-balancer: nginx")
     serves = ("minio-overview: Cluster", "green", True)

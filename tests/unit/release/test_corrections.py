@@ -48,7 +48,7 @@ def says(artifact):
     return subprocess.run([artifact["path"]], capture_output=True, text=True, check=True).stderr
 
 
-def test_build_uses_the_patched_source(tiny, options, correction):
+def test_binary_is_built_from_the_patched_source_code(tiny, options, correction):
     artifact, changed, _notes = ensure(with_corrections(tiny, correction), NATIVE, options)
     assert changed and says(artifact).endswith(" corrected\n")
     assert ensure(with_corrections(tiny, correction), NATIVE, options)[1] is False
@@ -68,7 +68,7 @@ def test_patch_for_another_library_version_fails_the_build(tiny, options, correc
         ensure(newer, NATIVE, options)
 
 
-def test_edits_use_original_line_numbers_and_can_copy_original_lines():
+def test_patch_edits_refer_to_line_numbers_of_the_unpatched_file():
     edit = corrections.Edit
     edits = [edit(2, 1, ("x", "=3"), "a"), edit(2, 3, ("y",), "b"), edit(5, 4, ("z",), "c")]
     assert corrections.corrected(list("1234"), edits) == ["1", "x", "3", "y", "4", "z"]
@@ -76,7 +76,7 @@ def test_edits_use_original_line_numbers_and_can_copy_original_lines():
         corrections.corrected(list("1234"), [edit(2, 3, (), "a"), edit(3, 4, (), "b")])
 
 
-def test_patch_digest_depends_on_edits_but_not_on_descriptions(correction):
+def test_patch_checksum_changes_with_the_code_edits_but_not_with_the_description(correction):
     before = corrections.digest([corrections.read(correction)])
     other = correction.with_name("other.txt")
     other.write_text(CORRECTION.replace("cause: The", "cause: This"))
@@ -103,7 +103,7 @@ def open_in(role, built):
     return {item["id"] for item in found["open"]}
 
 
-def test_default_release_is_patched_and_has_a_suffix_in_its_name(role):
+def test_default_minio_build_has_a_release_name_suffix_that_marks_it_as_patched(role):
     catalogue = role["releases"]["catalogue"]
     built = releases.builds(catalogue, DEFAULT)
     assert built["release"].startswith(f"{DEFAULT}.oracle1.")
@@ -123,7 +123,7 @@ def test_patches_apply_only_to_releases_built_from_source(role, correction):
     assert own["release"].startswith(f"{published}.oracle1.")
 
 
-def test_patches_can_be_selected_and_custom_patches_added(role, correction):
+def test_user_can_select_bundled_patches_and_add_custom_ones(role, correction):
     catalogue = role["releases"]["catalogue"]
     one = releases.builds(catalogue, DEFAULT, ["SN-2026-020"])
     assert "SN-2026-020" not in open_in(role, one) and len(open_in(role, one)) == 30
@@ -133,7 +133,7 @@ def test_patches_can_be_selected_and_custom_patches_added(role, correction):
         releases.builds(catalogue, DEFAULT, ["SN-9"])
 
 
-def test_upgrade_to_the_patched_build_lists_the_fixed_advisories(role):
+def test_upgrade_to_the_patched_build_lists_the_vulnerabilities_it_fixes(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     plan = releases.upgrade({"minio1": DEFAULT}, built["release"], built["entries"], [])
     assert plan["problems"] == [] and plan["previous"] == DEFAULT
@@ -162,7 +162,7 @@ def policy(actions, *resources):
         (policy("s3:PutObject", "b/*"), None),
     ],
 )
-def test_upgrade_lists_policies_that_will_grant_fewer_permissions(role, statement, said):
+def test_upgrade_plan_lists_iam_policies_that_will_grant_fewer_permissions(role, statement, said):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     policies = [{"name": "app", "policy": {"Version": "2012-10-17", "Statement": [statement]}}]
     there = {"minio1": DEFAULT}
@@ -184,7 +184,9 @@ def test_upgrade_lists_policies_that_will_grant_fewer_permissions(role, statemen
     ],
     ids=["all patched", "one unpatched", "one has no facts", "one is not restarted"],
 )
-def test_load_balancer_keeps_its_rules_until_every_node_runs_the_patched_build(role, nodes, needed):
+def test_nginx_keeps_blocking_a_vulnerability_until_every_node_runs_the_patched_build(
+    role, nodes, needed
+):
     known = [{"name": "a", "closes": ["SN-2026-020"]}, {"name": "b", "closes": ["SN-2026-015"]}]
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     facts = {True: {"release": built["release"]}, False: {"release": DEFAULT}}
@@ -220,7 +222,7 @@ def needing(folder, name, needs):
     return path
 
 
-def test_a_patch_pulls_in_the_patches_that_it_needs(role, tmp_path, monkeypatch):
+def test_selecting_a_patch_also_selects_the_patches_it_depends_on(role, tmp_path, monkeypatch):
     own = tmp_path / DEFAULT
     own.mkdir()
     monkeypatch.setattr(releases, "CORRECTIONS", tmp_path)
@@ -237,13 +239,13 @@ def test_missing_patch_dependency_is_reported(role, tmp_path, correction):
     assert chosen(role, mine, correction) == ["SN-1", "mine"]
 
 
-def test_patch_set_1_1_0_reproduces_the_1_1_0_build_name(role):
+def test_selecting_the_patches_of_collection_1_1_0_gives_the_same_release_name_as_then(role):
     catalogue, name = role["releases"]["catalogue"], f"{DEFAULT}.oracle1.d74f2a11"
     assert releases.builds(catalogue, DEFAULT, ["1.1.0"])["release"] == name
     assert name in {item["release"] for item in releases.builds(catalogue, DEFAULT)["entries"]}
 
 
-def test_patch_can_fix_both_integrity_faults_and_advisories(role, correction):
+def test_one_patch_can_fix_both_data_loss_bugs_and_vulnerabilities(role, correction):
     correction.write_text(CORRECTION.replace("SN-1,", "SN-2026-020, DATA-1, part of DATA-2,"))
     built = releases.builds(role["releases"]["catalogue"], DEFAULT, [str(correction)])
     faults = role["releases"]["integrity_faults"]
@@ -253,7 +255,7 @@ def test_patch_can_fix_both_integrity_faults_and_advisories(role, correction):
     assert len(open_in(role, built)) == 30
 
 
-def test_the_default_build_fixes_every_integrity_fault_of_1_1_0(role):
+def test_default_build_fixes_all_known_data_loss_bugs_of_the_collection_1_1_0_build(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     faults = role["releases"]["integrity_faults"]
     found = releases.integrity_faults(built["entries"], built["release"], faults)
@@ -264,14 +266,16 @@ def test_the_default_build_fixes_every_integrity_fault_of_1_1_0(role):
     assert fixed == [item["id"] for item in faults]
 
 
-def test_patches_reference_only_documented_integrity_faults(role):
+def test_patches_refer_only_to_documented_data_loss_bugs(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     described = {item["id"] for item in role["releases"]["integrity_faults"]}
     for entry in built["entries"]:
         assert set(entry.get("fixed_faults", ())) <= described
 
 
-def test_diff_file_is_stored_only_next_to_a_patched_binary(tiny, options, correction):
+def test_patches_diff_file_is_stored_next_to_a_binary_only_if_it_is_patched(
+    tiny, options, correction
+):
     artifact, _changed, _notes = ensure(with_corrections(tiny, correction), NATIVE, options)
     beside = Path(artifact["path"]).with_name("patches.diff")
     assert f"+++ b/{LIBRARY}@v1.1.0/library.go\n" in beside.read_text()
@@ -279,7 +283,7 @@ def test_diff_file_is_stored_only_next_to_a_patched_binary(tiny, options, correc
     assert not beside.exists()
 
 
-def test_applying_the_diff_file_reproduces_the_compiled_source(tmp_path):
+def test_applying_the_stored_diff_file_reproduces_the_patched_source_code(tmp_path):
     files = {"long.go": "".join(f"{n}\f\n" for n in range(30)), "open.go": "a\nb", "new.go": ""}
     edits = {
         "long.go": "replace 2-3\nx\n=3\n.\nafter 20\ny\n.\nreplace 30\n.",
@@ -304,7 +308,7 @@ def test_applying_the_diff_file_reproduces_the_compiled_source(tmp_path):
     assert (source / "cmd/new.go").read_text() == "package added\n"
 
 
-def test_manual_lists_each_integrity_fault_with_its_patch(role):
+def test_release_guide_lists_each_data_loss_bug_with_the_patch_that_fixes_it(role):
     patches = map(corrections.read, (releases.CORRECTIONS / DEFAULT).glob("*.txt"))
     closed_by = {name: patch.name for patch in patches for name in patch.closes}
     manual = (ROOT / "docs/releases.md").read_text()

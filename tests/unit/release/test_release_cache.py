@@ -34,7 +34,7 @@ def given(tmp_path, options):
     return path
 
 
-def test_local_file_is_cached_with_a_record(given, options):
+def test_user_supplied_binary_is_cached_with_a_metadata_file(given, options):
     artifact, changed, _notes = ensure(entry(), NATIVE, options)
     assert changed and artifact["source"] == "file" and artifact["sha256"] == SHA256
     record = json.loads((Path(artifact["path"]).parent / "artifact.json").read_text())
@@ -45,7 +45,9 @@ def test_local_file_is_cached_with_a_record(given, options):
     )
 
 
-def test_execution_environment_cache_is_used_in_place(given, options, monkeypatch):
+def test_binary_cached_in_the_execution_environment_is_used_without_copying(
+    given, options, monkeypatch
+):
     made = ensure(entry(), NATIVE, options)[0]
     monkeypatch.setattr(artifacts, "SHARED", options.cache)
     options.cache = options.cache.parent / "of-a-job"
@@ -74,7 +76,7 @@ def test_second_run_reuses_the_cached_binary(given, options):
     ],
     ids=["changed", "emptied", "removed", "no record", "cut record", "other record", "half record"],
 )
-def test_damaged_cached_artifact_is_recreated(given, options, damage):
+def test_corrupted_binary_in_the_cache_is_replaced(given, options, damage):
     path = Path(ensure(entry(), NATIVE, options)[0]["path"])
     damage(path)
     artifact, changed, _notes = ensure(entry(), NATIVE, options)
@@ -83,14 +85,14 @@ def test_damaged_cached_artifact_is_recreated(given, options, damage):
     assert ensure(entry(), NATIVE, options)[1] is False
 
 
-def test_changed_local_file_is_cached_again(given, options):
+def test_user_supplied_binary_is_cached_again_after_it_changes(given, options):
     ensure(entry(), NATIVE, options)
     given.write_bytes(executable(f"minio version {RELEASE} patched"))
     artifact, changed, _notes = ensure(entry(), NATIVE, options)
     assert changed and artifact["sha256"] == hashlib.sha256(given.read_bytes()).hexdigest()
 
 
-def test_local_file_with_a_declared_checksum_is_not_needed_once_cached(given, options):
+def test_user_supplied_binary_with_a_configured_checksum_may_be_deleted_once_cached(given, options):
     options.files["server"][NATIVE]["sha256"] = SHA256
     ensure(entry(), NATIVE, options)
     given.unlink()
@@ -117,7 +119,9 @@ def test_local_file_with_a_declared_checksum_is_not_needed_once_cached(given, op
         (None, SHA256, "No such file or directory. Correct the path in minio_release_files"),
     ],
 )
-def test_invalid_or_missing_local_file_is_rejected(given, options, content, sha256, message):
+def test_invalid_or_missing_user_supplied_binary_is_rejected(
+    given, options, content, sha256, message
+):
     given.write_bytes(content) if content is not None else given.unlink()
     options.files["server"][NATIVE]["sha256"] = sha256
     with pytest.raises(ReleaseError) as error:
@@ -126,19 +130,19 @@ def test_invalid_or_missing_local_file_is_rejected(given, options, content, sha2
     assert not list(options.cache.rglob("minio")) and not list(options.cache.rglob("*.partial"))
 
 
-def test_source_file_without_a_file_says_which_variable_to_set(options):
+def test_error_for_an_unset_local_binary_path_names_the_variable_to_set(options):
     options.source = "file"
     with pytest.raises(ReleaseError) as error:
         ensure(entry(), NATIVE, options)
     assert f"minio_release_files.server.{NATIVE}.path" in str(error.value)
 
 
-def test_client_binary_is_named_mc(given, options):
+def test_cached_minio_client_binary_is_named_mc(given, options):
     options.files["client"] = options.files["server"]
     assert Path(ensure(entry(component="client"), NATIVE, options)[0]["path"]).name == "mc"
 
 
-def test_check_mode_reports_the_path_and_creates_nothing(given, options):
+def test_check_mode_reports_the_binarys_cache_path_without_creating_it(given, options):
     options.dry_run = True
     artifact, changed, _notes = ensure(entry(), NATIVE, options)
     assert changed and artifact["sha256"] is None and artifact["present"] is False
@@ -150,7 +154,7 @@ def test_check_mode_reports_the_path_and_creates_nothing(given, options):
     assert ensure(entry(), NATIVE, options) == (made, False, [])
 
 
-def test_architecture_defaults_to_the_controllers_and_aliases_are_deduplicated(given, options):
+def test_binary_architecture_defaults_to_that_of_the_controller(given, options):
     raw = [{"component": "server", "release": RELEASE, "version": VERSION}]
     kernel = {"amd64": "x86_64", "arm64": "aarch64"}[NATIVE]
     for names in ([], [kernel], [NATIVE, kernel, kernel]):
@@ -160,27 +164,31 @@ def test_architecture_defaults_to_the_controllers_and_aliases_are_deduplicated(g
         assert list(artifacts) == ["server"] and list(artifacts["server"]) == [NATIVE]
 
 
-def test_a_full_file_system_is_reported_before_work_begins(given, options, monkeypatch):
+def test_full_cache_file_system_is_reported_before_a_binary_is_fetched(given, options, monkeypatch):
     monkeypatch.setattr(cache, "NEEDED_BYTES", 2**62)
     with pytest.raises(ReleaseError, match="no space left in .* MB left.*minio_release_cache_dir"):
         ensure(entry(), NATIVE, options)
 
 
-def test_unwritable_cache_is_reported(given, options, tmp_path):
+def test_error_for_an_unwritable_cache_directory_names_the_variable_to_change(
+    given, options, tmp_path
+):
     (tmp_path / "plain").write_text("")
     options.cache = tmp_path / "plain" / "cache"
     with pytest.raises(ReleaseError, match="minio_release_cache_dir"):
         ensure(entry(), NATIVE, options)
 
 
-def test_foreign_architecture_binary_is_verified_by_emulation_or_string_search(tmp_path):
+def test_release_name_is_verified_in_a_binary_for_another_cpu_architecture(tmp_path):
     path = tmp_path / "minio"
     path.write_bytes(executable(arch=FOREIGN))
     found = binary.verify(path, entry(), FOREIGN)
     assert found.how in ("emulated", "embedded") and RELEASE in found.text
 
 
-def test_binary_that_cannot_run_must_contain_the_release_name(tmp_path, monkeypatch):
+def test_binary_that_the_controller_cannot_run_is_searched_for_its_release_name(
+    tmp_path, monkeypatch
+):
     monkeypatch.setattr(binary.platform, "system", lambda: "Darwin")
     path = tmp_path / "minio"
     path.write_bytes(executable())

@@ -24,20 +24,20 @@ def shipped():
     "raw", shipped(), ids=lambda raw: f"{raw['component']}-{raw['distribution']}-{raw['release']}"
 )
 class TestEveryShippedEntry:
-    def test_entry_is_valid_and_has_a_build_or_download(self, raw):
+    def test_every_known_release_can_be_built_or_downloaded(self, raw):
         assert catalogue.parse_entry(raw).offers()
 
     def test_release_name_matches_the_version_timestamp(self, raw):
         assert raw["release"] == "RELEASE." + raw["version"].replace(":", "-")
 
-    def test_build_version_matches_the_commit_and_timestamp(self, raw):
+    def test_go_module_version_of_a_release_matches_its_commit_and_timestamp(self, raw):
         if "build" not in raw:
             assert raw["downloads"]
             return
         digits = re.sub(r"\D", "", raw["version"])
         assert raw["build"]["version"] == f"v0.0.0-{digits}-{raw['commit']}"
 
-    def test_each_architecture_has_its_own_https_url_and_checksum(self, raw):
+    def test_release_download_has_its_own_https_url_and_checksum_per_architecture(self, raw):
         offered = {item["architecture"]: item for item in raw.get("downloads", [])}
         assert sorted(offered) in ([], ["amd64", "arm64"])
         for arch, item in offered.items():
@@ -48,16 +48,16 @@ class TestEveryShippedEntry:
             assert bool(item.get("member")) == item["urls"][0].endswith(".tar.gz")
         assert len({item["sha256"] for item in offered.values()}) == len(offered)
 
-    def test_untagged_release_has_a_note_about_its_commit(self, raw):
+    def test_release_without_a_git_tag_has_a_note_about_its_commit(self, raw):
         assert raw["tagged"] or "commit" in raw["note"]
 
-    def test_entry_lists_only_documented_advisories(self, raw, role):
+    def test_releases_refer_only_to_documented_security_advisories(self, raw, role):
         described = {item["id"] for item in role["releases"]["advisories"]}
         assert set(raw["advisories"]) <= described
         assert len(set(raw["advisories"])) == len(raw["advisories"])
 
 
-def test_catalogue_contains_the_default_releases(role):
+def test_default_server_and_client_releases_are_in_the_list_of_known_releases(role):
     known = catalogue.parse(shipped())
     defaults = role["defaults"]
     assert catalogue.resolve(known, "server", defaults["minio_release"]).build
@@ -68,7 +68,7 @@ def test_release_names_are_unique():
     assert len(catalogue.parse(shipped())) == len(shipped())
 
 
-def test_every_advisory_has_all_fields_and_affects_some_release(role):
+def test_every_security_advisory_has_all_required_fields(role):
     used = {name for raw in shipped() for name in raw["advisories"]}
     for item in role["releases"]["advisories"]:
         assert set(item) == {"id", "aliases", "severity", "title", "fixed_in", "covered_by"}
@@ -78,7 +78,7 @@ def test_every_advisory_has_all_fields_and_affects_some_release(role):
         assert item["id"] in used
 
 
-def test_advisories_and_load_balancer_rules_reference_each_other(role):
+def test_security_advisories_and_the_nginx_rules_that_mitigate_them_refer_to_each_other(role):
     rules = yaml.safe_load((ROOT / "roles/minio_lb/files/rules.yml").read_text())
     closes = {
         (name, f"the load balancer's rule {rule['name']}")
@@ -90,7 +90,7 @@ def test_advisories_and_load_balancer_rules_reference_each_other(role):
     assert closes == {pair for pair in named if "rule" in pair[1]}
 
 
-def test_every_load_balancer_rule_has_an_exception_option():
+def test_every_nginx_security_rule_has_an_option_in_minio_lb_exceptions():
     rules = yaml.safe_load((ROOT / "roles/minio_lb/files/rules.yml").read_text())
     specs = yaml.safe_load((ROOT / "roles/minio_lb/meta/argument_specs.yml").read_text())
     options = specs["argument_specs"]["main"]["options"]["minio_lb_exceptions"]["options"]
@@ -98,7 +98,7 @@ def test_every_load_balancer_rule_has_an_exception_option():
     assert told == {rule["name"]: rule["refuses"] for rule in rules}
 
 
-def test_advisory_fixed_upstream_is_not_listed_for_later_releases(role):
+def test_vulnerability_fixed_upstream_is_not_listed_for_later_releases(role):
     for item in role["releases"]["advisories"]:
         for fixed in item["fixed_in"]:
             distribution, name = fixed.split()[:2]
@@ -112,7 +112,7 @@ def test_advisory_fixed_upstream_is_not_listed_for_later_releases(role):
             assert all(item["id"] not in raw["advisories"] for raw in later)
 
 
-def test_role_and_module_argument_specs_agree_on_catalogue_entries():
+def test_role_and_module_accept_the_same_fields_for_a_release_definition():
     """Compares minio_release_extra and minio_release_files with the module's options."""
 
     def options_of(role, entry):
@@ -194,13 +194,13 @@ SUM = "0" * 64
         ),
     ],
 )
-def test_malformed_entry_is_rejected_with_the_reason(change, message):
+def test_malformed_release_definition_is_rejected_with_the_reason(change, message):
     with pytest.raises(catalogue.ReleaseError) as error:
         catalogue.parse_entry({**GOOD, **change})
     assert message in str(error.value)
 
 
-def test_a_later_entry_replaces_an_earlier_one_of_the_same_name():
+def test_later_release_definition_replaces_an_earlier_one_of_the_same_name():
     known = catalogue.parse([{**GOOD, "advisories": ["CVE-1"]}, {**GOOD, "advisories": []}])
     assert catalogue.resolve(known, "server", RELEASE).advisories == ()
 
@@ -252,13 +252,13 @@ OPEN = [{**GOOD, "advisories": ["CVE-2026-1", "SN-2026-2", "CVE-2026-3"]}]
         (["CVE-2020-0"], ["CVE-2026-1", "SN-2026-2", "CVE-2026-3"]),
     ],
 )
-def test_advisories_are_open_until_they_are_accepted(accepted, left):
+def test_security_advisory_is_reported_until_the_user_accepts_it(accepted, left):
     assert [
         item["id"] for item in advisories(OPEN, "server", RELEASE, DESCRIBED, accepted)["open"]
     ] == left
 
 
-def test_advisory_table_is_aligned_and_shows_mitigations():
+def test_security_advisory_table_shows_severity_and_mitigation_in_aligned_columns():
     assert advisories(OPEN, "server", RELEASE, DESCRIBED)["lines"] == [
         "id          severity  covered by  what",
         "CVE-2026-1  high      nothing     first",
@@ -267,6 +267,6 @@ def test_advisory_table_is_aligned_and_shows_mitigations():
     ]
 
 
-def test_advisories_filter_rejects_an_unknown_release():
+def test_listing_security_advisories_fails_for_an_unknown_release():
     with pytest.raises(Exception, match="unknown server release 'nope'"):
         advisories(OPEN, "server", "nope", DESCRIBED)

@@ -60,14 +60,14 @@ def test_download_with_a_matching_checksum_is_cached_as_an_executable(server, op
     )
 
 
-def test_a_second_run_downloads_nothing(server, options):
+def test_second_run_does_not_download_the_binary_again(server, options):
     wanted = downloaded(server.give("/minio", BODY))
     first = ensure(wanted, NATIVE, options)[0]
     assert ensure(wanted, NATIVE, options) == (first, False, [])
     assert server.seen == ["/minio"]
 
 
-def test_changed_catalogue_checksum_triggers_a_new_download(server, options):
+def test_binary_is_downloaded_again_when_its_expected_checksum_changes(server, options):
     ensure(downloaded(server.give("/minio", BODY)), NATIVE, options)
     other = executable(f"minio version {RELEASE} again")
     artifact, changed, _notes = ensure(
@@ -76,7 +76,7 @@ def test_changed_catalogue_checksum_triggers_a_new_download(server, options):
     assert changed and artifact["sha256"] == sha256(other)
 
 
-def test_urls_are_tried_in_order(server, options):
+def test_download_urls_are_tried_in_order_until_one_works(server, options):
     urls = [
         server.give("/gone", b"", 410),
         server.url("/missing"),
@@ -99,7 +99,7 @@ def test_urls_are_tried_in_order(server, options):
         (200, b"", "wrong content: sha256"),
     ],
 )
-def test_http_error_or_wrong_content_is_reported_and_not_cached(
+def test_download_with_an_http_error_or_wrong_content_fails_and_caches_nothing(
     server, options, status, body, message
 ):
     with pytest.raises(ReleaseError) as error:
@@ -108,14 +108,14 @@ def test_http_error_or_wrong_content_is_reported_and_not_cached(
     assert nothing_kept(options)
 
 
-def test_a_truncated_body_is_reported_with_its_length(server, options):
+def test_error_for_a_truncated_download_gives_the_number_of_bytes_received(server, options):
     with pytest.raises(ReleaseError) as error:
         ensure(downloaded(server.give("/minio", BODY, cut=50)), NATIVE, options)
     assert "cut off after 50" in str(error.value)
     assert nothing_kept(options)
 
 
-def test_error_for_a_withdrawn_download_suggests_building_from_source(server, options):
+def test_error_for_a_download_removed_upstream_suggests_building_from_source(server, options):
     options.source = "download"
     wanted = downloaded(
         server.give("/minio", b"", 410), commit="c", build={"module": "m", "version": "v1.0.0"}
@@ -127,7 +127,7 @@ def test_error_for_a_withdrawn_download_suggests_building_from_source(server, op
     )
 
 
-def test_refused_connection_is_reported_without_the_url_password(options):
+def test_download_connection_error_does_not_show_the_password_in_the_url(options):
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         url = f"http://user:secret@127.0.0.1:{free.getsockname()[1]}/minio"
@@ -137,7 +137,7 @@ def test_refused_connection_is_reported_without_the_url_password(options):
     assert "secret" not in str(error.value) and "secret" not in options.log_file.read_text()
 
 
-def test_withdrawn_download_falls_back_to_a_build_with_a_warning(server, options, tiny):
+def test_binary_is_built_from_source_if_its_download_was_removed_upstream(server, options, tiny):
     gone = {
         "architecture": NATIVE,
         "urls": [server.give("/minio", b"", 410)],
@@ -151,7 +151,9 @@ def test_withdrawn_download_falls_back_to_a_build_with_a_warning(server, options
     assert server.seen == ["/minio"]
 
 
-def test_checksum_mismatch_never_falls_back_to_a_build(server, options, tiny):
+def test_download_with_a_wrong_checksum_fails_instead_of_building_from_source(
+    server, options, tiny
+):
     other = {
         "architecture": NATIVE,
         "urls": [server.give("/minio", b"other")],
@@ -292,7 +294,7 @@ def test_partial_download_from_a_killed_run_is_discarded(server, options):
     assert not list(options.cache.rglob("*.partial")) and nothing_but_the_binary(options)
 
 
-def test_concurrent_runs_download_an_artifact_only_once(server, options):
+def test_concurrent_runs_download_a_binary_only_once(server, options):
     hold = threading.Event()
     url = server.give("/minio", BODY, cut=50, hold=hold)
     first = in_another_process(url, options)

@@ -132,7 +132,7 @@ def given(tmp_path):
 
 
 @pytest.mark.nightly
-def test_every_host_gets_the_binary_paths_and_a_second_run_is_idempotent(play, given, tmp_path):
+def test_every_host_gets_the_path_of_the_cached_minio_binary_as_a_fact(play, given, tmp_path):
     code, output, facts = play(given)
     assert code == 0, output
     expected = {
@@ -153,7 +153,7 @@ def test_every_host_gets_the_binary_paths_and_a_second_run_is_idempotent(play, g
     assert re.search(r"^ok: \[minio1 -> localhost\]", output, re.MULTILINE)
 
 
-def test_check_mode_succeeds_with_an_empty_cache(play, given, tmp_path):
+def test_check_mode_succeeds_when_no_binary_is_cached_yet(play, given, tmp_path):
     code, output, facts = play(given, "minio_server", "--check")
     assert code == 0, output
     assert re.search(r"^changed: \[minio1 -> localhost\]", output, re.MULTILINE)
@@ -164,7 +164,7 @@ def test_check_mode_succeeds_with_an_empty_cache(play, given, tmp_path):
     assert not (tmp_path / "cache").exists()
 
 
-def test_architectures_are_taken_from_host_facts(play, given):
+def test_binaries_are_prepared_for_each_cpu_architecture_in_the_host_facts(play, given):
     for files in given["minio_release_files"].values():
         files[FOREIGN] = {"path": "/not/read/in/check/mode", "sha256": SHA256}
     code, output, facts = play(
@@ -191,7 +191,7 @@ def test_preflight_rejects_an_unknown_release_and_lists_the_known_ones(play, giv
     assert RELEASE in text and "RELEASE.2026-02-12T20-18-48Z" in text
 
 
-def test_preflight_prints_the_open_advisories_once_and_touches_no_host(play, given):
+def test_preflight_prints_each_unfixed_security_advisory_once(play, given):
     code, output, _facts = play(given, "minio_preflight")
     assert code == 0, output
     assert output.count("SN-2026-015  high      the load balancer") == 1
@@ -200,7 +200,7 @@ def test_preflight_prints_the_open_advisories_once_and_touches_no_host(play, giv
 
 
 @pytest.mark.nightly
-def test_preflight_is_silent_about_accepted_advisories(play, given):
+def test_preflight_does_not_print_security_advisories_that_the_user_accepted(play, given):
     code, output, _facts = play(
         {
             **given,

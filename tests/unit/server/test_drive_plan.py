@@ -100,7 +100,7 @@ REFUSED = [
 
 
 @pytest.mark.parametrize(("drive", "found", "expected"), ACCEPTED)
-def test_valid_drive_gets_the_expected_format_and_mount_plan(
+def test_valid_drive_is_planned_to_be_formatted_and_mounted_as_needed(
     drive: dict[str, Any], found: dict[str, Any], expected: dict[str, Any]
 ) -> None:
     plan = plan_drives([drive], [found])
@@ -109,7 +109,7 @@ def test_valid_drive_gets_the_expected_format_and_mount_plan(
 
 
 @pytest.mark.parametrize(("drive", "found", "message"), REFUSED)
-def test_invalid_drive_is_rejected_and_never_formatted(
+def test_drive_that_fails_validation_is_never_formatted(
     drive: dict[str, Any], found: dict[str, Any], message: str
 ) -> None:
     plan = plan_drives([drive], [found])
@@ -228,7 +228,7 @@ def tracker(healed: str = "", retries: bytes = b"\x00", finished: bytes = b"\xc2
         ),
     ],
 )
-def test_starting_server_is_denied_unmounted_empty_or_barely_healed_drives(
+def test_minio_gets_no_access_at_startup_to_unmounted_empty_or_barely_healed_drives(
     program: Any,
     tmp_path: Path,
     number: str | None,
@@ -249,7 +249,7 @@ def test_starting_server_is_denied_unmounted_empty_or_barely_healed_drives(
     assert said in answer and bool(said) == bool(answer)
 
 
-def test_immutable_mount_point_is_reported_as_not_mounted(
+def test_write_protected_mount_point_without_a_drive_is_reported_as_not_mounted(
     program: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def refuse(path: str) -> None:

@@ -63,26 +63,30 @@ LINES = [
 
 
 @pytest.mark.parametrize(("text", "found"), SYSTEMD)
-def test_parse_systemd_matches_real_systemd(text: str, found: dict[str, str]) -> None:
+def test_env_file_parser_reads_the_same_values_as_systemd(text: str, found: dict[str, str]) -> None:
     assert envfile.parse_systemd(text) == found
 
 
 @pytest.mark.parametrize(("text", "found"), SERVER)
-def test_parse_server_strips_quotes_and_ignores_escapes(text: str, found: dict[str, str]) -> None:
+def test_parser_that_mimics_minio_strips_quotes_but_ignores_escapes(
+    text: str, found: dict[str, str]
+) -> None:
     assert envfile.parse_server(text) == found
 
 
 @pytest.mark.parametrize(("value", "line"), LINES)
-def test_value_is_rendered_with_suitable_quoting(value: object, line: str) -> None:
+def test_env_file_values_are_quoted_as_their_characters_require(value: object, line: str) -> None:
     assert envfile.render({"A": value}) == [line]
 
 
-def test_null_is_left_out_and_order_is_kept() -> None:
+def test_variable_with_a_null_value_is_left_out_of_the_env_file() -> None:
     assert envfile.render({"B": 1, "A": None, "C": 2}) == ["B=1", "C=2"]
 
 
 @given(st.dictionaries(st.from_regex(r"\A[A-Z][A-Z0-9_]{0,8}\Z"), VALUES, max_size=4))
-def test_values_round_trip_through_both_parsers_or_are_rejected(variables: dict[str, str]) -> None:
+def test_env_file_value_is_rejected_unless_systemd_and_minio_both_read_it_back_unchanged(
+    variables: dict[str, str],
+) -> None:
     try:
         text = "\n".join(envfile.render(variables)) + "\n"
     except envfile.UnwritableError as error:
@@ -97,19 +101,21 @@ def test_values_round_trip_through_both_parsers_or_are_rejected(variables: dict[
         st.characters(codec="ascii", exclude_categories=["Cc"], exclude_characters="'"), max_size=40
     )
 )
-def test_any_printable_ascii_value_without_a_single_quote_can_be_written(value: str) -> None:
+def test_env_file_accepts_any_printable_ascii_value_without_a_single_quote(value: str) -> None:
     assert envfile.parse_systemd(envfile.render({"A": value})[0]) == {"A": value}
 
 
 @pytest.mark.parametrize("value", ["line\nbreak", "it's \\$ both", "'\" first", "bell\a"])
-def test_unwritable_value_is_rejected_without_being_shown(value: str) -> None:
+def test_error_for_an_unsupported_env_value_names_the_variable_but_not_the_value(
+    value: str,
+) -> None:
     with pytest.raises(envfile.UnwritableError) as refused:
         envfile.render({"MINIO_SITE_NAME": value})
     assert "MINIO_SITE_NAME" in str(refused.value)
     assert value not in str(refused.value)
 
 
-def test_secrets_are_masked_longest_first() -> None:
+def test_secrets_are_fully_masked_in_logs_even_if_one_contains_another() -> None:
     variables = {
         "MINIO_ROOT_USER": "root-name",
         "MINIO_ROOT_PASSWORD": "hidden-word",
@@ -124,7 +130,7 @@ def test_secrets_are_masked_longest_first() -> None:
     )
 
 
-def test_reserved_and_non_minio_settings_are_reported_in_one_error() -> None:
+def test_reserved_and_non_minio_environment_variables_are_rejected_in_one_error() -> None:
     own = {"MINIO_ROOT_USER": "a", "MINIO_VOLUMES": None}
     settings = {"MINIO_VOLUMES": "/mnt", "MINIO_NOTIFY_NATS_ENABLE_ours": True, "_MINIO_X": "b"}
     assert envfile.lines(own, settings) == [

@@ -31,7 +31,7 @@ def outages() -> Outages:
     return made
 
 
-def test_heal_is_due_if_there_is_no_saved_state():
+def test_healing_service_schedules_a_heal_if_it_has_no_saved_state():
     outages = Outages()
     see(outages, START)
     assert outages.due(START + QUIET)
@@ -49,7 +49,7 @@ def test_heal_is_due_if_there_is_no_saved_state():
     ],
     ids=["nothing", "own restart", "own drive", "partition", "peer restart", "peer drive"],
 )
-def test_outage_is_healed_by_the_node_that_restarted_or_lost_a_drive_or_peer(
+def test_node_schedules_a_heal_after_it_restarted_or_lost_a_drive_or_peer(
     outages, during, after, heals
 ):
     see(outages, START + 3, **during)
@@ -59,7 +59,7 @@ def test_outage_is_healed_by_the_node_that_restarted_or_lost_a_drive_or_peer(
     assert outages.due(START + 6 + QUIET) == heals
 
 
-def test_outage_is_cleared_only_by_a_heal_that_started_after_it_ended(outages):
+def test_outage_counts_as_repaired_only_by_a_heal_that_started_after_the_outage_ended(outages):
     for now in (START + 3, START + 6):
         outages.observe("own", {}, now, now)
     outages.healed(START + 5)
@@ -68,12 +68,12 @@ def test_outage_is_cleared_only_by_a_heal_that_started_after_it_ended(outages):
     assert outages.since == 0
 
 
-def test_polling_gap_counts_as_an_outage(outages):
+def test_long_gap_between_health_polls_is_treated_as_an_outage(outages):
     see(outages, START + BLIND + 1)
     assert outages.since == START
 
 
-def test_slow_response_is_not_mistaken_for_a_restart(outages):
+def test_slow_minio_response_is_not_mistaken_for_a_server_restart(outages):
     outages.observe("own", {"servers": [server("own", START + 3)]}, START + 3, START + 18)
     see(outages, START + 20)
     assert outages.since == 0

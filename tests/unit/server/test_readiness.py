@@ -33,7 +33,7 @@ def answer(drives: list[str], other: bytes = b"x") -> bytes:
 
 @pytest.mark.parametrize("count", [1, 3, 60])
 @pytest.mark.parametrize("size", [1, 16384, 40_000])
-def test_drives_are_parsed_from_inspect_data_at_any_chunk_boundary(count, size):
+def test_drive_list_is_parsed_from_minio_inspect_data_responses_of_any_size(count, size):
     drives = [f"minio{number}:9000/mnt/drive1" for number in range(count)]
     assert inspection.drives(answer(drives, os.urandom(size))) == set(drives)
 
@@ -41,7 +41,7 @@ def test_drives_are_parsed_from_inspect_data_at_any_chunk_boundary(count, size):
 @pytest.mark.parametrize(
     ("scheme", "drive"), [("https://", "minio1:9000/mnt/drive1"), ("", "/mnt/drive1")]
 )
-def test_server_info_and_inspect_data_use_the_same_drive_names(monkeypatch, scheme, drive):
+def test_drive_names_from_the_server_info_and_inspect_data_apis_match(monkeypatch, scheme, drive):
     """In a single-node cluster, drive names have no host and port."""
     info = {"servers": [{"drives": [{"endpoint": scheme + drive, "state": "ok"}]}]}
     bodies = {True: answer([drive]), False: json.dumps(info).encode()}
@@ -57,7 +57,7 @@ def test_server_info_and_inspect_data_use_the_same_drive_names(monkeypatch, sche
 @pytest.mark.parametrize(
     "wrong", [b"", b"<Error/>", b"\2" + bytes(100), b"\1" + bytes(32), b"\1" + bytes(500)]
 )
-def test_invalid_inspect_data_response_raises_value_error(wrong):
+def test_invalid_response_from_the_minio_inspect_data_api_raises_value_error(wrong):
     with pytest.raises(ValueError, match="inspect-data"):
         inspection.drives(wrong)
 
@@ -88,11 +88,11 @@ SEEN = {"minio1": {A, B}, "minio2": {A, B, C}, "minio3": {A, B, C}}
         "drive new",
     ],
 )
-def test_node_must_connect_to_drives_that_are_online_or_used_by_a_peer(good, seen, hosts, found):
+def test_node_is_not_ready_until_it_connects_to_every_online_drive(good, seen, hosts, found):
     assert readiness.lacking(good, seen, hosts) == found
 
 
-def test_node_about_to_stop_and_its_drives_are_excluded_from_the_connection_check():
+def test_readiness_check_ignores_the_node_about_to_stop_and_its_drives():
     assert readiness.lacking(
         {A, B, C},
         {"minio1": {A}, "minio2": {B, C}, "minio3": {C}},
@@ -111,7 +111,9 @@ def test_node_about_to_stop_and_its_drives_are_excluded_from_the_connection_chec
     ],
     ids=["nothing failed", "failed once", "fails always"],
 )
-def test_object_is_reported_only_if_every_heal_attempt_fails(monkeypatch, rounds, left):
+def test_s3_object_is_reported_as_unhealed_only_if_every_heal_attempt_fails(
+    monkeypatch, rounds, left
+):
     answers = iter(rounds)
     monkeypatch.setattr(readiness, "heal_once", lambda *_order: next(answers))
     monkeypatch.setattr(readiness.time, "sleep", lambda seconds: None)
@@ -119,7 +121,7 @@ def test_object_is_reported_only_if_every_heal_attempt_fails(monkeypatch, rounds
     assert next(answers, None) is None
 
 
-def test_server_started_by_a_reboot_is_also_healed(monkeypatch):
+def test_healing_also_runs_when_a_reboot_has_already_started_minio(monkeypatch):
     healed = []
     monkeypatch.setattr(readiness.restart, "wait", lambda *_order: "serving")
     monkeypatch.setattr(
@@ -140,7 +142,7 @@ def test_server_started_by_a_reboot_is_also_healed(monkeypatch):
     ],
     ids=["not known", "known", "query fails", "same list"],
 )
-def test_peer_with_the_old_pool_list_need_not_connect_to_a_new_node(
+def test_readiness_check_of_a_new_node_ignores_peers_that_do_not_know_its_pool_yet(
     monkeypatch, behind, members, found
 ):
     """minio4 is in a new pool and waits for peers. minio1 has the old or the new pool list."""

@@ -89,22 +89,26 @@ def cluster(monkeypatch):
     ],
     ids=["patched", "unpatched", "upgrade", "initializing", "stuck", "node down", "drive down"],
 )
-def test_heal_runs_only_if_the_repair_journals_are_not_enough(cluster, live, options, heals):
+def test_heal_after_a_restart_runs_only_if_minio_cannot_finish_the_repairs_itself(
+    cluster, live, options, heals
+):
     assert readiness.restore_redundancy(cluster(*live, **options), 3600) == ""
     assert cluster.heals == heals
 
 
-def test_backlog_that_does_not_shrink_stops_the_run(cluster):
+def test_rolling_restart_fails_if_the_number_of_pending_repairs_does_not_fall(cluster):
     with pytest.raises(restart.NotServing, match=r"minio2: 5 repairs are pending \(since 2027-01"):
         readiness.restore_redundancy(cluster(new(), new(5), new()), 100)
 
 
-def test_failed_repairs_are_a_warning(cluster):
+def test_objects_that_minio_failed_to_repair_cause_a_warning_instead_of_an_error(cluster):
     assert "3 objects" in readiness.restore_redundancy(cluster(new(0, 1), new(0, 2), new()), 100)
 
 
 @pytest.mark.parametrize(("before", "heals"), [(OLD, [0]), (new(), [])], ids=["update", "restart"])
-def test_update_to_the_patched_server_ends_with_a_heal(cluster, monkeypatch, before, heals):
+def test_upgrade_from_unpatched_to_patched_minio_ends_with_a_heal(
+    cluster, monkeypatch, before, heals
+):
     order = cluster(before, new(), new())
     monkeypatch.setattr(restart, "act", lambda *_: cluster(new(), new(), new()))
     monkeypatch.setattr(restart, "wait", lambda *_: "serving")
@@ -138,7 +142,7 @@ def test_update_to_the_patched_server_ends_with_a_heal(cluster, monkeypatch, bef
         "pools differ",
     ],
 )
-def test_restart_is_blocked_by_pending_repairs_unless_they_cannot_finish(
+def test_node_restart_is_refused_while_object_repairs_are_pending_and_can_still_finish(
     cluster, live, options, refusal
 ):
     order = cluster(*live, **options)
@@ -161,7 +165,9 @@ def test_restart_is_blocked_by_pending_repairs_unless_they_cannot_finish(
         (OLD, None, True, "not tracked on minio1"),
     ],
 )
-def test_verify_fails_while_objects_lack_redundancy(cluster, tmp_path, live, status, ok, detail):
+def test_verify_playbook_fails_while_s3_objects_lack_full_redundancy(
+    cluster, tmp_path, live, status, ok, detail
+):
     if status is not None:
         idle = {"since": 0, "reason": "", "failed": [], "checked": time.time()}
         (tmp_path / redundancy.STATUS).write_text(json.dumps({**idle, **status}))

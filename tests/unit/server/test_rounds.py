@@ -100,7 +100,9 @@ ROUNDS = [
 
 
 @pytest.mark.parametrize(("_what", "states", "expected"), ROUNDS, ids=[row[0] for row in ROUNDS])
-def test_order_of_starts_and_restarts(_what: str, states: dict[str, Any], expected: str) -> None:
+def test_restart_plan_orders_nodes_according_to_their_state_and_the_changed_settings(
+    _what: str, states: dict[str, Any], expected: str
+) -> None:
     found = rounds(states)
     assert ", ".join(" ".join([item["kind"], *item["nodes"]]) for item in found) == expected
     assert all(
@@ -126,7 +128,7 @@ def test_all_nodes_restart_together_if_the_cluster_cannot_lose_a_node(
     assert found["text"] in problem and "minio_server_allow_outage" in problem
 
 
-def test_first_node_with_new_settings_waits_for_the_second() -> None:
+def test_first_node_restarted_with_new_settings_need_not_serve_before_the_second_restarts() -> None:
     found = rounds(cluster(SETTING, SETTING, SETTING))
     assert by_node(found, "wait_for") == {
         "minio1": "joined",
@@ -152,19 +154,19 @@ def test_first_node_with_new_settings_waits_for_the_second() -> None:
         (cluster(*[node(LIST)] * 3), NODES),
     ],
 )
-def test_smoke_test_runs_on_one_node_unless_all_restart_together(
+def test_new_settings_are_smoke_tested_on_one_node_unless_all_nodes_restart_together(
     states: dict[str, Any], expected: list[str]
 ) -> None:
     assert [name for name, tries in by_node(rounds(states), "trial").items() if tries] == expected
 
 
-def test_five_nodes_serve_new_settings_from_the_third_restart() -> None:
+def test_five_node_rolling_restart_expects_new_settings_to_serve_from_the_third_node_on() -> None:
     nodes = [f"minio{number}" for number in range(1, 6)]
     found = rounds({name: SETTING for name in nodes}, nodes, survives=2)
     assert [item["wait_for"] for item in found] == ["joined"] * 2 + ["serving"] * 3
 
 
-def test_change_that_minio_does_not_compare_at_startup_waits_for_no_peer() -> None:
+def test_each_restarted_node_must_serve_at_once_if_the_change_need_not_match_its_peers() -> None:
     for reason in ("unit", "environment:MINIO_OPTS"):
         found = rounds(cluster(node(reason), node(reason), node(reason)))
         assert {item["wait_for"] for item in found} == {"serving"}
@@ -176,12 +178,12 @@ def test_interrupted_rolling_restart_resumes_where_it_stopped() -> None:
     assert found[0]["waiting"] == ["minio1"]
 
 
-def test_node_that_waits_for_peers_can_be_restarted() -> None:
+def test_node_stuck_in_startup_waiting_for_peers_can_be_restarted() -> None:
     waits = node("environment:MINIO_SITE_NAME", active="activating")
     assert rounds(cluster(waits, SETTING, SETTING))[0]["waiting"] == ["minio1"]
 
 
-def test_first_start_waits_until_all_nodes_are_healthy() -> None:
+def test_first_cluster_start_waits_until_all_nodes_are_healthy() -> None:
     assert [item["wait_for"] for item in rounds(cluster(DOWN, DOWN, DOWN))] == ["serving"]
 
 
@@ -195,7 +197,7 @@ def test_first_start_waits_until_all_nodes_are_healthy() -> None:
         (cluster(node(), DOWN, None), False, False),
     ],
 )
-def test_restart_with_a_missing_node_requires_allow_down(
+def test_rolling_restart_with_a_node_down_requires_minio_server_allow_down(
     states: dict[str, Any], allowed: bool, refused: bool
 ) -> None:
     problems = plan(states, NODES, {"survives_nodes": 1}, allow_down=allowed)["problems"]
@@ -244,7 +246,7 @@ def switched(states: dict[str, Any], *hosts: list[str], added: list[str]) -> lis
     return found["rounds"]
 
 
-def test_expansion_starts_new_nodes_first_and_switches_requests_once():
+def test_adding_a_pool_starts_the_new_nodes_before_restarting_the_old_ones():
     start, *found = switched(changing(NODES, SECOND), NODES, SECOND, added=SECOND)
     assert (start["kind"], start["nodes"], start["wait_for"]) == ("start", SECOND, "joined")
     assert set(start["behind"]) == {*NODES, *SECOND}
@@ -259,7 +261,7 @@ def test_expansion_starts_new_nodes_first_and_switches_requests_once():
     assert [len(item["behind"]) for item in found] == [5, 5, 0]
 
 
-def test_expansion_restarts_old_pools_round_robin():
+def test_adding_a_pool_restarts_old_nodes_alternating_between_their_pools():
     found = switched(changing(NODES + SECOND, THIRD), NODES, SECOND, THIRD, added=THIRD)
     assert [item[:2] for item in order(found)] == [
         ("minio1", "joined"),
@@ -272,7 +274,7 @@ def test_expansion_restarts_old_pools_round_robin():
     assert order(found)[3][2] == ["minio1", "minio4", "minio2", "minio5"]
 
 
-def test_resumed_expansion_accounts_for_a_node_that_waits_for_peers():
+def test_resumed_pool_addition_keeps_a_node_drained_while_it_waits_for_peers():
     found = switched(changing(NODES, SECOND, 1, running=True), NODES, SECOND, added=SECOND)
     assert order(found) == [
         ("minio2", "serving", ["minio1", "minio2"]),
@@ -281,7 +283,7 @@ def test_resumed_expansion_accounts_for_a_node_that_waits_for_peers():
     assert found[0]["waiting"] == ["minio1"]
 
 
-def test_first_node_waits_for_the_second_when_a_pool_is_removed():
+def test_after_pool_removal_the_first_restarted_node_need_not_serve_before_the_second():
     found = switched(changing(NODES, []), NODES, added=[])
     assert order(found) == [
         ("minio1", "joined", ["minio1"]),
@@ -302,7 +304,7 @@ def test_resumed_pool_change_restarts_only_the_remaining_nodes(done):
 @pytest.mark.parametrize(
     ("old", "new"), [(3, 3), (4, 4), (5, 5), (6, 3), (16, 4), (3, 0), (4, 0), (7, 0), (16, 0)]
 )
-def test_requests_always_go_to_nodes_with_one_and_the_same_pool_list(old, new):
+def test_pool_change_never_sends_requests_to_nodes_with_different_pool_lists_at_once(old, new):
     names = [f"minio{number + 1}" for number in range(old + new)]
     hosts = [part for part in (names[:old], names[old:]) if part]
     changed: list[str] = []
@@ -316,7 +318,7 @@ def test_requests_always_go_to_nodes_with_one_and_the_same_pool_list(old, new):
     assert changed == names[:old]
 
 
-def test_pool_change_is_rejected_while_an_old_node_is_down():
+def test_adding_or_removing_a_pool_is_rejected_while_an_existing_node_is_down():
     states = {**changing(NODES, []), "minio2": DOWN}
     assert "minio2 does not run" in plan(states, NODES, pools(NODES), added=[])["problems"][0]
 

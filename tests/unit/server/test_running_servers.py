@@ -24,7 +24,7 @@ CONTAINER = "b" * 64
         (["-S", "/certs", "/data"], {"S": "/certs"}, ["/data"]),
     ],
 )
-def test_command_line_is_split_into_flags_and_volumes(words, flags, volumes):
+def test_minio_command_line_is_split_into_flags_and_volumes(words, flags, volumes):
     assert running_servers.parse_arguments(words) == (flags, volumes)
 
 
@@ -43,7 +43,7 @@ def test_command_line_is_split_into_flags_and_volumes(words, flags, volumes):
         (["/data{a...c}"], 9000, ["/dataa", "/datab", "/datac"]),
     ],
 )
-def test_local_drive_paths_are_selected_by_the_servers_port(volumes, port, paths):
+def test_drives_of_a_running_server_are_picked_from_its_volume_urls_by_port(volumes, port, paths):
     assert running_servers.own_paths(volumes, port) == paths
 
 
@@ -106,12 +106,14 @@ def test_container_path_is_translated_to_the_host_path(inside, path, outside):
         ("0::/user.slice/user-0.slice/session-1.scope", {"kind": "", "name": ""}),
     ],
 )
-def test_supervisor_is_detected_from_the_cgroup_path(cgroup, found, monkeypatch):
+def test_systemd_unit_or_container_running_minio_is_detected_from_its_cgroup(
+    cgroup, found, monkeypatch
+):
     monkeypatch.setattr(running_servers, "_container", lambda _kind, name: name)
     assert running_servers.supervisor(cgroup) == found
 
 
-def test_server_is_found_in_proc_with_its_credentials_and_drives(tmp_path):
+def test_running_minio_is_discovered_in_proc_with_its_credentials_and_drives(tmp_path):
     process = tmp_path / "proc/77"
     drive = process / "root/data/.minio.sys"
     drive.mkdir(parents=True)

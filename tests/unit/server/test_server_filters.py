@@ -28,7 +28,9 @@ UNMOUNTED = {**EMPTY, "mounted": False}
         ((DAMAGED, DAMAGED, UNREACHABLE), "", []),
     ],
 )
-def test_most_common_intact_binary_wins(results, checksum, holders):
+def test_intact_minio_binary_that_most_nodes_have_is_chosen_for_the_cluster(
+    results, checksum, holders
+):
     hostvars = {
         node: {"__minio_server_found": {"results": [{**result, "__minio_server_node": node}]}}
         for node, result in zip(NODES, results)
@@ -67,7 +69,7 @@ def test_replacement_drive_gets_a_directory_for_each_bucket():
     ]
 
 
-def test_drives_of_a_new_pool_are_listed_one_per_line():
+def test_file_that_lists_the_drives_of_a_new_pool_has_one_path_per_line():
     assert server.drive_files({"mounted": [], "new": ["/a", "/b"]}, "/new-drives", [], "", "") == [
         {"path": "/new-drives", "state": "file", "content": "/a\n/b\n"}
     ]
@@ -87,7 +89,9 @@ def test_drives_of_a_new_pool_are_listed_one_per_line():
         ({"kind": "start"}, "started", False, "guard settle"),
     ],
 )
-def test_restart_checks_depend_on_the_step_and_the_action(step, action, repeated, checks):
+def test_safety_checks_for_a_node_depend_on_whether_and_how_it_is_restarted(
+    step, action, repeated, checks
+):
     found = server.restart_checks(step, action, repeated)
     assert [name for name, wanted in found.items() if wanted] == checks.split()
 
@@ -108,12 +112,14 @@ def balancer(*drained: str, held: bool = False) -> dict[str, Any]:
         ({}, ["lb1", "lb2"], False),
     ],
 )
-def test_routing_is_current_if_every_reachable_load_balancer_agrees(second, down, current):
+def test_draining_is_up_to_date_if_every_reachable_load_balancer_drains_the_wanted_nodes(
+    second, down, current
+):
     hostvars = {"lb1": balancer("minio3"), "lb2": second}
     assert server.routing_is_current(hostvars, down, hostvars, ["minio3"]) is current
 
 
-def test_healer_sources_keep_their_package_layout():
+def test_python_files_of_the_healing_service_are_installed_in_their_package_directories():
     (found,) = server.healer_files(["_node/healer.py"], "/lib/module_utils")
     assert found["path"] == "/lib/module_utils/_node/healer.py"
     assert "def main(" in found["content"]

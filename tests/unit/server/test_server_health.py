@@ -81,7 +81,7 @@ def order(endpoint: str, **other: Any) -> restart.Order:
     return restart.Order("minio.service", endpoint, None, "/absent", "/absent", None, 1, 0, **other)
 
 
-def test_restart_is_allowed_if_the_maintenance_check_passes() -> None:
+def test_node_restart_is_allowed_if_the_minio_maintenance_health_check_passes() -> None:
     with listener(200, {}) as (endpoint, asked):
         restart.guard(order(endpoint), process.Unit("minio.service"))
     assert asked == ["/minio/health/cluster?maintenance=true"]
@@ -97,7 +97,7 @@ def test_restart_is_allowed_if_the_maintenance_check_passes() -> None:
         ),
     ],
 )
-def test_restart_is_rejected_for_lost_quorum_or_healing_drives(
+def test_node_restart_is_refused_if_it_would_lose_quorum_or_drives_are_healing(
     headers: dict[str, str], reason: str
 ) -> None:
     with (
@@ -117,13 +117,13 @@ def test_root_credentials_are_used_only_if_the_admin_keys_are_rejected(
     assert asked.account == account
 
 
-def test_restart_is_rejected_if_no_node_responds(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_node_restart_is_refused_if_no_node_responds(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(restart.Order, "account", ("root", "its"))
     with pytest.raises(restart.RestartRefused, match="ConnectionRefusedError"):
         restart.guard(order("http://127.0.0.1:1", waiting=["a"]), process.Unit("minio.service"))
 
 
-def test_response_text_includes_the_server_status_header() -> None:
+def test_health_check_message_includes_the_minio_server_status_header() -> None:
     with listener(503, {"X-Minio-Server-Status": "offline"}) as (endpoint, _asked):
         assert health.Node(endpoint).cluster().text == "HTTP 503 (offline)"
 
@@ -134,7 +134,7 @@ def test_health_check_ignores_http_proxy(monkeypatch: pytest.MonkeyPatch) -> Non
         assert health.Node(endpoint).cluster().status == 200
 
 
-def test_https_endpoint_without_certificates_is_rejected_with_the_fix(tmp_path: Any) -> None:
+def test_restart_with_https_is_refused_if_the_certificate_files_are_missing(tmp_path: Any) -> None:
     wanted = restart.Order(
         "minio.service", "https://minio1:9000", None, "/absent", "/absent", str(tmp_path), 1, 0
     )
@@ -165,7 +165,7 @@ ENDED = [
 
 
 @pytest.mark.parametrize(("unit", "restarts", "expected"), ENDED)
-def test_waiting_stops_early_if_the_unit_cannot_come_up(
+def test_wait_for_minio_startup_ends_early_if_its_systemd_unit_has_failed(
     unit: process.Unit, restarts: int, expected: str
 ) -> None:
     fault = restart.ended(unit, restarts)

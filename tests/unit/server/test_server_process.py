@@ -72,14 +72,14 @@ def test_changed_binary_unit_or_environment_requires_a_restart(
     assert process.reasons(LIVE, every, **arguments) == expected  # type: ignore[arg-type]
 
 
-def test_restart_reasons_name_variables_but_not_values() -> None:
+def test_restart_reason_names_the_changed_environment_variable_but_not_its_value() -> None:
     found = process.reasons(
         {"MINIO_ROOT_PASSWORD": "old-word"}, {"MINIO_ROOT_PASSWORD": "new-word"}, True, None, False
     )
     assert found == ["environment:MINIO_ROOT_PASSWORD"]
 
 
-def test_systemctl_show_output_is_parsed() -> None:
+def test_systemctl_show_output_is_parsed_into_unit_state_and_environment() -> None:
     unit = process.parse_show("minio.service", SHOW)
     assert (unit.active, unit.pid, unit.restarts, unit.needs_reload, unit.enabled, unit.job) == (
         "activating",
@@ -94,18 +94,20 @@ def test_systemctl_show_output_is_parsed() -> None:
     assert unit.running and not unit.assertion_failed
 
 
-def test_missing_unit_is_not_running() -> None:
+def test_missing_systemd_unit_is_reported_as_not_running() -> None:
     unit = process.parse_show(
         "minio.service", "LoadState=not-found\nActiveState=inactive\nMainPID=0\nEnvironment=\n"
     )
     assert not unit.running and not unit.enabled and unit.environment_files == []
 
 
-def test_unit_waiting_for_an_automatic_restart_is_not_running() -> None:
+def test_systemd_unit_waiting_for_an_automatic_restart_is_reported_as_not_running() -> None:
     assert not process.parse_show("minio.service", SHOW.replace("MainPID=42", "MainPID=0")).running
 
 
-def test_environment_files_override_unit_variables_and_later_files_win(tmp_path: Path) -> None:
+def test_later_environment_file_overrides_earlier_files_and_systemd_unit_variables(
+    tmp_path: Path,
+) -> None:
     first, second = tmp_path / "first", tmp_path / "second"
     first.write_text("MINIO_A=1\nMINIO_B=1\n")
     second.write_text("MINIO_B=2\n")
@@ -121,7 +123,9 @@ def test_environment_files_override_unit_variables_and_later_files_win(tmp_path:
     }
 
 
-def test_environment_files_of_a_foreign_unit_are_ignored(tmp_path: Path) -> None:
+def test_environment_files_of_a_unit_not_installed_by_this_collection_are_ignored(
+    tmp_path: Path,
+) -> None:
     """Otherwise an adopted cluster would get new root credentials node by node, and split."""
     theirs, ours = tmp_path / "theirs", tmp_path / "ours"
     theirs.write_text("MINIO_ROOT_USER=old\n")
@@ -130,7 +134,7 @@ def test_environment_files_of_a_foreign_unit_are_ignored(tmp_path: Path) -> None
     assert process.wanted_environment(unit, str(ours)) == {"MINIO_ROOT_USER": "new"}
 
 
-def test_check_mode_lists_changed_variables_before_the_file_is_written(
+def test_check_mode_lists_changed_environment_variables_without_writing_the_env_file(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     """Without the names, a new root password would be planned as a rolling restart."""
@@ -160,13 +164,13 @@ def test_check_mode_lists_changed_variables_before_the_file_is_written(
     ] and "new-word" not in str(found)
 
 
-def test_environment_and_executable_are_read_from_proc() -> None:
+def test_environment_and_executable_of_a_running_process_are_read_from_proc() -> None:
     assert (process.read_environ(os.getpid()) or {}).get("PATH") is not None
     assert process.same_executable(os.getpid(), os.readlink("/proc/self/exe"))
     assert not process.same_executable(os.getpid(), "/bin/sh")
 
 
-def test_the_revision_is_read_from_the_unit_on_disk(tmp_path: Path) -> None:
+def test_systemd_unit_revision_is_read_from_the_unit_file_on_disk(tmp_path: Path) -> None:
     fragment = tmp_path / "minio.service"
     fragment.write_text("[Service]\nEnvironment=ORACLE1_UNIT_REVISION=abc123\n")
     assert (
@@ -176,7 +180,9 @@ def test_the_revision_is_read_from_the_unit_on_disk(tmp_path: Path) -> None:
     assert process.revision_on_disk(process.Unit("minio.service", fragment=str(fragment))) is None
 
 
-def test_release_name_is_the_directory_of_the_symlink_target(tmp_path: Path) -> None:
+def test_installed_release_name_is_read_from_the_target_of_the_minio_symlink(
+    tmp_path: Path,
+) -> None:
     binary = tmp_path / "RELEASE.X" / "minio"
     binary.parent.mkdir()
     binary.write_text("")
@@ -189,7 +195,9 @@ def test_release_name_is_the_directory_of_the_symlink_target(tmp_path: Path) -> 
     ("path", "expected"),
     [("/opt/minio/new/minio", True), ("/opt/minio/old/minio", False), ("/usr/bin/qemu", True)],
 )
-def test_emulated_binary_is_found_in_the_process_memory_map(path: str, expected: bool) -> None:
+def test_minio_binary_running_under_qemu_is_identified_from_the_process_memory_map(
+    path: str, expected: bool
+) -> None:
     maps = (
         "00400000-05a7f000 r-xp 00000000 00:4a 1311 /opt/minio/new/minio\n"
         "05b7f000-05c7f000 r--p 00000000 00:4a 1310 /opt/minio/old/minio (deleted)\n"

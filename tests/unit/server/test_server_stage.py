@@ -129,7 +129,7 @@ def hosts(tmp_path):
 
 
 @pytest.mark.nightly
-def test_nodes_keep_their_binary_and_a_damaged_copy_is_restored_from_a_peer(hosts):
+def test_corrupted_minio_binary_is_restored_from_another_node_not_from_the_controller(hosts):
     for node in ("minio1", "minio2"):
         hosts.have(node, "their build", "their build")
     hosts.have("minio3", "their bui", "their build")
@@ -138,7 +138,7 @@ def test_nodes_keep_their_binary_and_a_damaged_copy_is_restored_from_a_peer(host
     assert hosts.builds() == ["their build"] * 3
 
 
-def test_new_node_gets_the_binary_from_nodes_outside_the_limit(hosts):
+def test_new_node_copies_the_minio_binary_from_peers_even_if_ansible_limit_excludes_them(hosts):
     for node in ("minio1", "minio3"):
         hosts.have(node, "their build", "their build")
     assert hosts.install("the controller's build", "--limit", "minio2") == ["minio2"]

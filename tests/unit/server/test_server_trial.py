@@ -58,7 +58,7 @@ def seen(more: dict[str, str], drives: list[int] | None = None) -> dict[str, str
     return trial.environment({**WANTED, **more}, "/tmp/t", drives or [3])
 
 
-def test_smoke_test_uses_the_desired_settings_with_temporary_drives() -> None:
+def test_smoke_test_server_runs_with_the_new_settings_on_temporary_drives() -> None:
     found = seen({})
     assert {name: value for name, value in found.items() if name not in OWN} == {
         "MINIO_ROOT_USER": "root",
@@ -69,31 +69,33 @@ def test_smoke_test_uses_the_desired_settings_with_temporary_drives() -> None:
     assert found["MINIO_VOLUMES"] == "/tmp/t/pool1/drive{1...3}" and found["MINIO_UPDATE"] == "off"
 
 
-def test_smoke_test_has_one_erasure_set_per_pool() -> None:
+def test_smoke_test_server_has_one_erasure_set_per_pool() -> None:
     assert trial.volumes("/t", [4, 1]) == ["/t/pool1/drive{1...4}", "/t/pool2/drive1"]
 
 
 @pytest.mark.parametrize("name", REACHES_OUT)
-def test_settings_with_external_side_effects_are_left_out(name: str) -> None:
+def test_smoke_test_omits_settings_that_affect_external_systems(name: str) -> None:
     assert name not in seen({name: "value"})
 
 
 @pytest.mark.parametrize("name", STAYS)
-def test_local_settings_are_included_in_the_smoke_test(name: str) -> None:
+def test_smoke_test_keeps_settings_that_affect_only_the_local_server(name: str) -> None:
     assert seen({name: "value"})[name] == "value"
 
 
 @pytest.mark.parametrize(
     ("value", "kept"), [("env://a:9/x", False), (" env+tls://a:9/x", False), ("envoy", True)]
 )
-def test_remote_env_url_values_are_left_out(value: str, kept: bool) -> None:
+def test_smoke_test_omits_settings_whose_value_minio_would_fetch_from_a_url(
+    value: str, kept: bool
+) -> None:
     assert ("MINIO_SITE_NAME" in seen({"MINIO_SITE_NAME": value})) == kept
 
 
 @pytest.mark.parametrize(
     "name", ["MINIO_KMS_KES_ENDPOINT", "MINIO_KMS_SERVER", "MINIO_KMS_SSE_KEY"]
 )
-def test_static_key_replaces_an_external_kms(name: str) -> None:
+def test_smoke_test_uses_a_static_encryption_key_instead_of_the_external_kms(name: str) -> None:
     found = seen({name: "value", "MINIO_KMS_AUTO_ENCRYPTION": "on"})
     assert name not in found and found["MINIO_KMS_AUTO_ENCRYPTION"] == "on"
     label, _colon, key = found["MINIO_KMS_SECRET_KEY"].partition(":")
@@ -101,7 +103,7 @@ def test_static_key_replaces_an_external_kms(name: str) -> None:
     assert "MINIO_KMS_SECRET_KEY" not in seen({})
 
 
-def test_failure_output_starts_at_the_fatal_line() -> None:
+def test_output_of_a_failed_smoke_test_is_shown_from_the_fatal_log_line_on() -> None:
     assert (
         trial.last_words(EXITED, 20)[0]
         == "FATAL Unable to initialize backend: Invalid storage class value"
@@ -110,12 +112,12 @@ def test_failure_output_starts_at_the_fatal_line() -> None:
     assert trial.last_words("one\n\n      12: logger.LogIf()\ntwo\nthree\n", 2) == ["two", "three"]
 
 
-def test_only_config_errors_count_as_ignored_settings() -> None:
+def test_smoke_test_extracts_invalid_configuration_errors_from_the_minio_log() -> None:
     assert trial.complaints(GOES_ON) == [
         'Error: Invalid api configuration: strconv.Atoi: parsing "abc": invalid syntax'
     ]
     assert trial.complaints(EXITED) == []
 
 
-def test_every_excluded_variable_has_a_documented_reason() -> None:
+def test_every_variable_omitted_from_the_smoke_test_has_a_documented_reason() -> None:
     assert all(name.startswith("MINIO_") and why for name, why in trial.NOT_TRIED)

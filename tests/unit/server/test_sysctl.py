@@ -14,7 +14,7 @@ def settings(tmp_path: Path) -> tuple[str, str]:
     return str(plain), str(choice)
 
 
-def test_setting_is_applied_idempotently_and_reset_when_removed(tmp_path: Path) -> None:
+def test_sysctl_setting_returns_to_its_original_value_when_removed(tmp_path: Path) -> None:
     plain, choice = settings(tmp_path)
     text, due, unknown, refused = sysctl.plan(
         {plain: "1", choice: "madvise", "/absent/key": "1"}, ""
@@ -30,7 +30,7 @@ def test_setting_is_applied_idempotently_and_reset_when_removed(tmp_path: Path) 
     assert sysctl.plan({}, text) == ("", {plain: "60"}, [], [])
 
 
-def test_removing_one_setting_resets_only_that_setting(tmp_path: Path) -> None:
+def test_removing_one_sysctl_setting_resets_only_that_setting(tmp_path: Path) -> None:
     plain, choice = settings(tmp_path)
     text = sysctl.plan({plain: "1", choice: "never"}, "")[0]
     sysctl.apply(plain, "1")
@@ -39,14 +39,14 @@ def test_removing_one_setting_resets_only_that_setting(tmp_path: Path) -> None:
     assert plain not in content and sysctl.remembered(content) == {choice: "madvise"}
 
 
-def test_original_value_is_remembered_across_later_changes(tmp_path: Path) -> None:
+def test_original_sysctl_value_is_remembered_across_later_changes(tmp_path: Path) -> None:
     plain, _choice = settings(tmp_path)
     text = sysctl.plan({plain: "1"}, "")[0]
     sysctl.apply(plain, "1")
     assert sysctl.remembered(sysctl.plan({plain: "2"}, text)[0]) == {plain: "60"}
 
 
-def test_settings_are_rendered_in_sysctl_d_or_tmpfiles_d_format() -> None:
+def test_kernel_settings_are_written_in_sysctl_d_or_tmpfiles_d_format() -> None:
     assert sysctl.render({"vm.swappiness": "1"}, {"vm.swappiness": "60"}).splitlines()[1:] == [
         "# was vm.swappiness = 60",
         "vm.swappiness = 1",

@@ -57,7 +57,7 @@ def plan(generation: int, hosts: dict[str, Any], phase: str = "keep") -> dict[st
     return authority.plan(MASTER, CLUSTER, generation, hosts, phase)
 
 
-def test_derived_secrets_and_cas_never_change() -> None:
+def test_same_master_secret_always_derives_the_same_passwords_and_ca() -> None:
     """A change of these values would invalidate the credentials of every existing cluster."""
     assert derive.secret(MASTER, CLUSTER, "user:ocr") == "eikbgW6ygBLkX7Po3f6y8mP9GexNi5a9GjEmb4r1"
     assert (
@@ -76,7 +76,7 @@ def test_key_derivation_matches_hkdf() -> None:
         ).derive(MASTER.encode())
 
 
-def test_every_name_cluster_and_generation_has_its_own_secret() -> None:
+def test_derived_secret_differs_per_account_cluster_and_rotation_number() -> None:
     found = {
         derive.secret(MASTER, cluster, name, generation)
         for cluster in ("a", "b")
@@ -86,7 +86,7 @@ def test_every_name_cluster_and_generation_has_its_own_secret() -> None:
     assert len(found) == 12 and {len(secret) for secret in found} == {40}
 
 
-def test_a_missing_master_secret_is_explained() -> None:
+def test_error_for_a_missing_master_secret_names_the_variable() -> None:
     with pytest.raises(ValueError, match="minio_master_secret is not set"):
         derive.Secrets("", CLUSTER)
 
@@ -111,7 +111,7 @@ def test_a_missing_master_secret_is_explained() -> None:
         (2, {"a": host((2,), 2), "b": host((2,), 2)}, [2], 2, ""),
     ],
 )
-def test_normal_run_keeps_the_trusted_cas_and_reports_unfinished_phases(
+def test_run_without_ca_rotation_does_not_change_which_cas_the_hosts_trust(
     generation: int, hosts: dict[str, Any], trusted: list[int], signs: int, due: str
 ) -> None:
     found = plan(generation, hosts)
@@ -122,7 +122,7 @@ def test_normal_run_keeps_the_trusted_cas_and_reports_unfinished_phases(
     ] == ca(signs)
 
 
-def test_trust_issue_and_drop_phases_rotate_the_ca() -> None:
+def test_ca_rotation_trusts_the_new_ca_then_reissues_certificates_then_drops_the_old_ca() -> None:
     hosts = {"a": host((1,), 1), "b": host((1,), 1)}
     first = plan(2, hosts, "trust")
     assert (first["trusted"], first["signs"], first["problems"]) == ([1, 2], 1, [])
@@ -135,11 +135,11 @@ def test_trust_issue_and_drop_phases_rotate_the_ca() -> None:
     assert (third["trusted"], third["signs"], third["problems"]) == ([2], 2, [])
 
 
-def test_client_also_trusts_the_previous_ca() -> None:
+def test_client_ca_bundle_contains_the_current_and_the_previous_ca() -> None:
     assert plan(1, {})["trusted"] == [1] and plan(3, {})["trusted"] == [2, 3]
 
 
-def test_ca_of_another_master_secret_is_reported_as_a_problem() -> None:
+def test_host_that_trusts_only_a_ca_from_another_master_secret_is_reported() -> None:
     foreign = authority.authority(
         "another master secret, as long as the first", CLUSTER, 1
     ).certificate
@@ -153,13 +153,13 @@ def test_ca_of_another_master_secret_is_reported_as_a_problem() -> None:
     assert plan(1, {"a": {"ca": foreign + ca(1), "certificate": certificate(1)}})["problems"] == []
 
 
-def test_ca_generation_lower_than_on_the_hosts_is_rejected() -> None:
+def test_configuring_an_older_ca_than_the_hosts_already_use_is_rejected() -> None:
     assert (
         "set minio_tls_ca_generation: 2 (it is 1)" in plan(1, {"a": host((2,), 2)})["problems"][0]
     )
 
 
-def test_latest_facts_of_each_host_are_used_and_unread_hosts_are_skipped():
+def test_installed_ca_certificates_are_taken_from_each_hosts_most_recent_facts():
     early, late = ({"facts": {"certificates": {"ca": ca(generation)}}} for generation in (1, 2))
     hostvars = {
         "minio1": {"__minio_preflight_host": early, "__minio_host_state": late},

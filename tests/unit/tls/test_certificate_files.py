@@ -179,7 +179,9 @@ def issued(by=BETWEEN, **options):
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )
-def test_unusable_file_is_reported_with_its_variable_and_path(changed, problem):
+def test_error_for_an_unusable_certificate_or_key_file_names_its_variable_and_path(
+    changed, problem
+):
     (found,), warnings = validate(**changed)
     assert found.startswith(problem) and warnings == []
     assert "PRIVATE KEY-----" not in found
@@ -202,11 +204,11 @@ def test_unusable_file_is_reported_with_its_variable_and_path(changed, problem):
         "self-signed",
     ],
 )
-def test_files_that_minio_accepts_pass_validation(changed):
+def test_certificate_files_that_minio_accepts_pass_validation(changed):
     assert validate(**changed) == ([], [])
 
 
-def test_near_expiry_missing_optional_name_and_incomplete_chain_are_warnings():
+def test_minor_certificate_problems_such_as_near_expiry_are_only_warnings():
     assert validate(NOW + dt.timedelta(240)) == (
         [],
         [f"{CERT}: {CERT}.pem expires on 2027-02-21; replace it soon"],
@@ -220,7 +222,7 @@ def test_near_expiry_missing_optional_name_and_incomplete_chain_are_warnings():
     )
 
 
-def test_wildcard_matches_exactly_one_dns_label():
+def test_wildcard_certificate_name_matches_exactly_one_dns_label():
     covered = {"*.example.com", "2001:db8::1"}
     assert certificates.covers(covered, "S3.example.com") and certificates.covers(
         covered, "2001:db8:0::1"
@@ -231,7 +233,7 @@ def test_wildcard_matches_exactly_one_dns_label():
     )
 
 
-def test_required_names_are_those_that_peers_and_the_controller_connect_to():
+def test_certificate_must_cover_the_names_that_peers_and_the_controller_connect_to():
     groups = {"minio_server": ["minio1", "minio2"], "minio_lb": ["lb1"]}
     hostvars = {
         name: {"inventory_hostname": name, "ansible_host": address}
@@ -274,7 +276,7 @@ def test_required_names_are_those_that_peers_and_the_controller_connect_to():
         (["*.s3.example.com"], ["s3.example.com"]),
     ],
 )
-def test_minio_domain_and_its_wildcard_are_required_on_load_balancers(covered, missing):
+def test_load_balancer_certificate_must_cover_minio_domain_and_its_wildcard(covered, missing):
     groups = {"minio_server": ["minio1"], "minio_lb": ["lb1"]}
     hostvars = {name: {"inventory_hostname": name} for name in ("minio1", "lb1")}
     node, balancer = (
@@ -342,7 +344,7 @@ def test_expired_certificate_is_rejected_before_anything_is_installed(playbook, 
     assert "host_facts" not in done.stdout and "interpreter" not in done.stdout + done.stderr
 
 
-def test_loopback_probe_verifies_the_ca_but_not_the_host_name(tmp_path):
+def test_health_check_on_localhost_verifies_the_ca_but_not_the_host_name(tmp_path):
     for name, content in {
         "host.pem": CHAIN + HOST.secret(),
         "ca.crt": AUTHORITY.pem,

@@ -30,11 +30,11 @@ def names(**changed: Any) -> list[str]:
         ),
     ],
 )
-def test_certificate_names_depend_on_the_groups_of_the_host(changed, expected):
+def test_certificate_names_depend_on_the_inventory_groups_of_the_host(changed, expected):
     assert names(**changed) == expected
 
 
-def test_names_are_sorted_and_deduplicated_ignoring_case():
+def test_certificate_names_are_sorted_and_deduplicated_ignoring_case():
     assert names(extra=["2001:db8::1", "Web", "HOST1", "api"]) == [
         "DNS:api",
         "DNS:host1",
@@ -84,7 +84,7 @@ def test_valid_certificate_with_additional_names_is_kept():
     ],
     ids=["missing", "about to expire", "other CA", "name missing", "no names"],
 )
-def test_replacement_certificate_gets_only_the_needed_names(info, lasts):
+def test_reissued_certificate_contains_only_the_required_host_names(info, lasts):
     expected = {"up_to_date": False, "lasts": lasts, "subject_alt_name": NEEDED}
     assert status(INSTALLED, info) == expected
 
@@ -92,9 +92,9 @@ def test_replacement_certificate_gets_only_the_needed_names(info, lasts):
 @pytest.mark.parametrize(
     "drift", [{"files": []}, {"key_is_newer": True}, {"ca": "other"}, {"extra": "other"}]
 )
-def test_drift_in_the_tls_directory_is_detected(drift):
+def test_certificate_is_not_up_to_date_if_files_in_the_tls_directory_were_changed(drift):
     assert not status({**INSTALLED, **drift}, INFO)["up_to_date"]
 
 
-def test_certificate_of_another_host_is_not_up_to_date():
+def test_certificate_issued_for_another_host_counts_as_out_of_date():
     assert not status(INSTALLED, {**INFO, "subject": {"commonName": "minio2"}})["up_to_date"]

@@ -27,7 +27,7 @@ HOSTS = [
 ]
 
 
-def test_vpn_address_is_private_unique_and_stable() -> None:
+def test_each_host_gets_a_unique_private_vpn_address_in_one_subnet() -> None:
     addresses = [ipaddress.ip_address(host["address"]) for host in HOSTS]
     assert all(address in ipaddress.ip_network("fd00::/8") for address in addresses)
     assert (
@@ -36,7 +36,7 @@ def test_vpn_address_is_private_unique_and_stable() -> None:
     )
 
 
-def test_config_has_own_private_key_and_public_keys_of_all_peers() -> None:
+def test_wireguard_config_has_the_hosts_private_key_and_the_public_keys_of_its_peers() -> None:
     text = _vpn.config(HOSTS, "minio2", 51820)
     assert text.count("PrivateKey") == 1 and _vpn.keys("secret of minio2")[0] in text
     for name, endpoint in (("minio1", "192.0.2.11:51820"), ("minio3", "192.0.2.13:51820")):

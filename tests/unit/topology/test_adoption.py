@@ -46,7 +46,7 @@ def server(number: int, drives: int = 1, **more):
     }
 
 
-def test_nodes_are_ordered_by_their_drives_position_in_the_erasure_set():
+def test_imported_nodes_are_ordered_by_their_drives_position_in_the_erasure_set():
     found = adoption({"old": [server(2), server(3), server(1)]}, HOSTS, VARS)
     assert found["problems"] == []
     assert found["machines"] == {"old": {"ansible_host": "192.0.2.1"}}
@@ -60,7 +60,7 @@ def test_nodes_are_ordered_by_their_drives_position_in_the_erasure_set():
     ]
 
 
-def test_drives_of_a_multi_drive_node_keep_their_order():
+def test_imported_node_with_several_drives_keeps_their_order():
     found = adoption(
         {f"old{number}": [server(number, drives=2)] for number in (1, 2, 3)}, HOSTS, VARS
     )
@@ -71,7 +71,7 @@ def test_drives_of_a_multi_drive_node_keep_their_order():
     }
 
 
-def test_environment_is_carried_over_except_variables_tied_to_the_old_deployment():
+def test_cluster_import_keeps_minio_settings_except_those_tied_to_the_old_deployment():
     settings = {
         "MINIO_SITE_REGION": "eu",
         "MINIO_IDENTITY_LDAP_LOOKUP_BIND_PASSWORD": "hidden",
@@ -127,12 +127,14 @@ def cluster(change):
         (cluster(lambda servers: None), HOSTS[:2], "minio_adopt_hosts lists 2 hosts"),
     ],
 )
-def test_cluster_that_cannot_be_adopted_is_rejected_with_a_fix(found, hosts, problem):
+def test_existing_cluster_that_cannot_be_imported_is_rejected_with_a_suggested_fix(
+    found, hosts, problem
+):
     [said] = adoption({"old": found}, hosts, VARS)["problems"]
     assert problem in said and ";" in said
 
 
-def test_single_server_cluster_cannot_be_adopted():
+def test_existing_single_server_deployment_cannot_be_imported():
     alone = server(1)
     alone["drives"][0]["format_json"]["sets"] = [["11"]]
     assert "a single server" in adoption({"old": [alone]}, HOSTS, VARS)["problems"][0]
@@ -154,7 +156,7 @@ def staying(**more):
     return found
 
 
-def test_cluster_adopted_in_place_keeps_its_host_names_and_drive_paths():
+def test_cluster_imported_on_its_existing_hosts_keeps_its_host_names_and_drive_paths():
     found = adoption(staying(), [], VARS)
     assert found["problems"] == [] and found["drives"] == ["/mnt/data"]
     assert found["nodes"] == [
@@ -180,5 +182,7 @@ def test_cluster_adopted_in_place_keeps_its_host_names_and_drive_paths():
         ),
     ],
 )
-def test_cluster_that_cannot_be_adopted_in_place_is_rejected_with_a_fix(found, problem):
+def test_cluster_that_cannot_be_imported_on_its_existing_hosts_is_rejected_with_a_reason(
+    found, problem
+):
     assert problem in adoption(found, [], VARS)["problems"][0]

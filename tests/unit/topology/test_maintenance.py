@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _maintenance as maintenance
 
 
-def test_names_are_split_at_commas_and_whitespace():
+def test_list_of_names_is_split_at_commas_and_whitespace():
     assert maintenance.split_names(["a, b\nc", "", 123]) == ["a", "b", "c", "123"]
 
 
@@ -24,7 +24,9 @@ def test_names_are_split_at_commas_and_whitespace():
         ({"unreachable": True}, ["minio1"]),
     ],
 )
-def test_reachable_nodes_are_unpatched_unless_one_server_tracks_repairs(second, unpatched):
+def test_reachable_nodes_count_as_unpatched_if_none_reports_pending_repair_counts(
+    second, unpatched
+):
     hostvars = {
         "minio1": {"__minio_report_redundancy": {"redundancy": {"source": "none"}}},
         "minio2": {"__minio_report_redundancy": second},
@@ -32,7 +34,7 @@ def test_reachable_nodes_are_unpatched_unless_one_server_tracks_repairs(second, 
     assert maintenance.unpatched_nodes(list(hostvars), hostvars) == unpatched
 
 
-def test_heal_report_lists_each_bucket_of_a_cluster_heal_or_a_bucket_heal():
+def test_heal_report_lists_the_healed_buckets_whether_all_or_some_were_requested():
     heal = {"buckets": ["a", "b"], "problems": []}
     assert maintenance.heal_report([{"heal": heal}], [], [], {}) == {
         "buckets": ["a", "b"],
@@ -43,7 +45,7 @@ def test_heal_report_lists_each_bucket_of_a_cluster_heal_or_a_bucket_heal():
     assert maintenance.heal_report([{"heal": heal}], ["a"], [], {})["buckets"] == [heal]
 
 
-def test_heal_report_of_an_unpatched_release_adds_bucket_settings_and_hidden_objects():
+def test_heal_report_for_unpatched_minio_also_lists_repaired_bucket_settings():
     hostvars = {
         "minio1": {
             "__minio_heal_settings": {"repaired": ["a"], "problems": ["settings differ"]},
@@ -63,7 +65,7 @@ def test_heal_report_of_an_unpatched_release_adds_bucket_settings_and_hidden_obj
     ("second", "fixed"),
     [({"running_release": "new"}, ["DATA-7"]), ({"running_release": "old"}, []), ({}, [])],
 )
-def test_fault_counts_as_fixed_only_if_every_node_runs_the_release(second, fixed):
+def test_data_loss_bug_counts_as_fixed_only_if_every_node_runs_the_fixed_release(second, fixed):
     entries = [
         {"component": "server", "release": "old", "fixed_faults": ["DATA-1"]},
         {"component": "server", "release": "new", "fixed_faults": ["DATA-7"]},
@@ -79,7 +81,7 @@ def test_fault_counts_as_fixed_only_if_every_node_runs_the_release(second, fixed
 @pytest.mark.parametrize(
     ("seen", "same"), [(["8:32"], True), (["8:16", "8:32"], True), (["8:16"], False), ([], False)]
 )
-def test_server_sees_the_new_drive_only_if_it_is_the_last_mount_at_its_path(seen, same):
+def test_minio_counts_as_using_the_new_drive_only_if_it_is_the_top_mount_at_its_path(seen, same):
     def table(devices):
         rows = ["1 0 8:1 / / rw", *(rf"2 1 {device} / /mnt/a\040b rw" for device in devices)]
         return {"content": base64.b64encode("\n".join(rows).encode()).decode()}

@@ -27,7 +27,9 @@ PLAY = """
     [(None, True), ({"deployment_id": "old"}, True), ({"deployment_id": "another"}, False)],
     ids=["empty", "copied before", "after site.yml"],
 )
-def test_move_rejects_drives_of_another_cluster(tmp_path, held, accepted):
+def test_data_migration_refuses_target_drives_that_belong_to_another_cluster(
+    tmp_path, held, accepted
+):
     (tmp_path / "play.yml").write_text(PLAY)
     given = {
         "ansible_python_interpreter": sys.executable,

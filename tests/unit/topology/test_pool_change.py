@@ -175,7 +175,7 @@ CHANGES = [
     CHANGES,
     ids=[row[0] for row in CHANGES],
 )
-def test_pool_change_lists_added_and_removed_hosts_and_rejects_unsafe_changes(
+def test_adding_or_removing_pools_is_rejected_only_if_it_is_unsafe(
     _what, wanted, info, kind, added, removed, problem
 ):
     found = pools.change(wanted, info, kind)
@@ -194,7 +194,9 @@ def test_pool_change_lists_added_and_removed_hosts_and_rejects_unsafe_changes(
         (3, 85, "minio_topology_pool is 3; the cluster has the pools 1 (serving), 2 (serving)"),
     ],
 )
-def test_decommission_needs_an_existing_pool_and_free_space_in_the_others(number, limit, problem):
+def test_decommissioning_requires_an_existing_pool_and_free_space_in_the_other_pools(
+    number, limit, problem
+):
     found = pools.room(cluster(FIRST, SECOND), number, limit)
     assert (
         any(problem in text for text in found["problems"]) if problem else found["problems"] == []

@@ -51,7 +51,7 @@ def drive(root: Path, objects: dict[str, bytes] | None = None) -> str:
     return str(root)
 
 
-def test_versions_are_parsed_from_xl_meta():
+def test_object_versions_are_parsed_from_minio_xl_meta_files():
     found = xl_meta.versions(meta((False, 9, 1, 4), (True, 8, 2, 0), (True, 7, 1, 1)))
     assert found == [xl_meta.Version(False, 9, False), xl_meta.Version(True, 8, True)]
 
@@ -67,12 +67,12 @@ def test_versions_are_parsed_from_xl_meta():
         (b"XL2 \x01\x00\x03\x00\xc4\x08\x03\x03\x01\xc4\x01\x80\xc4\x00", "not an array"),
     ],
 )
-def test_invalid_xl_meta_is_rejected(content, problem):
+def test_invalid_minio_xl_meta_file_is_rejected(content, problem):
     with pytest.raises(ValueError, match=problem):
         xl_meta.versions(content)
 
 
-def test_objects_are_counted_and_nested_objects_are_listed(tmp_path):
+def test_drive_scan_lists_objects_whose_key_is_below_another_objects_key(tmp_path):
     one = meta((True, 1, 1, 0))
     where = drive(tmp_path, {"a": one, "a/below": one, "folder__XLDIR__": one, "other/b": one})
     found, nested = pool.objects([where])
@@ -80,7 +80,7 @@ def test_objects_are_counted_and_nested_objects_are_listed(tmp_path):
     assert sorted(found.names) == ["bucket/a", "bucket/a/below", "bucket/folder/", "bucket/other/b"]
 
 
-def test_nested_key_named_like_a_data_directory_is_found_and_protects_its_parent(tmp_path):
+def test_drive_scan_does_not_mistake_a_uuid_object_key_for_a_minio_data_directory(tmp_path):
     one, key = meta((True, 1, 1, 0)), "a/00000000-0000-4000-8000-000000000001"
     where = drive(tmp_path, {"a": one, key: one})
     assert pool.objects([where])[1].names == [f"bucket/{key}"]
@@ -88,14 +88,14 @@ def test_nested_key_named_like_a_data_directory_is_found_and_protects_its_parent
     assert pool.may_be_set_aside(where, f"bucket/{key}")
 
 
-def test_name_list_is_capped_but_the_count_is_not():
+def test_drive_scan_limits_the_listed_object_names_but_counts_all_objects():
     names = pool.Names()
     for number in range(pool.NAMES + 1):
         names.add(str(number))
     assert (names.count, len(names.names)) == (pool.NAMES + 1, pool.NAMES)
 
 
-def test_settings_are_listed_with_timestamps_except_usage_caches(tmp_path):
+def test_drive_scan_lists_iam_and_bucket_metadata_files_but_not_usage_caches(tmp_path):
     where = drive(tmp_path)
     for path, moment in (
         ("config/iam/users/u/identity.json", 5),
@@ -112,7 +112,7 @@ def test_settings_are_listed_with_timestamps_except_usage_caches(tmp_path):
     assert pool.objects([where])[0].count == 0
 
 
-def test_unmounted_drive_or_invalid_xl_meta_raises_unreadable(tmp_path):
+def test_drive_scan_fails_on_an_unmounted_drive_or_invalid_object_metadata(tmp_path):
     with pytest.raises(pool.Unreadable, match="not mounted"):
         pool.folders([str(tmp_path)])
     where = drive(tmp_path, {"a": b"something else"})
@@ -151,7 +151,9 @@ def listed(*versions: xl_meta.Version) -> list[pool.Listed]:
         ([xl_meta.Version(False, 1, True)], [NEW, xl_meta.Version(False, 1, True)], ""),
     ],
 )
-def test_superseded_copies_and_lone_delete_markers_are_unsafe_to_move(held, seen, fault):
+def test_outdated_object_copies_and_lone_delete_markers_are_unsafe_to_move_between_pools(
+    held, seen, fault
+):
     assert pool.fault(held, listed(*seen)) == fault
 
 
@@ -171,7 +173,7 @@ class Served:
         return iter([version for found in self.keys.values() for version in found])
 
 
-def test_only_superseded_copies_are_set_aside(tmp_path):
+def test_only_outdated_object_copies_are_quarantined_before_a_pool_is_emptied(tmp_path):
     old = meta((True, 1, 1, 0))
     where = drive(
         tmp_path,
@@ -257,7 +259,7 @@ def content(**found: Any) -> dict[str, Any]:
         ("markers", "delete marker"),
     ],
 )
-def test_objects_unsafe_to_move_are_reported_with_the_consequence_or_fix(kind, problem):
+def test_decommission_check_reports_objects_that_are_unsafe_to_move_to_another_pool(kind, problem):
     contents = {
         "minio1": content(),
         "minio4": content(**{kind: ["bucket/key"]}),
@@ -276,13 +278,13 @@ def test_objects_unsafe_to_move_are_reported_with_the_consequence_or_fix(kind, p
 @pytest.mark.parametrize(
     ("fixed", "problems"), [(["DATA-7"], 2), (["DATA-8"], 2), (["DATA-7", "DATA-8"], 1)]
 )
-def test_nested_objects_are_moved_only_by_a_server_with_both_fixes(fixed, problems):
+def test_decommissioning_a_pool_with_keys_below_other_keys_requires_patched_minio(fixed, problems):
     contents = {"minio4": content(nested=["bucket/a/b"], markers=["bucket/c"])}
     found = pool_content.moving(contents, ["minio4"], "decommission", fixed=fixed)
     assert len(found["problems"]) == problems
 
 
-def test_superseded_settings_block_a_decommission_but_not_a_rebalance():
+def test_outdated_copies_of_minio_metadata_block_a_decommission_but_not_a_rebalance():
     contents = {
         "minio1": content(settings={"a": 2, "b": 1, "d": 1}),
         "minio2": content(settings={"a": 3}),
@@ -306,7 +308,7 @@ def test_superseded_settings_block_a_decommission_but_not_a_rebalance():
     }
 
 
-def test_incomplete_multipart_uploads_are_mentioned_in_the_note():
+def test_decommission_check_mentions_incomplete_multipart_uploads():
     assert (
         "2 multipart uploads"
         in pool_content.moving({"minio4": content(uploads=2)}, ["minio4"], "decommission")["note"]
@@ -345,7 +347,7 @@ def test_incomplete_multipart_uploads_are_mentioned_in_the_note():
         "more than are named",
     ],
 )
-def test_pool_is_empty_only_if_no_readable_object_or_setting_is_left(contents, left):
+def test_pool_counts_as_empty_only_if_no_readable_object_or_metadata_file_is_left(contents, left):
     found = pool_content.left(
         {"minio1": content(objects=["b/elsewhere"]), **contents}, list(contents)
     )

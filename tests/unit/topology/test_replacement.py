@@ -121,7 +121,7 @@ CASES = [
 @pytest.mark.parametrize(
     ("_what", "facts", "seen", "healthy", "action", "problem"), CASES, ids=[row[0] for row in CASES]
 )
-def test_replacement_plan_chooses_the_action_and_rejects_unsafe_cases(
+def test_drive_replacement_is_planned_from_the_drives_state_and_refused_if_unsafe(
     _what, facts, seen, healthy, action, problem
 ):
     found = replacement.plan_replacement(facts, "minio2", PLAN, seen, healthy)
@@ -132,7 +132,7 @@ def test_replacement_plan_chooses_the_action_and_rejects_unsafe_cases(
 
 
 @pytest.mark.parametrize(("signature", "inspected"), [("", ""), ("xfs", "/dev/sdc")])
-def test_new_device_is_inspected_only_if_it_has_a_file_system(signature, inspected):
+def test_replacement_drive_is_checked_for_data_only_if_it_has_a_file_system(signature, inspected):
     assert (
         replacement.plan_replacement(
             drive(None, signature=signature), "minio2", PLAN, info(minio2="offline")
@@ -159,12 +159,12 @@ HOSTS = {
         ({"format_json": None, "format_error": "broken"}, "cannot be read"),
     ],
 )
-def test_new_drive_must_be_empty_or_belong_at_this_mount_point(found, problem):
+def test_replacement_drive_must_be_empty_or_hold_the_data_of_this_mount_point(found, problem):
     problems = replacement.check_content(drive(**found), f"minio2:{PATH}", PLAN, HOSTS)
     assert any(problem in text for text in problems) if problem else problems == []
 
 
-def test_drive_with_data_is_rejected_if_the_expected_drive_id_is_unknown():
+def test_replacement_drive_with_data_is_rejected_if_the_expected_drive_id_is_unknown():
     assert replacement.check_content(drive(), f"minio2:{PATH}", PLAN, {})
 
 

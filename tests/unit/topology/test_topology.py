@@ -112,14 +112,14 @@ LAYOUTS = [
 ]
 
 
-def test_layout_table_has_at_least_60_distinct_cases():
+def test_erasure_layout_test_data_has_at_least_60_distinct_cases():
     keys = [row[:3] for row in LAYOUTS]
     assert len(keys) >= 60
     assert len(keys) == len(set(keys))
 
 
 @pytest.mark.parametrize("row", LAYOUTS, ids=lambda row: f"{row[0]}x{row[1]}-EC{row[2]}")
-def test_layout_has_the_expected_sets_quorums_and_fault_tolerance(row):
+def test_erasure_sets_quorums_and_fault_tolerance_are_computed_from_hosts_and_drives(row):
     hosts, drives, parity, *expected = row
     got = plan([pool(hosts, drives)], parity=parity)
     keys = ("set_size", "sets", "parity", "read_quorum", "write_quorum")
@@ -130,7 +130,7 @@ def test_layout_has_the_expected_sets_quorums_and_fault_tolerance(row):
     assert (got["nodes"], got["drives"]) == (hosts, hosts * drives)
 
 
-def test_layout_of_32_nodes_with_16_drives_each_in_four_pools():
+def test_four_pools_of_8_nodes_with_16_drives_each_give_32_erasure_sets():
     got = plan([pool(8, 16, host=f"pool{number}-minio%d") for number in range(1, 5)])
     assert got["problems"] == []
     assert (got["nodes"], got["drives"], got["sets"], got["set_size"]) == (32, 512, 32, 16)
@@ -151,7 +151,7 @@ def test_layout_that_cannot_survive_a_node_failure_is_rejected_unless_allowed(ro
 
 
 @pytest.mark.parametrize("drives", [5, 10, 15])
-def test_three_nodes_with_sets_of_15_drives_are_told_to_use_parity_5(drives):
+def test_error_for_three_nodes_with_15_drive_erasure_sets_suggests_parity_5(drives):
     (problem,) = plan([pool(3, drives)])["problems"]
     assert "a node holds 5 drives of a set, 4 may be lost" in problem
     assert "set minio_server_parity: 5 (66.7% usable)" in problem
@@ -169,7 +169,7 @@ def test_three_nodes_with_sets_of_15_drives_are_told_to_use_parity_5(drives):
         (1, 17, "use 16 drives per host"),
     ],
 )
-def test_invalid_host_or_drive_count_suggests_a_valid_one(hosts, drives, fix):
+def test_error_for_an_invalid_host_or_drive_count_suggests_a_valid_count(hosts, drives, fix):
     (problem,) = plan([pool(hosts, drives)])["problems"]
     assert fix in problem
     number, what = fix.split()[1:3]
@@ -191,7 +191,9 @@ def test_invalid_host_or_drive_count_suggests_a_valid_one(hosts, drives, fix):
         (3, 4, 4, 4, "remove MINIO_ERASURE_SET_DRIVE_COUNT or choose another value"),
     ],
 )
-def test_erasure_set_drive_count_is_applied_or_rejected(hosts, drives, count, size, problem):
+def test_configured_erasure_set_size_is_used_if_valid_and_rejected_otherwise(
+    hosts, drives, count, size, problem
+):
     got = plan([pool(hosts, drives)], set_drive_count=count)
     assert got["set_size"] == size
     assert (problem in "".join(got["problems"])) if problem else got["problems"] == []
@@ -228,7 +230,9 @@ def test_erasure_set_drive_count_is_applied_or_rejected(hosts, drives, count, si
         (["only"], ["/mnt/drive1"], ["/mnt/drive1"]),
     ],
 )
-def test_consecutive_names_become_one_pattern(host_names, drive_names, volumes):
+def test_consecutive_host_and_drive_names_become_one_minio_ellipsis_pattern(
+    host_names, drive_names, volumes
+):
     got = plan([{"hosts": host_names, "drives": drive_names}])
     assert (got["style"], got["volumes"], got["problems"]) == ("ellipsis", volumes, [])
 
@@ -246,27 +250,27 @@ def test_consecutive_names_become_one_pattern(host_names, drive_names, volumes):
         ["2001:db8::1", "2001:db8::2", "2001:db8::3"],
     ],
 )
-def test_non_consecutive_host_names_use_the_configuration_file(host_names):
+def test_non_consecutive_host_names_are_listed_in_a_minio_config_file(host_names):
     got = plan([{"hosts": host_names, "drives": ["/data"]}])
     urls = [f"https://{f'[{name}]' if ':' in name else name}:9000/data" for name in host_names]
     assert (got["style"], got["volumes"], got["problems"]) == ("file", [], [])
     assert got["config_pools"] == [{"args": urls, "set-drive-count": len(host_names)}]
 
 
-def test_irregular_drive_paths_use_the_configuration_file_on_one_host_too():
+def test_non_consecutive_drive_paths_of_a_single_host_are_listed_in_a_minio_config_file():
     got = plan([{"hosts": ["only"], "drives": ["/mnt/red", "/mnt/blue"]}])
     assert got["style"] == "file"
     assert got["config_pools"] == [{"args": ["/mnt/red", "/mnt/blue"], "set-drive-count": 2}]
 
 
-def test_configuration_file_pins_a_set_size_that_is_symmetric_across_hosts():
+def test_minio_config_file_sets_an_erasure_set_size_that_spreads_evenly_over_hosts():
     # Without set-drive-count, MinIO would split the 3 x 7 drives of a configuration file into sets of seven.
     got = plan([{"hosts": ["a", "b", "c"], "drives": names("/d%d", 7)}])
     assert (got["style"], got["set_size"]) == ("file", 3)
     assert got["config_pools"][0]["set-drive-count"] == 3
 
 
-def test_endpoints_iterate_over_hosts_before_drives():
+def test_erasure_set_takes_the_first_drive_of_each_host_before_any_second_drive():
     got = plan([pool(3, 2)])
     first = [(place["host"], place["drive"]) for place in got["pools"][0]["layout"][0]]
     assert first == [
@@ -283,12 +287,12 @@ def test_endpoints_iterate_over_hosts_before_drives():
     "scheme, port, start",
     [("http", 9000, "http://minio{1...3}:9000/"), ("https", 9443, "https://minio{1...3}:9443/")],
 )
-def test_volume_argument_uses_the_given_scheme_and_port(scheme, port, start):
+def test_minio_volume_url_uses_the_configured_scheme_and_port(scheme, port, start):
     assert plan([pool(3, 1)], scheme=scheme, port=port)["volumes"][0].startswith(start)
 
 
 class TestPools:
-    def test_each_pool_gets_its_own_volume_argument(self):
+    def test_each_pool_gets_its_own_minio_volume_argument(self):
         got = plan(
             [
                 pool(3, 4),
@@ -302,7 +306,7 @@ class TestPools:
         assert (got["sets"], got["nodes"], got["drives"], got["survives_nodes"]) == (2, 6, 24, 1)
         assert got["problems"] == []
 
-    def test_one_irregular_pool_moves_all_pools_into_the_configuration_file(self):
+    def test_all_pools_are_listed_in_a_minio_config_file_if_one_has_non_consecutive_names(self):
         got = plan([pool(3, 1), {"hosts": ["x", "y", "z"], "drives": ["/data"]}])
         assert got["style"] == "file"
         assert got["config_pools"][0]["args"] == ["https://minio{1...3}:9000/mnt/minio/drive1"]
@@ -318,7 +322,7 @@ class TestPools:
         (problem,) = plan([pool(3, 4), {"hosts": names("new%d", 3), "drives": ["/d"]}])["problems"]
         assert "pool 2: sets of 3 drives allow at most EC:1" in problem
 
-    def test_single_host_pools_use_urls_in_a_multi_pool_cluster(self):
+    def test_single_host_pools_use_urls_instead_of_paths_in_a_multi_pool_cluster(self):
         got = plan(
             [
                 {"hosts": ["a"], "drives": names("/d%d", 4)},
@@ -401,11 +405,11 @@ def test_invalid_pool_definition_is_reported(pools, parity, message):
     assert any(message in problem for problem in problems), problems
 
 
-def test_parity_may_be_written_as_a_storage_class():
+def test_parity_may_be_given_in_minio_ec_notation():
     assert plan([pool(3, 5)], parity="EC:5")["parity"] == 5
 
 
-def test_half_parity_on_an_even_set_warns_about_the_lost_capacity():
+def test_parity_of_half_the_erasure_set_causes_a_warning_about_wasted_capacity():
     (warning,) = plan([pool(4, 1)])["warnings"]
     assert (
         "EC:1 survives as many nodes for writes and gives 75.0% usable instead of 50.0%" in warning

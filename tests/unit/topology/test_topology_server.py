@@ -23,7 +23,7 @@ def mismatches(rows, compute):
     return [(row, got) for row in rows if (got := compute(row)) != (row["set_size"], row["parity"])]
 
 
-def test_set_size_and_default_parity_match_minio():
+def test_computed_erasure_set_size_and_default_parity_match_those_of_minio():
     def compute(row):
         # Endpoints from a configuration file have no pattern, so MinIO requires no symmetry.
         symmetry = {"file": 1, "ellipsis": row["hosts"] if row["hosts"] > 1 else row["drives"]}[
@@ -36,7 +36,7 @@ def test_set_size_and_default_parity_match_minio():
     assert mismatches(ROWS, compute) == []
 
 
-def test_layout_of_ellipsis_arguments_matches_minio():
+def test_erasure_layout_computed_for_ellipsis_volume_patterns_matches_that_of_minio():
     def compute(row):
         got = plan(
             [
@@ -52,7 +52,7 @@ def test_layout_of_ellipsis_arguments_matches_minio():
     assert mismatches([row for row in ROWS if row["style"] == "ellipsis"], compute) == []
 
 
-def test_minio_accepts_the_set_size_pinned_in_the_configuration_file():
+def test_minio_accepts_the_erasure_set_size_written_to_its_config_file():
     accepted = {
         (row["hosts"], row["drives"], row["override"]): row["set_size"]
         for row in ROWS
@@ -75,7 +75,7 @@ def test_minio_accepts_the_set_size_pinned_in_the_configuration_file():
     [row for row in ROWS if row.get("first_set")],
     ids=lambda row: f"{row['style']}-{row['hosts']}x{row['drives']}-{row['override']}",
 )
-def test_endpoint_order_matches_minio(row):
+def test_computed_drive_order_in_an_erasure_set_matches_that_of_minio(row):
     got = plan(
         [
             {

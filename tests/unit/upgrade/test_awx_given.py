@@ -28,7 +28,7 @@ LONG = "12345678901234567890123456789012"
         ("vault_pin", "yes", False),
     ],
 )
-def test_secret_that_awx_would_convert_to_another_type_is_rejected(
+def test_secret_is_rejected_if_awx_would_parse_it_as_a_non_string_yaml_value(
     name: str, secret: Any, arrives: bool
 ) -> None:
     said = awx.problems({name: secret}, "inventories/prod/hosts.yml", "Default", [])
@@ -41,7 +41,7 @@ def test_secret_that_awx_would_convert_to_another_type_is_rejected(
     ) is arrives
 
 
-def test_credential_inputs_entered_in_awx_are_kept() -> None:
+def test_secrets_already_stored_in_an_awx_credential_are_kept_by_default() -> None:
     known = {"username": "root", "key": awx.ENCRYPTED, "become_password": awx.ENCRYPTED}
     wanted = {"username": "admin", "key": "new"}
     assert awx.inputs(wanted, known) == {**known, "username": "admin"}
@@ -49,7 +49,7 @@ def test_credential_inputs_entered_in_awx_are_kept() -> None:
     assert awx.inputs(wanted, {}) == wanted
 
 
-def test_object_in_another_organisation_is_reported_instead_of_duplicated() -> None:
+def test_awx_resource_in_another_organisation_is_reported_instead_of_duplicated() -> None:
     def found(**summary: Any) -> dict[str, Any]:
         return {"name": "oracle1 MinIO", "summary_fields": summary}
 
@@ -111,7 +111,7 @@ GIVEN = {
         ({}, {"plugins": ["ansible.builtin.script", awx.INVENTORY_PLUGIN]}, "enable_plugins"),
     ],
 )
-def test_settings_that_would_break_jobs_or_target_another_cluster_are_rejected(
+def test_awx_settings_that_would_break_jobs_or_target_another_cluster_are_rejected(
     found: dict[str, Any], given: dict[str, Any], said: str
 ) -> None:
     lines = awx.job_problems({**FOUND, **found}, "prod MinIO", {**GIVEN, **given})
@@ -124,14 +124,14 @@ EMPTY: dict[str, Any] = {
 }
 
 
-def test_missing_objects_include_optional_ones_only_if_configured() -> None:
+def test_optional_awx_resources_are_reported_as_missing_only_if_configured() -> None:
     required = ["the project", "the inventory", "the instance group", "p SSH", "p - Site"]
     assert awx.missing(EMPTY, "p", ["p SSH"], ["Site"], False, False) == required
     optional = set(awx.missing(EMPTY, "p", ["p SSH"], ["Site"], True, True)) - set(required)
     assert optional == {"the execution environment", "the notification"}
 
 
-def test_objects_that_exist_in_awx_are_not_reported_as_missing() -> None:
+def test_existing_awx_resources_are_not_reported_as_missing() -> None:
     found = {kind: [{"name": "p"}, {"name": "p SSH"}, {"name": "p - Site"}] for kind in EMPTY}
     assert awx.missing(found, "p", ["p SSH"], ["Site", "Heal"], True, True) == ["p - Heal"]
 
@@ -144,7 +144,9 @@ def test_objects_that_exist_in_awx_are_not_reported_as_missing() -> None:
         ("fatal: repository not found", ""),
     ],
 )
-def test_failed_sync_reports_its_error_lines_and_a_known_fix(error: str, fix: str) -> None:
+def test_failed_awx_sync_is_reported_with_its_error_lines_and_a_suggested_fix(
+    error: str, fix: str
+) -> None:
     line, *rest = awx.sync_errors(f"ok: fetch galaxy roles\n\x1b[0;31m{error}\x1b[0m\n")
     assert line == error
     assert len(rest) == bool(fix) and fix in "".join(rest)

@@ -70,12 +70,12 @@ def test_unsafe_upgrade_is_rejected_unless_explicitly_allowed(running, to, optio
     assert (not problems) if words is None else (len(problems) == 1 and words in problems[0])
 
 
-def test_rollback_release_is_the_other_running_release():
+def test_half_finished_upgrade_rolls_back_to_the_release_that_the_other_nodes_still_run():
     assert checked(OLD, OLD)["previous"] == checked(NEW, OLD)["previous"] == OLD
     assert checked(NEW, NEW)["previous"] == ""
 
 
-def test_advisories_are_listed_as_fixed_new_or_still_open():
+def test_upgrade_summary_lists_vulnerabilities_as_fixed_new_or_still_open():
     first, *lines = checked(OLD, OLD)["lines"]
     assert first == f"{OLD} -> {NEW}"
     assert [line.split() for line in lines] == [
@@ -85,7 +85,7 @@ def test_advisories_are_listed_as_fixed_new_or_still_open():
     ]
 
 
-def test_integrity_faults_are_open_unless_a_release_lists_them_as_fixed() -> None:
+def test_upgrade_summary_lists_data_loss_bugs_as_fixed_new_or_still_open() -> None:
     faults = [{"id": f"DATA-{number}", "title": "loss"} for number in (1, 2, 3, 4)]
     catalogue = [
         {**CATALOGUE[0], "fixed_faults": ["DATA-2", "DATA-4"]},
@@ -99,6 +99,6 @@ def test_integrity_faults_are_open_unless_a_release_lists_them_as_fixed() -> Non
     ]
 
 
-def test_only_releases_that_would_be_accepted_are_offered() -> None:
+def test_only_releases_that_pass_the_upgrade_checks_are_suggested_as_targets() -> None:
     assert upgrades(CATALOGUE, NEW) == upgrades(CATALOGUE, OLD) == [NEW, OLD]
     assert upgrades(CATALOGUE, FORK) == [FORK]

@@ -72,16 +72,16 @@ def after(rounds, own="minio1", fenced=None, killed=float("-inf"), views=None, *
         ([(A, S, S)] * 9 + [(A, S, A)], ("", "")),
     ],
 )
-def test_server_is_killed_or_fenced_only_if_all_others_respond(rounds, decision):
+def test_hung_server_is_killed_or_blocked_only_if_all_other_servers_respond(rounds, decision):
     assert after(rounds) == decision
 
 
-def test_load_balancer_fences_instead_of_killing():
+def test_load_balancer_blocks_traffic_to_a_hung_server_instead_of_killing_it():
     assert after([(S, A, A)] * 4, own=None) == ("fence", "minio1")
 
 
 @pytest.mark.parametrize("own", ["minio1", None])
-def test_unreachable_host_is_fenced_at_once_even_with_fence_disabled(own):
+def test_unreachable_host_is_blocked_at_once_even_if_blocking_hung_servers_is_disabled(own):
     assert after([(A, A, S)] * 9, own=own, fence=False) == ("", "")
     assert after([(A, A, G)], own=own, fence=False) == ("fence", "minio3")
     # No fence if the host is back, a second host is gone, or no majority agrees.
@@ -90,7 +90,7 @@ def test_unreachable_host_is_fenced_at_once_even_with_fence_disabled(own):
     assert after([(A, A, G)], own="minio2", fence=False, views={"minio1": []}) == ("", "")
 
 
-def test_probes_run_without_pause_right_after_a_host_is_lost():
+def test_health_checks_repeat_without_delay_right_after_a_host_becomes_unreachable():
     watch = watchdog.Watch(SETTINGS)
     urgent = []
     for answers in [(A, A, A), (A, A, S)] + [(A, A, G)] * watchdog.URGENT:
@@ -99,7 +99,7 @@ def test_probes_run_without_pause_right_after_a_host_is_lost():
     assert urgent == [False, False] + [True] * (watchdog.URGENT - 1) + [False]
 
 
-def test_fence_setting_and_minimum_time_between_kills_are_respected():
+def test_hung_server_is_not_killed_again_before_the_minimum_interval_has_passed():
     assert after([(A, A, S)] * 9, fence=False) == ("", "")
     assert after([(S, A, A)] * 9, killed=1000.0 - watchdog.REST + 1) == ("", "")
     assert after([(S, A, A)] * 9, killed=1000.0 - watchdog.REST) == ("kill", "minio1")
@@ -120,7 +120,7 @@ def test_fence_setting_and_minimum_time_between_kills_are_respected():
         ([(A, S, ILL)] * 9, "minio1", ("", "")),
     ],
 )
-def test_fence_is_lifted_when_the_server_responds_again(rounds, own, decision):
+def test_blocked_server_is_unblocked_when_it_responds_again(rounds, own, decision):
     assert after(rounds, own=own, fenced="minio3") == decision
 
 
@@ -139,7 +139,7 @@ def test_fence_is_lifted_when_the_server_responds_again(rounds, own, decision):
         ({"minio2": [], "minio9": ["minio3"]}, ("", "")),
     ],
 )
-def test_node_fences_a_server_only_if_a_majority_cannot_reach_it(views, decision):
+def test_node_blocks_a_peer_only_if_a_majority_of_nodes_cannot_reach_it(views, decision):
     assert after([(A, A, S)] * 4, views=views) == decision
 
 
@@ -155,7 +155,9 @@ def test_node_fences_a_server_only_if_a_majority_cannot_reach_it(views, decision
         (2, 1, False),
     ],
 )
-def test_majority_is_counted_over_all_nodes_including_unreachable_ones(nodes, agreeing, fences):
+def test_majority_needed_to_block_a_server_is_counted_over_all_nodes_even_unreachable_ones(
+    nodes, agreeing, fences
+):
     servers = [f"minio{number}" for number in range(1, nodes + 1)]
     suspect = servers[-1]
     views = {
@@ -185,11 +187,11 @@ def cluster_after(rounds, lost):
     return decisions
 
 
-def test_broken_link_between_two_nodes_causes_no_fence():
+def test_broken_network_link_between_two_nodes_gets_neither_node_blocked():
     assert cluster_after(9, lost=[{"minio2", "minio3"}]) == dict.fromkeys(NAMES, ("", ""))
 
 
-def test_isolated_node_is_fenced_and_fences_no_other_node():
+def test_isolated_node_is_blocked_by_its_peers_but_does_not_block_them():
     lost = [{"minio1", "minio3"}, {"minio2", "minio3"}]
     assert cluster_after(4, lost) == {
         "minio1": ("fence", "minio3"),
@@ -198,7 +200,7 @@ def test_isolated_node_is_fenced_and_fences_no_other_node():
     }
 
 
-def test_fence_is_lifted_after_several_rounds_without_a_majority():
+def test_server_is_unblocked_after_three_checks_without_a_majority_for_blocking_it():
     silent = [(A, A, S)]
     assert after(silent * 9, fenced="minio3") == ("", "")
     assert after(silent * 2, fenced="minio3", views={"minio2": None}) == ("", "")
@@ -208,11 +210,11 @@ def test_fence_is_lifted_after_several_rounds_without_a_majority():
     assert after(silent * 9, fenced="minio3", own=None, views={}) == ("", "")
 
 
-def test_load_balancer_fences_without_a_majority():
+def test_load_balancer_blocks_a_hung_server_without_needing_a_majority_of_nodes():
     assert after([(A, A, S)] * 4, own=None, views={}) == ("fence", "minio3")
 
 
-def test_node_reports_all_unreachable_and_fenced_servers():
+def test_node_reports_unresponsive_and_blocked_servers_as_unreachable():
     watch = watchdog.Watch(SETTINGS)
     for _round in range(4):
         watch.note(dict(zip(NAMES, (A, S, S))))
@@ -222,7 +224,7 @@ def test_node_reports_all_unreachable_and_fenced_servers():
     assert watch.unreachable == ["minio3"]
 
 
-def test_no_vote_is_held_with_fence_disabled_or_on_a_load_balancer():
+def test_no_vote_to_block_a_server_is_held_on_a_load_balancer_or_if_blocking_is_disabled():
     for settings in ({"fence": False}, {"own": None}):
         watch = watchdog.Watch({**SETTINGS, **settings})
         for _round in range(9):
@@ -269,11 +271,11 @@ def left_out(rounds, drained=(), groups=PAIRS):
         ([(A, A, S)] * 2 + [(A, A, A)], set()),
     ],
 )
-def test_returning_server_gets_no_requests_until_it_stays_healthy(rounds, names):
+def test_recovered_server_gets_no_requests_until_it_has_been_healthy_for_a_while(rounds, names):
     assert left_out(rounds) == names
 
 
-def test_drained_server_gets_requests_as_soon_as_it_is_undrained():
+def test_server_restarted_while_drained_gets_requests_as_soon_as_draining_ends():
     assert left_out([(A, A, R)] * 3 + [(A, A, A)], drained=["minio3"]) == set()
     watch = watchdog.Watch({**SETTINGS, "own": None})
     for answers in [(A, A, R)] * 3 + [(A, A, A)]:
@@ -282,7 +284,7 @@ def test_drained_server_gets_requests_as_soon_as_it_is_undrained():
     assert watch.returning([], PAIRS) == set()
 
 
-def test_only_server_groups_configured_in_nginx_are_avoided_and_never_all_servers():
+def test_watchdog_excludes_servers_from_nginx_only_if_an_upstream_group_without_them_exists():
     gone = [(A, R, R)]
     assert left_out(gone, groups=PAIRS[:4]) in ({"minio2"}, {"minio3"})
     assert left_out(gone, groups=[]) == set()
@@ -305,7 +307,9 @@ def test_only_server_groups_configured_in_nginx_are_avoided_and_never_all_server
         ((["minio3"], ["minio3"], []), set()),
     ],
 )
-def test_servers_that_miss_a_peer_get_no_requests_if_another_is_fully_connected(views, names):
+def test_server_that_cannot_reach_a_peer_gets_no_requests_if_another_reaches_all_peers(
+    views, names
+):
     watch = watchdog.Watch({**SETTINGS, "own": None})
     for _round in range(watchdog.PARTED):
         assert watch.returning([], PAIRS) == set()
@@ -319,7 +323,7 @@ def test_servers_that_miss_a_peer_get_no_requests_if_another_is_fully_connected(
 
 
 @pytest.mark.parametrize(("patched", "rounds"), [(True, watchdog.PATCHED_SETTLE), (False, 17)])
-def test_patched_server_gets_requests_sooner_after_its_return(patched, rounds):
+def test_patched_minio_gets_requests_sooner_after_an_outage_than_unpatched_minio(patched, rounds):
     watch = watchdog.Watch({**SETTINGS, "own": None, "settle": 17})
     # Before the outage it ran the other release.
     for answer in (A._replace(patched=not patched), R, A._replace(patched=patched), ILL):
@@ -350,7 +354,7 @@ def told(*clocks):
         ((0, 8, 16), None),
     ],
 )
-def test_clock_skew_is_detected_only_if_all_other_clocks_agree(clocks, name):
+def test_server_clock_counts_as_wrong_only_if_all_other_server_clocks_agree(clocks, name):
     answers = dict(zip(NAMES, told(*clocks)))
     assert watchdog.astray(answers, 10) == name
     assert watchdog.astray(answers, 0) is None
@@ -372,7 +376,7 @@ def test_server_with_clock_skew_gets_no_requests_until_its_clock_stays_correct(t
     )
 
 
-def test_date_header_is_compared_with_the_monotonic_clock(monkeypatch):
+def test_server_clock_offset_is_computed_from_the_http_date_header(monkeypatch):
     monkeypatch.setattr(watchdog.time, "monotonic", lambda: 1000.0)
     head = "HTTP/1.1 200 OK\r\nServer: MinIO\r\n{}Content-Length: 0\r\n\r\n"
     assert (
@@ -408,7 +412,7 @@ def test_marker_file_is_written_for_each_server_that_nginx_must_avoid(tmp_path, 
     ]
 
 
-def test_changed_settings_are_reloaded_without_the_process_exiting(tmp_path):
+def test_watchdog_reloads_changed_settings_without_exiting(tmp_path):
     """Otherwise systemd would count a restart, and a returning server would get requests too early."""
 
     class Healthy(BaseHTTPRequestHandler):
@@ -473,7 +477,7 @@ def test_changed_settings_are_reloaded_without_the_process_exiting(tmp_path):
     assert process.returncode == 0 and said.count("minio2") == 1, said
 
 
-def test_missing_or_incomplete_load_balancer_settings_are_ignored(tmp_path):
+def test_watchdog_ignores_missing_or_incomplete_load_balancer_settings(tmp_path):
     settings = tmp_path / "minio_lb.json"
     assert watchdog.described(None) is None and watchdog.described(str(settings)) is None
     settings.write_text("{")
@@ -485,7 +489,9 @@ def test_missing_or_incomplete_load_balancer_settings_are_ignored(tmp_path):
 
 
 @pytest.mark.parametrize(("balancer", "away"), [(None, set()), ("minio_lb.json", {"minio3"})])
-def test_lifting_a_fence_readmits_peer_traffic_before_client_traffic(monkeypatch, balancer, away):
+def test_unblocked_server_gets_traffic_from_peers_before_it_gets_client_requests(
+    monkeypatch, balancer, away
+):
     """The nodes need the server at once, for healing and quorum."""
     monkeypatch.setattr(watchdog, "command", lambda *_given: None)
     watch = watchdog.Watch({**SETTINGS, "balancer": balancer}, fenced="minio3")
@@ -510,7 +516,7 @@ def until(condition) -> bool:
     return any(condition() or time.sleep(0.05) for _look in range(100))
 
 
-def test_published_view_reaches_peers_and_expires(voice):
+def test_watchdog_shares_its_list_of_unreachable_servers_with_peers(voice):
     node = peer(voice.socket.getsockname()[1])
     node.start()
     assert until(lambda: node.missed == 0) and node.says("unreachable") is None
@@ -522,7 +528,7 @@ def test_published_view_reaches_peers_and_expires(voice):
     assert until(lambda: node.says("unreachable") is None)
 
 
-def test_oldest_listeners_are_dropped_above_the_limit(voice, monkeypatch):
+def test_watchdog_closes_its_oldest_peer_connections_above_the_connection_limit(voice, monkeypatch):
     monkeypatch.setattr(watchdog, "LISTENERS", 3)
     links = [
         socket.create_connection(("127.0.0.1", voice.socket.getsockname()[1]), timeout=5)
@@ -540,7 +546,7 @@ def test_oldest_listeners_are_dropped_above_the_limit(voice, monkeypatch):
     ]
 
 
-def test_frozen_watchdog_accepts_connections_for_a_minute():
+def test_port_of_a_hung_watchdog_still_accepts_peer_connections_for_a_minute():
     frozen = watchdog.Voice(0)
     with contextlib.ExitStack() as stack:
         for _look in range(int(60 / watchdog.PULSE)):
@@ -559,7 +565,7 @@ def test_frozen_watchdog_accepts_connections_for_a_minute():
         b'{"unreachable": []}',
     ],
 )
-def test_malformed_view_is_ignored(listener, text):
+def test_malformed_status_message_from_a_peer_watchdog_is_ignored(listener, text):
     def serve() -> None:
         link, _address = listener.accept()
         with link:
@@ -571,7 +577,7 @@ def test_malformed_view_is_ignored(listener, text):
     assert node.says("unreachable") is None and node.missed == 0
 
 
-def test_host_counts_as_lost_after_consecutive_connection_timeouts():
+def test_host_counts_as_down_after_consecutive_connection_timeouts():
     with socket.create_server(("127.0.0.1", 0), backlog=0) as server:
         node = peer(server.getsockname()[1])
         # The kernel accepts the first connection, although the process never does.
@@ -586,7 +592,7 @@ def test_host_counts_as_lost_after_consecutive_connection_timeouts():
     assert not node.gone
 
 
-def test_host_that_was_never_reached_does_not_count_as_lost():
+def test_host_that_was_never_reached_does_not_count_as_down():
     with (
         socket.create_server(("127.0.0.1", 0), backlog=0) as full,
         socket.create_connection(full.getsockname()),
@@ -601,7 +607,7 @@ def test_host_that_was_never_reached_does_not_count_as_lost():
     ("said", "gone", "answer"),
     [(A, True, A), (R, True, R), (S, True, G), (S, False, S), (None, True, G)],
 )
-def test_probe_of_a_lost_host_is_abandoned_unless_it_has_a_response(said, gone, answer):
+def test_watchdog_stops_waiting_for_a_health_check_once_the_host_counts_as_down(said, gone, answer):
     node, question = peer(1), Future()
     node.missed = 5 if gone else 0
     if said:
@@ -609,7 +615,7 @@ def test_probe_of_a_lost_host_is_abandoned_unless_it_has_a_response(said, gone, 
     assert watchdog.answered(question, node) == answer
 
 
-def test_vote_port_in_use_is_logged_and_not_fatal(voice, capsys):
+def test_watchdog_logs_a_message_and_continues_if_its_port_is_already_in_use(voice, capsys):
     taken = {
         "own": "minio1",
         "fence": True,
@@ -640,7 +646,7 @@ def unit(monkeypatch, tmp_path):
         process.wait()
 
 
-def test_frozen_server_is_killed(unit, capsys):
+def test_watchdog_kills_a_frozen_minio_process(unit, capsys):
     process = unit("while :; do :; done")
     process.send_signal(signal.SIGSTOP)
     os.waitpid(process.pid, os.WUNTRACED)
@@ -650,13 +656,13 @@ def test_frozen_server_is_killed(unit, capsys):
     assert "killed process" in capsys.readouterr().out
 
 
-def test_fenced_server_is_killed_even_if_busy(unit):
+def test_minio_process_blocked_by_its_peers_is_killed_even_if_it_is_using_cpu(unit):
     process = unit("while :; do :; done")
     watchdog.act(watchdog.Watch({**SETTINGS, "unit": "minio.service"}), "kill fenced", "minio1")
     assert process.wait(5) == -signal.SIGKILL
 
 
-def test_busy_server_is_not_killed(unit, capsys):
+def test_unresponsive_minio_process_is_not_killed_while_it_is_using_cpu(unit, capsys):
     process = unit("while :; do :; done")
     watch = watchdog.Watch({**SETTINGS, "unit": "minio.service"})
     for _round in range(2):
@@ -668,7 +674,7 @@ def test_busy_server_is_not_killed(unit, capsys):
     assert not watch.spared
 
 
-def test_nothing_is_killed_or_fenced_with_only_two_servers():
+def test_watchdog_never_kills_or_blocks_a_server_in_a_two_server_cluster():
     watch = watchdog.Watch(SETTINGS)
     for _round in range(9):
         watch.note({"minio1": A, "minio2": S})
@@ -702,7 +708,7 @@ def reply(listener, text: bytes) -> None:
         (b"", R),
     ],
 )
-def test_probe_result_reflects_the_http_response(listener, text, answer):
+def test_health_check_result_is_derived_from_the_servers_http_response(listener, text, answer):
     reply(listener, text)
     assert (
         watchdog.ask(
@@ -712,7 +718,7 @@ def test_probe_result_reflects_the_http_response(listener, text, answer):
     )
 
 
-def test_probes_reuse_a_connection_and_reconnect_when_it_is_closed(listener):
+def test_health_checks_reuse_one_connection_until_it_is_closed(listener):
     answers = []
 
     def serve() -> None:
@@ -737,7 +743,9 @@ def test_probes_reuse_a_connection_and_reconnect_when_it_is_closed(listener):
 
 
 @pytest.mark.parametrize(("end", "answer"), [("frozen", S), ("dead", R)])
-def test_failure_between_two_probes_is_detected_by_the_next_probe(listener, end, answer):
+def test_server_failure_between_two_health_checks_is_detected_by_the_next_check(
+    listener, end, answer
+):
     server, kept = {"address": "127.0.0.1", "port": listener.getsockname()[1]}, []
     with ThreadPoolExecutor() as pool:
         first = pool.submit(watchdog.ask, server, 2, "/", False, kept)
@@ -751,7 +759,7 @@ def test_failure_between_two_probes_is_detected_by_the_next_probe(listener, end,
     assert watchdog.ask(server, 0.3, "/", False, kept) == answer and not kept
 
 
-def test_probe_distinguishes_a_frozen_server_from_a_dead_one(listener):
+def test_health_check_distinguishes_a_hung_server_from_a_refused_connection(listener):
     server = {"address": "127.0.0.1", "port": listener.getsockname()[1]}
     assert watchdog.ask(server, 0.3, "/", tls=True, kept=[]) == S
     assert watchdog.ask(server, 0.3, "/", tls=False, kept=[]) == S
@@ -759,7 +767,7 @@ def test_probe_distinguishes_a_frozen_server_from_a_dead_one(listener):
     assert watchdog.ask(server, 0.3, "/", tls=True, kept=[]) == R
 
 
-def test_tls_error_counts_as_a_response(listener):
+def test_server_that_fails_the_tls_handshake_still_counts_as_responding(listener):
     reply(listener, b"HTTP/1.1 400 Bad Request\r\n\r\n")
     assert (
         watchdog.ask(
@@ -769,7 +777,7 @@ def test_tls_error_counts_as_a_response(listener):
     )
 
 
-def test_ipv6_address_is_bracketed_in_the_host_header_and_for_ss(monkeypatch):
+def test_ipv6_address_is_bracketed_in_the_http_host_header_and_in_the_ss_command(monkeypatch):
     """Without brackets MinIO rejects every probe, and ss cannot match the connections."""
     near, far = socket.socketpair()
     monkeypatch.setattr(watchdog, "connect", lambda *_given: near)
@@ -782,7 +790,7 @@ def test_ipv6_address_is_bracketed_in_the_host_header_and_for_ss(monkeypatch):
     assert commands[1][:4] == ["ss", "-KHnt", "dst", "[2001:db8::11]"]
 
 
-def test_probe_succeeds_on_a_kernel_without_so_mark(listener, monkeypatch):
+def test_health_check_works_on_a_kernel_without_the_so_mark_socket_option(listener, monkeypatch):
     monkeypatch.setattr(watchdog.socket, "SO_MARK", 9999)
     with pytest.raises(OSError), socket.socket() as probe:
         probe.setsockopt(socket.SOL_SOCKET, 9999, 1)
@@ -795,7 +803,7 @@ def test_probe_succeeds_on_a_kernel_without_so_mark(listener, monkeypatch):
     )
 
 
-def test_fence_rejects_traffic_to_the_server_except_probes():
+def test_firewall_rules_for_a_blocked_server_reject_all_traffic_to_it_but_health_checks():
     text = watchdog.rules(["198.51.100.13", "2001:db8::13"], 9000, None)
     assert (
         "ip daddr 198.51.100.13 tcp dport 9000 reject" in text
@@ -805,7 +813,7 @@ def test_fence_rejects_traffic_to_the_server_except_probes():
 
 
 @pytest.mark.parametrize("fenced", [["minio1"], [], None])
-def test_node_kills_its_server_when_a_peer_reports_it_as_fenced(monkeypatch, fenced):
+def test_node_kills_its_minio_process_when_a_peer_reports_having_blocked_it(monkeypatch, fenced):
     killed = []
     monkeypatch.setattr(watchdog, "ask", lambda name, *_given: A if name == "minio1" else R)
     peers = {name: peer(1) for name in NAMES[1:]}
@@ -824,7 +832,7 @@ def test_node_kills_its_server_when_a_peer_reports_it_as_fenced(monkeypatch, fen
     assert killed == ([True] if fenced else [])
 
 
-def test_fence_on_a_node_also_rejects_traffic_from_the_server():
+def test_firewall_rules_on_a_node_also_reject_traffic_from_the_blocked_server():
     text = watchdog.rules(["198.51.100.13", "2001:db8::13"], 9000, 9001)
     assert (
         "in ip saddr 198.51.100.13 tcp dport 9001 reject" in text
