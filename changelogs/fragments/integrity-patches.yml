@@ -1,4 +1,11 @@
 ---
+release_summary: >-
+  **Update soon: the server of 1.1.0 and earlier can lose acknowledged data.** A short outage of one node, a client that disconnects during
+  an overwrite, or a setting that changes during a restart is enough. It can lose objects, serve old content, or drop a bucket's versioning,
+  object lock or legal holds. This release patches those faults, and ``site.yml`` heals the cluster before and after its rolling restart.
+  Then run ``heal.yml``, which names the objects that it cannot repair, and ``configure.yml --check --diff``, which shows bucket settings
+  that differ from your manifest. No heal finds an object that was lost on all drives: compare with a backup or a second site.
+  ``docs/update.md`` has the steps, and ``docs/releases.md`` lists each fault.
 major_changes:
   - >-
     The default server is built with patches for the data integrity faults DATA-1 to DATA-26, by which upstream's server loses acknowledged
