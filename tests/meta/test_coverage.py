@@ -52,7 +52,7 @@ def named() -> set[str]:
     return {name for row in ROWS for name in row.get("ours") or []}
 
 
-def test_coverage_table_names_only_existing_modules_and_options() -> None:
+def test_feature_coverage_doc_names_only_existing_modules_and_options() -> None:
     known = options()
     agree(
         [
@@ -64,17 +64,17 @@ def test_coverage_table_names_only_existing_modules_and_options() -> None:
     )
 
 
-def test_coverage_table_lists_every_api_module() -> None:
+def test_feature_coverage_doc_lists_every_module_that_calls_the_minio_api() -> None:
     assert set(options()) - OF_HOSTS == {name.split(".")[0] for name in named()}
 
 
-def test_coverage_table_lists_every_bucket_option() -> None:
+def test_feature_coverage_doc_lists_every_option_of_the_bucket_module() -> None:
     assert {f"bucket.{option}" for option in options()["bucket"]} == {
         name for name in named() if name.startswith("bucket.")
     }
 
 
-def test_uncovered_features_have_a_reason_and_no_terraform_resource_is_listed_twice() -> None:
+def test_feature_coverage_doc_gives_a_reason_for_each_unsupported_minio_feature() -> None:
     agree([row["feature"] for row in ROWS if not row.get("ours") and not row.get("note")])
     resources = [name for row in ROWS for name in row.get("terraform") or []]
     assert len(resources) == len(set(resources)) == 68

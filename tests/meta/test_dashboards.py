@@ -39,14 +39,14 @@ def test_committed_dashboards_match_the_generator_output() -> None:
 
 
 @pytest.mark.parametrize("path", FILES)
-def test_dashboard_round_trips_through_the_grafana_sdk(path: str) -> None:
+def test_dashboard_json_is_unchanged_after_the_grafana_sdk_loads_and_saves_it(path: str) -> None:
     register_default_plugins()
     again = json.loads(json.dumps(Dashboard.from_json(loaded(path)), cls=JSONEncoder))
     assert again == loaded(path), "the dashboard has fields that the SDK's schema drops"
 
 
 @pytest.mark.parametrize("path", FILES)
-def test_dashboard_has_template_variables_and_links_to_other_dashboards(path: str) -> None:
+def test_dashboard_has_datasource_cluster_node_and_bucket_variables(path: str) -> None:
     board = loaded(path)
     assert [variable["name"] for variable in board["templating"]["list"]] == [
         "datasource",
@@ -90,7 +90,7 @@ def test_panels_fit_the_grid_and_do_not_overlap(path: str) -> None:
 
 
 @pytest.mark.parametrize("path", FILES)
-def test_graphs_show_negative_values_and_tables_show_their_thresholds(path: str) -> None:
+def test_graph_panels_set_no_axis_minimum_that_would_hide_negative_values(path: str) -> None:
     for panel in loaded(path)["panels"]:
         if panel["type"] == "timeseries":
             assert "min" not in panel["fieldConfig"]["defaults"], panel["title"]
@@ -114,7 +114,7 @@ def test_every_panel_has_a_unit_a_description_and_a_query() -> None:
     )
 
 
-def test_every_panel_with_thresholds_has_advice() -> None:
+def test_every_panel_with_thresholds_tells_the_operator_what_to_do() -> None:
     agree(
         [
             f"{board.uid}: {panel.title}"
@@ -124,7 +124,7 @@ def test_every_panel_with_thresholds_has_advice() -> None:
     )
 
 
-def test_every_metric_in_a_query_has_a_scope() -> None:
+def test_every_metric_in_a_dashboard_query_has_a_label_filter() -> None:
     """A metric without a scope would be counted once for every job that has it."""
     bare = re.compile(
         r"\b(?:oracle1_minio|minio|node|nginx|prometheus|alertmanager)_\w+|\bup\b|\bALERTS\b"
@@ -153,7 +153,7 @@ def test_every_metric_in_a_query_has_a_scope() -> None:
     )
 
 
-def test_query_shorthands_expand_for_grafana_and_prometheus() -> None:
+def test_panel_query_macros_expand_to_promql_label_filters_and_intervals() -> None:
     query = 'sum(rate(x_total@node{api="a"}[rate])) / y@all'
     assert panels.expand(query) == (
         'sum(rate(x_total{job="minio-node",cluster=~"$cluster",node=~"$node",api="a"}[$__rate_interval]))'

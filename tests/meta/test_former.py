@@ -37,7 +37,7 @@ def trust(value: Any) -> Any:
     return trust_as_template(value) if isinstance(value, str) else value
 
 
-def test_every_removed_variable_is_listed_in_former_yml() -> None:
+def test_every_variable_dropped_since_release_0_1_0_is_in_the_migration_table() -> None:
     refused = [name for entry in TABLE["refused"] for name in entry["names"]]
     table = [*TABLE["renamed"], *TABLE["kept"], *TABLE["fixed"], *refused]
     released = {
@@ -71,7 +71,9 @@ def test_old_alert_threshold_variables_still_work() -> None:
     assert found == {**usual, "error_percent": 7, "heal_hours": 9}
 
 
-def test_old_role_names_import_existing_task_files(tmp_path: Path) -> None:
+def test_playbook_that_imports_roles_by_their_old_names_passes_the_syntax_check(
+    tmp_path: Path,
+) -> None:
     old = [
         path.split("/")
         for path in repository.under("roles/", suffix=".yml")

@@ -203,12 +203,12 @@ def check_command(words: list[str]) -> list[str]:
     ]
 
 
-def test_command_extraction_finds_the_commands_in_the_guides() -> None:
+def test_markdown_parser_finds_more_than_50_shell_commands_in_the_guides() -> None:
     assert sum(len(commands(repository.text(path))) for path in GUIDES) > 50
 
 
 @pytest.mark.parametrize("path", GUIDES)
-def test_commands_in_the_guides_are_valid(path: str) -> None:
+def test_commands_in_the_guides_use_only_existing_programs_options_and_files(path: str) -> None:
     agree(
         [
             f"{shlex.join(words)}: {fault}"
@@ -218,7 +218,7 @@ def test_commands_in_the_guides_are_valid(path: str) -> None:
     )
 
 
-def test_commands_in_the_guides_are_valid_shell_syntax() -> None:
+def test_guide_commands_pass_the_bash_syntax_check() -> None:
     lines = [
         re.sub(r"<[^<>|&]+>", "X", line) for path in GUIDES for line in code(repository.text(path))
     ]
@@ -228,7 +228,7 @@ def test_commands_in_the_guides_are_valid_shell_syntax() -> None:
     assert done.returncode == 0 and not done.stderr, done.stderr
 
 
-def test_documented_vault_password_change_works(tmp_path: Path) -> None:
+def test_documented_commands_change_the_ansible_vault_password(tmp_path: Path) -> None:
     """Runs the commands of docs/credentials.md, with the old password file set in the environment."""
     guide = repository.text("docs/credentials.md").partition("This changes it:")[2]
     password, vault = (
@@ -267,7 +267,7 @@ def unknown(text: str) -> list[str]:
     ]
 
 
-def test_every_mentioned_variable_exists() -> None:
+def test_every_variable_named_in_docs_comments_or_messages_exists() -> None:
     """Covers guides, comments and messages."""
     texts = [
         path
@@ -282,7 +282,7 @@ def test_every_mentioned_variable_exists() -> None:
     agree(unknown("\n".join(re.findall(r"(?:advice|says)=(.*?)\n {12}", panels, re.DOTALL))))
 
 
-def test_internal_names_in_guides_exist() -> None:
+def test_identifiers_named_in_the_contributor_docs_exist_in_the_code() -> None:
     """Covers the modules, functions and files that docs/contributing mentions."""
     code = "\n".join(
         repository.text(path)
@@ -323,6 +323,8 @@ def test_internal_names_in_guides_exist() -> None:
         ("make absent ARCH=arm64", "make has no target absent"),
     ],
 )
-def test_invalid_command_is_detected(line: str, fault: str) -> None:
+def test_docs_checker_flags_a_command_with_a_missing_playbook_or_inventory(
+    line: str, fault: str
+) -> None:
     (words,) = commands(f"    {line}\n")
     assert check_command(words) == [fault]

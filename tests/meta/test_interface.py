@@ -98,7 +98,7 @@ def compare(old: Path, new: Path) -> list[str]:
 
 
 @pytest.mark.parametrize("release", sorted(COMPAT.glob("*.txt")), ids=lambda path: path.stem)
-def test_all_that_a_release_promised_is_there(release: Path) -> None:
+def test_public_interface_is_backward_compatible_with_every_earlier_release(release: Path) -> None:
     known = {*CORRECTED, *(BEFORE_1_0_0 if release.stem == "0.1.0" else ())}
     known |= {*BEFORE_1_1_0} if release.stem in ("0.1.0", "1.0.0") else set()
     repository.agree(
@@ -113,7 +113,7 @@ def test_all_that_a_release_promised_is_there(release: Path) -> None:
     )
 
 
-def test_a_release_promises_its_internal_plugins_too(tmp_path: Path) -> None:
+def test_backward_compatibility_check_also_covers_internal_plugins(tmp_path: Path) -> None:
     """And what a filter's function takes counts where the documentation no longer names it."""
     old = tmp_path / "old"
     old.write_text(
@@ -127,7 +127,7 @@ def test_a_release_promises_its_internal_plugins_too(tmp_path: Path) -> None:
         )
 
 
-def test_what_a_user_would_miss_is_named(tmp_path: Path) -> None:
+def test_compatibility_check_reports_removed_options_and_changed_defaults(tmp_path: Path) -> None:
     old, new = tmp_path / "old", tmp_path / "new"
     old.write_text(
         'modules/bucket {"": {}, "option/quota": {"type": "str"}, "option/name": {"type": "str"}}\n'

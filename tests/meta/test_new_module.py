@@ -40,7 +40,7 @@ def run(checkout: Path, *command: str) -> subprocess.CompletedProcess[str]:
     )
 
 
-def test_a_new_module_is_documented_formatted_and_part_of_the_manifest(checkout) -> None:
+def test_module_generator_creates_a_documented_module_that_passes_ruff(checkout) -> None:
     made = run(checkout, "python", "docs/contributing/new_module.py", "bucket_label")
     assert made.returncode == 0 and "make reference" in made.stdout, made.stdout
     use = (
@@ -59,6 +59,6 @@ def test_a_new_module_is_documented_formatted_and_part_of_the_manifest(checkout)
 
 
 @pytest.mark.parametrize("name", ["", "Quota", "policy", "a-b"])
-def test_invalid_or_existing_module_name_is_rejected(checkout, name) -> None:
+def test_module_generator_rejects_an_invalid_or_existing_module_name(checkout, name) -> None:
     done = run(checkout, "python", "docs/contributing/new_module.py", name)
     assert done.returncode != 0 and "make module NAME=quota" in done.stdout

@@ -23,11 +23,11 @@ def named(proving: bool) -> set[str]:
     }
 
 
-def test_every_integrity_patch_has_a_test_that_fails_without_it() -> None:
+def test_every_minio_data_integrity_patch_has_a_regression_test() -> None:
     # test_corrections.py checks the security patches, and test_sign_on.py covers console-sign-on.
     others = {name for name in PATCHES if name.startswith(("CVE-", "SN-"))} | {"console-sign-on"}
     assert PATCHES - others - named(proving=True) == set()
 
 
-def test_tests_name_only_patches_that_exist() -> None:
+def test_every_minio_patch_that_a_test_refers_to_exists() -> None:
     assert named(proving=False) - PATCHES == set()

@@ -111,7 +111,7 @@ ROOMS = {
 }
 
 
-def test_module_utils_packages_import_only_lower_layers() -> None:
+def test_module_utils_packages_import_only_their_allowed_packages() -> None:
     for path in repository.files():
         if path.startswith("plugins/module_utils/") and path.endswith(".py"):
             room = path.split("/")[2]
@@ -142,7 +142,7 @@ def test_every_module_has_documentation_examples_and_return_values() -> None:
         assert yaml.safe_load(blocks.get("RETURN", "")), f"{path}: RETURN is empty"
 
 
-def test_only_the_engine_handles_check_mode_diff_and_exit() -> None:
+def test_modules_leave_check_mode_diff_and_exit_json_to_the_shared_code() -> None:
     others = [
         path
         for path in MODULES + repository.plugins("module_utils")
@@ -158,12 +158,12 @@ def test_only_the_engine_handles_check_mode_diff_and_exit() -> None:
     assert all(rules.does_the_engines_work(repository.text(path)) for path in ENGINE)
 
 
-def test_exception_lists_name_only_existing_modules() -> None:
+def test_modules_exempted_from_the_plugin_structure_checks_still_exist() -> None:
     assert OWN_EXITS.keys() | ON_NODES <= {stem(path) for path in MODULES}
 
 
 @pytest.mark.parametrize("name", sorted(ON_NODES))
-def test_node_modules_need_only_the_python_3_9_standard_library(name: str) -> None:
+def test_modules_that_run_on_managed_hosts_import_only_the_standard_library(name: str) -> None:
     for path in sorted(reached(f"plugins/modules/{name}.py")):
         source = repository.text(path)
         assert rules.foreign_imports(rules.imports(source, path)) == set(), path
@@ -179,7 +179,7 @@ def test_every_plugin_has_the_licence_header() -> None:
     )
 
 
-def test_every_filter_is_documented_under_its_name() -> None:
+def test_every_filter_plugin_has_a_documentation_file_of_the_same_name() -> None:
     (table,) = (
         node.value
         for node in ast.parse(repository.text("plugins/filter/filters.py")).body

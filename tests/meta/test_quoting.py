@@ -214,7 +214,9 @@ def problems(given: Mapping[str, Any]) -> list[str]:
         del values["minio_prometheus_limits"]
     host = {"host": "minio1", "drives": values["minio_server_drives"]}
     secrets = {"host": "minio1", "options": ours("plugin_utils._preflight.options").collect(values)}
-    return ours("plugin_utils._preflight.variables").check_all([host], [secrets], GROUPS)["problems"]
+    return ours("plugin_utils._preflight.variables").check_all([host], [secrets], GROUPS)[
+        "problems"
+    ]
 
 
 def changed(value: Any, tail: str) -> Iterator[Any]:
@@ -251,7 +253,7 @@ def test_sample_inventory_passes_preflight() -> None:
     }
 
 
-def test_every_template_has_a_parser_or_is_explicitly_exempt() -> None:
+def test_every_role_template_is_covered_by_the_quoting_tests_or_exempt() -> None:
     others = r"/(nginx|adopt)/|\.(json|nft|xml)\.j2$|/hosts\.j2$|logrotate"
     unread = set(repository.under("roles/", suffix=".j2")) - set(TEMPLATES)
     repository.agree(
@@ -271,7 +273,9 @@ def accepted(having: Callable[[str], dict[str, Any]]) -> list[str]:
 
 
 @pytest.mark.parametrize("name", REACHING)
-def test_special_characters_are_quoted_or_rejected_by_preflight(name: str) -> None:
+def test_special_characters_in_a_variable_cannot_alter_other_config_file_settings(
+    name: str,
+) -> None:
     """Special characters in a value must not change any other setting, and must reach the parser unchanged."""
     usual = evaluate(f"{name} | default('')", {})
     templates = [template for template in TEMPLATES if name in names_in(template)]
@@ -303,7 +307,9 @@ def test_special_characters_are_quoted_or_rejected_by_preflight(name: str) -> No
         ("minio_cluster_name", "oracle1\n"),
     ],
 )
-def test_preflight_names_a_value_that_cannot_be_quoted(name: str, value: Any) -> None:
+def test_preflight_rejects_a_variable_that_cannot_be_quoted_in_a_config_file(
+    name: str, value: Any
+) -> None:
     assert any(problem.startswith(f"{name} is ") for problem in problems({name: value}))
 
 
@@ -325,7 +331,7 @@ def test_preflight_names_a_value_that_cannot_be_quoted(name: str, value: Any) ->
     ],
     ids=str,
 )
-def test_preflight_accepts_unusual_but_valid_values(given: dict[str, Any]) -> None:
+def test_preflight_accepts_paths_with_spaces_and_special_characters(given: dict[str, Any]) -> None:
     assert problems(given) == []
 
 
@@ -343,7 +349,7 @@ def quoted(word: object, syntax: str) -> str:
 WORDS = ["a b", "a;#{b}", "a\"b'c", "a\\n\\b\\", "a%ib%", "é"]
 
 
-def test_nginx_parses_a_quoted_word_unchanged(tmp_path: Path) -> None:
+def test_string_quoted_for_nginx_is_read_back_unchanged_by_nginx(tmp_path: Path) -> None:
     logs = tmp_path / "logs"
     logs.mkdir()
     lines = "".join(f"error_log {quoted(logs / word, 'nginx')};" for word in WORDS)
@@ -354,7 +360,9 @@ def test_nginx_parses_a_quoted_word_unchanged(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("word", WORDS)
-def test_systemd_parses_a_quoted_word_unchanged(tmp_path: Path, word: str) -> None:
+def test_string_quoted_for_systemd_is_read_back_unchanged_by_systemd(
+    tmp_path: Path, word: str
+) -> None:
     unit = tmp_path / "quoted.service"
     unit.write_text(f"[Service]\nExecStart=/bin/true\nReadWritePaths={quoted(word, 'systemd')}\n")
     done = subprocess.run(

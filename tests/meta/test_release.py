@@ -110,7 +110,7 @@ def playbook(place: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
     )
 
 
-def test_the_tarball_holds_the_collection_and_nothing_else(tarball: Path) -> None:
+def test_release_tarball_contains_only_the_collection_files(tarball: Path) -> None:
     with tarfile.open(tarball) as archive:
         members = archive.getmembers()
     assert {member.name.split("/")[0] for member in members} == RELEASED
@@ -175,7 +175,7 @@ def test_every_playbook_passes_the_syntax_check_by_its_fqcn(elsewhere: Path) -> 
     assert str(repository.ROOT) not in done.stdout + done.stderr
 
 
-def test_site_lists_its_tasks(elsewhere: Path) -> None:
+def test_site_playbook_lists_the_tasks_of_the_main_roles_with_list_tasks(elsewhere: Path) -> None:
     done = playbook(elsewhere, "--list-tasks", "oracle1.minio.site")
     assert done.returncode == 0, done.stderr
     for role in (
@@ -192,7 +192,9 @@ def test_site_lists_its_tasks(elsewhere: Path) -> None:
         )
 
 
-def test_host_and_tls_roles_run_before_the_load_balancer_despite_tags(elsewhere: Path) -> None:
+def test_site_playbook_with_tag_lb_runs_host_and_tls_roles_before_the_load_balancer(
+    elsewhere: Path,
+) -> None:
     part = "--tags=lb", "--skip-tags=server,watchdog,monitoring,grafana"
     done = playbook(elsewhere, "--list-tasks", *part, "oracle1.minio.site")
     first = [done.stdout.index(f"minio_{role} : ") for role in ("host", "tls", "lb")]
@@ -200,7 +202,9 @@ def test_host_and_tls_roles_run_before_the_load_balancer_despite_tags(elsewhere:
 
 
 @pytest.mark.parametrize("name", ["oracle1.minio.preflight", "oracle1.minio.site"])
-def test_placeholders_are_rejected_before_any_host_is_contacted(elsewhere: Path, name: str) -> None:
+def test_placeholder_master_secret_is_rejected_before_any_host_is_contacted(
+    elsewhere: Path, name: str
+) -> None:
     """The sample inventory has no real hosts, so any connection attempt would be reported as unreachable."""
     done = playbook(elsewhere, name)
     output = done.stdout + done.stderr

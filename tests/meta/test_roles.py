@@ -36,12 +36,12 @@ def rule_name(rule: Callable[[Task], list[str]]) -> str:
 
 
 @pytest.mark.parametrize("rule", TASK_RULES, ids=rule_name)
-def test_every_task_follows_the_rule(rule: Callable[[Task], list[str]]) -> None:
+def test_every_ansible_task_passes_each_style_check(rule: Callable[[Task], list[str]]) -> None:
     assert repository.tasks(), "no tasks were found: the walk over roles and playbooks is broken"
     agree([f"{task}: {fault}" for task in repository.tasks() for fault in rule(task)])
 
 
-def test_task_names_in_molecule_tests_exist() -> None:
+def test_task_names_that_molecule_tests_wait_for_exist_in_roles_or_playbooks() -> None:
     """Molecule tests wait for tasks by name. A renamed task would otherwise fail only in the nightly run."""
     titles = {task.name for task in repository.tasks()}
     named = [
@@ -53,7 +53,7 @@ def test_task_names_in_molecule_tests_exist() -> None:
     agree([f"{path}: no task is called {title!r}" for path, title in named if title not in titles])
 
 
-def test_templates_have_the_managed_header_and_no_date() -> None:
+def test_role_templates_have_an_ansible_managed_header_without_a_timestamp() -> None:
     templates = [path for path in repository.under("roles/") if "/templates/" in path]
     agree([f"{path} does not end in .j2" for path in templates if not path.endswith(".j2")])
     # These need no header: JSON has no comments, a block has markers, and templates in subdirectories are included by
@@ -74,7 +74,7 @@ def test_templates_have_the_managed_header_and_no_date() -> None:
     )
 
 
-def test_facts_are_read_from_ansible_facts() -> None:
+def test_roles_read_facts_from_ansible_facts_instead_of_injected_variables() -> None:
     agree(
         faults(
             [
@@ -130,7 +130,7 @@ def role_calls() -> Iterator[tuple[str, str, str, set[str]]]:
 
 
 @pytest.mark.parametrize("role", repository.roles())
-def test_entry_points_used_from_outside_declare_their_private_variables(role: str) -> None:
+def test_role_argument_specs_declare_the_private_variables_that_callers_pass(role: str) -> None:
     """A variable that Ansible must not evaluate during validation is named in the spec's description instead."""
     specs = repository.entry_points(role)
     code = " ".join(
@@ -156,7 +156,7 @@ def test_entry_points_used_from_outside_declare_their_private_variables(role: st
 
 
 @pytest.mark.parametrize("role", repository.roles())
-def test_entry_point_specs_have_a_task_file_and_typed_options(role: str) -> None:
+def test_each_entry_point_in_argument_specs_has_a_task_file_and_typed_options(role: str) -> None:
     """Private variables get no default, because Ansible does not apply the defaults of a spec."""
     wrong = []
     for entry, spec in repository.entry_points(role).items():
@@ -196,7 +196,7 @@ def test_a_play_has_roles_or_tasks_and_not_both() -> None:
 REPORTING = {"playbooks/diagnose.yml", "playbooks/report.yml"}
 
 
-def test_plays_on_the_nodes_set_any_errors_fatal() -> None:
+def test_plays_that_change_minio_servers_set_any_errors_fatal() -> None:
     """A node that fails must stop the others before they go on to the next step."""
     wrong = [
         f"{path}: {play.get('name')}"
@@ -219,7 +219,7 @@ def test_plays_use_the_linear_strategy() -> None:
     agree(free)
 
 
-def test_the_root_playbook_only_imports() -> None:
+def test_top_level_site_yml_only_imports_playbooks_site_yml() -> None:
     assert [item["ansible.builtin.import_playbook"] for item in repository.load("site.yml")] == [
         "playbooks/site.yml"
     ]

@@ -155,13 +155,17 @@ def case(pair: tuple[Callable[[Any], list[str]], Any]) -> str:
 
 
 @pytest.mark.parametrize("pair", FORBIDDEN, ids=case)
-def test_rule_flags_a_forbidden_example(pair: tuple[Callable[[Any], list[str]], Any]) -> None:
+def test_each_style_check_flags_its_example_of_bad_code(
+    pair: tuple[Callable[[Any], list[str]], Any],
+) -> None:
     rule, what = pair
     assert rule(what)
 
 
 @pytest.mark.parametrize("pair", ALLOWED, ids=case)
-def test_rule_accepts_an_allowed_example(pair: tuple[Callable[[Any], list[str]], Any]) -> None:
+def test_each_style_check_accepts_its_example_of_good_code(
+    pair: tuple[Callable[[Any], list[str]], Any],
+) -> None:
     rule, what = pair
     assert not rule(what)
 
@@ -180,7 +184,7 @@ DISAGREEMENTS = [
 
 
 @pytest.mark.parametrize(("defaults", "options", "message"), DISAGREEMENTS)
-def test_default_that_differs_from_its_argument_spec_is_flagged(
+def test_style_check_flags_a_role_default_that_differs_from_the_argument_spec(
     defaults: dict[str, Any], options: dict[str, Any], message: str
 ) -> None:
     assert rules.defaults_unlike_specs(defaults, options)[0].startswith(message)
@@ -196,13 +200,13 @@ def test_default_that_differs_from_its_argument_spec_is_flagged(
         ({"a": "{{ b }}\n"}, {"a": {"default": "What b says."}}),
     ],
 )
-def test_default_that_matches_its_argument_spec_passes(
+def test_style_check_accepts_a_role_default_that_matches_the_argument_spec(
     defaults: dict[str, Any], options: dict[str, Any]
 ) -> None:
     assert rules.defaults_unlike_specs(defaults, options) == []
 
 
-def test_imports_inside_functions_are_found() -> None:
+def test_import_scanner_finds_python_imports_inside_functions() -> None:
     assert rules.imports("import a.b\ndef f():\n    from c import d\n") == {"a.b", "c", "c.d"}
 
 
@@ -210,6 +214,8 @@ def test_imports_inside_functions_are_found() -> None:
     ("line", "module"),
     [("from .c import d", "a.b.c"), ("from ..c import d", "a.c"), ("from . import d", "a.b")],
 )
-def test_relative_import_is_resolved(line: str, module: str) -> None:
+def test_import_scanner_resolves_relative_imports_to_full_module_names(
+    line: str, module: str
+) -> None:
     prefix = "ansible_collections.oracle1.minio."
     assert rules.imports(line, "a/b/file.py") == {prefix + module, f"{prefix}{module}.d"}

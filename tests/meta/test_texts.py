@@ -30,15 +30,15 @@ EXAMPLES = [
 ]
 
 
-def test_examples_use_documentation_addresses() -> None:
+def test_examples_use_only_ip_addresses_reserved_for_documentation() -> None:
     agree(faults(EXAMPLES, rules.real_addresses))
 
 
-def test_no_unfinished_notes_or_private_paths_remain() -> None:
+def test_repository_contains_no_todo_notes_or_developer_machine_paths() -> None:
     agree(faults(TEXTS, rules.forbidden_words))
 
 
-def test_texts_avoid_the_banned_words() -> None:
+def test_repository_files_contain_no_words_banned_by_the_style_guide() -> None:
     agree(
         faults(
             [path for path in TEXTS if path != "LICENSE" and not path.endswith(".json")],
@@ -47,7 +47,7 @@ def test_texts_avoid_the_banned_words() -> None:
     )
 
 
-def test_manual_avoids_the_banned_phrases() -> None:
+def test_user_docs_contain_no_phrases_banned_by_the_style_guide() -> None:
     pages = [path for path in TEXTS if path.endswith(".md") or path.startswith("inventories/")]
     agree(faults(pages, partial(rules.stiff_words, plainer=rules.PLAINER_IN_THE_MANUAL)))
 
@@ -73,7 +73,7 @@ def headings(path: str) -> dict[str, str]:
     }
 
 
-def test_referenced_headings_exist() -> None:
+def test_doc_headings_named_in_links_and_messages_exist() -> None:
     """Covers links, and references in messages and comments such as: docs/releases.md, "Add a release"."""
     found = []
     for path in TEXTS:
@@ -95,7 +95,7 @@ def test_referenced_headings_exist() -> None:
     agree(found)
 
 
-def test_referenced_documents_exist() -> None:
+def test_doc_files_named_anywhere_in_the_repository_exist() -> None:
     agree(faults(TEXTS, partial(rules.absent_documents, known=repository.files())))
 
 
@@ -143,7 +143,7 @@ def test_requirements_yml_matches_the_dependencies_in_galaxy_yml() -> None:
     assert required == repository.load("galaxy.yml")["dependencies"]
 
 
-def test_pinned_libraries_satisfy_the_module_requirements() -> None:
+def test_pinned_python_library_versions_satisfy_requirements_txt() -> None:
     def requirements(path: str) -> list[Requirement]:
         return [
             Requirement(line)
@@ -178,7 +178,7 @@ def test_pinned_libraries_satisfy_the_module_requirements() -> None:
     )
 
 
-def test_files_on_hosts_link_to_this_repository() -> None:
+def test_github_links_in_role_templates_name_this_repository() -> None:
     named = {
         name
         for path in repository.under("roles/", suffix=".j2")

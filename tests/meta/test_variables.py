@@ -135,16 +135,16 @@ def _collections() -> None:
 
 
 @pytest.mark.parametrize("role", repository.roles())
-def test_argument_specs_equal_the_defaults(role: str) -> None:
+def test_defaults_in_argument_specs_equal_the_role_defaults(role: str) -> None:
     agree(rules.defaults_unlike_specs(defaults(role), options(role)))
 
 
 @pytest.mark.parametrize("role", repository.roles())
-def test_argument_specs_type_all_nested_values(role: str) -> None:
+def test_argument_specs_declare_a_type_for_every_nested_option(role: str) -> None:
     agree(rules.untyped_options(options(role), FREE_FORM))
 
 
-def test_every_free_form_exemption_names_an_existing_option() -> None:
+def test_role_options_exempted_from_the_type_check_still_exist() -> None:
     def free(options: dict[str, Any], prefix: str = "") -> Iterator[str]:
         for name, option in options.items():
             yield f"{prefix}{name}"
@@ -161,7 +161,7 @@ def internal(role: str) -> dict[str, Any]:
     return {name: value for name, value in found.items() if not name.startswith("ansible_")}
 
 
-def test_each_variable_is_defined_by_one_role_and_has_the_right_prefix() -> None:
+def test_no_variable_is_defined_by_more_than_one_role() -> None:
     """Variable names have no role prefix, so two roles could define the same name by accident."""
     owners: dict[str, list[str]] = {}
     for role in repository.roles():
@@ -324,7 +324,7 @@ def known_variables() -> frozenset[str]:
         ),
     ],
 )
-def test_computed_variable_has_the_expected_value(
+def test_derived_role_variables_follow_the_inventory_values_they_depend_on(
     variable: str, changed: dict[str, Any], expected: Any
 ) -> None:
     every = {

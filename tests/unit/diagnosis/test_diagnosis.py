@@ -52,7 +52,7 @@ def line(**more: Any) -> str:
     )
 
 
-def test_errors_are_parsed_from_json_and_text_logs() -> None:
+def test_minio_errors_are_parsed_from_json_and_plain_text_logs() -> None:
     (entry,) = diagnosis.entries([JSON_INFO, JSON_ERROR, "{broken", "[]", ""])
     assert (entry["api"], entry["time"]) == ("SYSTEM.bootstrap", "2026-11-24T18:52:27.09Z")
     assert entry["message"].startswith("localhost resolves to localhost")
@@ -68,7 +68,7 @@ def test_errors_are_parsed_from_json_and_text_logs() -> None:
     assert diagnosis.entries(["FATAL Invalid credentials"])[0]["message"] == "Invalid credentials"
 
 
-def test_errors_that_differ_only_in_numbers_are_grouped() -> None:
+def test_log_errors_that_differ_only_in_numbers_are_grouped() -> None:
     found = [
         {"time": f"t{count}", "api": "a", "message": f"no answer for {count}s from 192.0.2.{count}"}
         for count in (1, 2, 3)
@@ -93,7 +93,7 @@ def test_errors_that_differ_only_in_numbers_are_grouped() -> None:
         ({"seconds": "7.5"}, {}, 0, 1),
     ],
 )
-def test_failed_attempt_counts_against_the_node_even_if_a_retry_succeeded(
+def test_nginx_log_summary_counts_a_node_failure_even_if_the_retry_succeeded(
     entry: dict[str, str], failures: dict[str, int], failed: int, slow: int
 ) -> None:
     result = diagnosis.requests([line(**entry), "no json"], 5)
@@ -103,7 +103,7 @@ def test_failed_attempt_counts_against_the_node_even_if_a_retry_succeeded(
     } == failures
 
 
-def test_slow_request_list_is_capped_and_has_no_query_strings() -> None:
+def test_nginx_log_summary_lists_only_a_limited_number_of_slow_requests() -> None:
     result = diagnosis.requests([line(seconds=str(5 + number / 10)) for number in range(50)], 5)
     assert (
         result["slow_total"] == 50
@@ -138,7 +138,7 @@ def test_only_secret_values_are_masked_in_an_environment_file() -> None:
     )
 
 
-def test_archive_has_a_summary_and_one_directory_per_host(tmp_path: Path) -> None:
+def test_diagnostics_archive_has_a_summary_and_one_directory_per_host(tmp_path: Path) -> None:
     (tmp_path / "minio").write_text("MINIO_ROOT_PASSWORD=nobody-may-see\n")
     (tmp_path / "log").write_text(
         "\n".join([line(node_status="502", status="502"), line(seconds="9")]) + "\n"

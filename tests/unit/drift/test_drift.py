@@ -37,13 +37,13 @@ def found(*results, **more):
     return findings
 
 
-def test_manifest_object_is_reported_with_its_differing_fields():
+def test_drift_report_shows_the_differing_settings_of_a_bucket():
     (entry,) = found(({}, APPLIED), cluster="cluster").drift
     assert (entry["host"], entry["object"]) == ("cluster", "bucket a")
     assert entry["differences"] == {"versioning": {"before": "suspended", "after": "enabled"}}
 
 
-def test_file_is_reported_by_path_and_never_with_its_content():
+def test_drift_report_shows_the_path_of_a_changed_file_but_never_its_content():
     findings = found(
         (
             {"dest": "/etc/x", "content": "secret"},
@@ -62,7 +62,7 @@ def test_file_is_reported_by_path_and_never_with_its_content():
     assert "secret" not in drift.markdown(drift.document(findings, "drift.yml", 0, 1))
 
 
-def test_every_file_changed_by_one_task_is_reported():
+def test_drift_report_lists_each_file_when_one_task_changes_several():
     findings = found(
         (
             {"files": "{{ all_of_them }}"},
@@ -76,7 +76,7 @@ def test_every_file_changed_by_one_task_is_reported():
     assert [entry["object"] for entry in findings.drift] == ["/etc/x", "/etc/y"]
 
 
-def test_unchanged_results_and_loop_summaries_are_not_drift():
+def test_unchanged_task_results_and_loop_totals_are_not_reported_as_drift():
     assert (
         found(
             ({}, {"changed": False}), ({}, {"changed": True, "results": [{"changed": True}]})
@@ -93,7 +93,7 @@ def test_exit_code_is_0_without_drift_2_with_drift_and_1_on_error():
     assert drifted.status == 1 and drift.document(drifted, "drift.yml", 0, 1)["status"] == "error"
 
 
-def test_metrics_cover_every_host_and_markdown_escapes_pipes():
+def test_drift_metrics_include_hosts_without_drift():
     findings = found(({"path": "/a|b"}, {"changed": True}))
     findings.hosts.add("minio2")
     report = drift.document(findings, "drift.yml", 0, 7)
@@ -140,7 +140,7 @@ def test_drift_run_for_another_cluster_does_not_overwrite_the_report(tmp_path):
     ]
 
 
-def test_host_module_diff_lists_missing_lines_and_only_counts_unexpected_ones():
+def test_drift_report_counts_unexpected_lines_in_a_file_without_showing_them():
     diff = {"before_header": "/etc/x", "before": "a\npassword=1\n", "after": "a\nb\n"}
     findings = found(({}, {"changed": True, "diff": [diff]}), module="oracle1.minio.host")
     (entry,) = findings.drift

@@ -45,7 +45,7 @@ def told(call: Any, *arguments: Any) -> Any:
 @pytest.mark.parametrize(
     ("count", "seed"), [cases(300, 1), cases(20_000, TODAY, pytest.mark.nightly)]
 )
-def test_random_manifests_never_produce_python_error_text(count, seed):
+def test_random_manifests_never_cause_raw_python_exception_messages(count, seed):
     for number, manifest in manifests(count, seed, {**OBJECTS, **SETTINGS}):
         parts = {"minio_configure_manifest": manifest}
         answers = [

@@ -51,7 +51,7 @@ def converge(wishes, how="single", check=False, concurrency=1, path=None):
 
 
 @pytest.mark.parametrize("concurrency", [1, 4])
-def test_dependencies_are_created_first_and_removed_last(memory, kinds, concurrency):
+def test_resource_is_created_after_and_removed_before_its_dependency(memory, kinds, concurrency):
     memory.things = {"old": dict(THERE), "old-box": dict(THERE)}
     wishes = [
         wish(kinds["things"], "new", box="new-box"),
@@ -78,13 +78,13 @@ def test_dependencies_are_created_first_and_removed_last(memory, kinds, concurre
     }
 
 
-def test_unchanged_object_is_read_once_and_not_written(memory, kinds):
+def test_unchanged_resource_is_read_once_and_not_written(memory, kinds):
     memory.things = {"a": dict(THERE)}
     (outcome,) = converge([wish(kinds["things"], "a", size=1)])
     assert outcome.plan.action == "unchanged" and memory.calls == [("look", "a")]
 
 
-def test_check_mode_reports_the_plan_without_writing(memory, kinds):
+def test_check_mode_reports_pending_changes_without_writing(memory, kinds):
     memory.things = {"a": dict(THERE)}
     outcomes = converge([wish(kinds["things"], "a", size=2), wish(kinds["boxes"], "b")], check=True)
     assert [outcome.plan.action for outcome in outcomes] == [
@@ -93,7 +93,7 @@ def test_check_mode_reports_the_plan_without_writing(memory, kinds):
     ] and not memory.written
 
 
-def test_assume_empty_plans_all_objects_as_new_without_requests(memory, kinds):
+def test_assuming_an_empty_server_plans_all_resources_as_new_without_requests(memory, kinds):
     memory.things = {"a": dict(THERE)}
     wishes = [wish(kinds["things"], "a", box="nowhere"), wish(kinds["boxes"], "b", state="absent")]
     outcomes = assume_empty(wishes)
@@ -109,7 +109,9 @@ def test_assume_empty_plans_all_objects_as_new_without_requests(memory, kinds):
         (["b"], None),
     ],
 )
-def test_referenced_object_must_exist_on_the_server_or_in_the_manifest(memory, kinds, boxes, error):
+def test_referenced_resource_must_exist_on_the_server_or_in_the_manifest(
+    memory, kinds, boxes, error
+):
     (outcome, *_others) = converge(
         [wish(kinds["things"], "a", box="b"), *(wish(kinds["boxes"], box) for box in boxes)]
     )
@@ -117,14 +119,16 @@ def test_referenced_object_must_exist_on_the_server_or_in_the_manifest(memory, k
     assert outcome.plan.changed is (error is None)
 
 
-def test_absent_manifest_entry_does_not_satisfy_a_reference(memory, kinds):
+def test_reference_to_a_resource_with_state_absent_fails(memory, kinds):
     outcomes = converge(
         [wish(kinds["things"], "a", box="b"), wish(kinds["boxes"], "b", state="absent")]
     )
     assert "box b does not exist" in str(outcomes[0].error)
 
 
-def test_failed_reference_lookup_is_reported_on_the_object(monkeypatch, memory, kinds):
+def test_failed_dependency_lookup_is_reported_as_an_error_of_the_dependent_resource(
+    monkeypatch, memory, kinds
+):
     def fail(source, name):
         raise Rejected("try later", "SlowDown", 503, "look for the box")
 
@@ -136,7 +140,7 @@ def test_failed_reference_lookup_is_reported_on_the_object(monkeypatch, memory, 
     )
 
 
-def test_failed_object_does_not_block_other_objects(memory, kinds):
+def test_one_failed_resource_does_not_stop_the_others_from_being_applied(memory, kinds):
     memory.things = {"square": {"shape": "square"}, "good": {}}
     memory.before_looks = [lambda: None, unreadable]
     outcomes = converge(
@@ -170,14 +174,16 @@ HALF_WAY = [
 
 
 @pytest.mark.parametrize(("there", "params", "fault", "became"), HALF_WAY)
-def test_failed_write_reports_the_actual_server_state(memory, kinds, there, params, fault, became):
+def test_diff_after_a_partly_failed_write_shows_the_actual_server_state(
+    memory, kinds, there, params, fault, became
+):
     memory.things = {"a": dict(there)} if there else {}
     memory.writes = [getattr(memory, fault)] * 2
     (outcome,) = converge([wish(kinds["things"], "a", **params)])
     assert outcome.error is not None and (outcome.plan.before, outcome.plan.after) == became
 
 
-def test_object_that_is_unreadable_after_a_failed_write_is_reported_as_unchanged(memory, kinds):
+def test_resource_that_is_unreadable_after_a_failed_write_is_reported_as_unchanged(memory, kinds):
     def fail(name, values):
         memory.before_looks = [unreadable]
         memory.keep_half(name, values)
@@ -198,7 +204,7 @@ MEANWHILE = [
 
 
 @pytest.mark.parametrize(("other", "written", "action", "left"), MEANWHILE)
-def test_existing_object_is_read_again_just_before_the_write(
+def test_existing_resource_is_read_again_just_before_it_is_updated(
     memory, kinds, other, written, action, left
 ):
     memory.things = {"a": dict(THERE)}
@@ -212,7 +218,7 @@ def test_existing_object_is_read_again_just_before_the_write(
     )
 
 
-def test_progress_file_counts_objects_read_and_written(memory, kinds, tmp_path, monkeypatch):
+def test_progress_file_counts_the_resources_read_and_written(memory, kinds, tmp_path, monkeypatch):
     monkeypatch.setattr(
         "ansible_collections.oracle1.minio.plugins.module_utils._engine.progress.INTERVAL", 0
     )
@@ -230,7 +236,7 @@ def test_progress_file_counts_objects_read_and_written(memory, kinds, tmp_path, 
     ]
 
 
-def test_progress_lines_are_rate_limited(memory, kinds, tmp_path):
+def test_fast_apply_does_not_write_a_progress_line_for_every_resource(memory, kinds, tmp_path):
     converge(
         [wish(kinds["things"], str(number)) for number in range(9)], path=str(tmp_path / "progress")
     )
@@ -268,7 +274,7 @@ def test_unwritable_progress_file_does_not_abort_a_running_apply(
     ("buckets", "identities", "how"),
     list(itertools.product((0, 1, 3), (0, 1, 3), ("auto", "bulk", "single"))),
 )
-def test_bulk_export_is_used_for_many_objects_and_single_reads_for_few(
+def test_apply_reads_many_resources_by_bulk_export_and_few_one_by_one(
     memory, answers, buckets, identities, how
 ):
     client, seen = answers(403, 403)
@@ -291,7 +297,7 @@ def test_bulk_export_is_used_for_many_objects_and_single_reads_for_few(
 # -- the report ------------------------------------------------------------------------------------
 
 
-def test_report_lists_every_object_and_contains_no_secret(memory, kinds):
+def test_apply_result_lists_the_action_taken_for_each_resource(memory, kinds):
     kinds["things"] = memory.secretive()
     memory.things, memory.writes = {"old": dict(THERE), "gone": {}}, [memory.keep, memory.keep_half]
     wishes = [

@@ -81,7 +81,7 @@ def test_apply_returns_a_diff_only_in_diff_mode(alive):
     assert "diff" not in apply(alive[0], {"boxes": [{"name": "a"}]}, check=True, diff=False)
 
 
-def test_failed_object_fails_the_module_and_other_objects_are_still_reported(memory, alive):
+def test_apply_fails_if_one_resource_fails_but_still_reports_the_others(memory, alive):
     memory.writes = [memory.keep_half]
     failed = apply(
         alive[0],
@@ -118,14 +118,14 @@ def test_failed_object_fails_the_module_and_other_objects_are_still_reported(mem
         ),
     ],
 )
-def test_invalid_options_fail_before_any_write(memory, alive, params, words):
+def test_apply_with_invalid_options_fails_before_any_write(memory, alive, params, words):
     url, _seen = alive
     assert apply(url, **{"manifest": {"boxes": [{"name": "a"}]}, **params})["msg"].startswith(words)
     assert not memory.written
 
 
 @pytest.mark.parametrize("concurrency", [1, 16])
-def test_concurrency_accepts_its_minimum_and_maximum(alive, concurrency):
+def test_concurrency_option_accepts_1_and_16(alive, concurrency):
     assert apply(alive[0], {"boxes": [{"name": "a"}]}, concurrency=concurrency)["changed"]
 
 
@@ -139,7 +139,7 @@ NOBODY = "http://127.0.0.1:1"
 @pytest.mark.parametrize(
     "params", [{}, {"endpoint": ["https://127.0.0.1:1"], "ca_path": "/nonexistent"}]
 )
-def test_unreachable_server_is_assumed_empty_only_in_check_mode_with_the_option_set(
+def test_assume_empty_if_unreachable_option_works_only_in_check_mode(
     monkeypatch, memory, check, assume, goes_on, params
 ):
     # Capture warnings directly: if another test has imported Ansible's controller code, they are
@@ -176,7 +176,7 @@ def test_creating_an_account_requires_a_secret_key(memory, alive):
 
 
 @pytest.mark.parametrize("secret", ['quoted"back\\slash', "zwölf-zeichen"])
-def test_secret_that_appears_in_the_result_is_masked(alive, secret):
+def test_secret_key_is_masked_wherever_it_appears_in_the_apply_result(alive, secret):
     done = apply(
         alive[0],
         {
@@ -192,7 +192,7 @@ def test_secret_that_appears_in_the_result_is_masked(alive, secret):
 
 
 @pytest.mark.parametrize("check", [True, False])
-def test_pruned_objects_are_reported_together_with_manifest_objects(
+def test_apply_result_includes_resources_deleted_by_the_prune_option(
     memory, manifest, monkeypatch, serve, check
 ):
     url, seen = serve(
@@ -222,7 +222,7 @@ def export(**params):
     return execute(export_module.run, params)
 
 
-def test_applying_an_export_changes_nothing(memory, alive):
+def test_applying_a_manifest_exported_from_the_same_server_changes_nothing(memory, alive):
     memory.things = {"a": dict(THERE), "b": {"labels": ["x"]}}
     done = export(endpoint=[alive[0]], kinds=["boxes"])
     assert (
@@ -232,7 +232,7 @@ def test_applying_an_export_changes_nothing(memory, alive):
     assert apply(alive[0], done["manifest"])["changed"] is False
 
 
-def test_object_deleted_during_an_export_is_omitted(memory, manifest):
+def test_resource_deleted_during_a_manifest_export_is_left_out(memory, manifest):
     memory.things = {"a": dict(THERE)}
     manifest["boxes"] = memory.kind("box", names=lambda source: ["gone", "a"])
     assert [entry["name"] for entry in export()["manifest"]["boxes"]] == ["a"]
@@ -247,7 +247,9 @@ def test_object_deleted_during_an_export_is_omitted(memory, manifest):
         (["tiers"], []),
     ],
 )
-def test_export_requests_only_the_bulk_archives_it_needs(memory, manifest, serve, kinds, asked):
+def test_manifest_export_downloads_bucket_or_iam_metadata_only_if_needed(
+    memory, manifest, serve, kinds, asked
+):
     manifest.update(
         {
             key: memory.kind(kind, names=lambda source: [])
@@ -262,7 +264,7 @@ def test_export_requests_only_the_bulk_archives_it_needs(memory, manifest, serve
     ) == len(asked)
 
 
-def test_failed_export_reports_the_reason(manifest, memory):
+def test_manifest_export_reports_an_invalid_or_unreachable_endpoint(manifest, memory):
     assert export(endpoint=["nowhere"])["msg"].startswith("endpoint nowhere: ")
     manifest["buckets"] = memory.kind("bucket", names=lambda source: [])
     assert "no answer from" in export(kinds=["buckets"], **NOWHERE)["msg"]

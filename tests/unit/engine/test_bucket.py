@@ -28,12 +28,12 @@ EMPTY = {
 
 
 @pytest.mark.parametrize("facet", EMPTY)
-def test_empty_sub_resource_of_a_new_bucket_sends_no_request(answers, facet):
+def test_creating_a_bucket_sends_no_extra_request_for_an_empty_setting(answers, facet):
     client, seen = answers(200, 200, body=b"")
     wanted = want(BUCKET, {"name": "new", facet: EMPTY[facet]})
     BUCKET.write(client, wanted, None, plan(wanted, None), None)
     assert seen == ["PUT /new"]
 
 
-def test_empty_value_table_covers_every_bucket_option():
+def test_every_bucket_setting_except_versioning_is_tested_with_an_empty_value():
     assert set(EMPTY) == {item.name for item in BUCKET.fields} - {"versioning"}

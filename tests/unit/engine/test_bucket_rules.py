@@ -32,12 +32,12 @@ A, B, NAMELESS = {"id": "a", "n": 1}, {"id": "b", "n": 2}, {"id": "", "n": 1}
         ([NAMELESS], [{"id": "a", "n": 4}], [], False, [NAMELESS, {"id": "a", "n": 4}]),
     ],
 )
-def test_rules_are_matched_by_id_or_by_content_if_they_have_no_id(
+def test_bucket_rules_are_matched_by_id_or_by_content_if_they_have_no_id(
     observed, wanted, removed, authoritative, result
 ):
     assert merge(observed, wanted, removed, authoritative) == result
 
 
-def test_secret_placeholders_are_ignored_in_comparisons():
+def test_masked_secrets_are_ignored_when_settings_are_compared():
     assert unmarked({"a": [{"b": SENT, "c": 1}], "d": UNSEEN, "e": SENT}) == {"a": [{"c": 1}]}
     assert unmarked({"a": [SENT], "b": "text"}) == {"a": [SENT], "b": "text"}

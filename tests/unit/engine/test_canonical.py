@@ -191,7 +191,7 @@ TABLE = [
 @pytest.mark.parametrize(
     ("first", "second", "same"), [row[1:] for row in TABLE], ids=[row[0] for row in TABLE]
 )
-def test_equivalent_policies_have_the_same_canonical_form(first, second, same):
+def test_equivalent_iam_policies_are_equal_after_normalization(first, second, same):
     assert (canonical.policy(first, False) == canonical.policy(second, False)) is same
 
 
@@ -204,7 +204,7 @@ def test_equivalent_policies_have_the_same_canonical_form(first, second, same):
         ("*", {"AWS": "arn:aws:iam::1:user/x"}, False),
     ],
 )
-def test_equivalent_principals_have_the_same_canonical_form(first, second, same):
+def test_equivalent_policy_principals_are_equal_after_normalization(first, second, same):
     one, other = (
         canonical.policy(policy(statement(Principal=item)), True) for item in (first, second)
     )
@@ -219,7 +219,7 @@ def test_policy_normalization_is_idempotent(row):
 
 
 @pytest.mark.parametrize("access", CANNED)
-def test_canned_access_level_is_recognised_from_its_policy(access):
+def test_canned_bucket_access_level_is_recognised_from_the_bucket_policy(access):
     assert access_of(canned(access, "b"), "b") == access
     assert access_of(canned(access, "b"), "another") == (
         "private" if access == "private" else "custom"
@@ -256,7 +256,7 @@ def test_size_strings_are_converted_to_bytes(written, size):
 @pytest.mark.parametrize(
     "written", ["", "much", "-1", "1 2", "1XB", "GiB", 0.5, "0.5", "1.5B", True, "10,5GB"]
 )
-def test_invalid_size_is_rejected(written):
+def test_malformed_or_negative_byte_size_is_rejected(written):
     with pytest.raises(NotPossible):
         canonical.size(written)
 
@@ -281,7 +281,7 @@ def test_equivalent_timestamps_are_normalized_to_utc(written):
         some.one_of(some.none(), some.dates(), some.integers()),
     )
 )
-def test_tag_values_become_strings_and_null_values_are_kept(tags):
+def test_bucket_tag_values_other_than_null_are_converted_to_strings(tags):
     result = canonical.tags(tags)
     assert list(result) == sorted(result)
     assert {name for name, value in result.items() if value is None} == {

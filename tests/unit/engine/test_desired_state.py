@@ -40,7 +40,7 @@ CHANGES = [
 
 
 @pytest.mark.parametrize(("params", "changes"), CHANGES)
-def test_plan_for_an_existing_object_changes_only_the_fields_that_differ(params, changes):
+def test_update_of_an_existing_resource_changes_only_the_fields_that_differ(params, changes):
     planned = plan(wish(THING, **params), THERE)
     assert {
         item.name: (planned.before[item.name], planned.after[item.name])
@@ -51,7 +51,7 @@ def test_plan_for_an_existing_object_changes_only_the_fields_that_differ(params,
     assert set(planned.before) == set(planned.after) == {"name", *(set(params) - {"all_labels"})}
 
 
-def test_options_omitted_at_creation_are_not_sent():
+def test_options_left_unset_are_not_sent_when_a_resource_is_created():
     planned = plan(wish(THING, size=1, colour=None), None)
     assert (planned.before, planned.after, planned.action) == (
         {},
@@ -86,7 +86,7 @@ REFUSALS = [
 
 
 @pytest.mark.parametrize(("resource", "params", "there", "words"), REFUSALS)
-def test_impossible_change_is_rejected_with_the_object_and_operation(
+def test_error_for_an_unsupported_change_names_the_resource_and_the_operation(
     resource, params, there, words
 ):
     with pytest.raises(NotPossible) as refused:
@@ -105,11 +105,13 @@ def test_impossible_change_is_rejected_with_the_object_and_operation(
         (BLIND, {"state": "absent"}, None, "unchanged"),
     ],
 )
-def test_valid_change_is_planned(resource, params, there, action):
+def test_valid_resource_options_are_accepted_on_create_update_and_removal(
+    resource, params, there, action
+):
     assert plan(wish(resource, **params), there).action == action
 
 
-def test_implied_values_are_included_in_the_plan():
+def test_planned_change_includes_values_that_the_resource_type_fills_in():
     striped = Memory().kind(
         complete=lambda wanted, observed: {
             **wanted.values,
@@ -148,7 +150,7 @@ SHOWN = {
 
 
 @pytest.mark.parametrize(("kind", "params", "there", "result"), SECRETS)
-def test_secret_is_sent_only_when_due_and_shown_as_a_placeholder(kind, params, there, result):
+def test_planned_change_shows_a_placeholder_instead_of_the_secret_key(kind, params, there, result):
     wanted = want(Memory().secretive(**kind), {"name": "a", **params})
     planned = plan(wanted, there)
     assert planned == SHOWN[result]
@@ -156,7 +158,7 @@ def test_secret_is_sent_only_when_due_and_shown_as_a_placeholder(kind, params, t
     assert SECRET not in repr(wanted) + repr(planned) + repr(Outcome(wanted, planned).diff)
 
 
-def test_name_is_normalized_and_parse_errors_name_the_option():
+def test_error_for_an_unparsable_resource_option_names_the_option():
     def lower(name):
         if " " in name:
             raise NotPossible("a name is one word")
@@ -176,7 +178,7 @@ def test_name_is_normalized_and_parse_errors_name_the_option():
         assert str(refused.value) == words
 
 
-def test_argument_spec_marks_the_secret_no_log_and_applies_renames():
+def test_generated_argument_spec_marks_the_secret_option_no_log():
     kind = Memory().secretive(key_spec={"aliases": ["title"]}, secret_spec={"type": "dict"})
     assert kind.spec()["name"] == {
         "type": "str",
@@ -208,11 +210,11 @@ def test_argument_spec_marks_the_secret_no_log_and_applies_renames():
         ([{"a": SENT}, {"b": 1}], [{}, {"b": 1}]),
     ],
 )
-def test_secret_placeholders_are_removed_at_any_depth(value, rest):
+def test_masked_secrets_are_stripped_from_nested_dicts_and_lists(value, rest):
     assert unmarked(value) == rest
 
 
-def test_diff_and_return_value_come_from_the_plan():
+def test_module_diff_shows_the_resource_before_and_after_the_planned_change():
     outcome = Outcome(wish(THING, size=2), plan(wish(THING, size=2), THERE))
     assert outcome.diff == {
         "before": {"name": "a", "size": 1},
@@ -232,10 +234,10 @@ def test_diff_and_return_value_come_from_the_plan():
         (Problem("why", "thing a", "do it"), "thing a: cannot do it: why"),
     ],
 )
-def test_error_message_includes_subject_and_operation_if_set(problem, words):
+def test_error_message_starts_with_the_resource_and_operation_if_known(problem, words):
     assert str(problem) == words
 
 
-def test_field_defaults_keep_the_given_value_and_replace_the_current_one():
+def test_by_default_an_option_value_replaces_the_current_value_on_the_server():
     plain = Field("x", {"type": "raw"})
     assert (plain.canonical("A"), plain.merge("A", "b", {})) == ("A", "b")

@@ -104,7 +104,7 @@ def test_connection_repr_hides_the_secret_key_and_session_token():
 # -- several endpoints -----------------------------------------------------------------------------
 
 
-def test_client_stays_on_the_next_endpoint_after_a_failover(serve):
+def test_client_keeps_using_the_second_endpoint_after_a_failover(serve):
     first, asked_first = serve(lambda line: (0, b""))
     second, asked_second = serve(lambda line: (200, b""))
     both = client(first, second)
@@ -136,7 +136,7 @@ def test_concurrent_failures_on_one_endpoint_cause_only_one_failover(serve):
     ]
 
 
-def test_unreachable_error_names_the_last_endpoint_tried():
+def test_error_names_the_last_endpoint_tried_if_all_are_unreachable():
     with pytest.raises(Unreachable, match="no answer from http://localhost:1: "):
         client(NOBODY, "http://localhost:1").s3("GET", "b")
 
@@ -145,7 +145,7 @@ def test_unreachable_error_names_the_last_endpoint_tried():
 
 
 @pytest.mark.parametrize("status", [200, 503, 403])
-def test_probe_selects_the_first_endpoint_that_returns_any_status(serve, status):
+def test_health_check_selects_the_first_endpoint_that_returns_any_http_status(serve, status):
     url, seen = serve(lambda line: (status if "health" in line else 200, b""))
     both = client(NOBODY, url)
     both.probe()
@@ -153,7 +153,7 @@ def test_probe_selects_the_first_endpoint_that_returns_any_status(serve, status)
     assert seen == ["GET /minio/health/live", "GET /b"] and both.requests["reads"] == 3
 
 
-def test_probe_raises_unreachable_if_no_endpoint_responds():
+def test_health_check_fails_if_no_endpoint_responds():
     with pytest.raises(
         Unreachable, match="cannot reach the server: no answer from http://localhost:1"
     ):
@@ -243,7 +243,7 @@ def test_validate_certs_false_skips_certificate_verification(secured):
 # -- request bodies and client copies --------------------------------------------------------------
 
 
-def test_encrypted_response_is_decrypted(serve):
+def test_client_decrypts_an_encrypted_admin_api_response(serve):
     from minio import crypto
 
     url, _seen = serve(lambda line: (200, crypto.encrypt(b'{"a": 1}', "the-secret-key")))
@@ -271,12 +271,12 @@ def sent(monkeypatch):
         (None, b""),
     ],
 )
-def test_admin_body_is_sent_as_json_unless_it_is_bytes(sent, serve, body, expected):
+def test_admin_api_request_body_is_sent_as_json_unless_it_is_bytes(sent, serve, body, expected):
     client(serve(lambda line: (200, b""))[0]).admin("PUT", "x", body=body)
     assert [body for body, _headers in sent] == [expected]
 
 
-def test_admin_body_is_encrypted_on_request(sent, serve):
+def test_admin_api_request_body_is_encrypted_if_the_caller_asks_for_it(sent, serve):
     client(serve(lambda line: (200, b""))[0]).admin(
         "PUT", "add-user", body={"secretKey": "a-new-secret"}, encrypted=True
     )
@@ -300,7 +300,7 @@ def test_read_only_post_is_allowed_in_check_mode_and_counted_as_a_read(serve):
     assert seen == ["POST /minio/admin/v3/heal/"] and looking.requests == {"reads": 1, "writes": 0}
 
 
-def test_client_copy_shares_request_counters_unless_the_endpoint_differs(serve):
+def test_cloned_client_shares_request_counters_only_for_the_same_endpoint(serve):
     url, _seen = serve(lambda line: (200 if line == "GET /b" else 403, b""))
     first = client(url, check_mode=True)
     first.region = "eu-west-1"

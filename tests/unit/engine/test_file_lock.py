@@ -20,7 +20,7 @@ def place(tmp_path, monkeypatch):
     return tmp_path
 
 
-def test_lock_serializes_writers_and_leaves_no_file_behind(place):
+def test_file_lock_admits_only_one_writer_at_a_time(place):
     inside, most = [], []
 
     def write(number):
@@ -34,7 +34,7 @@ def test_lock_serializes_writers_and_leaves_no_file_behind(place):
     assert most == [1] * 200 and list(place.iterdir()) == []
 
 
-def test_locks_on_different_records_do_not_block_each_other(place):
+def test_file_locks_for_different_buckets_do_not_block_each_other(place):
     with turn("bucket a"), turn("bucket b"):
         assert len(list(place.iterdir())) == 2
 

@@ -18,7 +18,7 @@ def test_every_registered_filter_resolves_to_a_function(place):
     assert callable(getattr(import_module(filters.PLUGINS + module), function))
 
 
-def test_filter_forwards_its_arguments_to_the_function():
+def test_filter_plugin_passes_its_arguments_to_the_python_function_behind_it():
     found = filters.FilterModule().filters()
     assert found["by_family"](["192.0.2.11", "192.0.2.0/24"]) == {"ip": ["192.0.2.0/24"]}
     with pytest.raises(Exception, match="unknown server release 'nope'"):

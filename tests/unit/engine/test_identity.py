@@ -54,7 +54,7 @@ READ = canonical.policy(
         ("ldap_user:UID=a + CN=b,dc=example", "ldap_user:cn=b+uid=a,dc=example"),
     ],
 )
-def test_entity_names_are_normalized(written, name):
+def test_user_group_and_ldap_names_in_policy_attachments_are_normalized(written, name):
     assert entity(written) == name == entity(name)
 
 
@@ -63,13 +63,13 @@ def test_entity_names_are_normalized(written, name):
     ["edge", "user:", "role:edge", "ldap_user:edge", "ldap_group:cn=a,b", "ldap_user: ", ":x"]
     + ["ldap_group:cn=R&D + QA,dc=example", r"ldap_user:cn=EXAMPLE\jane,dc=example"],
 )
-def test_invalid_entity_name_is_rejected(written):
+def test_malformed_user_or_group_name_in_a_policy_attachment_is_rejected(written):
     with pytest.raises(NotPossible):
         entity(written)
 
 
 @given(st.text(' ,+;=#\\"<aü/', min_size=1, max_size=8))
-def test_dn_is_recovered_from_a_server_listing_without_escapes(value):
+def test_ldap_dn_is_recovered_when_minio_lists_it_without_escape_characters(value):
     escaped = "".join(f"\\{byte:02x}" for byte in value.encode())
     name = dn.normal(f"CN={escaped},OU=People,DC=example")
     assert name in dn.readings(f"cn={value},ou=People,dc=example")
@@ -86,7 +86,7 @@ def test_dn_is_recovered_from_a_server_listing_without_escapes(value):
         ("user:Edge", "user:edge", False),
     ],
 )
-def test_ldap_entities_are_compared_with_ldap_matching_rules(one, other, same):
+def test_ldap_dns_are_compared_ignoring_case_and_unicode_form(one, other, same):
     assert (dn.comparable(one) == dn.comparable(other)) is same
 
 
@@ -116,7 +116,9 @@ def test_service_account_update_always_sends_the_embedded_policy(there, wish, se
         (Plan({}, {"name": "_"}), False, True),
     ],
 )
-def test_ldap_reports_restart_needed_for_new_and_pending_changes(plan, differs, needed):
+def test_ldap_module_reports_restart_needed_for_new_or_not_yet_active_settings(
+    plan, differs, needed
+):
     observed = Observed({}, {"differs": differs})
     assert LDAP.notes(None, None, observed, plan) == {"restart_needed": needed}
 
@@ -128,7 +130,7 @@ VALUES = st.text(st.characters(exclude_categories=("C", "Z")) | st.just(" ")).fi
 
 
 @given(st.dictionaries(st.sampled_from(KEYS), VALUES))
-def test_settings_survive_a_round_trip_through_the_key_value_syntax(values):
+def test_server_settings_are_unchanged_after_key_value_encoding_and_parsing(values):
     assume(not any(f"{key}=" in value for key in KEYS for value in values.values()))
     assert understood(encode(values), KEYS) == values
 
@@ -148,11 +150,11 @@ def test_settings_survive_a_round_trip_through_the_key_value_syntax(values):
         ("", {}),
     ],
 )
-def test_key_value_syntax_from_other_clients_is_parsed(line, values):
+def test_key_value_server_settings_written_by_other_clients_are_parsed(line, values):
     assert understood(line, KEYS) == values
 
 
-def test_with_ldap_a_user_becomes_an_access_key_limited_to_its_policies():
+def test_with_ldap_a_manifest_user_becomes_a_service_account_with_its_policies():
     """An access key without an embedded policy would have all permissions of the root user."""
     manifest = {
         "policies": [{"name": "read", "policy": READ}],

@@ -117,7 +117,9 @@ def test_lifecycle_rules_survive_an_xml_round_trip(configuration):
     some.lists(rules(), max_size=3, unique_by=lambda rule: rule["id"]),
     some.booleans(),
 )
-def test_unmanaged_rules_are_kept_unless_authoritative(there, ours, authoritative):
+def test_lifecycle_rules_not_in_the_task_are_removed_only_in_authoritative_mode(
+    there, ours, authoritative
+):
     merged = merge(there, ours, [], authoritative)
     result = {
         rule["id"]: rule
@@ -204,7 +206,7 @@ def test_lifecycle_xml_from_other_clients_is_parsed(inside, expected):
     assert lifecycle.decode(document(inside)) == [{"id": "r", "enabled": True, **expected}]
 
 
-def test_unknown_xml_elements_in_an_unmanaged_rule_are_preserved():
+def test_unknown_xml_elements_survive_in_lifecycle_rules_that_the_task_does_not_list():
     foreign = DAY + "<Future><Deep>a &amp; b</Deep></Future>"
     ours = lifecycle.canonical({"id": "x", "expire_days": 1})
     there = document(foreign)
@@ -219,11 +221,11 @@ def test_unknown_xml_elements_in_an_unmanaged_rule_are_preserved():
     "given_",
     ["2030-01-31", "2030-01-31T00:00:00Z", "2030-01-31T00:00:00.000Z", "2030-01-31T02:00:00+02:00"],
 )
-def test_equivalent_dates_are_normalized(given_):
+def test_lifecycle_expiry_date_is_normalized_to_yyyy_mm_dd(given_):
     assert lifecycle.canonical({"id": "a", "expire_date": given_})["expire_date"] == "2030-01-31"
 
 
 @pytest.mark.parametrize("given_", ["", "31.1.2030", "2030-01-31T01:00:00Z", "2030-13-01"])
-def test_invalid_or_non_midnight_date_is_rejected(given_):
+def test_malformed_or_non_midnight_lifecycle_expiry_date_is_rejected(given_):
     with pytest.raises(NotPossible):
         lifecycle.canonical({"id": "a", "expire_date": given_})

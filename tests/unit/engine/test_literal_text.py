@@ -50,7 +50,7 @@ def loaded(text: str, **variables: Any) -> Any:
 @settings(max_examples=150, deadline=None, derandomize=True)
 @given(TEXTS)
 @example("for {{ 6 * 7 }}")
-def test_exported_text_is_unchanged_in_every_manifest_storage_format(text):
+def test_jinja_syntax_in_an_exported_manifest_is_read_back_as_literal_text(text):
     found = {"service_accounts": [{"access_key": text, "description": text, "policy": {text: 1}}]}
     exported = escaped(found)
     for stored in (
@@ -71,7 +71,7 @@ def test_exported_text_is_unchanged_in_every_manifest_storage_format(text):
         ("buckets", {"replication": [{"id": "a", "target": {"secret_key": "a{\\{b"}}]}),
     ],
 )
-def test_secret_that_looks_like_an_escape_is_unchanged(key, options):
+def test_backslash_between_braces_in_a_secret_is_not_treated_as_a_jinja_escape(key, options):
     written = {key: [{"name": "a", **options}]}
     assert manifest.read(written) == (written, [])
 
@@ -100,7 +100,7 @@ def old_servers(text: str) -> dict[str, list[dict[str, Any]]]:
 @given(text=TEXTS)
 @example(text="{{ 6 * 7 }}")
 @example(text="123")
-def test_adopted_inventory_keeps_text_from_the_old_hosts_unchanged(hosts, text):
+def test_inventory_generated_from_an_existing_cluster_keeps_jinja_syntax_literal(hosts, text):
     found = old_servers(text)
     accounts = {"service_accounts": [{"access_key": "key", "description": text}]}
     variables = {

@@ -25,7 +25,7 @@ SECRET = "a-secret-nobody-may-see"
 GUIDES = Path(__file__).resolve().parents[3] / "docs"
 
 
-def test_entries_for_the_same_object_in_several_parts_are_merged():
+def test_entries_for_the_same_bucket_in_several_manifests_are_merged():
     parts = {
         "base": {"buckets": [{"name": "a", "versioning": "enabled"}], "users": None},
         "ocr": {
@@ -40,7 +40,7 @@ def test_entries_for_the_same_object_in_several_parts_are_merged():
     assert parts["base"]["buckets"] == [{"name": "a", "versioning": "enabled"}]
 
 
-def test_merge_conflict_names_the_object_option_and_parts_but_no_value():
+def test_conflict_between_manifests_is_reported_without_the_secret_values():
     with pytest.raises(NotPossible) as refused:
         merge(
             {
@@ -167,7 +167,7 @@ BAD = [
 
 
 @pytest.mark.parametrize(("parts", "words"), BAD, ids=[words for _parts, words in BAD])
-def test_manifest_errors_are_found_without_a_server(parts, words):
+def test_invalid_manifest_is_rejected_without_contacting_a_server(parts, words):
     assert any(words in problem for problem in problems_of(parts)), problems_of(parts)
     assert SECRET not in str(problems_of(parts))
 
@@ -409,6 +409,6 @@ NOT_FOR_OCR = {
         ),
     ],
 )
-def test_what_cannot_work_for_sign_on_is_told_before_anything_is_sent(manifest, words):
+def test_invalid_sso_settings_in_a_manifest_are_rejected_before_any_request(manifest, words):
     (problem,) = problems_of({"sign-on": manifest})
     assert words in problem and SECRET not in problem

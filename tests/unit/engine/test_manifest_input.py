@@ -65,7 +65,7 @@ def dictionaries(value: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[Any, 
 
 
 @pytest.mark.parametrize("path", list(dictionaries(MANIFEST)), ids=str)
-def test_unknown_key_is_rejected_by_name_at_any_depth(path):
+def test_misspelt_manifest_key_is_named_in_the_error_at_any_nesting_depth(path):
     manifest = place = copy.deepcopy(MANIFEST)
     assert problems({"m": manifest}) == []
     for key in path:
@@ -87,7 +87,7 @@ def test_unknown_key_is_rejected_by_name_at_any_depth(path):
         ({"cors": [{"AllowedOrigins": ["*"], "allowed_origins": ["*"]}]}, "both AllowedOrigins"),
     ],
 )
-def test_aws_cli_export_is_accepted_or_rejected_with_a_specific_reason(options, words):
+def test_bucket_settings_from_the_aws_cli_are_rejected_with_a_reason_if_unsupported(options, words):
     found = "".join(problems({"m": {"buckets": [{"name": "abc", **options}]}}))
     assert words in found and bool(found) is bool(words)
 
@@ -117,7 +117,9 @@ EXCESSIVE = {
 @pytest.mark.parametrize(
     "case", [*list(EXCESSIVE)[:-1], pytest.param("values", marks=pytest.mark.nightly)]
 )
-def test_file_beyond_a_limit_is_rejected_before_it_is_loaded(case, monkeypatch):
+def test_manifest_file_over_a_size_or_complexity_limit_is_rejected_before_loading(
+    case, monkeypatch
+):
     make, words = EXCESSIVE[case]
     text = make()
     monkeypatch.setattr(
@@ -135,20 +137,22 @@ def test_file_beyond_a_limit_is_rejected_before_it_is_loaded(case, monkeypatch):
     assert peak < 20 * 2**20
 
 
-def test_file_with_50000_objects_and_shared_defaults_is_within_the_limits():
+def test_manifest_file_with_50000_buckets_that_share_a_yaml_anchor_is_accepted():
     text = "buckets:\n- &all {name: first, versioning: enabled, quota: 1GiB, tags: {team: a}}\n"
     text += "".join(f"- {{<<: *all, name: bucket-{number}}}\n" for number in range(1, 50_000))
     assert len(_manifest_file.parse(text, "f.yml")["buckets"]) == 50_000
 
 
-def test_object_limit_applies_to_all_manifest_parts_together():
+def test_limit_of_60000_resources_applies_to_all_manifests_together():
     parts = {part: {"users": [{"name": f"{part}{n}"} for n in range(30_001)]} for part in "ab"}
     (found,) = problems(parts)
     assert "at most 60,000 objects" in found
 
 
 @pytest.mark.parametrize(("start", "mebibytes"), [(b"", 21), (b"$ANSIBLE_VAULT;1.1", 83)])
-def test_oversized_file_is_not_read(tmp_path, monkeypatch, start, mebibytes):
+def test_manifest_file_over_20_mib_is_rejected_without_being_read(
+    tmp_path, monkeypatch, start, mebibytes
+):
     with open(tmp_path / "f.yml", "wb") as file:
         file.write(start)
         file.truncate(mebibytes * 2**20)

@@ -45,9 +45,7 @@ def module(kind, check=False, diff=True, **params):
         ({}, {"state": "absent"}, False),
     ],
 )
-def test_check_mode_matches_the_real_run_and_a_second_run_is_idempotent(
-    memory, there, params, changed
-):
+def test_check_mode_returns_the_same_result_as_the_real_run(memory, there, params, changed):
     memory.things = {"a": dict(there)} if there else {}
     before = dict(memory.things.get("a", {}))
     foretold = module(memory.kind(), check=True, **params)
@@ -67,7 +65,7 @@ def test_module_returns_a_diff_only_in_diff_mode(memory):
     assert "diff" not in module(memory.kind(), check=True, diff=False, size=2)
 
 
-def test_renamed_secret_option_is_sent_but_never_returned(memory):
+def test_secret_key_option_is_sent_to_the_server_but_never_returned(memory):
     done = module(memory.secretive(), size=2, thing_secret_key=SECRET)
     assert memory.secrets == {"a": SECRET}
     assert done["diff"]["after"]["secret_key"] == SENT and done["thing"] == {"name": "a", "size": 2}
@@ -94,7 +92,9 @@ def test_renamed_secret_option_is_sent_but_never_returned(memory):
     ],
 )
 @pytest.mark.parametrize("check", [True, False])
-def test_invalid_or_impossible_change_fails_before_any_write(memory, params, words, check):
+def test_invalid_value_or_change_of_an_immutable_field_fails_before_any_write(
+    memory, params, words, check
+):
     memory.things = {"a": dict(THERE)}
     failed = module(memory.kind(), check, **params)
     assert failed["failed"] and failed["msg"].startswith(words)
@@ -108,7 +108,7 @@ def test_invalid_or_impossible_change_fails_before_any_write(memory, params, wor
         ({"state": "absent"}, "thing a: cannot remove it: it is attached to box:b"),
     ],
 )
-def test_missing_or_blocking_dependency_is_only_a_warning_in_check_mode(
+def test_missing_dependency_or_resource_in_use_is_only_a_warning_in_check_mode(
     monkeypatch, memory, params, words
 ):
     boxes, warned = [], []
@@ -129,7 +129,7 @@ def test_missing_or_blocking_dependency_is_only_a_warning_in_check_mode(
 
 
 @pytest.mark.parametrize("check", [True, False])
-def test_removing_a_missing_object_skips_the_in_use_check(memory, check):
+def test_removing_a_nonexistent_resource_skips_the_check_whether_it_is_in_use(memory, check):
     assert (
         module(
             memory.kind(holders=lambda client, wanted: "box c holds on to it"),
@@ -140,14 +140,14 @@ def test_removing_a_missing_object_skips_the_in_use_check(memory, check):
     )
 
 
-def test_failed_write_fails_the_module(memory):
+def test_module_fails_with_the_server_error_if_a_write_is_rejected(memory):
     memory.writes = [memory.keep_half]
     assert module(memory.kind(), size=2, colour="red")["msg"].startswith(
         "thing a: cannot set the rest: the drive is full"
     )
 
 
-def test_resource_notes_are_added_to_the_module_result(memory):
+def test_resource_type_can_add_its_own_return_values_to_the_module_result(memory):
     kind = memory.kind(
         notes=lambda source, wanted, observed, plan: {
             "was": observed and observed.values["size"],
@@ -162,7 +162,7 @@ def test_resource_notes_are_added_to_the_module_result(memory):
 @pytest.mark.parametrize(
     ("planned", "asked"), [({"size": 2}, ["b"]), ({"size": 1}, []), ({"state": "absent"}, [])]
 )
-def test_references_are_looked_up_only_when_the_object_is_written(
+def test_dependencies_are_looked_up_only_if_the_resource_is_created_or_updated(
     monkeypatch, memory, planned, asked
 ):
     looked = []
@@ -189,7 +189,7 @@ def action(prepare, check=False, **params):
         (lambda: (False, {"done": 1}), False, (False, {"done": 1})),
     ],
 )
-def test_operation_runs_only_outside_check_mode(act, check, result):
+def test_maintenance_module_does_not_run_its_operation_in_check_mode(act, check, result):
     done = action(
         lambda client, params: Step(True, {"planned": params["size"]}, act), check, size=5
     )
@@ -200,7 +200,7 @@ def test_operation_runs_only_outside_check_mode(act, check, result):
 @pytest.mark.parametrize(
     ("subject", "words"), [("", "thing: cannot do it: no"), ("box b", "box b: cannot do it: no")]
 )
-def test_operation_error_names_its_object_or_else_the_module_kind(subject, words):
+def test_maintenance_module_error_starts_with_the_affected_resource_or_its_type(subject, words):
     def prepare(client, params):
         raise NotPossible("no", subject, "do it")
 
@@ -242,7 +242,7 @@ def test_missing_urllib3_fails_with_an_installation_hint(monkeypatch, memory):
 # -- export ----------------------------------------------------------------------------------------
 
 
-def test_exported_entry_omits_empty_values_and_changes_nothing_when_applied(memory):
+def test_exported_manifest_entry_omits_empty_values(memory):
     memory.things = {"a": {**THERE, "box": "", "labels": []}}
     entry, withheld = describe(memory.kind(), None, "a")
     assert withheld == [] and entry == {"name": "a", "size": 1, "colour": "red"}
@@ -252,7 +252,9 @@ def test_exported_entry_omits_empty_values_and_changes_nothing_when_applied(memo
 @pytest.mark.parametrize(
     ("described", "entry"), [({"tint": "red"}, {"name": "a", "tint": "red"}), (None, None)]
 )
-def test_resource_can_customize_or_omit_its_export_entry(memory, described, entry):
+def test_resource_type_can_customize_or_omit_its_entry_in_an_exported_manifest(
+    memory, described, entry
+):
     memory.things = {"a": THERE}
     kind = memory.kind(
         describe=lambda name, observed: described, withheld=lambda observed: ["secret_key"]
@@ -260,5 +262,5 @@ def test_resource_can_customize_or_omit_its_export_entry(memory, described, entr
     assert describe(kind, None, "a") == (entry, ["secret_key"])
 
 
-def test_missing_object_is_not_exported(memory):
+def test_nonexistent_resource_gets_no_entry_in_an_exported_manifest(memory):
     assert describe(memory.kind(), None, "a") == (None, [])

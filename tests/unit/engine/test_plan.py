@@ -56,7 +56,9 @@ ACTIONS = [
 
 
 @pytest.mark.parametrize(("params", "there", "action"), ACTIONS)
-def test_user_plan_chooses_create_update_remove_or_unchanged(params, there, action):
+def test_desired_and_current_user_state_decide_between_create_update_and_remove(
+    params, there, action
+):
     planned = plan(want(USER, params), there)
     assert planned.action == action
     assert planned.changed == (planned.before != planned.after) == (action != "unchanged")
@@ -73,7 +75,9 @@ def test_user_plan_chooses_create_update_remove_or_unchanged(params, there, acti
         ("SignatureDoesNotMatch", {"secret_key": None}, False),
     ],
 )
-def test_when_different_sends_the_secret_only_after_a_failed_test_login(answer, params, sent):
+def test_update_secret_when_different_sends_the_key_only_if_a_test_login_fails(
+    answer, params, sent
+):
     class Server:
         """Fake server that has the user, and responds to a test login with the given error."""
 
@@ -93,7 +97,7 @@ def test_when_different_sends_the_secret_only_after_a_failed_test_login(answer, 
     assert plan(wanted, USER.read(Server(), wanted)).send_secret is sent
 
 
-def test_plan_contains_only_the_fields_that_the_options_set():
+def test_user_diff_contains_only_the_options_that_the_task_sets():
     planned = plan(want(USER, {"name": "usr", "status": "disabled"}), THERE)
     assert (planned.before, planned.after) == (
         {"name": "usr", "status": "enabled"},
@@ -101,7 +105,7 @@ def test_plan_contains_only_the_fields_that_the_options_set():
     )
 
 
-def test_suspending_versioning_shows_the_cleared_exclusions_in_the_diff():
+def test_suspending_versioning_shows_in_the_diff_that_excluded_prefixes_are_cleared():
     there = Observed(
         {
             "versioning": "enabled",
@@ -129,7 +133,9 @@ def test_suspending_versioning_shows_the_cleared_exclusions_in_the_diff():
         (HIDDEN, {"secrets": {"auth_token": "12345678"}, "update_secret": "always"}, True),
     ],
 )
-def test_config_secret_is_sent_if_it_is_missing_or_different_on_the_server(there, params, sent):
+def test_secret_server_setting_is_sent_if_it_is_missing_or_different_on_the_server(
+    there, params, sent
+):
     facts = {
         "help": Help({}, {}, True),
         "values": {"auth_token": there},
@@ -143,12 +149,12 @@ def test_config_secret_is_sent_if_it_is_missing_or_different_on_the_server(there
     )
 
 
-def test_object_observed_as_gone_is_planned_like_a_missing_object():
+def test_kms_key_reported_as_deleted_is_treated_like_a_nonexistent_key():
     wanted = want(KMS_KEY, {"name": "key"})
     assert plan(wanted, Observed({}, gone=True)) == plan(wanted, None) != plan(wanted, Observed({}))
 
 
-def test_kinds_are_ordered_after_their_dependencies():
+def test_policies_are_applied_before_users_and_users_before_service_accounts():
     order = [kind for level in levels(MANIFEST.values()) for kind in level]
     assert order.index("policy") < order.index("user") < order.index("service_account")
 
@@ -205,14 +211,14 @@ def test_client_rejects_write_requests_in_check_mode(method):
     assert client.requests == {"reads": 0, "writes": 0}
 
 
-def test_unreachable_error_names_the_operation_and_hides_the_secret():
+def test_connection_error_names_the_operation_but_not_the_secret_key():
     with pytest.raises(Unreachable) as caught:
         Client(connection()).s3("GET", "b", attempt="read it")
     assert str(caught.value).startswith("cannot read it: no answer from http://127.0.0.1:1")
     assert "a-secret-key" not in str(caught.value) + repr(connection())
 
 
-def test_server_error_message_has_object_operation_reason_and_code():
+def test_server_error_message_names_the_bucket_operation_reason_and_error_code():
     error = Rejected("The specified bucket is not valid.", "InvalidBucketName", 400, "create it")
     error.subject = "bucket ab"
     assert (
@@ -237,7 +243,9 @@ def test_server_error_message_has_object_operation_reason_and_code():
         (1, 0, 1, 1, 1, 0),
     ],
 )
-def test_read_and_write_quorum_of_an_erasure_set(size, parity, online, read, write, may_lose):
+def test_cluster_info_computes_read_and_write_quorum_from_drive_count_and_parity(
+    size, parity, online, read, write, may_lose
+):
     drives = [
         {
             "pool_index": 0,

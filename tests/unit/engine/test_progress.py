@@ -37,7 +37,7 @@ class Clock:
         (200_000, "2 d 7 h"),
     ],
 )
-def test_duration_is_formatted_with_its_two_largest_units(seconds, text):
+def test_duration_is_shown_in_at_most_two_units_such_as_hours_and_minutes(seconds, text):
     assert duration(seconds) == text
 
 
@@ -76,7 +76,7 @@ def test_progress_stays_at_99_percent_when_the_estimated_total_is_reached(total,
     assert Pace().text(7 * MIB, total) == text
 
 
-def test_progress_interval_grows_with_the_elapsed_time(tmp_path):
+def test_progress_lines_are_written_less_often_the_longer_an_operation_runs(tmp_path):
     clock, path = Clock(), tmp_path / "progress"
     lines = Lines(str(path), clock)
     for second in range(4 * 3600):
@@ -101,7 +101,7 @@ def test_unwritable_progress_file_is_an_error_only_for_the_first_line(tmp_path):
     assert not folder.exists()
 
 
-def test_progress_file_is_optional():
+def test_reporting_progress_without_a_progress_file_does_not_fail():
     Lines(None).tell("a")
 
 
@@ -117,7 +117,7 @@ def shown(state="ok", healing=False, used=10, host="minio2", **more):
     }
 
 
-def test_drive_heal_progress_is_measured_against_the_fullest_drive_of_the_set():
+def test_drive_heal_progress_compares_used_space_with_the_fullest_peer_drive():
     info = {
         "servers": [
             {

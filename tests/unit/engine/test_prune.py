@@ -142,7 +142,7 @@ def unlisted(kinds, manifest=None, client=None):
     }
 
 
-def test_tests_cover_every_prunable_kind():
+def test_every_resource_type_that_can_be_pruned_has_a_test_case():
     assert sorted(PRUNABLE) == sorted(ALL)
 
 
@@ -158,7 +158,7 @@ def test_policy_in_use_is_not_pruned():
     }
 
 
-def test_pruning_all_kinds_removes_dependencies_but_keeps_the_calling_account():
+def test_pruning_all_resource_types_keeps_the_account_that_runs_the_module():
     goes, kept = unlisted(ALL)
     assert goes == {
         "policy stray",
@@ -298,19 +298,19 @@ STAYS: list[tuple[list[str], dict[str, Any], str, bool]] = [
 
 
 @pytest.mark.parametrize(("kinds", "manifest", "subject", "stays"), STAYS)
-def test_object_is_kept_only_if_it_is_still_in_use_after_the_manifest_is_applied(
+def test_prune_keeps_an_unlisted_resource_only_if_it_is_still_in_use_afterwards(
     kinds, manifest, subject, stays
 ):
     goes, kept = unlisted(kinds, manifest)
     assert (subject in kept, subject in goes) == (stays, not stays)
 
 
-def test_ldap_attachment_in_a_different_case_matches_the_manifest_entry():
+def test_ldap_policy_attachment_is_not_pruned_if_its_dn_differs_only_in_case():
     manifest = {"policy_attachments": [{"entity": f"ldap_user:{ALICE.upper()}", "policies": []}]}
     assert not unlisted(["policy_attachments"], manifest)[0]
 
 
-def test_dn_listed_without_escapes_is_pruned_by_its_escaped_name():
+def test_prune_escapes_special_characters_in_an_ldap_dn_listed_by_the_server():
     class Unescaping(Told):
         def admin(self, *question: Any, **more: Any) -> Answer:
             answer = super().admin(*question, **more)
@@ -341,7 +341,7 @@ def test_dn_listed_without_escapes_is_pruned_by_its_escaped_name():
         ({"openid": [{"name": "_", "vendor": "keycloak"}]}, "the server deletes user parent"),
     ],
 )
-def test_sso_is_not_switched_on_at_the_cost_of_an_account(manifest, words):
+def test_enabling_sso_is_rejected_if_it_would_lock_out_an_existing_account(manifest, words):
     class WithoutLdap(Told):
         def admin(self, method: str, command: str, *query: Any, **more: Any) -> Answer:
             if command.startswith("idp/ldap"):
@@ -353,7 +353,7 @@ def test_sso_is_not_switched_on_at_the_cost_of_an_account(manifest, words):
     assert words in str(outcomes[0].error) and not outcomes[0].plan.changed
 
 
-def test_ldap_account_cannot_prune_policy_attachments():
+def test_pruning_policy_attachments_is_rejected_when_logged_in_as_an_ldap_user():
     client = Told()
     client.access_key, client.account = "hers", ALICE
     assert "user operator" in unlisted(["users", "service_accounts"], client=client)[0]
@@ -375,7 +375,7 @@ def test_ldap_account_cannot_prune_policy_attachments():
         (Pruning([]), {}, None),
     ],
 )
-def test_pruning_a_kind_without_manifest_entries_requires_prune_empty(pruning, manifest, words):
+def test_pruning_all_users_or_groups_requires_the_prune_empty_option(pruning, manifest, words):
     if words is None:
         return pruning.check(wishes_of(manifest), None)
     with pytest.raises(NotPossible, match=words):

@@ -80,7 +80,7 @@ ANSWERS = [
 
 
 @pytest.mark.parametrize(("kind", "name", "status", "body", "exists", "line"), ANSWERS)
-def test_existence_check_interprets_the_server_response(
+def test_resource_lookup_tells_from_the_server_response_whether_it_exists(
     answers, kind, name, status, body, exists, line
 ):
     client, seen = answers(status, body=body)
@@ -92,18 +92,18 @@ def test_existence_check_interprets_the_server_response(
     "kind",
     ["policy", "user", "group", "ldap_user", "tier", "bucket", "notification_target", "kms_key"],
 )
-def test_access_denied_is_not_treated_as_a_missing_object(answers, kind):
+def test_access_denied_is_not_mistaken_for_a_nonexistent_resource(answers, kind):
     client, _seen = answers(403, body=b"" if kind == "bucket" else error("AccessDenied"))
     with pytest.raises(Rejected) as rejected:
         EXISTS[kind](client, "x")
     assert rejected.value.status == 403
 
 
-def test_tests_cover_every_kind_with_an_existence_check():
+def test_every_resource_type_with_an_existence_lookup_has_a_test_case():
     assert {row[0] for row in ANSWERS} == set(EXISTS)
 
 
-def test_missing_kms_error_explains_how_to_enable_one(answers):
+def test_key_lookup_on_a_server_without_kms_explains_how_to_enable_kms(answers):
     client, _seen = answers(501, body=error("NotImplemented"))
     with pytest.raises(
         NotPossible, match="this server has no KMS: deploy it with minio_server_encryption: buckets"
@@ -111,7 +111,7 @@ def test_missing_kms_error_explains_how_to_enable_one(answers):
         EXISTS["kms_key"](client, "k")
 
 
-def test_operation_fails_if_a_required_object_is_missing(answers):
+def test_operation_on_a_nonexistent_bucket_fails_with_the_bucket_name(answers):
     demand(answers(200, body=b"")[0], "bucket", "b", "heal it")
     with pytest.raises(NotPossible, match="cannot heal it: bucket b does not exist"):
         demand(answers(404, body=b"")[0], "bucket", "b", "heal it")

@@ -124,7 +124,7 @@ def check(call, why):
 
 
 @pytest.mark.parametrize(("document", "principals", "why"), POLICIES)
-def test_policy_document_is_accepted_or_rejected_with_a_reason(document, principals, why):
+def test_only_invalid_policy_documents_are_rejected_each_with_a_reason(document, principals, why):
     result = check(lambda: canonical.wanted_policy(document, principals), why)
     assert result == (canonical.policy(document, principals) if why is None else None)
 
@@ -150,7 +150,7 @@ def test_policy_document_is_accepted_or_rejected_with_a_reason(document, princip
         ({"a": "x;y"}, "tag 'a'"),
     ],
 )
-def test_bucket_tags_are_accepted_or_rejected_with_a_reason(tags, why):
+def test_only_invalid_bucket_tags_are_rejected_each_with_a_reason(tags, why):
     check(lambda: canonical.tags(tags), why)
 
 
@@ -158,7 +158,7 @@ def test_bucket_tags_are_accepted_or_rejected_with_a_reason(tags, why):
     ("written", "moment"),
     [("", ""), ("  ", ""), ("2030-01-31", "2030-01-31T00:00:00Z"), ("31.1.2030", None), (5, None)],
 )
-def test_timestamp_is_normalized_or_rejected(written, moment):
+def test_timestamp_that_is_not_iso_8601_or_empty_is_rejected(written, moment):
     assert (
         check(lambda: canonical.moment(written), "is not a time" if moment is None else None)
         == moment
@@ -168,11 +168,11 @@ def test_timestamp_is_normalized_or_rejected(written, moment):
 @pytest.mark.parametrize(
     ("value", "names"), [(None, []), ([], []), (["b", "a", "b", 5], ["5", "a", "b"])]
 )
-def test_names_are_sorted_and_deduplicated(value, names):
+def test_list_of_names_is_sorted_and_deduplicated(value, names):
     assert canonical.names(value) == names
 
 
-def test_invalid_ip_address_in_a_condition_is_left_unchanged():
+def test_policy_normalization_leaves_an_invalid_source_ip_unchanged():
     written = {
         "Statement": [
             statement(Condition={"IpAddress": {"aws:SourceIp": ["nowhere", "192.0.2.1"]}})
@@ -264,7 +264,7 @@ RULES = [
 
 
 @pytest.mark.parametrize(("rule", "why"), RULES)
-def test_lifecycle_rule_is_accepted_or_rejected_with_a_reason(rule, why):
+def test_only_invalid_lifecycle_rules_are_rejected_each_with_a_reason(rule, why):
     result = check(lambda: lifecycle.canonical({"id": "r", **rule}), why)
     assert why is not None or lifecycle.decode(lifecycle.encode([result])) == [result]
 
@@ -281,7 +281,7 @@ WISHES = [
 
 
 @pytest.mark.parametrize(("entries", "result", "why"), WISHES)
-def test_rule_list_is_split_into_present_and_absent_rules_with_unique_ids(entries, result, why):
+def test_bucket_rules_are_split_by_state_into_rules_to_keep_and_to_remove(entries, result, why):
     wish = check(lambda: rules.wish(entries, lambda entry: {"id": entry["id"]}), why)
     assert result is None or (wish.rules, wish.removed) == result
 
@@ -294,14 +294,16 @@ def test_rule_list_is_split_into_present_and_absent_rules_with_unique_ids(entrie
         ([{"id": "x"}, {"id": "b"}], True, ["a"]),
     ],
 )
-def test_authoritative_option_removes_unmanaged_rules(observed, authoritative, left):
+def test_authoritative_mode_removes_bucket_rules_that_the_task_does_not_list(
+    observed, authoritative, left
+):
     merged = rules.merging("all_rules")(
         observed, rules.Wish([{"id": "a"}], ["b"]), {"all_rules": authoritative}
     )
     assert [rule["id"] for rule in merged] == left
 
 
-def test_rule_without_an_id_is_matched_by_its_content():
+def test_existing_bucket_rule_without_an_id_is_matched_by_its_content():
     there = [{"id": "", "days": 1}, {"id": "", "days": 2}]
     assert rules.merge(there, [{"id": "a", "days": 1}], [], False) == there
     assert rules.merge(there, [{"id": "a", "days": 3}], [], False) == [

@@ -30,13 +30,13 @@ APPENDS = {"users": [{"name": "app", "buckets": {"data/app": "append-only"}}]}
         ({"data/../other": "read-only"}, "remove the segment"),
     ],
 )
-def test_invalid_grant_is_rejected_with_its_fix(buckets, words):
+def test_invalid_bucket_permission_of_a_user_is_rejected_with_a_suggested_fix(buckets, words):
     (problem,) = problems_of({"part": {"users": [{"name": "app", "buckets": buckets}]}})
     assert problem.startswith("user app: buckets") and words in problem
 
 
 @pytest.mark.parametrize("place", ["data/a/b", "data/a/b/", "data/a/b/*"])
-def test_trailing_slash_or_star_on_a_prefix_is_optional(place):
+def test_prefix_in_a_bucket_permission_may_end_in_a_slash_or_wildcard(place):
     assert grants.parse({place: "read-only"}) == [grants.Grant("data", "a/b/", "read-only")]
 
 
@@ -52,17 +52,17 @@ def test_trailing_slash_or_star_on_a_prefix_is_optional(place):
         ({"versioning": "enabled", "versioning_excluded_prefixes": ["app/"]}, False),
     ],
 )
-def test_append_only_requires_a_versioned_bucket(bucket, accepted):
+def test_append_only_permission_requires_a_versioned_bucket(bucket, accepted):
     found = problems_of({"users": APPENDS, "buckets": {"buckets": [{"name": "data", **bucket}]}})
     assert len(found) == (not accepted)
     assert all("add {name: data, versioning: enabled}" in problem for problem in found)
 
 
-def test_append_only_check_is_skipped_for_an_absent_user():
+def test_append_only_permission_of_a_user_being_removed_needs_no_versioned_bucket():
     assert problems_of({"part": {"users": [{**APPENDS["users"][0], "state": "absent"}]}}) == []
 
 
-def test_buckets_shorthand_never_overwrites_an_explicit_policy():
+def test_policy_generated_from_bucket_permissions_may_not_replace_an_explicit_one():
     policy = {"Statement": [{"Effect": "Allow", "Action": "s3:*", "Resource": "arn:aws:s3:::*"}]}
     manifest = {
         "policies": [

@@ -41,7 +41,9 @@ REQUESTS = [
 
 @pytest.mark.parametrize("token", [None, "a-session-token"])
 @pytest.mark.parametrize(("method", "path", "query", "body", "headers"), REQUESTS)
-def test_signature_matches_botocore(method, path, query, body, headers, token):
+def test_sigv4_request_signature_equals_the_one_from_botocore(
+    method, path, query, body, headers, token
+):
     now, sent = time.gmtime(), target(path, query)
     ours = sign(
         method, "minio1:9000", sent, "user", "pass word", now, body, headers, "eu-west-1", token
@@ -72,7 +74,7 @@ def test_signature_matches_botocore(method, path, query, body, headers, token):
 
 
 @pytest.mark.parametrize("size", [1, 16 * 1024, 16 * 1024 + 1, 50_000])
-def test_encrypted_body_can_be_decrypted_only_with_its_key(monkeypatch, size):
+def test_encrypted_admin_api_body_can_be_decrypted_only_with_the_same_secret_key(monkeypatch, size):
     """The minio library supports the format but not PBKDF2, so its key derivation is patched."""
     import hashlib
 

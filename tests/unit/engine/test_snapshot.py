@@ -54,29 +54,29 @@ def archive(stream: io.BytesIO, compression: int = zipfile.ZIP_DEFLATED) -> byte
 
 
 @pytest.mark.parametrize("compression", [zipfile.ZIP_DEFLATED, zipfile.ZIP_STORED])
-def test_all_files_of_a_valid_archive_are_unpacked(compression):
+def test_all_files_of_a_valid_metadata_export_zip_are_unpacked(compression):
     assert unpack(archive(io.BytesIO(), compression)) == FILES
 
 
 @pytest.mark.parametrize("after", [1, 500, 900])
-def test_error_inserted_into_an_archive_is_detected(after):
+def test_metadata_export_zip_with_a_server_error_in_mid_stream_is_rejected(after):
     with pytest.raises(Incomplete):
         unpack(archive(Broken(after)))
 
 
-def test_truncated_or_invalid_archive_is_detected():
+def test_truncated_or_invalid_metadata_export_zip_is_rejected():
     whole = archive(io.BytesIO())
     for data in (b"", b"<Error/>", whole[:-30], whole[: len(whole) // 2], b"x" + whole):
         with pytest.raises(Incomplete):
             unpack(data)
 
 
-def test_non_zip_response_is_quoted_in_the_error():
+def test_error_quotes_the_response_if_a_metadata_export_is_not_a_zip():
     with pytest.raises(Incomplete, match="zip archive, got 'Please sign in'"):
         unpack(b"Please\nsign in")
 
 
 @pytest.mark.parametrize(("right", "wrong"), [(b">3<", b">4<"), (b"PK\x03\x04", b"PK\x03\x05")])
-def test_wrong_checksum_or_file_header_is_detected(right, wrong):
+def test_metadata_export_zip_with_a_wrong_checksum_or_file_header_is_rejected(right, wrong):
     with pytest.raises(Incomplete, match="is damaged"):
         unpack(archive(io.BytesIO(), zipfile.ZIP_STORED).replace(right, wrong, 1))

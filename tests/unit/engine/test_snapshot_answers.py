@@ -106,7 +106,9 @@ def snapshot(serve):
         ("bare", "versioning", b"<VersioningConfiguration/>"),
     ],
 )
-def test_bucket_sub_resource_is_served_from_the_export(snapshot, bucket, facet, content):
+def test_bucket_settings_are_read_from_the_cached_export_without_a_request(
+    snapshot, bucket, facet, content
+):
     source, seen = snapshot("buckets")
     assert source.s3("GET", bucket, {facet: ""}).body == content and not seen
 
@@ -124,7 +126,9 @@ def test_bucket_sub_resource_is_served_from_the_export(snapshot, bucket, facet, 
         ("other", "tagging", "NoSuchBucket"),
     ],
 )
-def test_missing_bucket_or_sub_resource_raises_the_server_error_code(snapshot, bucket, facet, code):
+def test_cached_export_raises_the_s3_error_code_for_a_missing_bucket_or_setting(
+    snapshot, bucket, facet, code
+):
     source, seen = snapshot("buckets")
     with pytest.raises(Rejected) as rejected:
         source.s3("GET", bucket, {facet: ""}, attempt="look")
@@ -135,7 +139,7 @@ def test_missing_bucket_or_sub_resource_raises_the_server_error_code(snapshot, b
     ) and not seen
 
 
-def test_bucket_list_is_served_from_the_export(snapshot):
+def test_bucket_list_is_read_from_the_cached_export_without_a_request(snapshot):
     source, seen = snapshot("buckets")
     assert source.s3("GET").body == (
         b"<ListAllMyBucketsResult><Buckets><Bucket><Name>full</Name></Bucket><Bucket><Name>bare</Name></Bucket>"
@@ -182,7 +186,9 @@ KNOWN = [
 
 
 @pytest.mark.parametrize(("command", "query", "answer"), KNOWN)
-def test_admin_query_is_served_from_the_exports_or_forwarded(snapshot, command, query, answer):
+def test_admin_api_read_goes_to_the_server_only_if_the_cached_export_lacks_the_data(
+    snapshot, command, query, answer
+):
     source, seen = snapshot("buckets", "identities")
     found = source.admin("GET", command, query).json()
     assert found == ({"from": "the server"} if answer is None else answer)
@@ -197,7 +203,7 @@ def test_admin_query_is_served_from_the_exports_or_forwarded(snapshot, command, 
         ("zero", "", True, ""),
     ],
 )
-def test_service_account_info_from_the_export_has_the_server_format(
+def test_service_account_from_the_cached_export_has_the_admin_api_format(
     snapshot, name, policy, implied, expiration
 ):
     source, seen = snapshot("identities")
@@ -236,14 +242,14 @@ ASKED = [
 
 
 @pytest.mark.parametrize(("take", "question", "asked"), ASKED)
-def test_writes_and_data_missing_from_the_exports_go_to_the_server(snapshot, take, question, asked):
+def test_writes_and_uncached_reads_are_sent_to_the_server(snapshot, take, question, asked):
     source, seen = snapshot(*take)
     call, *arguments = question
     getattr(source, call)(*arguments)
     assert len(seen) == asked
 
 
-def test_tier_list_is_cached(snapshot):
+def test_storage_tier_list_is_requested_from_the_server_only_once(snapshot):
     source, seen = snapshot()
     assert (
         source.admin("GET", "tier").json()
@@ -256,7 +262,7 @@ def test_tier_list_is_cached(snapshot):
 
 
 @pytest.mark.parametrize("what", ["buckets", "identities"])
-def test_corrupt_export_falls_back_to_single_reads_with_a_note(snapshot, what):
+def test_corrupt_metadata_export_is_discarded_and_the_reason_is_reported(snapshot, what):
     source, _seen = snapshot(what, broken=True)
     assert getattr(source, what) is None
     (note,) = source.notes

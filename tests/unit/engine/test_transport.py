@@ -16,7 +16,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import (
 
 @pytest.mark.parametrize("first", [503, 502, 504, 0])
 @pytest.mark.parametrize("method", ["GET", "PUT"])
-def test_transient_failure_is_retried(answers, first, method):
+def test_request_is_retried_after_http_502_503_504_or_a_dropped_connection(answers, first, method):
     client, seen = answers(first, first, 200)
     assert client.admin(method, "x").json() == {}
     assert seen == [f"{method} /minio/admin/v3/x"] * 3
@@ -24,7 +24,7 @@ def test_transient_failure_is_retried(answers, first, method):
 
 
 @pytest.mark.parametrize("status", [400, 403, 404, 409, 500, 301])
-def test_permanent_failure_is_not_retried(answers, status):
+def test_request_is_not_retried_after_a_permanent_http_error(answers, status):
     client, seen = answers(status, body=b'{"Code": "SomeCode", "Message": "some reason"}')
     with pytest.raises(Rejected) as caught:
         client.admin("GET", "x", attempt="look")
@@ -42,7 +42,7 @@ def test_non_idempotent_request_is_retried_only_if_it_was_not_processed(answers)
     assert len(seen) == 2
 
 
-def test_retries_stop_at_the_limit(answers):
+def test_request_fails_after_the_configured_number_of_retries(answers):
     client, seen = answers(503, 503, 503, retries=2)
     with pytest.raises(Rejected):
         client.s3("GET", "bucket")
@@ -99,7 +99,9 @@ CALLS = {
         (200, b"Please\n  sign in.", "Please sign in."),
     ],
 )
-def test_non_minio_response_is_quoted_in_the_error(answers, call, status, body, words):
+def test_error_quotes_the_response_if_the_endpoint_is_not_a_minio_api(
+    answers, call, status, body, words
+):
     client, seen = answers(status, body=body)
     with pytest.raises(NotMinIO, match="not a MinIO API response") as caught:
         CALLS[call](client)
@@ -109,7 +111,7 @@ def test_non_minio_response_is_quoted_in_the_error(answers, call, status, body, 
     assert len(seen) == 1
 
 
-def test_html_error_page_is_quoted_in_the_error(answers):
+def test_error_message_quotes_the_title_of_an_html_error_page(answers):
     client, _seen = answers(
         413, body=b"<html><title>413 Request Entity Too Large</title><br></html>"
     )

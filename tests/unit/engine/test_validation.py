@@ -58,7 +58,9 @@ MEANT = [
 
 
 @pytest.mark.parametrize(("key", "written", "meant"), MEANT)
-def test_alternative_option_formats_are_converted(key, written, meant):
+def test_manifest_values_in_alternative_notations_are_converted_to_the_standard_one(
+    key, written, meant
+):
     found, problems = understood(MANIFEST[key], {"name": "a", **written})
     assert (found, problems) == ({"name": "a", **meant}, [])
 
@@ -141,7 +143,7 @@ WRONG = [
 
 
 @pytest.mark.parametrize(("key", "written", "words"), WRONG)
-def test_invalid_option_is_reported_with_its_path_and_without_secrets(key, written, words):
+def test_error_for_an_invalid_manifest_option_names_the_option_but_no_secret(key, written, words):
     _found, (problem,) = understood(MANIFEST[key], {"name": "a", **written})
     assert words in problem
     assert str(DIGITS) not in problem

@@ -49,7 +49,7 @@ def converge(wanted):
         (THERE, {"state": "absent"}, "removed", None),
     ],
 )
-def test_write_produces_the_planned_state(memory, there, params, action, left):
+def test_single_write_brings_a_resource_to_the_desired_state(memory, there, params, action, left):
     memory.things = {"a": dict(there)} if there else {}
     assert converge(wish(memory.kind(), **params)).action == action
     assert memory.things.get("a") == left
@@ -82,7 +82,7 @@ def test_write_that_the_server_accepts_but_does_not_apply_fails_the_run(
 
 
 @pytest.mark.parametrize("there", [{}, THERE])
-def test_delayed_write_is_awaited_and_not_repeated(memory, there):
+def test_write_that_becomes_visible_after_a_delay_is_not_repeated(memory, there):
     memory.things = {"a": dict(there)} if there else {}
     memory.writes = [memory.keep_late(looks=len(LOOKS) - 1)]
     assert converge(wish(memory.kind(), size=2)).after == {"name": "a", "size": 2}
@@ -101,7 +101,7 @@ LOST = [({}, {"size": 2}), (THERE, {**THERE, "size": 2})]
 
 @pytest.mark.parametrize(("there", "left"), LOST)
 @pytest.mark.parametrize("times", [1, TRIES - 1])
-def test_lost_write_to_an_unlocked_kind_is_repeated(memory, there, left, times):
+def test_lost_write_is_repeated_for_resources_that_minio_does_not_lock(memory, there, left, times):
     memory.things = {"a": dict(there)} if there else {}
     memory.writes = [memory.forget] * times
     done = converge(wish(memory.kind(unlocked=True), size=2))
@@ -109,14 +109,14 @@ def test_lost_write_to_an_unlocked_kind_is_repeated(memory, there, left, times):
     assert len(memory.written) == times + 1
 
 
-def test_repeatedly_lost_write_fails_and_suggests_throttle(memory):
+def test_write_that_is_lost_on_every_retry_fails_and_suggests_throttle_1(memory):
     memory.writes = [memory.forget] * TRIES
     with pytest.raises(NotKept, match="set throttle: 1"):
         converge(wish(memory.kind(unlocked=True), size=2))
     assert len(memory.written) == TRIES
 
 
-def test_verification_continues_until_concurrent_writers_have_finished(memory):
+def test_change_overwritten_later_by_a_concurrent_writer_is_written_again(memory):
     """Another writer read the object before our write, and overwrites our change later."""
     late = [lambda: None, lambda: memory.keep("a", {"labels": ["b"]})]
     memory.writes = [
@@ -129,7 +129,7 @@ def test_verification_continues_until_concurrent_writers_have_finished(memory):
     assert done.after["labels"] == memory.things["a"]["labels"] == ["b", "ours"]
 
 
-def test_object_created_by_a_concurrent_run_is_updated_instead(memory):
+def test_resource_just_created_by_a_concurrent_run_is_updated_instead_of_failing(memory):
     def taken(name, values):
         memory.keep(name, {"size": 2, "labels": ["theirs"]})
         raise Rejected("it is already taken", "ThingExists", 409, "create it")
@@ -168,14 +168,14 @@ def test_overwritten_change_is_reapplied_on_top_of_the_concurrent_change(
     assert memory.things["a"] == left and len(memory.written) == writes
 
 
-def test_concurrent_addition_to_a_merged_field_is_reported(memory):
+def test_diff_includes_list_items_that_a_concurrent_writer_added(memory):
     memory.things = {"a": dict(THERE)}
     memory.writes = [memory.overtaken({"labels": ["x", "y", "z"]})]
     planned = converge(wish(memory.kind(), labels=["y"]))
     assert (planned.before["labels"], planned.after["labels"]) == (["x"], ["x", "y", "z"])
 
 
-def test_retry_is_skipped_if_the_change_has_become_visible(memory):
+def test_write_is_not_retried_if_the_change_appears_just_before_the_retry(memory):
     """The change is invisible to the last verification read, but visible to the retry's read."""
     memory.writes = [memory.keep_late(looks=len(LOOKS))]
     planned = converge(wish(memory.kind(), size=2))
@@ -183,7 +183,7 @@ def test_retry_is_skipped_if_the_change_has_become_visible(memory):
     assert len(memory.written) == 1
 
 
-def test_object_that_disappears_after_the_write_fails_verification(memory):
+def test_read_back_check_fails_if_the_resource_disappeared_after_the_write(memory):
     memory.things = {"a": dict(THERE)}
     wanted = wish(memory.kind(), size=1)
     observed = observe(CLIENT, wanted)
@@ -195,14 +195,14 @@ def test_object_that_disappears_after_the_write_fails_verification(memory):
 @pytest.mark.parametrize(
     ("there", "before"), [({}, {}), (THERE, {"name": "a", "size": 1, "secret_key": UNSEEN})]
 )
-def test_sent_secret_appears_in_the_diff_only_as_a_placeholder(memory, there, before):
+def test_new_secret_key_appears_in_the_diff_only_as_a_placeholder(memory, there, before):
     memory.things = {"a": dict(there)} if there else {}
     planned = converge(wish(memory.secretive(), size=2, secret_key=SECRET, update_secret="always"))
     assert (planned.before, planned.after) == (before, {"name": "a", "size": 2, "secret_key": SENT})
     assert memory.secrets == {"a": SECRET}
 
 
-def test_verification_error_omits_the_secret(memory):
+def test_error_about_a_change_that_the_server_did_not_store_omits_the_secret_key(memory):
     memory.things, memory.writes = {"a": dict(THERE)}, [memory.forget] * 2
     with pytest.raises(NotKept, match="still shows {'size': 1}$"):
         converge(wish(memory.secretive(), size=2, secret_key=SECRET, update_secret="always"))
@@ -210,7 +210,7 @@ def test_verification_error_omits_the_secret(memory):
 
 @pytest.mark.parametrize("other", [{"size": 3}, {"labels": ["x", "z"]}])
 @pytest.mark.parametrize("always", ["always", "on_create"])
-def test_secret_placeholder_stays_in_the_diff_after_a_concurrent_write(memory, other, always):
+def test_diff_still_shows_the_masked_secret_key_after_a_concurrent_write(memory, other, always):
     memory.writes = [memory.overtaken(other)]
     planned = converge(
         wish(memory.secretive(), size=2, labels=["x"], secret_key=SECRET, update_secret=always)
@@ -224,7 +224,7 @@ def test_secret_placeholder_stays_in_the_diff_after_a_concurrent_write(memory, o
     }
 
 
-def test_verification_checks_values_implied_by_the_state_before_the_write(memory):
+def test_read_back_check_also_covers_fields_that_change_as_a_side_effect(memory):
     memory.things = {"a": dict(THERE)}
     wanted = wish(
         memory.kind(
@@ -243,7 +243,7 @@ def test_verification_checks_values_implied_by_the_state_before_the_write(memory
         wait_until_shown(CLIENT, CLIENT, wanted, observed, planned)
 
 
-def test_only_the_first_verification_read_uses_the_snapshot(memory):
+def test_read_back_after_a_write_tries_the_bulk_export_first_then_the_server(memory):
     memory.things, sources, kind = {"a": dict(THERE)}, [], memory.kind()
     noted = memory.kind(
         read=lambda source, wanted: (sources.append(source), kind.read(source, wanted))[1]
@@ -255,7 +255,7 @@ def test_only_the_first_verification_read_uses_the_snapshot(memory):
     assert sources == [SNAPSHOT, CLIENT]
 
 
-def test_retried_removal_succeeds_if_the_object_is_already_gone(memory):
+def test_retried_removal_succeeds_if_the_resource_is_already_gone(memory):
     def repeat(name, values):
         memory.drop(name, values)
         raise Rejected("it does not exist", "NoSuchThing", 404, "remove it")
@@ -264,7 +264,7 @@ def test_retried_removal_succeeds_if_the_object_is_already_gone(memory):
     assert converge(wish(memory.kind(), state="absent")).action == "removed"
 
 
-def test_rejected_removal_fails_with_the_server_reason(memory):
+def test_removal_rejected_by_the_server_fails_with_the_servers_reason(memory):
     def reject(name, values):
         raise Rejected("it is in use", "ThingInUse", 409, "remove it")
 
@@ -273,7 +273,7 @@ def test_rejected_removal_fails_with_the_server_reason(memory):
         converge(wish(memory.kind(), state="absent"))
 
 
-def test_read_and_write_errors_name_the_object(memory):
+def test_read_and_write_errors_name_the_affected_resource(memory):
     memory.writes = [memory.keep_half]
     with pytest.raises(Rejected) as rejected:
         converge(wish(memory.kind(), size=2, colour="red"))
@@ -286,7 +286,7 @@ def test_read_and_write_errors_name_the_object(memory):
         observe(CLIENT, wish(memory.kind()))
 
 
-def test_error_that_already_has_a_subject_keeps_it(memory):
+def test_write_error_that_names_another_resource_keeps_that_name(memory):
     def fail(name, values):
         raise NotPossible("it is full", subject="box b")
 
@@ -296,7 +296,7 @@ def test_error_that_already_has_a_subject_keeps_it(memory):
 
 
 @pytest.mark.parametrize(("holders", "left"), [(["box:b"], THERE), ([], None)])
-def test_object_in_use_is_not_removed(memory, holders, left):
+def test_removing_a_resource_that_is_still_in_use_fails(memory, holders, left):
     memory.things = {"a": dict(THERE)}
     kind = memory.kind(holders=lambda source, wanted: holders)
     if not holders:
@@ -307,7 +307,7 @@ def test_object_in_use_is_not_removed(memory, holders, left):
     assert memory.things.get("a") == left and len(memory.written) == (not holders)
 
 
-def test_object_observed_as_gone_is_created(memory):
+def test_resource_is_created_if_the_lookup_reports_it_as_deleted(memory):
     """A resource may return facts about an object that does not exist."""
 
     def read(source, wanted):

@@ -69,7 +69,9 @@ def recipient(folder: Path) -> authority.KeyPair:
         ("grafana", "grafana-admin-password"),
     ],
 )
-def test_secret_file_from_0_1_0_is_used_until_the_secret_is_rotated(name: str, file: str) -> None:
+def test_password_file_from_release_0_1_0_is_used_until_the_password_is_rotated(
+    name: str, file: str
+) -> None:
     written = (RELEASED / ".secrets" / file).read_text().strip()
     assert secret(name) == written
     second = secret(name, minio_secret_generations={name: 2})
@@ -78,7 +80,9 @@ def test_secret_file_from_0_1_0_is_used_until_the_secret_is_rotated(name: str, f
     assert secret(name, Path("/nowhere"), minio_configure_secrets_dir=elsewhere) == written
 
 
-def test_secret_file_may_be_encrypted_with_ansible_vault(tmp_path: Path) -> None:
+def test_password_file_from_release_0_1_0_may_be_encrypted_with_ansible_vault(
+    tmp_path: Path,
+) -> None:
     vault = VaultSecret(b"the password of a vault")
     text = VaultLib([("default", vault)]).encrypt("a secret of the release", vault)
     (tmp_path / ".secrets").mkdir()
@@ -89,7 +93,9 @@ def test_secret_file_may_be_encrypted_with_ansible_vault(tmp_path: Path) -> None
     assert found == "a secret of the release"
 
 
-def test_secret_without_a_file_is_derived_from_the_master_secret(tmp_path: Path) -> None:
+def test_password_is_derived_from_the_master_secret_if_no_old_password_file_exists(
+    tmp_path: Path,
+) -> None:
     for name in ("root", "user:new", "vpn:minio1"):
         assert secret(name) == derive.secret(MASTER, "oracle1", name)
     assert secret("user:ocr", tmp_path) == derive.secret(MASTER, "oracle1", "user:ocr")
@@ -97,7 +103,7 @@ def test_secret_without_a_file_is_derived_from_the_master_secret(tmp_path: Path)
     assert own.certificate == authority.recipient(MASTER, "oracle1", 1).certificate
 
 
-def test_ca_from_0_1_0_keeps_signing_certificates() -> None:
+def test_ca_created_by_release_0_1_0_keeps_signing_certificates() -> None:
     found = plan({"minio1": HOST, "minio2": HOST, "new": dict.fromkeys(HOST, "")})
     assert (found["trusted"], found["signs"], found["problems"]) == ([0], 0, [])
     # Byte-identical, or the CA file would be rewritten on every host.
@@ -107,7 +113,7 @@ def test_ca_from_0_1_0_keeps_signing_certificates() -> None:
     assert key.public_key() == authority._certificates(HOST["ca"])[0].public_key()
 
 
-def test_ca_from_0_1_0_is_rotated_to_generation_2() -> None:
+def test_ca_created_by_release_0_1_0_can_be_rotated_to_a_new_ca() -> None:
     first = plan({"a": HOST}, phase="trust")
     assert ["minio_tls_ca_generation: 2" in problem for problem in first["problems"]] == [True]
     found = plan({"a": HOST}, phase="trust", generation=2)
@@ -117,19 +123,19 @@ def test_ca_from_0_1_0_is_rotated_to_generation_2() -> None:
     assert (found["trusted"], found["signs"], found["problems"]) == ([0, 2], 2, [])
 
 
-def test_client_ca_bundle_includes_the_ca_from_0_1_0_until_generation_3() -> None:
+def test_client_ca_bundle_keeps_the_ca_from_release_0_1_0_until_the_second_rotation() -> None:
     for generation, trusted in ((1, [0, 1]), (2, [0, 2]), (3, [2, 3])):
         found = plan(generation=generation)
         assert found["trusted"] == trusted
 
 
-def test_cluster_on_a_derived_ca_does_not_return_to_the_ca_from_0_1_0() -> None:
+def test_cluster_with_a_new_ca_does_not_revert_to_the_ca_from_release_0_1_0() -> None:
     own = {"ca": authority.authority(MASTER, "oracle1", 1).certificate, "certificate": ""}
     found = plan({"a": own})
     assert (found["trusted"], found["signs"], found["problems"]) == ([1], 1, [])
 
 
-def test_ca_with_a_missing_or_mismatched_key_or_two_certificates_is_rejected(
+def test_old_ca_with_a_missing_or_wrong_key_or_two_certificates_is_rejected(
     tmp_path: Path,
 ) -> None:
     folder = tmp_path / ".pki"
@@ -159,7 +165,7 @@ def test_ca_key_is_decrypted_with_its_passphrase(tmp_path: Path) -> None:
     assert plan(**overrides)["trusted"] == [0, 1]
 
 
-def test_backups_from_0_1_0_decrypt_and_new_backups_use_the_same_key(tmp_path: Path) -> None:
+def test_backup_encrypted_by_release_0_1_0_can_still_be_decrypted(tmp_path: Path) -> None:
     archive, found = str(RELEASED / "cluster.tar.cms"), recipient(RELEASED)
     assert found.certificate == (RELEASED / ".backup/recipient.crt").read_text()
     assert restore.opened(archive, found.key, None).about["cluster"] == "oracle1"

@@ -28,7 +28,7 @@ def test_renamed_variable_gives_a_warning_with_its_new_name(old: str, new: str) 
     assert f"{old} was renamed to {new}" in warning
 
 
-def test_removed_variable_is_rejected_with_its_value_and_its_replacement() -> None:
+def test_error_for_an_obsolete_variable_names_its_replacement() -> None:
     problems, warnings = check(
         minio_lb_tls=False, minio_care_secret_key="s3cret", minio_lb_tries=5, minio_tls_ca_dir="/ca"
     )
@@ -40,7 +40,7 @@ def test_removed_variable_is_rejected_with_its_value_and_its_replacement() -> No
     assert ignored.startswith("minio_lb_tries") and "remove" in ignored
 
 
-def test_playbooks_without_preflight_also_reject_removed_variables(tmp_path: Path) -> None:
+def test_playbooks_that_skip_preflight_also_reject_obsolete_variables(tmp_path: Path) -> None:
     inventory = {
         "minio_server": {
             "hosts": {"minio1": {"ansible_host": "127.0.0.1"}},

@@ -16,7 +16,7 @@ def run(row: str, failed: int, gap: float, mode: str = "plain", shared: bool = T
     return {"row": row, "mode": mode, "shared": shared, "unaided": True, "report": report}
 
 
-def test_fault_table_shows_the_worst_result_of_each_fault():
+def test_outage_results_table_shows_the_worst_run_of_each_failure_scenario():
     runs = [
         run("split", 0, 9.0),
         run("partition", 1, 2.0, lost=["key"]),

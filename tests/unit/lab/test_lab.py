@@ -53,7 +53,7 @@ def test_non_root_user_is_told_to_use_sudo(arguments):
     assert done.returncode == 1 and "root" in done.stderr and "sudo" in done.stderr, done.stderr
 
 
-def test_port_conflict_names_the_port_and_the_host(machine, monkeypatch):
+def test_error_for_a_port_in_use_names_the_port_and_the_container(machine, monkeypatch):
     monkeypatch.setattr(containers, "run", lambda *argv, **more: "")
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
@@ -78,7 +78,7 @@ def fake_docker(monkeypatch, **printed):
     )
 
 
-def test_port_published_by_the_same_lab_is_not_a_conflict(machine, monkeypatch):
+def test_port_published_by_the_test_clusters_own_container_is_not_a_conflict(machine, monkeypatch):
     with socket.socket() as own:
         own.bind(("127.0.0.1", 0))
         own.listen()
@@ -87,7 +87,7 @@ def test_port_published_by_the_same_lab_is_not_a_conflict(machine, monkeypatch):
         machine.check_room({"minio1": {"publish": {port: 9000}}})
 
 
-def test_missing_ssh_key_fails_with_the_cleanup_command(machine, monkeypatch):
+def test_error_for_a_missing_ssh_key_shows_how_to_remove_the_test_cluster(machine, monkeypatch):
     fake_docker(monkeypatch, Source=f"{machine.dir}/id_ed25519.pub")
     with pytest.raises(
         containers.LabError, match="id_ed25519.pub is missing.*: python lab/lab.py down test"
@@ -97,7 +97,9 @@ def test_missing_ssh_key_fails_with_the_cleanup_command(machine, monkeypatch):
     machine.check_files()
 
 
-def test_hosts_of_another_checkout_fail_with_that_checkouts_path(machine, monkeypatch, tmp_path):
+def test_demo_fails_if_its_containers_belong_to_another_git_checkout(
+    machine, monkeypatch, tmp_path
+):
     elsewhere = tmp_path / "theirs/build/lab/demo/id_ed25519.pub"
     elsewhere.parent.mkdir(parents=True)
     elsewhere.touch()
@@ -133,7 +135,9 @@ def test_incomplete_ssh_key_pair_is_regenerated(machine):
     assert machine.key().read_text() == kept and "PRIVATE KEY" in kept
 
 
-def test_master_secret_is_never_regenerated_while_drives_hold_data(machine, monkeypatch, tmp_path):
+def test_demo_does_not_regenerate_its_master_secret_while_drives_hold_data(
+    machine, monkeypatch, tmp_path
+):
     monkeypatch.setattr(demo, "MASTER", tmp_path / ".master")
     monkeypatch.setattr(demo, "ROOT", tmp_path)
     demo.master_secret(machine)
@@ -152,7 +156,7 @@ def test_master_secret_is_never_regenerated_while_drives_hold_data(machine, monk
         demo.master_secret(machine)
 
 
-def test_lab_requires_8_gib_of_free_disk_space(machine, monkeypatch):
+def test_test_cluster_requires_8_gib_of_free_disk_space(machine, monkeypatch):
     monkeypatch.setattr(containers, "run", lambda *argv, **more: "")
     monkeypatch.setattr(
         containers.shutil,
@@ -177,7 +181,7 @@ def test_lab_requires_8_gib_of_free_disk_space(machine, monkeypatch):
         ("ID=arch\n", "This system is not supported here"),
     ],
 )
-def test_unsupported_distribution_fails_and_lists_supported_ones(
+def test_error_for_an_unsupported_linux_distribution_lists_the_supported_ones(
     tmp_path, monkeypatch, text, message
 ):
     release = tmp_path / "os-release"
@@ -258,7 +262,7 @@ def test_promtool_is_extracted_from_the_right_debian_package(tmp_path, monkeypat
     assert fetched == [taken] and (tmp_path / "promtool").is_symlink()
 
 
-def test_outdated_python_fails_with_the_package_to_install(tmp_path, monkeypatch):
+def test_error_for_an_outdated_python_names_the_package_to_install(tmp_path, monkeypatch):
     (tmp_path / "bin").mkdir()
     (tmp_path / "bin/uv").write_text("#!/bin/sh\necho 'error: No interpreter found' >&2; exit 2\n")
     (tmp_path / "bin/uv").chmod(0o755)
@@ -277,7 +281,7 @@ def test_failed_command_reports_its_last_output_lines():
 ENGINE = "import signal, sys, time; signal.signal(15, lambda *_: (time.sleep(0.7), sys.exit(7))); print(1, flush=True); time.sleep(60)"
 
 
-def test_stop_engine_waits_until_dockerd_has_exited(tmp_path, monkeypatch):
+def test_stopping_docker_waits_until_dockerd_has_exited(tmp_path, monkeypatch):
     (tmp_path / "dockerd").symlink_to(Path(sys.executable).resolve())
     with subprocess.Popen([tmp_path / "dockerd", "-c", ENGINE], stdout=subprocess.PIPE) as engine:
         engine.stdout.readline()

@@ -58,11 +58,11 @@ def leaving(run):
         ),
     ],
 )
-def test_host_removed_from_a_group_loses_the_components_of_that_group(change, expected):
+def test_host_removed_from_an_inventory_group_loses_the_services_of_that_group(change, expected):
     assert leaving(survey({**GROUPS, **change}, installed(GROUPS))) == expected
 
 
-def test_host_removed_from_the_inventory_is_found_in_the_membership_record():
+def test_host_deleted_from_the_inventory_is_detected_from_the_stored_host_list():
     answers = installed({**GROUPS, "minio_lb": [*NODES, "lb1"]})
     run = survey(GROUPS, answers)
     assert leaving(run) == {"lb1": ["load_balancer", "watchdog", "exporter", "host"]}
@@ -74,7 +74,7 @@ def test_host_removed_from_the_inventory_is_found_in_the_membership_record():
     assert leaving(survey(GROUPS, answers, forget="lb2,lb1")) == {}
 
 
-def test_unreachable_host_removed_from_a_group_stays_in_the_membership_record():
+def test_unreachable_host_removed_from_a_group_stays_in_the_stored_host_list():
     run = survey(
         {**GROUPS, "minio_lb": NODES[1:]}, {**installed(GROUPS), "minio1": DEAD}, needs="quorum"
     )
@@ -83,7 +83,7 @@ def test_unreachable_host_removed_from_a_group_stays_in_the_membership_record():
     )
 
 
-def test_node_still_in_a_volume_list_keeps_its_minio_server():
+def test_minio_is_not_uninstalled_from_a_node_that_is_still_part_of_a_pool():
     fewer = {"minio_server": NODES[:2], "minio_lb": NODES[:2], "minio_monitoring": ["minio1"]}
     run = survey(fewer, installed(GROUPS))
     assert leaving(run) == {"minio3": ["load_balancer", "monitoring"]}
@@ -91,21 +91,21 @@ def test_node_still_in_a_volume_list_keeps_its_minio_server():
     assert record["members"]["minio3"]["parts"] == ["watchdog", "exporter", "server", "host"]
 
 
-def test_record_of_a_load_balancer_from_another_cluster_removes_no_hosts():
+def test_reusing_a_load_balancer_of_another_cluster_uninstalls_no_hosts():
     answers = installed({"minio_server": NODES[:2], "minio_lb": ["lb1"]})
     bare = {"record": {}, "written": 0, "nodes": [], "installed": False, "parts": []}
     groups = {"minio_server": ["minio3"], "minio_lb": ["lb1"]}
     assert leaving(survey(groups, {**answers, "minio3": {"member": bare}})) == {}
 
 
-def test_records_on_cloned_hosts_with_new_addresses_remove_no_hosts(monkeypatch):
+def test_running_on_cloned_hosts_with_new_addresses_uninstalls_no_original_hosts(monkeypatch):
     answers = installed({**GROUPS, "minio_lb": [*NODES, "lb1"]})
     for number, name in enumerate(NODES):
         monkeypatch.setitem(ADDRESSES, name, 100 + number)
     assert leaving(survey(GROUPS, answers)) == {}
 
 
-def test_removing_the_last_load_balancer_requires_allow_outage():
+def test_removing_the_last_load_balancer_fails_unless_an_outage_is_allowed():
     groups, answers = {**GROUPS, "minio_lb": []}, installed(GROUPS)
     (problem,) = survey(groups, answers)["problems"]
     assert "minio_lb" in problem and "minio_server_allow_outage" in problem
@@ -113,7 +113,7 @@ def test_removing_the_last_load_balancer_requires_allow_outage():
     assert survey(groups, answers, needs="any")["problems"] == []
 
 
-def test_limit_must_include_a_load_balancer_that_is_being_removed():
+def test_run_fails_if_limit_option_excludes_a_load_balancer_that_is_being_removed():
     answers = installed(GROUPS)
     hostvars = {name: {**variables(name), "__minio_member": answers[name]} for name in NODES}
     outside = [{**answers["minio1"], "__minio_outsider": "minio1"}]
@@ -122,7 +122,7 @@ def test_limit_must_include_a_load_balancer_that_is_being_removed():
     assert "minio1" in problem and "--limit" in problem
 
 
-def test_renamed_load_balancer_is_not_removed():
+def test_load_balancer_renamed_in_the_inventory_is_not_uninstalled():
     answers = installed({**GROUPS, "minio_lb": ["lb1"]})
     assert (
         leaving(survey({**GROUPS, "minio_lb": ["edge1"]}, {**answers, "edge1": answers["lb1"]}))
@@ -130,7 +130,7 @@ def test_renamed_load_balancer_is_not_removed():
     )
 
 
-def test_nothing_is_removed_from_a_host_of_another_cluster():
+def test_nothing_is_uninstalled_from_a_host_that_belongs_to_another_cluster():
     answers = installed(GROUPS)
     for answer in answers.values():
         answer["member"]["record"]["cluster"] = "other"
@@ -148,7 +148,7 @@ def test_nothing_is_removed_from_a_host_of_another_cluster():
         ("api", NODES, False),
     ],
 )
-def test_playbook_continues_without_hosts_that_it_does_not_need(needs, down, refused):
+def test_playbook_continues_with_hosts_down_only_if_enough_hosts_remain(needs, down, refused):
     run = survey(GROUPS, {**installed(GROUPS), **dict.fromkeys(down, DEAD)}, needs=needs)
     assert (run["down"], bool(run["problems"])) == (down, refused)
     assert run["frozen"] is (needs != "all" and down != NODES)
@@ -161,12 +161,12 @@ def test_playbook_continues_without_hosts_that_it_does_not_need(needs, down, ref
         {"failed": True, "msg": "sudo"},
     ],
 )
-def test_rejected_login_fails_the_run_and_does_not_count_as_a_host_that_is_down(denied):
+def test_ssh_or_sudo_denial_fails_the_run_instead_of_counting_as_a_host_outage(denied):
     (problem,) = survey(GROUPS, {**installed(GROUPS), "minio3": denied}, needs="quorum")["problems"]
     assert "minio3" in problem and "ansible_user" in problem
 
 
-def test_first_installation_needs_every_host():
+def test_first_installation_fails_if_any_host_is_unreachable():
     bare = {"member": {"record": {}, "written": 0, "nodes": [], "installed": False, "parts": []}}
     assert survey(GROUPS, {"minio1": bare, "minio2": bare, "minio3": DEAD}, needs="quorum")[
         "problems"
@@ -179,7 +179,7 @@ def test_reordering_the_inventory_does_not_reorder_existing_nodes():
     assert members.ordered(pools, run["order"]) == [{"hosts": NODES}, {"hosts": ["new2", "new1"]}]
 
 
-def test_renamed_node_keeps_its_volume_list_position_even_after_an_interrupted_run():
+def test_renamed_node_keeps_its_position_in_the_pool_even_after_an_interrupted_run():
     names = ["store2", "minio1", "minio3"]
     groups, answers = {**GROUPS, "minio_server": names, "minio_lb": names}, installed(GROUPS)
     answers["store2"] = answers["minio2"]
@@ -204,5 +204,5 @@ def test_renamed_node_keeps_its_volume_list_position_even_after_an_interrupted_r
         ([["/mnt/d{1...4}"]], []),
     ],
 )
-def test_node_order_is_read_from_the_volume_list(pools, expected):
+def test_node_order_is_parsed_from_the_minio_volumes_setting(pools, expected):
     assert membership.nodes(pools) == expected

@@ -20,7 +20,7 @@ PLAY = """
 """
 
 
-def test_run_shows_changes_messages_and_failures_and_ends_with_a_summary(tmp_path):
+def test_playbook_output_ends_with_a_summary_of_changes_and_pending_work(tmp_path):
     (tmp_path / "play.yml").write_text(PLAY)
     said = subprocess.run(
         [Path(sys.executable).with_name("ansible-playbook"), tmp_path / "play.yml"],
@@ -38,7 +38,7 @@ def test_run_shows_changes_messages_and_failures_and_ends_with_a_summary(tmp_pat
     ]
 
 
-def test_summary_lists_restarts_and_omits_load_balancer_draining():
+def test_playbook_summary_lists_restarts_but_not_load_balancer_draining():
     summary = Summary()
     assert summary.lines() == ["Changed nothing."]
     drained = {

@@ -78,7 +78,7 @@ def cluster():
         ),
     ],
 )
-def test_each_fault_fails_only_the_matching_verify_check(change, name, words):
+def test_verify_playbook_fails_only_the_check_that_matches_the_cluster_fault(change, name, words):
     info, probes = cluster()
     change(info, probes)
     checks = verify.check_protection(verify.Expected(list(NODES), 2, 2, "", 0), info, probes, 1, [])
@@ -86,7 +86,7 @@ def test_each_fault_fails_only_the_matching_verify_check(change, name, words):
     assert failed["name"] == name and words in failed["detail"]
 
 
-def test_node_drained_in_the_inventory_passes_verify():
+def test_verify_playbook_accepts_a_node_that_the_inventory_marks_as_drained():
     info, probes = cluster()
     probes["minio2"]["load_balancer"]["drained"] = ["minio1"]
     checks = verify.check_protection(
@@ -96,7 +96,7 @@ def test_node_drained_in_the_inventory_passes_verify():
 
 
 @pytest.mark.parametrize(("mib", "counts"), [(5000, [0, 0]), (1000, [0, 1]), (100, [1, 0])])
-def test_preflight_warns_about_a_small_system_disk_and_rejects_a_full_one(mib, counts):
+def test_preflight_warns_or_fails_as_free_space_on_the_system_disk_runs_low(mib, counts):
     found = Findings()
     system.check_free_space(
         Cluster({"minio1": {"free": {"/var": mib * 2**20}}}, {}, {}, {}, {}, {}), found
@@ -104,7 +104,7 @@ def test_preflight_warns_about_a_small_system_disk_and_rejects_a_full_one(mib, c
     assert [len(found.problems), len(found.warnings)] == counts
 
 
-def test_managed_hosts_block_is_needed_only_for_names_that_resolve_nowhere_else(monkeypatch):
+def test_etc_hosts_entry_is_needed_only_for_a_name_that_resolves_nowhere_else(monkeypatch):
     monkeypatch.setattr(host, "_in_dns", lambda name: name == "c")
     block = (
         "# BEGIN MinIO nodes of x\n192.0.2.1 a\n192.0.2.2 b\n192.0.2.3 c\n# END MinIO nodes of x\n"

@@ -51,7 +51,7 @@ def start(tmp_path):
     (tmp_path / "busy").unlink()
 
 
-def test_run_lock_blocks_a_second_run_until_the_first_is_killed(start, tmp_path):
+def test_running_playbook_locks_out_a_second_run_until_it_is_killed(start, tmp_path):
     lock = tmp_path / "run/lock"
     with start("-e", "wait=0 holds=true secret=hidden") as first:
         until(lock.exists)
@@ -64,7 +64,7 @@ def test_run_lock_blocks_a_second_run_until_the_first_is_killed(start, tmp_path)
     assert "work.yml, started by" in said and "minio_lock_timeout" in said and "hidden" not in said
 
 
-def test_stale_run_lock_expires_and_a_finished_run_releases_its_lock(start, tmp_path):
+def test_playbook_proceeds_once_the_stale_lock_of_an_earlier_run_expires(start, tmp_path):
     lock = tmp_path / "run/lock"
     lock.parent.mkdir()
     uptime = int(float(Path("/proc/uptime").read_text().split()[0]))

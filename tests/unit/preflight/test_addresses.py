@@ -94,7 +94,7 @@ def test_duplicate_or_malformed_host_address_is_rejected(configured, problem):
     ],
     ids=str,
 )
-def test_hosts_that_can_reach_each_other_pass(configured):
+def test_distinct_valid_host_addresses_are_accepted(configured):
     assert addresses.check(configured) == []
 
 
@@ -130,7 +130,7 @@ def test_vip_outside_the_load_balancer_subnet_is_a_warning():
     )
 
 
-def test_load_balancer_may_hold_the_vip_but_not_as_its_host_address():
+def test_vip_that_is_a_load_balancers_own_ip_address_is_rejected():
     """keepalived adds the VIP as a /32."""
     assert found(("192.0.2.10/32", {}), floating="192.0.2.10")["problems"] == []
     (problem,) = found(
@@ -165,7 +165,7 @@ def test_nodes_with_the_same_nat_address_are_rejected():
         ("", "", "minio1"),
     ],
 )
-def test_controller_prefers_ansible_host_unless_it_is_loopback(reached, own, entry):
+def test_controller_connects_to_minio_at_ansible_host_unless_that_is_loopback(reached, own, entry):
     assert (
         entry_address(
             {"inventory_hostname": "minio1", "ansible_host": reached, "minio_address": own}
@@ -197,7 +197,7 @@ def test_host_name_that_minio_does_not_accept_is_rejected(name, fix):
     assert mentions(problem, "minio_server_pools, pool 1", repr(name), fix)
 
 
-def test_each_port_of_each_node_in_the_play_is_probed_unless_the_vpn_is_on():
+def test_node_ports_are_probed_for_reachability_unless_the_vpn_is_enabled():
     hostvars = {name: {"inventory_hostname": name, **values} for name, values in GOOD.items()}
     arguments = list(GOOD), hostvars, ["minio2", "lb1"], [9001, "9146"]
     assert addresses.peers(*arguments) == {

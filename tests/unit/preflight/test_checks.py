@@ -19,7 +19,7 @@ from .cluster import TASKS, Cluster, mentions
 NOTHING = {"problems": [], "warnings": [], "table": []}
 
 
-def test_every_host_check_is_in_the_table_once():
+def test_every_host_check_function_is_registered_exactly_once():
     defined = [
         function
         for module in pkgutil.iter_modules(_preflight.__path__)
@@ -30,14 +30,14 @@ def test_every_host_check_is_in_the_table_once():
     assert len(hosts.CHECKS) == len(defined) and set(hosts.CHECKS) == set(defined)
 
 
-def test_new_role_variable_reaches_the_checks_through_its_argument_spec_alone(monkeypatch):
+def test_variable_added_to_the_preflight_argument_spec_is_passed_to_the_checks(monkeypatch):
     spec = {"type": "int", "default": 3}
     monkeypatch.setitem(options.specs()[options.ROLE], "minio_preflight_new", spec)
     assert options.role_settings({})["new"] == 3
     assert options.role_settings({"minio_preflight_new": "7"})["new"] == 7
 
 
-def test_role_variables_are_not_repeated_in_the_run_options():
+def test_preflight_role_variables_are_not_duplicated_in_its_internal_options():
     assert not set(options.role_settings({})) & set(hosts.RUN_OPTIONS)
     text = (TASKS.parents[1] / "vars/main.yml").read_text(encoding="utf-8")
     assert "minio_preflight_" not in text.partition("\n__minio_preflight_options:")[2].replace(
@@ -50,7 +50,7 @@ def test_boolean_role_variable_may_be_a_string(value, expected):
     assert options.role_settings({"minio_preflight_key_moved": value})["key_moved"] is expected
 
 
-def test_role_variable_overrides_the_default_of_a_check():
+def test_min_cores_variable_overrides_the_default_cpu_requirement():
     cluster = Cluster()
     results = [{"facts": facts} for facts in cluster.facts.values()]
     settings = {"minio_preflight_min_cores": "8"}
@@ -58,7 +58,7 @@ def test_role_variable_overrides_the_default_of_a_check():
     assert mentions(got["problems"][0], "minio1", "4 cores (needs 8)")
 
 
-def test_report_merges_problems_and_prints_warnings_below_the_plan():
+def test_preflight_report_combines_the_errors_and_warnings_of_all_checks():
     got = hosts.report(
         {"problems": ["host"], "warnings": ["b"], "table": ["plan"]},
         {"problems": ["address"], "warnings": ["c"]},
@@ -71,6 +71,6 @@ def test_report_merges_problems_and_prints_warnings_below_the_plan():
     assert got["lines"] == ["plan", "warning: a", "warning: b", "warning: c", "warning: d"]
 
 
-def test_report_warns_about_an_uncertified_release():
+def test_preflight_warns_about_a_minio_release_not_tested_with_the_collection():
     (line,) = hosts.report(NOTHING, NOTHING, "RELEASE.X")["lines"]
     assert mentions(line, "warning: ", "make certify RELEASE=RELEASE.X")

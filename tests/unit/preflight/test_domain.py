@@ -40,7 +40,7 @@ def check(node="minio1", **values):
         {"minio_server_settings": {"MINIO_DOMAIN": "localhost"}},
     ],
 )
-def test_valid_domains_pass(values):
+def test_valid_or_empty_minio_domain_is_accepted(values):
     assert check(**values) == ([], [])
 
 
@@ -59,12 +59,12 @@ def test_valid_domains_pass(values):
         True,
     ],
 )
-def test_invalid_domain_is_rejected_with_its_value_and_the_fix(value):
+def test_error_for_an_invalid_minio_domain_shows_the_value_and_the_fix(value):
     (problem,), _warnings = check(minio_domain=value)
     assert problem.startswith(f"minio_domain is {value!r}; write one DNS name in lower case")
 
 
-def test_list_as_domain_is_reported_once():
+def test_minio_domain_given_as_a_list_causes_exactly_one_error():
     assert check(minio_domain=[DOMAIN]) == (["minio_domain is a list; use a string"], [])
 
 
@@ -77,12 +77,12 @@ def test_list_as_domain_is_reported_once():
         {"minio_server_settings": {"MINIO_SERVER_URL": "https://one.example.com"}},
     ],
 )
-def test_a_host_name_below_the_domain_is_rejected(values):
+def test_host_name_that_is_a_subdomain_of_minio_domain_is_rejected(values):
     (problem,), _warnings = check(minio_domain="example.com", **values)
     assert mentions(problem, "minio_domain is 'example.com'", "one.example.com", "s3.example.com")
 
 
-def test_host_name_below_a_domain_set_only_in_server_settings_is_a_warning():
+def test_host_name_under_minio_domain_from_server_settings_is_only_a_warning():
     problems, (warning,) = check(
         "one.example.com", minio_server_settings={"MINIO_DOMAIN": "example.com"}
     )
@@ -90,7 +90,7 @@ def test_host_name_below_a_domain_set_only_in_server_settings_is_a_warning():
 
 
 @pytest.mark.parametrize("other", ["s3.example.net", ""])
-def test_a_server_setting_that_contradicts_the_domain_is_rejected(other):
+def test_different_domains_in_minio_domain_and_server_settings_are_rejected(other):
     (problem,), _warnings = check(
         minio_domain=DOMAIN, minio_server_settings={"MINIO_DOMAIN": other}
     )

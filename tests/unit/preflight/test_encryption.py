@@ -76,7 +76,7 @@ def settings(**values: str) -> dict[str, object]:
         ),
     ],
 )
-def test_encryption_change_is_rejected_if_it_loses_the_key(old, variables, problem):
+def test_inventory_change_that_would_lose_the_encryption_key_is_rejected(old, variables, problem):
     def change(cluster):
         for name in NODES:
             cluster.facts[name]["encryption"] = old
@@ -88,7 +88,7 @@ def test_encryption_change_is_rejected_if_it_loses_the_key(old, variables, probl
     assert key() not in "".join(problems)
 
 
-def test_switch_to_another_kms_passes_with_key_moved():
+def test_switch_to_another_kms_is_accepted_if_the_user_confirms_the_key_was_moved():
     new = encryption.wanted(settings(MINIO_KMS_KES_ENDPOINT="https://kes.example.com:7373"))
     assert encryption.compare({"minio1": BUILT_IN}, new, moved=True) == ([], [])
 

@@ -76,7 +76,7 @@ def test_process_is_attributed_to_its_innermost_systemd_unit(groups, unit):
 
 
 @pytest.mark.parametrize(("holders", "owner"), [(["1", "7"], 7), (["1"], 1)])
-def test_activated_socket_is_attributed_to_the_service_and_not_to_systemd(
+def test_socket_activated_port_is_attributed_to_its_service_instead_of_systemd(
     monkeypatch, holders, owner
 ):
     monkeypatch.setattr(
@@ -86,7 +86,7 @@ def test_activated_socket_is_attributed_to_the_service_and_not_to_systemd(
     assert system._owners({"5"}) == {"5": owner}
 
 
-def test_port_without_a_listener_is_not_listed(listener):
+def test_source_port_of_an_outgoing_connection_is_not_reported_as_listening(listener):
     _address, port = listener
     with socket.create_connection(listener) as client:
         # The source port of an outgoing connection is not a listening port.
@@ -109,7 +109,7 @@ def test_only_a_connection_timeout_counts_as_a_blocked_port(listener, monkeypatc
     assert system.silent([*places, "198.18.0.1 9001"], 5) == ["198.18.0.1 9001"]
 
 
-def test_known_name_resolves_and_unknown_name_gives_an_error():
+def test_dns_lookup_returns_an_error_only_for_an_unknown_host_name():
     known, unknown = system.resolve(["localhost", "no-such-host.invalid", "localhost"], 5)
     assert known["error"] is None
     assert set(known["addresses"]) & {"127.0.0.1", "::1"}
@@ -125,7 +125,7 @@ def test_hanging_dns_lookup_times_out(monkeypatch):
     assert "0.1 s" in answer["error"]
 
 
-def test_system_facts_report_go_architecture_memory_cores_and_distribution():
+def test_host_facts_include_cpu_architecture_memory_cores_and_distribution():
     facts = system.system()
     assert facts["architecture"] == {"x86_64": "amd64", "aarch64": "arm64"}.get(
         platform.machine(), platform.machine()
@@ -153,7 +153,7 @@ def test_non_system_python_without_cryptography_is_reported(monkeypatch):
         ("https_proxy=http://proxy:3128\nno_proxy=*", []),
     ],
 )
-def test_peers_missing_from_systemd_no_proxy_are_reported(environment, found):
+def test_nodes_that_minio_would_reach_through_an_http_proxy_are_reported(environment, found):
     assert system.proxied(["minio1", "minio2"], environment) == found
 
 
@@ -173,7 +173,7 @@ def test_ntp_status_is_true_false_or_unknown():
     assert system.synchronized() in (True, False, None)
 
 
-def test_mountinfo_is_parsed_by_mount_point():
+def test_proc_mountinfo_is_parsed_into_a_dict_keyed_by_mount_point():
     found = drives.mounts(MOUNTINFO)
     assert found["/mnt/minio/drive1"] == {
         "point": "/mnt/minio/drive1",
@@ -191,7 +191,7 @@ def test_root_file_system_is_found_in_the_real_mount_table():
     assert drives.mounts()["/"]["number"]
 
 
-def test_mounted_drive_reports_device_number_size_and_submounts(tmp_path):
+def test_facts_of_a_mounted_drive_include_device_number_size_and_submounts(tmp_path):
     path = str(tmp_path)
     number = f"{os.major(tmp_path.stat().st_dev)}:{os.minor(tmp_path.stat().st_dev)}"
     mounted = drives.mounts(
@@ -207,7 +207,7 @@ def test_mounted_drive_reports_device_number_size_and_submounts(tmp_path):
     assert drive["size"] == shutil.disk_usage(path).total
 
 
-def test_missing_directory_reports_the_file_system_of_its_parent(tmp_path):
+def test_facts_of_a_nonexistent_drive_path_use_the_parent_file_system(tmp_path):
     drive = drives.drive({"path": f"{tmp_path}/a/b"}, drives.mounts())
     assert (drive["exists"], drive["mounted"], drive["size"], drive["device"]["named_by"]) == (
         False,
@@ -221,7 +221,7 @@ def test_missing_directory_reports_the_file_system_of_its_parent(tmp_path):
     assert drive["on_root"] is (tmp_path.stat().st_dev == os.stat("/").st_dev)
 
 
-def test_format_json_of_a_server_is_read(tmp_path):
+def test_deployment_id_is_read_from_minios_format_json_on_a_drive(tmp_path):
     (tmp_path / ".minio.sys").mkdir()
     (tmp_path / ".minio.sys" / "format.json").write_text(FORMAT_JSON)
     (tmp_path / "bucket").mkdir()
@@ -256,7 +256,7 @@ def test_corrupt_format_json_is_an_error_and_not_an_empty_drive(tmp_path, text, 
         (["mkswap", "-L", "SWAP1"], "swap", "SWAP1"),
     ],
 )
-def test_file_system_signature_and_label_are_read(tmp_path, tool, signature, label):
+def test_file_system_type_and_label_are_read_from_a_device(tmp_path, tool, signature, label):
     image = tmp_path / "image"
     with image.open("wb") as handle:
         handle.truncate(16 * 1024**2)
@@ -266,7 +266,7 @@ def test_file_system_signature_and_label_are_read(tmp_path, tool, signature, lab
     assert (found["signature"], found["label"]) == (signature, label)
 
 
-def test_missing_blkid_gives_an_unknown_signature_and_not_a_blank_device(tmp_path, monkeypatch):
+def test_device_is_not_reported_as_blank_if_blkid_is_not_installed(tmp_path, monkeypatch):
     monkeypatch.setattr(
         subprocess,
         "run",
@@ -280,7 +280,7 @@ def test_character_device_is_reported_as_not_a_block_device():
     assert (drive["device"]["exists"], drive["device"]["block"]) == (True, False)
 
 
-def test_unknown_label_matches_no_device():
+def test_unknown_file_system_label_matches_no_device():
     assert drives.find_device({"label": "NO-SUCH-LABEL-1"}) == ("", "label")
 
 
@@ -300,7 +300,9 @@ def test_unknown_label_matches_no_device():
         ),
     ],
 )
-def test_hosts_entries_that_cloud_init_would_remove_are_reported(header, template, lost):
+def test_etc_hosts_entries_that_cloud_init_would_remove_at_boot_are_reported(
+    header, template, lost
+):
     hosts = f"{header}127.0.1.1 minio1.example.com minio1\n192.0.2.12 minio2  # the second\n"
     read = {
         "/etc/cloud/templates/hosts.debian.tmpl": f"127.0.1.1 {{{{fqdn}}}} {{{{hostname}}}}\n{template}"
@@ -330,7 +332,7 @@ def test_module_returns_facts_in_check_mode(tmp_path):
     ) == (False, True)
 
 
-def test_controller_ip_is_found_through_sudo_and_matched_against_networks(monkeypatch):
+def test_ssh_client_ip_of_the_controller_is_detected_even_under_sudo(monkeypatch):
     files = {
         "/proc/self/environ": "USER=root\0",
         "/proc/self/stat": "30 (python3 (x)) S 20 30",
@@ -344,7 +346,7 @@ def test_controller_ip_is_found_through_sudo_and_matched_against_networks(monkey
     assert system.ssh_client() == ""
 
 
-def test_unit_written_by_collection_0_1_0_is_recognised():
+def test_systemd_unit_written_by_collection_release_0_1_0_is_recognised():
     unit = "[Unit]\nDescription=MinIO object storage server of oracle1\n"
     assert system.is_former(f"{unit}AssertPathIsMountPoint=/mnt/minio/drive1\n")
     assert not system.is_former(f"{unit}Wants=mnt-minio-drive1.mount\n")

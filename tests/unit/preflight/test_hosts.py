@@ -321,7 +321,7 @@ BAD = {
 }
 
 
-def test_valid_hosts_have_no_problems():
+def test_correctly_prepared_hosts_cause_no_errors_or_warnings():
     got = check_hosts()
     assert (got["problems"], got["warnings"]) == ([], [])
 
@@ -335,7 +335,7 @@ ALSO = {
 
 
 @pytest.mark.parametrize("name", BAD)
-def test_host_fault_is_reported_with_its_fix(name):
+def test_each_host_misconfiguration_is_reported_with_a_suggested_fix(name):
     change, parts = BAD[name]
     problems = check_hosts(change)["problems"]
     others = [problem for problem in problems if not mentions(problem, *parts)]
@@ -367,7 +367,7 @@ def test_unmounted_drives_pass_if_they_have_a_file_system_or_may_be_formatted(ch
 @pytest.mark.parametrize(
     ("process", "unit"), [("nginx", "nginx.service"), ("systemd", "minio-lb.socket")]
 )
-def test_a_running_cluster_passes(process, unit):
+def test_ports_and_drives_used_by_the_running_cluster_itself_cause_no_errors(process, unit):
     def running(cluster):
         for name in NODES:
             listener(name, 9001, "minio", "minio.service")(cluster)
@@ -395,7 +395,7 @@ def test_a_running_cluster_passes(process, unit):
         ),
     ],
 )
-def test_patched_build_rollback_and_allowed_downgrade_pass(change):
+def test_version_check_accepts_a_patched_build_a_rollback_or_an_allowed_downgrade(change):
     assert check_hosts(change)["problems"] == []
 
 
@@ -418,7 +418,7 @@ def test_patched_build_rollback_and_allowed_downgrade_pass(change):
         ),
     ],
 )
-def test_existing_service_passes_if_the_roles_do_not_manage_it(change):
+def test_existing_nginx_or_prometheus_is_accepted_if_the_roles_do_not_manage_it(change):
     assert check_hosts(change)["problems"] == []
 
 
@@ -454,7 +454,7 @@ class TestVip:
         )
         return got["problems"]
 
-    def test_vip_passes_if_free_or_held_by_our_load_balancer(self):
+    def test_vip_is_accepted_if_unused_or_held_by_the_clusters_own_load_balancer(self):
         running = [
             host("minio1", shared_address="this host"),
             host("lb1", shared_address="02:42:c6:12:16:0b"),
@@ -484,7 +484,7 @@ class TestVip:
         )
 
 
-def test_warning_gives_the_path_of_midnight_commander():
+def test_preflight_warns_if_midnight_commander_is_also_installed_as_mc():
     (said,) = check_hosts(host("minio1", hidden_client="/usr/bin/mc"))["warnings"]
     assert mentions(said, "minio1", "Midnight Commander", "/usr/bin/mc")
 
@@ -499,7 +499,7 @@ def test_two_drives_on_one_device_are_rejected():
     assert mentions(problem, "minio1: /mnt/minio/drive1, /mnt/minio/drive2", "8:16")
 
 
-def test_partitions_of_one_disk_are_a_warning():
+def test_two_drives_that_are_partitions_of_one_disk_cause_a_warning():
     got = check_hosts(drive("minio1", 2, disk="sdb"), drives=4)
     assert got["problems"] == []
     (warning,) = got["warnings"]
@@ -579,16 +579,16 @@ class TestClocks:
 
 
 class TestOptions:
-    def test_resources_warn_turns_a_small_node_into_a_warning(self):
+    def test_undersized_node_is_only_a_warning_if_the_resource_check_is_set_to_warn(self):
         got = check_hosts(both(host("minio1", cores=1), option(resources="warn")))
         (warning,) = got["warnings"]
         assert got["problems"] == [] and mentions(warning, "minio1", "1 cores (needs 2)")
 
-    def test_resources_ignore_accepts_a_small_node_silently(self):
+    def test_undersized_node_causes_no_warning_if_the_resource_check_is_disabled(self):
         got = check_hosts(both(host("minio1", cores=1), option(resources="ignore")))
         assert (got["problems"], got["warnings"]) == ([], [])
 
-    def test_firewall_record_mode_lists_clients_that_enforce_would_block(self):
+    def test_preflight_lists_logged_clients_that_an_enforcing_firewall_would_block(self):
         firewall = host(
             "minio1", firewall={"loaded": "rules_x", "strangers": ["203.0.113.7 to port 9001"]}
         )
@@ -599,12 +599,12 @@ class TestOptions:
     def test_host_with_a_nominal_4_gib_meets_the_memory_minimum(self):
         assert check_hosts(host("minio1", memory=int(3.8 * GIB)))["problems"] == []
 
-    def test_drive_sizes_within_the_tolerance_pass(self):
+    def test_slightly_different_drive_sizes_cause_no_warning(self):
         change = drive("minio3", size=960_000_000_000)
         assert check_hosts(change)["warnings"] == []
         assert check_hosts(both(change, option(drive_size_tolerance=1)))["warnings"]
 
-    def test_file_system_size_is_not_compared_with_raw_device_size(self):
+    def test_drive_size_check_does_not_compare_a_file_system_with_a_raw_device(self):
         change = both(
             *[drive(name, size=1_000_000_000) for name in NODES],
             *[
@@ -616,7 +616,7 @@ class TestOptions:
         )
         assert check_hosts(change)["problems"] == []
 
-    def test_unresolvable_peer_passes_if_the_role_manages_etc_hosts(self):
+    def test_unresolvable_node_name_is_accepted_if_the_role_manages_etc_hosts(self):
         change = peer("minio1", "minio2", addresses=[], error="Name or service not known")
         assert check_hosts(both(change, option(manage_hosts_file=True)))["problems"] == []
 
@@ -652,7 +652,7 @@ class TestFormat:
         problem = check_hosts(change, used=True)["problems"][0]
         assert mentions(problem, "minio1:/mnt/minio/drive1, minio2:/mnt/minio/drive1", "clone")
 
-    def test_swapped_drives_are_rejected(self):
+    def test_drives_swapped_between_positions_in_the_cluster_are_rejected(self):
         def change(cluster):
             one, two = cluster.drive("minio1", 1), cluster.drive("minio1", 2)
             one["format_json"], two["format_json"] = two["format_json"], one["format_json"]
@@ -661,7 +661,7 @@ class TestFormat:
         assert "restore the order" in problem
         assert "minio1:/mnt/minio/drive1 was drive 4 of set 1, now drive 1 of set 1" in problem
 
-    def test_reordered_hosts_are_rejected(self):
+    def test_changed_order_of_hosts_in_an_existing_pool_is_rejected(self):
         cluster = Cluster(used=True)
         cluster.set(
             pools=[{"hosts": ["minio2", "minio1", "minio3"], "drives": ["/mnt/minio/drive1"]}]
@@ -677,13 +677,13 @@ class TestFormat:
             in got["problems"][0]
         )
 
-    def test_drive_id_missing_from_its_own_format_json_is_rejected(self):
+    def test_drive_whose_id_is_missing_from_its_own_format_json_is_rejected(self):
         (problem,) = check_hosts(
             lambda c: c.drive("minio2")["format_json"].update(this="gone"), used=True
         )["problems"]
         assert mentions(problem, "minio2:/mnt/minio/drive1", "drive ID", "wipe")
 
-    def test_one_empty_drive_in_a_used_pool_warns_that_it_will_be_healed(self):
+    def test_one_empty_drive_in_an_existing_pool_causes_a_warning_about_healing(self):
         got = check_hosts(drive("minio2", format_json=None), used=True)
         assert got["problems"] == []
         assert mentions(got["warnings"][0], "minio2:/mnt/minio/drive1 is empty", "heal")
@@ -693,7 +693,7 @@ class TestFormat:
         (problem,) = check_hosts(change, used=True)["problems"]
         assert mentions(problem, "minio2:/mnt/minio/drive1, minio3:/mnt/minio/drive1", "only 1")
 
-    def test_unmounted_drive_does_not_count_as_empty(self):
+    def test_unmounted_drive_of_an_existing_pool_is_not_mistaken_for_an_empty_one(self):
         got = check_hosts(
             both(
                 *[unmounted(name) for name in NODES[1:]],
@@ -737,7 +737,7 @@ def test_printed_plan_shows_the_state_of_each_drive(change, word):
     assert row.endswith(word)
 
 
-def test_cluster_from_0_1_0_must_set_variables_whose_defaults_changed():
+def test_upgrade_from_release_0_1_0_requires_setting_variables_with_new_defaults():
     def change(cluster, former=True):
         cluster.facts["minio2"]["former"] = former
         cluster.options["inventory_variables"] = [
@@ -759,12 +759,12 @@ def test_cluster_from_0_1_0_must_set_variables_whose_defaults_changed():
         (host("minio1", fapolicyd=True), "fapolicyd"),
     ],
 )
-def test_ungrown_file_system_and_fapolicyd_are_warnings_with_a_fix(change, words):
+def test_file_system_smaller_than_its_device_or_active_fapolicyd_causes_a_warning(change, words):
     got = check_hosts(change)
     assert got["problems"] == [] and any(words in warning for warning in got["warnings"])
 
 
-def test_name_that_resolves_to_another_machine_is_rejected():
+def test_node_name_that_resolves_to_another_machine_is_rejected():
     def stale(cluster):
         cluster.facts["minio1"]["peers"][1]["addresses"] = ["192.0.2.99"]
 

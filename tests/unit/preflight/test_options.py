@@ -268,13 +268,13 @@ BAD = {
 
 
 @pytest.mark.parametrize("name", BAD)
-def test_invalid_value_is_reported_with_its_fix(name):
+def test_invalid_role_variable_value_is_reported_with_a_suggested_fix(name):
     values, parts = BAD[name]
     problems, _warnings = check(**values)
     assert len(problems) == 1 and mentions(problems[0], *parts), problems
 
 
-def test_every_string_that_a_role_passes_to_the_length_filter_is_checked_for_null():
+def test_string_variables_used_with_the_length_filter_are_checked_for_null():
     roles = [
         path.read_text(encoding="utf-8")
         for path in preflight_options.ROLES.rglob("*")
@@ -340,7 +340,7 @@ def test_defaults_of_every_role_are_valid():
     ],
     ids=str,
 )
-def test_valid_value_passes(values):
+def test_valid_role_variable_values_cause_no_errors_or_warnings(values):
     assert check(**values) == ([], [])
 
 
@@ -352,7 +352,7 @@ def test_ports_conflict_only_on_hosts_that_run_both_services():
     )
 
 
-def test_same_problem_on_several_hosts_is_reported_once():
+def test_same_invalid_variable_on_several_hosts_is_reported_once():
     found = preflight_options.collect({"minio_prometheus_port": "x"})
     assert (
         len(preflight_options.check(dict.fromkeys(("minio1", "minio2", "mon1"), found), GROUPS)[0])
@@ -367,7 +367,7 @@ def test_same_problem_on_several_hosts_is_reported_once():
         ("minio_grafana_colour_of_everything", "check its spelling or remove it"),
     ],
 )
-def test_unknown_variable_is_a_warning(name, hint):
+def test_misspelt_or_unknown_minio_variable_causes_a_warning(name, hint):
     assert check(**{name: 1}) == ([], [f"no role reads {name}; {hint}"])
 
 
@@ -398,7 +398,7 @@ class Templates(dict):
         ),
     ],
 )
-def test_undefined_reference_is_a_problem_and_reference_to_facts_a_warning(
+def test_reference_to_an_undefined_variable_is_an_error_but_to_a_fact_a_warning(
     error, problems, warnings
 ):
     found = preflight_options.collect(Templates(minio_report_path=error))
@@ -415,7 +415,7 @@ def test_undefined_secret_in_an_awx_variable_is_ignored():
     assert preflight_options.check({"mon1": found}, GROUPS) == ([], [])
 
 
-def test_messages_never_contain_a_secret():
+def test_variable_validation_messages_never_contain_a_secret():
     secrets = [name for name, option in preflight_options.known().items() if option.get("no_log")]
     assert len(secrets) > 5
     problems, warnings = check(
@@ -435,7 +435,7 @@ def test_messages_never_contain_a_secret():
     assert len(problems) >= 8 and SECRET not in str(problems + warnings)
 
 
-def test_reserved_job_names_match_the_generated_prometheus_config():
+def test_reserved_scrape_job_names_match_the_generated_prometheus_config():
     ports = dict.fromkeys(("minio", "cluster", "node", "prometheus", "alertmanager"), 1)
     inputs = {
         "cluster": "c",

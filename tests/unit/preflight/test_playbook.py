@@ -86,7 +86,7 @@ def fixture_preflight(tmp_path):
     return run
 
 
-def test_bad_variables_fail_before_any_connection(preflight, tmp_path):
+def test_invalid_server_variables_fail_before_any_ssh_connection(preflight, tmp_path):
     manifest = tmp_path / "manifest.yml"
     manifest.write_text("buckets: [{name: reports, quoota: 1GiB}]")
     output, status, connected = preflight(
@@ -197,7 +197,7 @@ def test_common_inventory_mistakes_fail_before_any_connection(
         assert message in output
 
 
-def test_valid_variables_proceed_to_the_ssh_connection(preflight):
+def test_preflight_connects_to_the_hosts_if_all_variables_are_valid(preflight):
     output, status, connected = preflight(GOOD)
     assert "Nothing was changed" not in output
     assert (status != 0, connected) == (True, True)

@@ -95,7 +95,7 @@ CASES = [
 @pytest.mark.parametrize(
     ("_what", "pools", "known", "made", "allowed", "problem"), CASES, ids=[row[0] for row in CASES]
 )
-def test_pools_may_change_only_through_expand_and_remove_pool(
+def test_pool_layout_change_is_rejected_outside_the_expand_and_remove_playbooks(
     _what, pools, known, made, allowed, problem
 ):
     wanted = plan([{"hosts": hosts, "drives": [DRIVE]} for hosts in pools])
@@ -134,13 +134,13 @@ pools:
         ),
     ],
 )
-def test_volume_list_is_read_from_the_environment_file_or_config_yml(
+def test_minio_volumes_are_read_from_the_environment_file_or_config_yml(
     environment, configuration, expected
 ):
     assert system.pools(environment, configuration) == expected
 
 
-def test_renaming_a_node_requires_allow_outage():
+def test_renaming_a_node_is_rejected_unless_an_outage_is_allowed():
     names = [ONE[0], ODD[0], *ONE[2:]]
     wanted, found = plan([{"hosts": names, "drives": [DRIVE]}]), servers(volume_list(ONE), names)
     (problem,) = preflight_pools.compare(wanted, found, renamed={ODD[0]: ONE[1]})

@@ -47,7 +47,7 @@ def check(changed, **more):
         ("minio_server", "minio_server_settings", {"MINIO_DOMAIN": "s3.example.com"}),
     ],
 )
-def test_variable_that_other_groups_read_must_be_equal_on_all_hosts(group, name, value):
+def test_variable_used_by_several_inventory_groups_must_be_equal_on_all_hosts(group, name, value):
     # minio_master_secret has no default.
     given = {"minio_master_secret": None} if name == "minio_master_secret" else {}
     (problem,), warnings = check({**{other: given for other in GROUPS}, group: {name: value}})
@@ -88,17 +88,17 @@ def test_variable_that_other_groups_read_must_be_equal_on_all_hosts(group, name,
         ("minio_monitoring", {"minio_grafana_port": 3000, "minio_grafana_admin_password": "x"}),
     ],
 )
-def test_variable_that_one_group_reads_may_be_set_for_that_group(group, values):
+def test_variable_used_by_one_inventory_group_may_be_set_for_that_group_only(group, values):
     assert check({group: values}) == ([], [])
 
 
-def test_differing_prometheus_port_is_only_a_warning():
+def test_prometheus_port_that_differs_between_hosts_is_only_a_warning():
     problems, (warning,) = check({"minio_monitoring": {"minio_prometheus_port": 9095}})
     assert problems == []
     assert mentions(warning, "minio_prometheus_port", "9090 on minio1, minio2, lb1; 9095 on mon1")
 
 
-def test_default_derived_from_a_differing_variable_is_not_reported_again():
+def test_mismatch_between_hosts_is_not_reported_again_for_derived_defaults():
     configured = {
         "minio1": {"minio_cluster_name": "a", "minio_tls_shared_name": "a.minio.internal"},
         "lb1": {"minio_cluster_name": "b", "minio_tls_shared_name": "b.minio.internal"},
@@ -137,7 +137,7 @@ def readers(role):
     return found
 
 
-def test_tables_of_shared_variables_match_what_the_roles_read():
+def test_variables_listed_as_minio_server_only_are_not_read_by_other_hosts_roles():
     known = set(options.specs()[options.SHARED])
     assert known >= shared.OWN and known >= shared.WARN_ONLY
     assert set(shared.READERS) - known == {"minio_server_manage_hosts_file"}

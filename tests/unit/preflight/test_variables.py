@@ -387,7 +387,7 @@ BAD = {
 }
 
 
-def test_valid_variables_have_no_problems():
+def test_valid_inventory_variables_cause_no_errors_or_warnings():
     got = check_variables()
     assert (got["problems"], got["warnings"]) == ([], [])
     assert got["plan"]["volumes"] == ["https://minio{1...3}:9001/mnt/minio/drive1"]
@@ -429,7 +429,7 @@ def test_invalid_variable_is_reported_with_its_fix(name):
     assert [text for text in others if not any(one in text for one in ALSO.get(name, []))] == []
 
 
-def test_all_problems_are_reported_in_one_run():
+def test_all_invalid_variables_are_reported_in_one_run():
     def change(cluster):
         cluster.set(api_port=0, parity=7, tls_source="x")
         cluster.set_secret(user="admin", password="admin", settings={"MINIO_CACHE_QUOTA": 80})
@@ -448,7 +448,7 @@ def test_all_problems_are_reported_in_one_run():
         assert word in problems
 
 
-def test_messages_never_contain_a_secret():
+def test_preflight_errors_never_contain_a_password_or_client_secret():
     def change(cluster):
         cluster.set_secret(
             password="kX9#qL2v",
@@ -467,18 +467,18 @@ def test_messages_never_contain_a_secret():
     assert not any(value in text for value in ("kX9#qL2v", "zY8#qL2v", "s3cr3t"))
 
 
-def test_allow_node_loss_turns_zero_parity_into_a_warning():
+def test_zero_parity_is_only_a_warning_if_the_user_accepts_the_risk_of_node_loss():
     got = check_variables(lambda cluster: cluster.set(parity=0), allow_node_loss=True)
     assert got["problems"] == []
     assert "minio_preflight_allow_node_loss_unsafe" in got["warnings"][0]
 
 
-def test_without_tls_the_endpoints_are_http():
+def test_minio_volume_urls_use_http_if_tls_is_disabled():
     got = check_variables(lambda cluster: cluster.set(tls_source="none"))
     assert got["plan"]["volumes"] == ["http://minio{1...3}:9001/mnt/minio/drive1"]
 
 
-def test_limited_run_warns_about_the_unchecked_nodes():
+def test_run_limited_to_some_hosts_warns_about_the_unchecked_nodes():
     got = check_variables(lambda cluster: cluster.hosts.pop("minio3"))
     assert got["problems"] == []
     (warning,) = got["warnings"]
@@ -492,7 +492,7 @@ def test_limited_run_warns_about_the_unchecked_nodes():
         ("MINIO_COMPLETELY_NEW", "check its spelling"),
     ],
 )
-def test_an_unknown_setting_is_a_warning(name, hint):
+def test_unknown_minio_environment_variable_causes_a_warning(name, hint):
     problems, warnings = preflight_settings.check({name: "x"})
     assert problems == []
     (warning,) = warnings
@@ -507,7 +507,7 @@ def test_an_unknown_setting_is_a_warning(name, hint):
         "MINIO_PROMETHEUS_AUTH_TYPE _MINIO_DRIVE_ACTIVE_MONITORING"
     ).split(),
 )
-def test_known_minio_settings_pass(name):
+def test_known_minio_environment_variables_are_accepted(name):
     assert preflight_settings.check({name: "x"}) == ([], [])
 
 
@@ -520,7 +520,7 @@ def test_known_minio_settings_pass(name):
         "MHgk3+eD2fVPzoQ1n7Jx/s9LrUeTbKwA",
     ],
 )
-def test_good_passwords_pass(password):
+def test_strong_root_passwords_are_accepted(password):
     assert preflight_credentials.check("oracle1-root", password) == []
 
 
