@@ -1,4 +1,4 @@
 ---
-# Hosts join, leave, die and get new names; switches go off; two runs meet. Three hosts that carry everything, and a spare one.
+# Tests added, removed, failed and renamed hosts, disabled features and concurrent runs. Three hosts run all services, and a fourth is a spare.
 scenario:
   test_sequence: [destroy, create, prepare, converge, verify, destroy]

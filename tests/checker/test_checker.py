@@ -50,13 +50,15 @@ def check(checker: Path, request: pytest.FixtureRequest) -> Callable[..., str]:
     return run
 
 
-def test_models_reject_bad_histories(go: Callable[..., None]) -> None:
+def test_consistency_checker_passes_its_own_go_unit_tests(go: Callable[..., None]) -> None:
     # With -trimpath, Go reuses the packages that it compiled for the server.
     go("vet", "-trimpath", ".")
     go("test", "-trimpath", ".")
 
 
-def test_default_build_survives_two_minutes_of_faults(check, server: Path) -> None:
+def test_default_minio_build_loses_no_write_in_two_minutes_of_fault_injection(
+    check, server: Path
+) -> None:
     # The nightly tests use random seeds and allow no 503. docs/resilience.md lists the known cases.
     check(server, "-duration=2m", "-seed=807009", refusals=2)
 
@@ -73,19 +75,23 @@ def test_default_build_survives_two_minutes_of_faults(check, server: Path) -> No
         "-layout=2pools -tls -encrypt",
     ],
 )
-def test_layout_survives_ten_minutes_of_faults(check, server: Path, options: str) -> None:
+def test_each_cluster_layout_loses_no_write_in_ten_minutes_of_fault_injection(
+    check, server: Path, options: str
+) -> None:
     check(server, "-duration=10m", *options.split())
 
 
 @pytest.mark.nightly
-def test_rolling_update_from_1_1_0_and_back_loses_nothing(
+def test_rolling_update_from_the_minio_build_of_1_1_0_and_back_loses_no_write(
     check, server: Path, server_1_1_0: Path
 ) -> None:
     check(server, f"-old={server_1_1_0}", "-faults=update", "-duration=0")
 
 
 @pytest.mark.nightly
-def test_checker_finds_the_lost_writes_of_1_1_0(check, server_1_1_0: Path, tmp_path: Path) -> None:
+def test_consistency_checker_detects_lost_writes_in_the_minio_build_of_1_1_0(
+    check, server_1_1_0: Path, tmp_path: Path
+) -> None:
     output = check(server_1_1_0, "-duration=2m", f"-dir={tmp_path}", status=VIOLATIONS)
     assert "an acknowledged write is lost (object)" in output
     assert "a read returned a wrong or stale answer (object)" in output

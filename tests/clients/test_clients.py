@@ -85,26 +85,26 @@ def assert_syncs(site, shell, report, heading, client):
 
 
 @nightly
-def test_aws_cli_syncs(site, shell, report, pypi):
+def test_documented_aws_cli_example_syncs_files(site, shell, report, pypi):
     assert_syncs(site, shell, report, "AWS CLI", pypi)
 
 
-def test_mc_syncs(site, shell, report):
+def test_documented_minio_client_example_syncs_files(site, shell, report):
     assert_syncs(site, shell, report, "mc", binary("MC_BINARY", "mc"))
 
 
-def test_rclone_syncs(site, shell, report):
+def test_documented_rclone_example_syncs_files(site, shell, report):
     assert_syncs(site, shell, report, "rclone", program("rclone", "rclone"))
 
 
 @pytest.mark.parametrize("heading", ["boto3", "MinIO SDK for Python"])
-def test_python_sdk_uploads_and_downloads(site, shell, report, heading):
+def test_python_sdk_uploads_and_downloads_an_object(site, shell, report, heading):
     shell.python(example(heading, "python"))
     assert_round_trip(site, shell, report)
 
 
 @nightly
-def test_aws_profile_works_without_the_other_variables(site, shell, report):
+def test_aws_profile_works_without_credentials_in_environment_variables(site, shell, report):
     (shell.home / "example.py").write_text(example("boto3", "python"))
     alone = 'env -i AWS_EC2_METADATA_DISABLED=true AWS_CONFIG_FILE="$AWS_CONFIG_FILE"'
     endpoint = "import boto3; print(boto3.client('s3').meta.endpoint_url)"
@@ -168,7 +168,7 @@ def go_program(go, tmp_path_factory) -> Path:
 
 
 @nightly
-def test_go_sdk_puts_more_than_16_mib(site, shell, report, go_program):
+def test_go_sdk_uploads_an_object_larger_than_16_mib(site, shell, report, go_program):
     shell.run("example", go_program)
     assert site.read(REPORT) == report
 
@@ -181,7 +181,7 @@ def node_modules(tmp_path_factory) -> Path:
 
 
 @nightly
-def test_javascript_sdk_uploads_and_downloads(site, shell, report, node_modules):
+def test_javascript_sdk_uploads_and_downloads_an_object(site, shell, report, node_modules):
     (shell.home / "node_modules").symlink_to(node_modules)
     (shell.home / "example.mjs").write_text(example("AWS SDK for JavaScript", "javascript"))
     shell.run("node example.mjs")
@@ -198,7 +198,7 @@ def jars(tmp_path_factory) -> Path:
 
 
 @nightly
-def test_java_sdk_uploads_and_downloads(site, shell, report, jars):
+def test_java_sdk_uploads_and_downloads_an_object(site, shell, report, jars):
     (shell.home / "Example.java").write_text(
         "import java.nio.file.Path; import software.amazon.awssdk.services.s3.S3Client;\n"
         "class Example { public static void main(String[] arguments) {\n"
@@ -224,7 +224,7 @@ def test_pyarrow_adds_to_a_dataset_in_a_bucket_with_default_retention(site, tmp_
 
 
 @nightly
-def test_deltalake_commits_two_versions(site, shell, pypi):
+def test_delta_lake_client_commits_two_versions_of_a_table(site, shell, pypi):
     versions = [shell.python(example("Delta Lake", "python"), pypi) for _commit in range(2)]
     assert versions == ["0\n", "1\n"]
     assert b'"add"' in site.read(f"app/table/_delta_log/{1:020}.json")
@@ -260,7 +260,7 @@ psql -Atc 'select text from kept'
 
 
 @nightly
-def test_pgbackrest_restores_a_database_with_a_copied_credential_folder(site, tmp_path):
+def test_pgbackrest_backs_up_and_restores_a_postgresql_database(site, tmp_path):
     installed("pgbackrest", "pgbackrest")
     if not any(Path("/usr/lib/postgresql").glob("*/bin/initdb")):
         installed("initdb", "postgresql")
@@ -313,7 +313,7 @@ def write_image(folder: Path, content: bytes) -> str:
 
 
 @nightly
-def test_registry_stores_an_image_that_skopeo_pushes_and_pulls(site, report, tmp_path):
+def test_container_registry_backed_by_minio_stores_and_serves_an_image(site, report, tmp_path):
     shell, address = Shell(site.folder("app"), tmp_path), f"127.0.0.1:{free_port()}"
     layer = write_image(tmp_path / "pushed", report)
     script = example("Container registry", "bash").replace("127.0.0.1:5000", address)
@@ -366,7 +366,7 @@ def test_browser_uploads_to_a_presigned_url_from_another_origin(site, shell):
     assert site.read("app/upload.txt") == b"from a browser"
 
 
-def test_webhook_receives_events_after_one_run_of_the_manifest(site, report, tmp_path):
+def test_webhook_receives_bucket_events_after_the_manifest_is_applied_once(site, report, tmp_path):
     """Follows the steps of the role minio_configure: apply, restart, apply."""
     webhook = Receiver()
     text = example("Bucket notifications", "yaml").replace(

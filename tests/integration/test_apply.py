@@ -53,7 +53,7 @@ def actions(result: dict[str, Any]) -> list[str]:
     return [entry["action"] for entry in result["results"]]
 
 
-def test_objects_are_created_in_dependency_order_and_idempotently(converge, server):
+def test_apply_creates_policies_users_and_buckets_in_dependency_order(converge, server):
     manifest = small(server)
     result = converge("apply", {"manifest": manifest})
     assert result["counts"] == {
@@ -80,7 +80,9 @@ def test_objects_are_created_in_dependency_order_and_idempotently(converge, serv
 
 
 @pytest.mark.parametrize("kind", ["user", "service_account"])
-def test_secret_key_that_no_longer_authenticates_is_replaced_once(converge, run, server, kind):
+def test_apply_sets_an_accounts_secret_key_only_if_it_differs_from_the_manifest(
+    converge, run, server, kind
+):
     name, owner = server.new("acc"), server.new("user")
     assert not run("user", {"name": owner, "user_secret_key": SECRET}).get("failed")
     account = {"user": {"name": name}, "service_account": {"access_key": name, "user": owner}}[kind]
@@ -102,7 +104,7 @@ def test_new_user_requires_a_secret_key(run, server):
     assert result["failed"] and "secret_key is required" in result["msg"]
 
 
-def test_module_log_has_the_object_count_but_no_object_names(run, server, monkeypatch):
+def test_apply_logs_the_number_of_manifest_entries_but_not_their_names(run, server, monkeypatch):
     from ansible.module_utils.basic import AnsibleModule
 
     lines = []
@@ -113,7 +115,7 @@ def test_module_log_has_the_object_count_but_no_object_names(run, server, monkey
     assert lines == ["Invoked with 5 objects"]
 
 
-def test_failed_object_does_not_stop_the_other_objects(run, server):
+def test_failed_manifest_entry_does_not_stop_the_other_entries(run, server):
     manifest = small(server)
     good = manifest["buckets"][0]["name"]
     manifest["buckets"] += [
@@ -186,7 +188,9 @@ def test_all_manifest_errors_are_reported_before_any_request(run, server):
     assert len(server.wire.requests) == before
 
 
-def test_dependent_objects_are_removed_in_reverse_order(converge, run, server):
+def test_apply_removes_accounts_and_policies_that_depend_on_each_other_in_one_run(
+    converge, run, server
+):
     manifest = small(server)
     wish = {"manifest": manifest}
     run("apply", wish)
@@ -201,7 +205,7 @@ def test_dependent_objects_are_removed_in_reverse_order(converge, run, server):
     assert all(diff["after"] == {} for diff in result["diff"])
 
 
-def test_removal_succeeds_when_the_first_response_is_lost(run, server):
+def test_apply_removes_resources_although_the_first_response_to_each_write_is_lost(run, server):
     """The client retries, and the server responds that the object does not exist."""
     manifest = small(server)
     manifest["groups"] = [{"name": server.new("group"), "members": [manifest["users"][0]["name"]]}]
@@ -229,7 +233,7 @@ def test_removal_succeeds_when_the_first_response_is_lost(run, server):
     assert set(actions(result)) == {"removed"}, result["msg"]
 
 
-def test_creation_succeeds_when_the_first_response_is_lost(run, server):
+def test_apply_creates_resources_although_the_first_response_is_lost(run, server):
     """The client retries, and the server responds that the object already exists."""
     manifest = small(server)
     server.wire.lost = set()
@@ -241,7 +245,7 @@ def test_creation_succeeds_when_the_first_response_is_lost(run, server):
     assert run("apply", {"manifest": manifest})["changed"] is False
 
 
-def test_only_the_drifted_object_is_written(converge, run, server):
+def test_apply_writes_only_the_resource_that_differs_from_the_manifest(converge, run, server):
     manifest = {
         "buckets": [
             {"name": f"{server.new('many')}-{number}", "tags": {"a": "b"}, "quota": "1GiB"}
@@ -288,7 +292,7 @@ def test_unreachable_cluster_is_assumed_empty_only_in_check_mode(server, tmp_pat
     assert "does not exist" in execute("apply", tls, check=False)["msg"]
 
 
-def test_wrong_credentials_fail_despite_assume_empty_if_unreachable(run, server):
+def test_wrong_credentials_are_not_treated_as_an_unreachable_cluster(run, server):
     result = run(
         "apply",
         {
@@ -305,9 +309,7 @@ def test_wrong_credentials_fail_despite_assume_empty_if_unreachable(run, server)
     )
 
 
-def test_sample_manifest_is_idempotent_and_grants_only_the_intended_permissions(
-    converge, run, server
-):
+def test_sample_manifest_grants_only_the_intended_permissions(converge, run, server):
     """The manifest in inventories/prod is the starting point for users."""
     from minio.error import S3Error
 

@@ -137,7 +137,7 @@ def credential(awx: Awx, name: str) -> dict[str, Any]:
 
 
 @pytest.mark.nightly
-def test_awx_setup_is_idempotent_and_keeps_values_entered_in_awx(awx):
+def test_repeating_the_awx_setup_keeps_credential_values_entered_in_awx(awx):
     repository, awx.repository = awx.repository, None
     away = run(awx)
     assert away.returncode != 0 and "could not read Username" in away.stdout
@@ -194,7 +194,7 @@ def test_awx_setup_is_idempotent_and_keeps_values_entered_in_awx(awx):
     }
 
 
-def test_invalid_settings_are_reported_before_anything_is_created(awx):
+def test_invalid_awx_settings_are_reported_before_anything_is_created(awx):
     assert "minio_awx_project_url" in run(awx, minio_awx_project_url="").stdout
     awx.add(
         "projects",
@@ -224,7 +224,7 @@ def test_invalid_settings_are_reported_before_anything_is_created(awx):
         assert said in " ".join(done.stdout.split()), done.stdout
 
 
-def test_unreachable_galaxy_error_names_the_fix(awx):
+def test_error_explains_the_fix_when_awx_cannot_reach_ansible_galaxy(awx):
     awx.galaxy = False
     done = run(awx)
     assert (
@@ -248,7 +248,7 @@ def test_playbook_fails_if_awx_cannot_read_the_inventory(awx):
     assert "Move encrypted files out of group_vars" in said
 
 
-def test_second_cluster_with_the_same_name_is_rejected(awx):
+def test_awx_setup_rejects_a_second_cluster_with_the_same_name(awx):
     inventory = awx.add("inventories", {"name": NAME, "organization": default(awx)})["id"]
     awx.add("projects", {"name": NAME, "organization": default(awx), "scm_url": "elsewhere"})
     awx.add("inventory_sources", {"name": NAME, "source_path": "inventories/prod/hosts.yml"})

@@ -245,7 +245,9 @@ def test_restore_into_an_empty_cluster_recreates_the_original(
 
 
 @pytest.mark.nightly
-def test_cors_rules_that_an_unpatched_server_drops_are_reported(settings, recipient, tmp_path):
+def test_restore_reports_cors_rules_that_an_unpatched_server_cannot_store(
+    settings, recipient, tmp_path
+):
     assert save(settings).returncode == 0
     with running(tmp_path / "unpatched", executable=unpatched()) as old:
         result = runner(old)("restore", opening(recipient, archive=str(archive(settings))))
@@ -276,7 +278,7 @@ def test_restore_rejects_an_archive_that_is_undecryptable_or_from_another_cluste
         assert PASSPHRASE not in json.dumps(result)
 
 
-def test_backup_lists_its_contents_and_has_no_plaintext_secret(settings):
+def test_backup_contains_no_secret_in_plain_text(settings):
     assert save(settings).returncode == 0
     about = json.loads(archive(settings).with_suffix("").with_suffix(".json").read_text())
     assert about["sha256"] == hashlib.sha256(archive(settings).read_bytes()).hexdigest()
@@ -286,7 +288,7 @@ def test_backup_lists_its_contents_and_has_no_plaintext_secret(settings):
         assert b"nobody-may-see" not in path.read_bytes() and b"iam-assets" not in path.read_bytes()
 
 
-def test_old_backups_are_deleted_and_a_failure_keeps_the_last_success_metric(settings, second):
+def test_failed_backup_does_not_overwrite_the_metrics_of_the_last_successful_one(settings, second):
     # Unrelated files in the backup directory must survive.
     others = {"notes.json": "kept since May", "list.json": '["monday"]'}
     Path(settings["directory"]).mkdir()
@@ -311,9 +313,7 @@ def test_old_backups_are_deleted_and_a_failure_keeps_the_last_success_metric(set
     assert metrics(settings) == {**written, "failed": 1}
 
 
-def test_stale_partial_archive_is_deleted_and_a_failed_upload_keeps_the_local_backup(
-    settings, second
-):
+def test_failed_offsite_upload_keeps_the_local_backup(settings, second):
     left, arriving = (
         Path(settings["directory"]) / f"cluster-{day}T000000Z.tar.cms"
         for day in ("20260101", "20260102")
@@ -349,7 +349,9 @@ def metrics(settings):
     }
 
 
-def test_files_are_backed_up_and_copied_offsite(settings, recipient, second, tmp_path):
+def test_backup_of_local_files_is_copied_to_an_offsite_bucket(
+    settings, recipient, second, tmp_path
+):
     second.boto3().create_bucket(Bucket="safe")
     (tmp_path / "pki/deep").mkdir(parents=True)
     (tmp_path / "pki/ca.key").write_text("key")

@@ -233,7 +233,7 @@ def ask(balancer: Server) -> Any:
     return call
 
 
-def test_collector_reports_no_free_request_slots_on_a_saturated_node(balancer, nodes, ask):
+def test_free_request_slots_metric_is_zero_on_a_node_at_its_request_limit(balancer, nodes, ask):
     """The alert MinioRequestsWaiting uses these metrics."""
     collect = runpy.run_path(str(ROOT / "roles/minio_prometheus/files/collect.py"))
 
@@ -337,7 +337,7 @@ def test_upload_in_tiny_aws_chunks_is_not_rejected_as_too_large(
     assert balancer.boto3().get_object(Bucket="full", Key=length)["Body"].read() == content
 
 
-def test_403_from_minio_or_a_blocking_rule_keeps_its_error_message(balancer):
+def test_load_balancer_keeps_the_error_message_of_a_403_response(balancer):
     pool = urllib3.PoolManager()
     own = pool.request("GET", f"{balancer.direct}/full/there", retries=False)
     assert own.status == 403 and b"Access Denied." in own.data
@@ -374,7 +374,7 @@ def test_only_login_attempts_are_rate_limited(lenient, path, headers, limited):
     assert (503 in said) == limited, said
 
 
-def test_blocking_rules_are_omitted_for_patched_nodes(lenient):
+def test_load_balancer_has_no_exploit_filters_if_the_nodes_are_patched(lenient):
     """In front of unpatched nodes, nginx would block these requests."""
     s3, place = lenient.boto3(), {"Bucket": "judged", "Key": "table"}
     s3.create_bucket(Bucket="judged", ObjectLockEnabledForBucket=True)
@@ -453,7 +453,7 @@ def test_x_forwarded_for_is_accepted_only_from_a_trusted_proxy(balancer, ask, tm
     assert found == [CLIENT, CLIENT, "203.0.113.9"]
 
 
-def test_503_for_one_key_does_not_fail_the_other_keys(tmp_path):
+def test_503_for_one_object_does_not_make_the_load_balancer_fail_requests_for_others(tmp_path):
     with Nodes(tmp_path / "nodes") as three:
         bucket, port = three.bucket(), free_port()
         # Drives 2 and 3 disagree about one key, and node 1, which would break the tie, is down.
@@ -469,7 +469,9 @@ def test_503_for_one_key_does_not_fail_the_other_keys(tmp_path):
     assert statuses[1::2] == [200] * 3 and set(statuses[::2]) <= {502, 503}
 
 
-def test_heal_through_the_load_balancer_is_polled_on_the_node_that_runs_it(balancer, nodes, ask):
+def test_heal_started_through_the_load_balancer_is_polled_on_the_node_that_runs_it(
+    balancer, nodes, ask
+):
     """One shard of an object is corrupt, and each node has an abandoned heal of a prefix."""
     s3 = balancer.boto3()
     with ThreadPoolExecutor(4) as threads:
@@ -568,13 +570,15 @@ def abandon(server: Server, method: str, path: str, size: int = 0, seen_as: str 
         ("GET", "/bucket?events=s3%3AObjectCreated%3A%2A&ping=10", 0, False),
     ],
 )
-def test_client_disconnect_does_not_cancel_a_write_on_nodes_with_bug_data_1(
+def test_load_balancer_finishes_a_write_to_an_unpatched_node_if_the_client_disconnects(
     patient: Server, method: str, path: str, size: int, waits: bool
 ) -> None:
     assert abandon(patient, method, path, size) == waits
 
 
-def test_held_request_is_dropped_when_its_client_disconnects(patient: Server) -> None:
+def test_request_paused_by_the_load_balancer_is_dropped_if_its_client_disconnects(
+    patient: Server,
+) -> None:
     """Otherwise it could overwrite newer data that the client has written since."""
     switch = patient.directory / "hold"
     switch.touch()
@@ -589,7 +593,7 @@ def test_held_request_is_dropped_when_its_client_disconnects(patient: Server) ->
 @pytest.mark.parametrize(
     "path", ["/minio/admin/v3/trace?s3=true&err=true", "/full?events=s3%3AObjectCreated%3A%2A"]
 )
-def test_an_abandoned_stream_ends_and_does_not_delay_a_drain(
+def test_load_balancer_closes_a_streaming_request_soon_after_its_client_disconnects(
     balancer: Server, ask: Any, path: str
 ) -> None:
     """It must end long before the read timeout. nginx logs it on closing the upstream connection."""
@@ -607,5 +611,5 @@ def test_an_abandoned_stream_ends_and_does_not_delay_a_drain(
     assert ended()[0]["status"] in ("200", "499") and float(ended()[0]["seconds"]) > 1
 
 
-def test_client_disconnects_are_passed_to_nodes_with_the_data_1_patch(lenient: Server) -> None:
+def test_load_balancer_passes_client_disconnects_on_to_patched_nodes(lenient: Server) -> None:
     assert "proxy_ignore_client_abort" not in (lenient.directory / "nginx.conf").read_text()

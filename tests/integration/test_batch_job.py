@@ -168,9 +168,7 @@ def test_failing_job_fails_the_task_after_its_last_attempt(
     assert len(keys(other, bucket)) == 5
 
 
-def test_running_job_is_reused_instead_of_started_again_and_can_be_cancelled(
-    run, server, other, bucket
-):
+def test_running_batch_job_is_not_started_a_second_time(run, server, other, bucket):
     """The server pauses between objects, so that the job is still running when it is queried."""
     other.boto3().create_bucket(Bucket=bucket)
     params = {**replication(bucket, other), "wait": False}
@@ -226,7 +224,7 @@ def test_keyrotate_job_fails_on_a_server_without_kms(second):
     assert result["failed"] and "KMS is not configured" in result["msg"]
 
 
-def test_cancelling_a_finished_job_changes_nothing_and_an_unknown_job_id_fails(run, bucket):
+def test_cancelling_a_finished_batch_job_changes_nothing(run, bucket):
     done = run("batch_job", expiry(bucket))
     cancelled = run("batch_job", {"action": "cancel", "id": done["batch_job"]["id"]})
     assert cancelled["changed"] is False and cancelled["requests"]["writes"] == 0

@@ -157,7 +157,7 @@ def spare(server):
 
 
 @pytest.mark.parametrize(("facet", "first", "second"), PAIRS, ids=lambda value: str(value))
-def test_sub_resource_change_is_idempotent_and_predicted_by_check_mode(
+def test_check_mode_predicts_each_change_of_a_bucket_setting(
     converge, run, spare, facet, first, second
 ):
     run("bucket", named(STATES[facet][first], spare[facet]))
@@ -172,7 +172,7 @@ def test_sub_resource_change_is_idempotent_and_predicted_by_check_mode(
     ("facet", "number"),
     [(facet, number) for facet, states in STATES.items() for number in range(len(states))],
 )
-def test_bucket_is_created_with_each_sub_resource(converge, server, facet, number):
+def test_new_bucket_can_be_created_with_each_supported_setting(converge, server, facet, number):
     result = converge("bucket", named(STATES[facet][number], server.new()))
     assert result["changed"] is True
     assert result["diff"]["before"] == {}
@@ -182,7 +182,9 @@ def test_bucket_is_created_with_each_sub_resource(converge, server, facet, numbe
     ("facet", "number"),
     [(facet, number) for facet, states in STATES.items() for number in range(len(states))],
 )
-def test_returned_bucket_can_be_passed_back_as_options_without_a_change(run, server, facet, number):
+def test_passing_the_bucket_modules_result_back_as_options_changes_nothing(
+    run, server, facet, number
+):
     wish = named(STATES[facet][number], server.new())
     run("bucket", wish)
     there = run("bucket", wish, check=True)["bucket"]
@@ -190,7 +192,7 @@ def test_returned_bucket_can_be_passed_back_as_options_without_a_change(run, ser
     assert result["changed"] is False and result["bucket"] == there
 
 
-def test_a_bucket_is_created_and_removed(converge, run, server):
+def test_bucket_module_creates_and_removes_a_bucket(converge, run, server):
     name = server.new()
     assert converge("bucket", {"name": name})["bucket"] == {"name": name}
     gone = converge("bucket", {"name": name, "state": "absent"})
@@ -202,7 +204,7 @@ def test_a_bucket_is_created_and_removed(converge, run, server):
     assert run("bucket", {"name": name, "state": "absent"})["changed"] is False
 
 
-def test_empty_sub_resources_of_a_new_bucket_are_not_written(converge, server):
+def test_empty_settings_of_a_new_bucket_are_not_sent_to_the_server(converge, server):
     nothing = {
         "versioning_excluded_prefixes": [],
         "versioning_exclude_folders": False,
@@ -218,7 +220,7 @@ def test_empty_sub_resources_of_a_new_bucket_are_not_written(converge, server):
     assert converge("bucket", {"name": server.new(), **nothing})["requests"]["writes"] == 1
 
 
-def test_omitted_sub_resources_are_left_unchanged(converge, run, server):
+def test_bucket_settings_that_the_task_omits_are_left_unchanged(converge, run, server):
     name = server.new()
     whole = {
         "name": name,
@@ -243,7 +245,9 @@ def test_omitted_sub_resources_are_left_unchanged(converge, run, server):
     assert run("bucket", whole, check=True)["changed"] is False
 
 
-def test_unmanaged_tags_and_lifecycle_rules_are_kept_unless_authoritative(converge, run, server):
+def test_unlisted_tags_and_lifecycle_rules_are_removed_only_in_authoritative_mode(
+    converge, run, server
+):
     name = server.new()
     server.mc("mb", f"s3/{name}")
     server.mc("tag", "set", f"s3/{name}", "theirs=1&ours=1")
@@ -262,7 +266,9 @@ def test_unmanaged_tags_and_lifecycle_rules_are_kept_unless_authoritative(conver
     ]
 
 
-def test_quota_is_set_and_removed_as_mc_shows_it(converge, server, run):
+def test_bucket_quota_set_or_removed_by_the_module_is_visible_to_the_mc_client(
+    converge, server, run
+):
     name = server.new()
     run("bucket", {"name": name, "quota": "1GiB"})
     assert server.mc("quota", "info", f"s3/{name}")["quota"] == 2**30
@@ -335,7 +341,7 @@ def test_only_matching_events_reach_the_notification_target(converge, run, serve
     assert arrived() == [f"{name}/in/a.pdf"]
 
 
-def test_new_objects_are_encrypted_and_retained_by_default(converge, server):
+def test_new_objects_get_the_buckets_default_encryption_and_retention(converge, server):
     name, s3 = server.new(), server.boto3()
     converge(
         "bucket",
@@ -356,7 +362,7 @@ def test_new_objects_are_encrypted_and_retained_by_default(converge, server):
     assert (head["ObjectLockRetainUntilDate"] - head["LastModified"]).days == 7
 
 
-def test_encryption_without_kms_fails_with_the_fix_also_in_check_mode(server, second):
+def test_bucket_encryption_without_a_kms_fails_with_an_error_that_explains_the_fix(server, second):
     name = server.new()
     for algorithm in ({"algorithm": "sse-s3"}, {"algorithm": "sse-kms", "kms_key_id": "any"}):
         for check in (True, False):
@@ -371,7 +377,9 @@ def test_encryption_without_kms_fails_with_the_fix_also_in_check_mode(server, se
     assert second.boto3().head_bucket(Bucket=name)
 
 
-def test_unchanged_notification_target_and_kms_key_are_not_looked_up(converge, run, server):
+def test_changing_a_bucket_quota_does_not_revalidate_its_notification_target_or_kms_key(
+    converge, run, server
+):
     """Only new references are validated, so an unrelated change does not depend on the old ones."""
     name = server.new()
     wish = {
@@ -386,9 +394,7 @@ def test_unchanged_notification_target_and_kms_key_are_not_looked_up(converge, r
     assert not any(b"/info" in target or b"/kms/" in target for target in asked)
 
 
-def test_object_lock_is_fixed_at_creation_and_conflicting_options_are_rejected(
-    converge, run, server
-):
+def test_object_lock_cannot_be_switched_on_or_off_for_an_existing_bucket(converge, run, server):
     locked, plain = server.new(), server.new()
     assert (
         converge("bucket", {"name": locked, "object_lock": True, "versioning": "enabled"})[
@@ -454,7 +460,7 @@ def test_non_empty_bucket_is_removed_only_with_force(converge, run, server):
     assert name not in [bucket["Name"] for bucket in server.boto3().list_buckets()["Buckets"]]
 
 
-def test_a_locked_bucket_is_removed_only_when_it_is_empty(converge, run, server):
+def test_bucket_with_object_lock_is_removed_only_when_it_is_empty(converge, run, server):
     full, empty = server.new(), server.new()
     for name in (full, empty):
         run("bucket", {"name": name, "object_lock": True})

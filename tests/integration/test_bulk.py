@@ -66,7 +66,9 @@ def all_of(kind: str, name: str) -> Wanted:
     ("facet", "number"),
     [(facet, number) for facet, states in STATES.items() for number in range(len(states))],
 )
-def test_bucket_export_archive_matches_single_reads(run, server, client, facet, number):
+def test_bulk_export_of_bucket_settings_matches_reading_each_bucket_separately(
+    run, server, client, facet, number
+):
     """For each state, a fresh snapshot has the same value in every field as single reads return."""
     wish = named(STATES[facet][number], server.new())
     assert not run("bucket", wish).get("failed")
@@ -76,11 +78,11 @@ def test_bucket_export_archive_matches_single_reads(run, server, client, facet, 
     assert set(at_once.values) == {item.name for item in BUCKET.fields}
 
 
-def test_bucket_missing_from_the_export_archive_is_absent(server, client):
+def test_bucket_missing_from_minios_bulk_export_is_treated_as_nonexistent(server, client):
     assert observe(everything(client), all_of("bucket", "never-made")) is None
 
 
-def test_iam_export_archive_matches_single_reads(run, server, client):
+def test_bulk_iam_export_matches_reading_each_user_and_policy_separately(run, server, client):
     number = server.new("bulk")
     run(
         "apply",
@@ -154,7 +156,9 @@ def wide(server, count: int) -> dict[str, Any]:
     }
 
 
-def test_bulk_and_single_reads_give_the_same_result(converge, run, server):
+def test_apply_gives_the_same_result_with_bulk_exports_as_with_individual_requests(
+    converge, run, server
+):
     manifest = wide(server, 6)
     for how, path in (("bulk", "export"), ("single", "single_reads"), ("auto", "export")):
         result = converge("apply", {"manifest": manifest, "observe": how})
@@ -167,14 +171,16 @@ def test_bulk_and_single_reads_give_the_same_result(converge, run, server):
     assert run("apply", {"manifest": manifest}, check=True)["counts"]["updated"] == 2
 
 
-def test_run_without_changes_sends_three_requests(run, server):
+def test_applying_an_unchanged_manifest_sends_only_three_requests(run, server):
     manifest = wide(server, 20)
     run("apply", {"manifest": manifest})
     # One anonymous reachability check, and one request for each of the two export archives.
     assert run("apply", {"manifest": manifest})["requests"] == {"reads": 3, "writes": 0}
 
 
-def test_account_without_export_permissions_falls_back_to_single_reads(converge, server, tmp_path):
+def test_apply_reads_resources_one_by_one_if_the_account_may_not_use_bulk_exports(
+    converge, server, tmp_path
+):
     name = server.new("limited")
     document = {
         "Version": "2012-10-17",
@@ -216,7 +222,7 @@ def begin(server, manifest: dict[str, Any], **more: Any) -> subprocess.Popen[str
     return process
 
 
-def test_two_concurrent_runs_both_succeed_and_converge(run, server):
+def test_two_concurrent_apply_runs_both_succeed(run, server):
     """Two manifests manage different settings of the same buckets."""
     one = wide(server, 30)
     two = {
@@ -236,7 +242,7 @@ def test_two_concurrent_runs_both_succeed_and_converge(run, server):
         assert run("apply", {"manifest": manifest})["changed"] is False
 
 
-def test_next_run_completes_the_work_of_a_killed_run(run, server):
+def test_apply_completes_the_work_of_a_previous_run_that_was_killed(run, server):
     manifest = wide(server, 60)
     process = begin(server, manifest, concurrency=2)
     names = {entry["name"] for entry in manifest["buckets"]}
@@ -252,7 +258,7 @@ def test_next_run_completes_the_work_of_a_killed_run(run, server):
     assert run("apply", {"manifest": manifest})["changed"] is False
 
 
-def test_progress_is_written_to_progress_path(run, server, tmp_path, monkeypatch):
+def test_apply_writes_its_progress_to_the_configured_file(run, server, tmp_path, monkeypatch):
     from ansible_collections.oracle1.minio.plugins.module_utils._engine import progress
 
     monkeypatch.setattr(progress, "INTERVAL", 0.0)

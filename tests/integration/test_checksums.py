@@ -25,7 +25,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue i
 ROOT = Path(__file__).resolve().parents[2]
 
 
-def test_tampered_source_is_not_built(tmp_path, monkeypatch):
+def test_minio_source_code_with_a_wrong_checksum_is_not_built(tmp_path, monkeypatch):
     """A Go module proxy serves different source under the name and version of the default mc."""
     catalogue = yaml.safe_load((ROOT / "roles/minio_cluster/files/releases.yml").read_text())[
         "catalogue"

@@ -78,7 +78,7 @@ def ask(endpoint, module="cluster_info", check=False, **more):
     )
 
 
-def test_tls_works_with_ca_path_or_without_validation(secure):
+def test_modules_connect_over_tls_with_a_ca_file_or_with_validation_off(secure):
     endpoint, authority = secure
     assert ask(endpoint, ca_path=authority)["info"]["drives_online"] == 4
     assert ask(endpoint, validate_certs=False)["info"]["drives_online"] == 4
@@ -86,7 +86,7 @@ def test_tls_works_with_ca_path_or_without_validation(secure):
     assert ask(endpoint, "user", ca_path=authority, **user)["changed"] is True
 
 
-def test_server_is_reached_through_proxy_command(secure):
+def test_modules_can_reach_the_server_through_a_proxy_command(secure):
     endpoint, _authority = secure
     inside = {
         "endpoint": endpoint.replace("127.0.0.1", "inside.example.com"),
@@ -124,7 +124,7 @@ def test_server_region_is_detected_automatically(tmp_path):
         assert [version.key for version in node.versions("elsewhere")] == ["kept"]
 
 
-def test_verify_accepts_a_single_node_that_reports_another_host_name(server):
+def test_verify_playbook_accepts_a_single_node_that_reports_another_host_name(server):
     """A single node reports the address of the request as its name."""
     info = (
         Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY))
@@ -135,7 +135,7 @@ def test_verify_accepts_a_single_node_that_reports_another_host_name(server):
     assert [check["name"] for check in checks if not check["ok"]] == ["release"]
 
 
-def test_untrusted_certificate_fails_despite_assume_empty_if_unreachable(secure):
+def test_untrusted_certificate_is_not_treated_as_an_unreachable_cluster(secure):
     endpoint, _authority = secure
     result = ask(
         endpoint,

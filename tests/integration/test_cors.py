@@ -42,7 +42,7 @@ def allowed(server: Server, bucket: str, origin: str, method: str) -> str | None
     return answer.headers.get("Access-Control-Allow-Origin")
 
 
-def test_rules_are_set_reordered_and_removed(server: Server, converge: Run) -> None:
+def test_bucket_module_sets_reorders_and_removes_cors_rules(server: Server, converge: Run) -> None:
     name, other = server.new(), "https://other.example.com"
     converge("bucket", {"name": name, "cors": [UPLOADS, READS]})
     assert server.boto3().get_bucket_cors(Bucket=name)["CORSRules"] == [AWS_UPLOADS, AWS_READS]
@@ -73,7 +73,7 @@ def test_alternative_notations_give_the_same_cors_rules(
 
 
 @pytest.mark.parametrize("how", ["bulk", "single"])
-def test_cors_rules_set_by_an_s3_client_are_exported_and_corrected_as_drift(
+def test_cors_rules_set_by_an_s3_client_are_detected_as_drift(
     server: Server, run: Run, converge: Run, how: str
 ) -> None:
     name, s3 = server.new(), server.boto3()
@@ -107,7 +107,7 @@ def test_cors_rules_set_by_an_s3_client_are_exported_and_corrected_as_drift(
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )
-def test_bad_rules_are_rejected_before_any_write(
+def test_invalid_cors_rules_are_rejected_before_any_write(
     server: Server, run: Run, rules: Any, words: str
 ) -> None:
     bucket, writes = {"name": server.new(), "cors": rules}, len(server.wire.writes)
@@ -117,7 +117,9 @@ def test_bad_rules_are_rejected_before_any_write(
     assert len(server.wire.writes) == writes
 
 
-def test_501_for_get_bucket_cors_means_no_rules(server: Server, tmp_path: Path) -> None:
+def test_http_501_for_get_bucket_cors_is_treated_as_no_cors_rules(
+    server: Server, tmp_path: Path
+) -> None:
     """Upstream MinIO returns 404 here, so a proxy simulates the 501."""
     name, port = server.new(), free_port()
     text = f"""events {{}} http {{ access_log off; server {{ listen 127.0.0.1:{port}; location / {{
@@ -156,14 +158,16 @@ def old(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
         yield started
 
 
-def test_cors_rules_on_an_unpatched_server_fail_with_the_fix(old: Server) -> None:
+def test_setting_cors_rules_on_an_unpatched_server_fails_and_explains_the_fix(old: Server) -> None:
     result = runner(old)("bucket", {"name": "with-rules", "cors": [READS]})
     assert result["failed"] and "bucket with-rules: cannot set the cors" in result["msg"]
     assert "minio_release_corrections" in result["msg"] and "HTTP 501" in result["msg"]
 
 
 @pytest.mark.parametrize("empty", [[], {}, "", None])
-def test_an_unpatched_server_works_without_rules(old: Server, empty: Any) -> None:
+def test_bucket_without_cors_rules_can_be_managed_on_a_server_without_cors_support(
+    old: Server, empty: Any
+) -> None:
     name, run = old.new(), runner(old)
     converger(run)("bucket", {"name": name, "cors": empty})
     assert {"name": name} in round_trip(run, kinds=["buckets"])["manifest"]["buckets"]

@@ -86,7 +86,7 @@ def test_new_root_password_invalidates_prometheus_tokens_but_not_accounts(own):
 
 
 @pytest.mark.nightly
-def test_successor_account_has_the_same_permissions_and_both_work_until_retirement(
+def test_rotated_service_account_keeps_working_beside_its_replacement_until_it_is_retired(
     server, run, tmp_path
 ):
     policy = {

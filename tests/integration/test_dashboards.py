@@ -148,7 +148,7 @@ def wrong(look: Callable[[], Iterable[str]], seconds: float = 120) -> list[str]:
     return found
 
 
-def test_every_query_parses_and_has_data(prometheus: str) -> None:
+def test_every_dashboard_query_returns_data_from_prometheus(prometheus: str) -> None:
     assert (
         wrong(lambda: dashboards.problems(dashboards.Prometheus(prometheus), "1m", partial=True))
         == []
@@ -196,7 +196,7 @@ def test_each_drive_has_one_series_labelled_with_its_node(prometheus: str) -> No
         "4xx by bucket",
     ],
 )
-def test_listed_bucket_is_shown_even_beyond_minios_limit_of_100_buckets(
+def test_per_bucket_scrape_gives_the_same_dashboard_values_as_the_scrape_of_all_buckets(
     prometheus: str, title: str
 ) -> None:
     """The per-bucket scrape gives the same values as the job that covers the first 100 buckets."""
@@ -235,7 +235,7 @@ def test_dashboard_check_reports_a_syntax_error_and_an_unknown_metric(
 
 
 @pytest.mark.nightly
-def test_no_tile_is_green_while_real_nodes_are_down(tmp_path: Path) -> None:
+def test_no_dashboard_status_panel_is_green_while_most_nodes_are_down(tmp_path: Path) -> None:
     """tests/unit/prometheus/test_tiles.py covers more outages, with synthetic samples."""
     public = {"MINIO_PROMETHEUS_AUTH_TYPE": "public"}
     with (
@@ -521,7 +521,7 @@ def page(prometheus: str, measured: Server, tmp_path_factory: pytest.TempPathFac
     return path
 
 
-def test_report_is_one_valid_self_contained_html_page(page: Path) -> None:
+def test_cluster_report_is_one_valid_self_contained_html_page(page: Path) -> None:
     text = page.read_text()
     shape = Shape(text)
     assert (

@@ -66,7 +66,7 @@ def test_make_demo_succeeds_while_the_demo_is_running() -> None:
     assert "The oracle1 demo cluster is serving" in make() and serves()
 
 
-def test_removed_host_is_recreated_with_its_old_drive() -> None:
+def test_make_demo_recreates_a_deleted_container_with_its_old_drive() -> None:
     drive = docker("exec", "demo-minio2", "cat", "/mnt/minio/drive1/.minio.sys/format.json")
     docker("rm", "-f", "demo-minio2")
     make()

@@ -79,7 +79,7 @@ def test_ldap_user_can_log_in_only_with_a_policy(run, server, directory):
 
 @pytest.mark.parametrize(("kind", "name"), [("user", ALICE), ("group", READERS)])
 @pytest.mark.parametrize(("first", "second"), pairs(ATTACHMENTS))
-def test_ldap_policy_attachment_converges_from_every_state(
+def test_ldap_policy_attachment_reaches_the_desired_state_from_any_initial_state(
     converge, run, server, kind, name, first, second
 ):
     entity = {"entity": f"ldap_{kind}:{name}"}
@@ -97,7 +97,7 @@ def test_ldap_policy_attachment_converges_from_every_state(
         )
 
 
-def test_attachment_made_by_mc_is_unchanged_in_any_spelling_of_the_dn(run, server):
+def test_ldap_policy_attachment_made_by_mc_is_recognised_in_any_spelling_of_the_dn(run, server):
     server.mc("idp", "ldap", "policy", "attach", "s3", "readonly", "--user", "carol")
     for spelling in (
         "uid=carol,ou=people,dc=example,dc=com",
@@ -126,7 +126,7 @@ def changes(result):
 
 
 @pytest.mark.nightly
-def test_dns_with_special_characters_are_exported_kept_and_pruned(run, server):
+def test_export_and_prune_handle_ldap_group_names_with_special_characters(run, server):
     names, policy = sorted(f"cn={name},{GROUPS}" for name in ODD), server.new("policy")
     entries = [{"entity": f"ldap_group:{name}", "policies": [policy]} for name in names]
     manifest = {"policies": [{"name": policy, "policy": READ}], "policy_attachments": entries}
@@ -149,7 +149,7 @@ def test_dns_with_special_characters_are_exported_kept_and_pruned(run, server):
         assert removed([{"entity": upper[0], "state": "absent"}], check=check) == ["removed"] * 5
 
 
-def test_prune_keeps_the_policy_that_a_users_access_key_is_built_from(run, server):
+def test_prune_keeps_a_policy_that_a_manifest_user_needs_when_ldap_is_enabled(run, server):
     policy = server.new("policy")
     run("policy", {"name": policy, "policy": READ})
     manifest = {"users": [{"name": "built", "secret_key": SECRET, "policies": [policy]}]}
@@ -158,7 +158,7 @@ def test_prune_keeps_the_policy_that_a_users_access_key_is_built_from(run, serve
     assert ("removed", policy) not in changes(result)
 
 
-def test_attachment_to_an_unknown_ldap_user_or_group_fails(run):
+def test_attaching_a_policy_to_an_unknown_ldap_user_or_group_fails(run):
     result = run("policy_attachment", {"entity": f"ldap_user:{NOBODY}", "policies": ["readonly"]})
     assert result["msg"] == (
         f"policy_attachment ldap_user:{NOBODY}: cannot resolve a reference:"
@@ -224,7 +224,7 @@ def test_service_account_of_an_ldap_user_is_created_updated_and_removed(converge
         )
 
 
-def test_ldap_service_account_created_by_mc_is_unchanged(run, server):
+def test_module_reports_no_change_for_an_ldap_service_account_created_by_mc(run, server):
     run("policy_attachment", {"entity": f"ldap_user:{ALICE}", "policies": ["readwrite"]})
     server.mc(
         "idp",

@@ -76,7 +76,7 @@ def read(server: Server, bucket: str) -> bytes:
     return server.boto3().get_object(Bucket=bucket, Key="object")["Body"].read()
 
 
-def test_objects_are_encrypted_on_the_drives_and_the_master_secret_recovers_the_key(tmp_path):
+def test_encryption_at_rest_key_can_be_recovered_from_the_master_secret(tmp_path):
     assert told(tmp_path, "none") == {}
     for server in serve(tmp_path):
         for bucket in ("before", "all", "wanted", "others"):

@@ -79,7 +79,7 @@ def populated(server):
     return number
 
 
-def test_applying_an_export_changes_nothing(run, populated):
+def test_applying_an_exported_manifest_to_the_same_cluster_changes_nothing(run, populated):
     exported = round_trip(run, "an-exported-secret")
     assert exported["changed"] is False and sum(map(len, exported["manifest"].values())) > 20
     assert {entry["name"] for entry in exported["manifest"]["users"]} >= {
@@ -101,7 +101,9 @@ def test_applying_an_export_changes_nothing(run, populated):
     assert exported["manifest"]["kms_keys"] == [{"name": KMS_KEY}]
 
 
-def test_export_is_the_same_with_bulk_and_single_reads(run, server, populated, tmp_path):
+def test_exported_manifest_is_the_same_with_bulk_and_individual_requests(
+    run, server, populated, tmp_path
+):
     name = server.new("reader")
     document = {
         "Version": "2012-10-17",
@@ -132,7 +134,7 @@ def test_export_is_the_same_with_bulk_and_single_reads(run, server, populated, t
         assert order == sorted(single["manifest"][key], key=json.dumps), key
 
 
-def test_export_fails_if_no_log_masking_would_corrupt_it(run, server):
+def test_export_fails_if_ansible_would_mask_part_of_a_policy_as_a_secret(run, server):
     """Ansible replaces the caller's secret key with asterisks wherever it occurs in the result."""
     word, kinds = "common-word", {"kinds": ["policies"]}
     policy = {

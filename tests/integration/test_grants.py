@@ -63,7 +63,7 @@ def allowed(server, account: str, bucket: str, folder: str) -> set[str]:
 
 
 @pytest.mark.parametrize("level", ALLOWED)
-def test_access_level_allows_exactly_its_requests(converge, server, level):
+def test_each_bucket_access_level_allows_only_the_intended_s3_operations(converge, server, level):
     whole, part = server.new("user"), server.new("user")
     users = [
         {"name": whole, "buckets": {"data": level}},
@@ -79,7 +79,7 @@ def test_access_level_allows_exactly_its_requests(converge, server, level):
 
 
 @pytest.mark.parametrize("request_name", ["put", "put with version", "copy", "copy with version"])
-def test_append_only_account_cannot_replace_a_version(converge, server, request_name):
+def test_append_only_account_cannot_replace_an_object_version(converge, server, request_name):
     """The bucket has versioning, but no retention."""
     converge("apply", manifest(users=[{"name": "appends", "buckets": {"data": "append-only"}}]))
     s3, place = server.boto3("appends", SECRET), {"Bucket": "data", "Key": server.new("backup")}
@@ -101,7 +101,7 @@ def test_append_only_account_cannot_replace_a_version(converge, server, request_
     assert (found["Body"].read(), found["Metadata"]) == (b"kept", {"a": "kept"})
 
 
-def test_removed_grant_is_revoked_and_other_policies_stay(converge, run, server):
+def test_removing_a_users_bucket_access_keeps_the_users_other_policies(converge, run, server):
     def grant(buckets):
         user = {"name": "changing", "policies": ["writeonly"], "buckets": buckets}
         converge("apply", manifest(users=[user]))
@@ -115,7 +115,7 @@ def test_removed_grant_is_revoked_and_other_policies_stay(converge, run, server)
     assert "buckets-user-changing" in [policy["name"] for policy in exported["policies"]]
 
 
-def test_groups_policies_and_service_accounts_accept_the_buckets_shorthand(converge, server):
+def test_buckets_option_grants_access_for_groups_policies_and_service_accounts(converge, server):
     short = manifest(
         policies=[{"name": "drop", "buckets": {"data/drop": "write-only"}}],
         users=[{"name": "member", "policies": ["drop"]}],
@@ -132,9 +132,7 @@ def test_groups_policies_and_service_accounts_accept_the_buckets_shorthand(conve
     assert allowed(server, "revoked", "data", "a/") == set()
 
 
-def test_generated_policy_is_repaired_kept_by_prune_and_removed_with_its_user(
-    converge, run, server
-):
+def test_policy_generated_for_a_users_bucket_access_is_removed_with_the_user(converge, run, server):
     def changes(params):
         results = converge("apply", params)["results"]
         return {f"{found['action']} {found['name']}" for found in results if found["changed"]}

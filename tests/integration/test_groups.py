@@ -60,7 +60,9 @@ def group_of(server, name):
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(GROUPS))
-def test_group_converges_from_every_state(converge, run, server, people, first, second):
+def test_iam_group_reaches_the_desired_state_from_any_initial_state(
+    converge, run, server, people, first, second
+):
     name = server.new("group")
     before = run("group", {"name": name, **GROUPS[first]})["group"]
     wish = GROUPS[second]
@@ -84,7 +86,7 @@ def test_group_converges_from_every_state(converge, run, server, people, first, 
 
 
 @pytest.mark.parametrize("number", range(len(GROUPS)))
-def test_a_group_is_created_and_removed(converge, run, server, people, number):
+def test_group_module_creates_and_removes_a_group(converge, run, server, people, number):
     name = server.new("group")
     assert converge("group", {"name": name, **GROUPS[number]})["diff"]["before"] == {}
     gone = {"name": name, "state": "absent"}
@@ -100,7 +102,7 @@ def test_a_group_is_created_and_removed(converge, run, server, people, number):
     assert converge("group", gone)["changed"] is False
 
 
-def test_a_group_may_be_empty(converge, server):
+def test_iam_group_can_exist_without_members(converge, server):
     name = server.new("group")
     assert converge("group", {"name": name})["changed"] is True
     assert group_of(server, name) == {"members": [], "status": "enabled", "policy": ""}
@@ -125,7 +127,7 @@ def test_disabled_group_keeps_its_policies_although_the_server_hides_them(
     assert sorted(group_of(server, name)["policy"].split(",")) == ["readonly", "readwrite"]
 
 
-def test_unmanaged_group_members_and_policies_are_kept_unless_authoritative(
+def test_unlisted_group_members_and_policies_are_removed_only_in_authoritative_mode(
     converge, server, people
 ):
     name = server.new("group")
@@ -167,7 +169,7 @@ def test_group_members_get_the_groups_permissions(run, server, people):
         server.minio(user, SECRET).stat_object(name, "x")
 
 
-def test_groups_and_attachments_are_listed(run, server, people):
+def test_groups_and_their_policy_attachments_can_be_listed(run, server, people):
     """The export relies on these lists. They must cover disabled groups and those without policies."""
     from ansible_collections.oracle1.minio.plugins.module_utils._api.client import (
         Client,
@@ -239,7 +241,9 @@ def test_group_names_with_special_characters_work(converge, people, name):
         *(("group", number - 1, number) for number in range(len(ATTACHMENTS))),
     ],
 )
-def test_policy_attachment_converges_from_every_state(converge, run, server, kind, first, second):
+def test_policy_attachment_reaches_the_desired_state_from_any_initial_state(
+    converge, run, server, kind, first, second
+):
     name = f"attached-{kind}"
     run(kind, {"name": name, **({"user_secret_key": SECRET} if kind == "user" else {})})
     entity = {"entity": f"{kind}:{name}"}
@@ -255,7 +259,7 @@ def test_policy_attachment_converges_from_every_state(converge, run, server, kin
         assert result["policy_attachment"] == {}
 
 
-def test_attachment_keeps_policies_that_it_does_not_list(converge, run, server):
+def test_attaching_a_policy_keeps_other_policies_that_are_already_attached(converge, run, server):
     name = server.new("user")
     run("user", {"name": name, "user_secret_key": SECRET, "policies": ["diagnostics"]})
     converge("policy_attachment", {"entity": f"user:{name}", "policies": ["readonly", "writeonly"]})
@@ -276,7 +280,7 @@ def test_attachment_keeps_policies_that_it_does_not_list(converge, run, server):
     )
 
 
-def test_invalid_attachment_is_rejected_with_the_entity_and_reason(run, server):
+def test_error_for_an_invalid_policy_attachment_names_the_user_or_group_and_the_reason(run, server):
     disabled = server.new("user")
     run(
         "user",
@@ -317,7 +321,7 @@ def test_invalid_attachment_is_rejected_with_the_entity_and_reason(run, server):
             ), result
 
 
-def test_attached_policy_is_not_removed(run, converge, server, people):
+def test_policy_that_is_still_attached_cannot_be_removed(run, converge, server, people):
     policy, group = server.new("policy"), server.new("group")
     run(
         "policy",
@@ -342,7 +346,7 @@ def test_attached_policy_is_not_removed(run, converge, server, people):
 @pytest.mark.parametrize(
     "name", ["readwrite", "readonly", "writeonly", "diagnostics", "consoleAdmin"]
 )
-def test_built_in_policy_is_not_removed(run, name):
+def test_built_in_minio_policy_cannot_be_removed(run, name):
     for check in (True, False):
         assert (
             "is a built-in policy"

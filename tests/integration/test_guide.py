@@ -28,7 +28,7 @@ MC = sorted(
 
 
 @pytest.mark.parametrize("command", MC)
-def test_mc_commands_in_the_guides_succeed(server, command):
+def test_minio_client_commands_in_the_documentation_succeed(server, command):
     server.aliases["oracle1"] = server.direct
     server.text(*command.split())
 

@@ -157,7 +157,7 @@ def leave(server, **wish):
 @pytest.mark.parametrize(
     "where", [{"bucket": "many"}, {}], ids=["of the same bucket", "of everything"]
 )
-def test_abandoned_heal_is_not_mistaken_for_the_requested_heal(left, where):
+def test_heal_module_does_not_mistake_an_earlier_abandoned_heal_for_its_own(left, where):
     part = next(on_drive(left, 2, "many", "last").rglob("part.1"))
     good = part.read_bytes()
     part.write_bytes(bytes([good[0] ^ 1]) + good[1:])
@@ -212,7 +212,7 @@ def test_heal_fails_if_the_server_scans_nothing_under_the_prefix(run, server, bu
     assert result["failed"] and "finds no objects to heal under a prefix" in result["msg"]
 
 
-def test_role_accepts_bucket_names_as_a_comma_separated_string(server, tmp_path):
+def test_healing_accepts_bucket_names_as_a_comma_separated_string(server, tmp_path):
     """An AWX survey passes the list as one string."""
     names = [server.new(), server.new()]
     for name in names:
@@ -266,11 +266,11 @@ def test_role_accepts_bucket_names_as_a_comma_separated_string(server, tmp_path)
     ] == names
 
 
-def test_prefix_option_requires_the_bucket_option(run):
+def test_heal_module_rejects_a_prefix_without_a_bucket(run):
     assert "bucket" in run("heal", {"prefix": "a/"})["msg"]
 
 
-def test_background_heal_status_matches_mc(run, server):
+def test_background_heal_status_matches_the_output_of_the_mc_client(run, server):
     status = run("heal", {"action": "status"}, check=True)
     assert status["changed"] is False
     told = server.mc("admin", "heal", "s3")["HealInfo"]
@@ -304,7 +304,7 @@ def listed(s3):
 
 
 @pytest.mark.nightly
-def test_empty_drive_hides_a_bucket_unless_it_has_the_buckets_directory(tmp_path):
+def test_unpatched_server_reports_no_such_bucket_if_a_new_drive_lacks_its_directory(tmp_path):
     """An unpatched server lists three drives, and trusts one drive's "no such bucket".
 
     That is why replace_drive.yml and replace_node.yml create the bucket directories on a new drive.

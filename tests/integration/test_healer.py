@@ -100,7 +100,9 @@ def healers(nodes) -> Iterator[Healers]:
 
 
 @pytest.mark.nightly
-def test_missed_changes_are_repaired_although_all_healers_were_killed(nodes, healers):
+def test_writes_that_a_node_missed_are_healed_even_if_the_healing_services_were_killed(
+    nodes, healers
+):
     bucket, versioned = nodes.bucket(), nodes.bucket()
     for number in range(200):
         must(nodes.put(1, f"{bucket}/deep/{number}", b"old"))
@@ -138,7 +140,7 @@ def test_missed_changes_are_repaired_although_all_healers_were_killed(nodes, hea
         assert nodes.get(node, versioned, tagging="").one("Value") == "ocr"
 
 
-def test_only_outdated_bucket_settings_are_saved_again(nodes):
+def test_healing_rewrites_bucket_settings_only_if_a_drive_has_an_outdated_copy(nodes):
     changed, untouched = nodes.bucket(), nodes.bucket()
     old, other = (
         nodes.file(3, f"/.minio.sys/buckets{bucket}/.metadata.bin")
@@ -162,7 +164,7 @@ def test_only_outdated_bucket_settings_are_saved_again(nodes):
     assert (other / "xl.meta").read_bytes() == before
 
 
-def test_cluster_without_buckets_has_no_outdated_settings(tmp_path):
+def test_check_for_outdated_bucket_settings_finds_nothing_on_a_cluster_without_buckets(tmp_path):
     with running(tmp_path, executable=binary("MINIO_UNPATCHED_BINARY", "minio", [])) as server:
         assert bucket_settings.repair([Node(server.direct)], ROOT_USER) == ([], [])
 
@@ -181,7 +183,7 @@ def work(service: healer.Healer, done, seconds: float = 90) -> bool:
     return eventually(lambda: service.step() or done(), seconds)
 
 
-def test_scrub_repairs_bit_rot_at_its_rate_limit_and_resumes_after_a_restart(nodes, scrubber):
+def test_rate_limited_scrub_for_bit_rot_resumes_after_a_restart(nodes, scrubber):
     first, last = nodes.bucket(), nodes.bucket()
     parts = []
     for bucket in (first, last):
@@ -201,7 +203,7 @@ def test_scrub_repairs_bit_rot_at_its_rate_limit_and_resumes_after_a_restart(nod
     assert [part.read_bytes() for part in parts] == good
 
 
-def test_unrepairable_object_is_reported_until_it_is_repaired(nodes, healers, scrubber):
+def test_object_that_cannot_be_healed_is_reported_until_healing_succeeds(nodes, healers, scrubber):
     bucket = nodes.bucket()
     must(nodes.put(1, f"{bucket}/blocked", b"content"))
     copy = nodes.file(2, f"{bucket}/blocked")
@@ -216,7 +218,7 @@ def test_unrepairable_object_is_reported_until_it_is_repaired(nodes, healers, sc
 
 
 @pytest.mark.nightly
-def test_healer_does_not_abort_an_operators_heal(nodes, scrubber):
+def test_healing_service_does_not_abort_a_heal_that_an_operator_started(nodes, scrubber):
     bucket = nodes.bucket()
     # Create more results than MinIO buffers, so the operator's heal stalls and stays active.
     for number in range(1010):

@@ -77,7 +77,7 @@ def parent(server):
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(POLICIES))
-def test_policy_converges_from_every_state(converge, run, first, second):
+def test_iam_policy_reaches_the_desired_state_from_any_initial_state(converge, run, first, second):
     run("policy", {"name": "a-policy", "policy": POLICIES[first]})
     assert converge("policy", {"name": "a-policy", "policy": POLICIES[second]})["changed"] is True
 
@@ -89,7 +89,7 @@ def unpatched_server(tmp_path):
         yield started
 
 
-def test_guard_statement_blocks_a_bulk_delete_from_reaching_another_bucket(unpatched_server):
+def test_added_deny_statement_stops_a_bulk_delete_from_reaching_another_bucket(unpatched_server):
     """SN-2026-020: without the guard's Deny, a key with ../ deletes an object in another bucket."""
     server, run = unpatched_server, runner(unpatched_server)
     mine, other = server.new("bucket"), server.new("bucket")
@@ -174,7 +174,7 @@ def test_replication_headers_require_an_explicit_replicate_object_permission(run
 
 
 @pytest.mark.parametrize(("policy", "changed"), [(document("s3:*"), True), (READ, False)])
-def test_guard_from_1_0_0_is_replaced_only_if_the_current_guard_is_stricter(
+def test_deny_statement_added_by_release_1_0_0_is_replaced_only_by_a_stricter_one(
     converge, run, server, policy, changed
 ):
     name, account = server.new("policy"), {"account_access_key": server.new("key")}
@@ -193,7 +193,7 @@ def test_guard_from_1_0_0_is_replaced_only_if_the_current_guard_is_stricter(
         assert converge(module, {**who, "policy": policy, "guard": False})["changed"]
 
 
-def test_policy_is_created_and_removed(converge, run, server):
+def test_policy_module_creates_and_removes_a_policy(converge, run, server):
     name = server.new("policy")
     assert (
         run("policy", {"name": name}, check=True)["msg"]
@@ -219,7 +219,7 @@ def test_iam_policy_with_a_principal_is_rejected(run, server):
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(USERS))
-def test_user_converges_from_every_state(converge, run, first, second):
+def test_iam_user_reaches_the_desired_state_from_any_initial_state(converge, run, first, second):
     run("user", {"name": "a-user", "user_secret_key": SECRET, **USERS[first]})
     wish = {"name": "a-user", "user_secret_key": SECRET, **USERS[second]}
     always = "update_secret" in wish
@@ -251,14 +251,14 @@ def test_policies_of_a_disabled_user_cannot_be_changed(converge, run, server):
 
 
 @pytest.mark.parametrize("number", range(len(USERS)))
-def test_a_user_is_created_and_removed(converge, server, number):
+def test_user_module_creates_and_removes_a_user(converge, server, number):
     name = server.new("user")
     wish = {"name": name, "user_secret_key": SECRET, **USERS[number]}
     assert converge("user", wish, repeats="update_secret" not in wish)["changed"] is True
     assert converge("user", {"name": name, "state": "absent"})["changed"] is True
 
 
-def test_user_secret_key_is_updated_only_with_update_secret_always(run, server):
+def test_existing_users_secret_key_is_overwritten_only_on_request(run, server):
     name = server.new("user")
     run("user", {"name": name, "user_secret_key": SECRET, "policies": ["readwrite"]})
     assert server.signs(name, SECRET)
@@ -299,7 +299,9 @@ def test_user_names_with_special_characters_work(converge, name):
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(ACCOUNTS))
-def test_service_account_converges_from_every_state(converge, run, parent, first, second):
+def test_service_account_reaches_the_desired_state_from_any_initial_state(
+    converge, run, parent, first, second
+):
     key = {"account_access_key": "an-account", "account_secret_key": SECRET, "user": parent}
     run("service_account", {**key, **ACCOUNTS[first]})
     result = converge(
@@ -311,7 +313,7 @@ def test_service_account_converges_from_every_state(converge, run, parent, first
 
 
 @pytest.mark.parametrize("number", [1, 2])
-def test_a_service_account_is_created_and_removed(converge, parent, number):
+def test_service_account_module_creates_and_removes_an_account(converge, parent, number):
     key = {"account_access_key": f"account-{number}"}
     wish = {**key, "account_secret_key": SECRET, "user": parent, **ACCOUNTS[number]}
     assert (
@@ -339,7 +341,7 @@ def test_service_account_keeps_its_inline_policy_when_other_options_change(run, 
     assert server.mc("admin", "accesskey", "info", "s3", "narrow")["impliedPolicy"] is True
 
 
-def test_service_account_secret_key_is_updated_only_with_update_secret_always(run, server, parent):
+def test_existing_service_accounts_secret_key_is_overwritten_only_on_request(run, server, parent):
     key = {
         "account_access_key": "rotated",
         "account_secret_key": SECRET,
@@ -362,7 +364,7 @@ def test_service_account_secret_key_is_updated_only_with_update_secret_always(ru
     assert server.signs("rotated", "another-secret")
 
 
-def test_service_account_without_a_user_is_created_for_the_caller(converge, server):
+def test_service_account_belongs_to_the_caller_if_no_parent_user_is_given(converge, server):
     converge(
         "service_account",
         {"account_access_key": "mine", "account_secret_key": SECRET, "description": "mine"},
@@ -370,7 +372,7 @@ def test_service_account_without_a_user_is_created_for_the_caller(converge, serv
     assert server.signs("mine", SECRET)
 
 
-def test_service_account_can_be_created_for_root_or_for_a_user_the_caller_cannot_read(
+def test_service_account_can_be_created_even_if_its_parent_user_cannot_be_looked_up(
     converge, run, parent
 ):
     """Neither parent can be looked up: root is not an IAM user, and the caller lacks admin:GetUser."""
@@ -455,7 +457,7 @@ def test_check_mode_predicts_tasks_that_depend_on_earlier_tasks(run, server, mon
         assert [result["diff"] for result in foretold] == [result["diff"] for result in done]
 
 
-def test_server_error_names_the_object_and_the_reason(run):
+def test_error_for_a_policy_that_the_server_rejects_names_the_policy_and_the_reason(run):
     unknown = {
         "Statement": {"Effect": "Allow", "Action": "s3:Nothing", "Resource": "arn:aws:s3:::b/*"}
     }

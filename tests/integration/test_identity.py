@@ -86,13 +86,17 @@ def transition(converge, run, module, base, states, first, second):
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(LDAP))
-def test_ldap_settings_converge_from_every_state(converge, run, directory, first, second):
+def test_ldap_settings_reach_the_desired_state_from_any_initial_state(
+    converge, run, directory, first, second
+):
     result = transition(converge, run, "ldap", directory.wish, LDAP, first, second)
     assert directory.password not in str(result)
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(OPENID))
-def test_openid_settings_converge_from_every_state(converge, run, provider, first, second):
+def test_openid_settings_reach_the_desired_state_from_any_initial_state(
+    converge, run, provider, first, second
+):
     base = {
         "name": "staff",
         "config_url": provider,
@@ -104,7 +108,7 @@ def test_openid_settings_converge_from_every_state(converge, run, provider, firs
     assert SECRET not in str(result)
 
 
-def test_adding_and_removing_ldap_reports_restart_needed_until_the_restart(
+def test_ldap_module_reports_that_a_restart_is_needed_until_the_server_restarts(
     converge, run, server, directory
 ):
     run("ldap", {"state": "absent"})
@@ -136,7 +140,7 @@ def test_adding_and_removing_ldap_reports_restart_needed_until_the_restart(
     assert (result["changed"], result["restart_needed"]) == (False, False)
 
 
-def test_adding_and_removing_openid_reports_restart_needed_until_the_restart(
+def test_openid_module_reports_that_a_restart_is_needed_until_the_server_restarts(
     converge, run, server, provider
 ):
     base = {"config_url": provider, "client_secret": SECRET}
@@ -161,7 +165,7 @@ def test_adding_and_removing_openid_reports_restart_needed_until_the_restart(
         assert (result["changed"], result["restart_needed"]) == (False, False)
 
 
-def test_ldap_bind_password_is_resent_only_with_update_secret_always(run, server, directory):
+def test_stored_ldap_bind_password_is_overwritten_only_on_request(run, server, directory):
     """The directory rejects a wrong password, which proves that the password was sent."""
     run("ldap", {"state": "absent"})
     run("ldap", directory.wish)
@@ -177,7 +181,9 @@ def test_ldap_bind_password_is_resent_only_with_update_secret_always(run, server
 
 
 @pytest.mark.parametrize("restarted", [True, pytest.param(False, marks=pytest.mark.nightly)])
-def test_equivalent_ldap_settings_made_by_mc_are_unchanged(run, server, directory, restarted):
+def test_module_reports_no_change_for_equivalent_ldap_settings_made_by_mc(
+    run, server, directory, restarted
+):
     run("ldap", {"state": "absent"})
     server.restart()
     wish = directory.wish
@@ -205,7 +211,9 @@ def test_equivalent_ldap_settings_made_by_mc_are_unchanged(run, server, director
 
 
 @pytest.mark.parametrize("restarted", [False, True])
-def test_equivalent_openid_settings_made_by_mc_are_unchanged(run, server, provider, restarted):
+def test_module_reports_no_change_for_equivalent_openid_settings_made_by_mc(
+    run, server, provider, restarted
+):
     name = f"mc-{restarted}".lower()
     server.mc(
         "idp",
@@ -240,7 +248,9 @@ def test_equivalent_openid_settings_made_by_mc_are_unchanged(run, server, provid
         assert (result["changed"], result["restart_needed"]) == (False, not restarted)
 
 
-def test_drift_made_by_mc_is_repaired(converge, run, server, provider):
+def test_identity_provider_settings_changed_with_the_mc_client_are_reverted(
+    converge, run, server, provider
+):
     wish = {
         "name": "drift",
         "config_url": provider,
@@ -370,7 +380,9 @@ def test_openid_settings_from_the_servers_environment_cannot_be_changed(director
 
 
 @pytest.mark.nightly
-def test_ldap_and_openid_examples_run_and_print_no_secret(server, directory, provider, tmp_path):
+def test_ldap_and_openid_module_examples_run_without_printing_secrets(
+    server, directory, provider, tmp_path
+):
     tasks = []
     for name in ("ldap", "openid"):
         text = importlib.import_module(

@@ -66,7 +66,7 @@ def test_cluster_info_returns_the_documented_keys(run, tier):
     }
 
 
-def test_gathered_pools_tiers_and_buckets_match_mc(run, server, tier):
+def test_cluster_info_lists_the_same_pools_tiers_and_buckets_as_the_mc_client(run, server, tier):
     info = run("cluster_info", {"gather": EVERYTHING[1:]})["info"]
     assert [pool["name"] for pool in info["pools"]] == [
         item["cmdline"] for item in server.mc("admin", "decommission", "status", "s3")

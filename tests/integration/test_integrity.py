@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A commit that fails or is abandoned leaves the old object or the new one. See integrity.py."""
+"""A failed or aborted write leaves either the old object or the new one. See integrity.py."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from nodes import TAGS, VERSIONING, Nodes, Response, must, receive
 
 
 def abandon(send: Callable[[str], socket], paths: list[str], sample: str) -> None:
-    """Send a request for each path, and disconnect around the time of its commit."""
+    """Send a request for each path, and disconnect at about the time the server commits it."""
     took = []
     for _round in range(9):
         began = time.monotonic()
@@ -47,14 +47,16 @@ def test_disconnect_during_an_overwrite_leaves_the_old_or_the_new_object(nodes: 
 
 @pytest.mark.nightly
 @fixed_by("commit-survives-disconnect", own=True)
-def test_disconnect_during_a_change_of_bucket_tags_keeps_object_lock(nodes: Nodes) -> None:
+def test_client_disconnect_while_setting_bucket_tags_does_not_erase_object_lock_settings(
+    nodes: Nodes,
+) -> None:
     sample, *buckets = (nodes.bucket(locked=True) for _number in range(150))
 
     def tag(bucket: str) -> socket:
         return nodes.send(1, "PUT", bucket, {"tagging": ""}, body=TAGS % b"new")
 
     abandon(tag, buckets * 3, sample)
-    # Running nodes answer from memory.
+    # Restart, because running nodes serve bucket settings from their cache.
     nodes.stop(*nodes.all)
     nodes.start(*nodes.all)
     locks = Counter(nodes.get(2, bucket, **{"object-lock": ""}).status for bucket in buckets)
@@ -63,7 +65,9 @@ def test_disconnect_during_a_change_of_bucket_tags_keeps_object_lock(nodes: Node
 
 @pytest.mark.parametrize("suspended", [False, True], ids=["unversioned", "suspended"])
 @fixed_by("undo-restores-object")
-def test_overwrite_without_quorum_restores_the_old_object(nodes: Nodes, suspended: bool) -> None:
+def test_overwrite_that_fails_for_lack_of_write_quorum_leaves_the_old_object_intact(
+    nodes: Nodes, suspended: bool
+) -> None:
     bucket = nodes.bucket(versioned=suspended)
     keys = {node: f"{bucket}/committed-by-{node}" for node in nodes.all}
     if suspended:
@@ -73,7 +77,7 @@ def test_overwrite_without_quorum_restores_the_old_object(nodes: Nodes, suspende
     changed = []
     for good, key in keys.items():
         must(nodes.put(1, key, b"old"))
-        # The other drives fail: a folder is where they would save the old xl.meta.
+        # Make the write fail on the other drives: a directory blocks their backup of xl.meta.
         for node in set(nodes.all) - {good}:
             for data in data_directories(nodes.file(node, key)):
                 (data / "xl.meta.bkp/obstacle").mkdir(parents=True)
@@ -86,7 +90,7 @@ def test_overwrite_without_quorum_restores_the_old_object(nodes: Nodes, suspende
 
 
 @fixed_by("majority-beats-newer-copy")
-def test_newer_copy_on_one_drive_does_not_hide_the_object(nodes: Nodes) -> None:
+def test_unacknowledged_overwrite_on_a_single_drive_does_not_hide_the_object(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     names = {node: f"newer-on-{node}" for node in nodes.all}
     for lone, name in names.items():
@@ -100,7 +104,7 @@ def test_newer_copy_on_one_drive_does_not_hide_the_object(nodes: Nodes) -> None:
 
 
 def interrupt_overwrite(nodes: Nodes, key: str) -> None:
-    """Leave what a commit leaves that reached node 1 alone: the old xl.meta is saved beside its data."""
+    """Simulate an overwrite that reached only node 1, which keeps the old xl.meta as a backup."""
     saved = nodes.directory / "saved"
     shutil.copytree(nodes.file(1, key), saved)
     with missed(nodes, key, 2, 3):
@@ -114,8 +118,10 @@ def interrupt_overwrite(nodes: Nodes, key: str) -> None:
 
 @pytest.mark.parametrize("older", [False, True], ids=["third-drive-empty", "third-drive-older"])
 @fixed_by("interrupted-commit")
-def test_interrupted_overwrite_without_any_quorum_is_rolled_back(nodes: Nodes, older: bool) -> None:
-    """The read that finds no quorum is the subject here: it may answer 503 until the rollback."""
+def test_interrupted_overwrite_is_rolled_back_if_all_three_drives_disagree(
+    nodes: Nodes, older: bool
+) -> None:
+    """GET finds no read quorum at first, so it may return 503 until the rollback is done."""
     key = f"{nodes.bucket()}/key"
     if older:
         must(nodes.put(1, key, b"older"))

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The server's purge of Keycloak users, against a stand-in. See integrity.py.
+"""MinIO deletes the access keys of removed users of a mock Keycloak. See integrity.py.
 
-tests/sso runs the same purge against a real Keycloak.
+tests/sso tests the same cleanup against a real Keycloak.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ def encoded(data: bytes) -> str:
 
 
 class Keycloak(ThreadingHTTPServer):
-    """Signs tokens for anybody. Its admin API knows only the user `stays`."""
+    """A mock Keycloak that signs tokens for any user. Its admin API knows only the user `stays`."""
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), Handler)
@@ -100,8 +100,10 @@ def create_key(nodes: Nodes, name: str, keys, headers=None, **more: str) -> None
 
 
 @fixed_by("keycloak-purge", own=True)
-def test_purge_deletes_only_the_keys_of_users_who_left(nodes: Nodes, keycloak: Keycloak) -> None:
-    """A local user owns a key, and a second provider has no vendor."""
+def test_minio_deletes_only_the_access_keys_of_users_removed_from_keycloak(
+    nodes: Nodes, keycloak: Keycloak
+) -> None:
+    """The keys of a local user and of a user of a second, generic OIDC provider must stay."""
     provider = {
         "CONFIG_URL": f"{keycloak.url}/discovery",
         "CLIENT_ID": "minio",
@@ -124,7 +126,7 @@ def test_purge_deletes_only_the_keys_of_users_who_left(nodes: Nodes, keycloak: K
     def status(node: int, name: str) -> int:
         return nodes.request(node, "GET", "/probe", keys=(name, SECRET)).status
 
-    # An unpatched server ignores the variable, and purges 5 to 15 minutes after its start.
+    # An unpatched server ignores this variable and deletes the keys 5 to 15 minutes after startup.
     restart(nodes, _MINIO_IAM_REFRESH_INTERVAL="2s")
     assert eventually(lambda: all(status(node, "key-of-left") != 200 for node in nodes.all), 1000)
     kept = ("local", "key-of-local", "key-of-stays", "key-of-guest")

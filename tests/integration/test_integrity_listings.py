@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Listings, keys below other keys, and the existence of buckets. See integrity.py."""
+"""Listings, nested keys (both "a" and "a/b"), and bucket existence. See integrity.py."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from nodes import PROBE, Nodes, Response, must, receive, until
 
 FAST_SCANNER = {"MINIO_SCANNER_SPEED": "fastest"}
 NO_SCANNER = {"_MINIO_SCANNER": "off"}
-# Root may give an object its age, as replication does.
+# The root user may backdate an object with this header, as replication does.
 LONG_AGO = {"x_minio_source_mtime": "2020-01-01T00:00:00Z"}
 FORCE = {"x-minio-force-delete": "true"}
 EXPIRE_TAGGED = (
@@ -35,7 +35,7 @@ EXPIRE_TAGGED = (
     b"<ExpiredObjectAllVersions>true</ExpiredObjectAllVersions></Expiration></Rule>"
     b"</LifecycleConfiguration>"
 )
-# Keys that look like data directories, and neighbours that sort between "a" and "a/".
+# Keys named like MinIO's data directories (UUIDs), and keys that sort between "a" and "a/".
 LIKE_DATA = [f"a/{uuid.UUID(int=1)}", f"a/{uuid.UUID(int=2)}/x", f"a/{'f' * 32}"]
 NESTED = sorted(["a", "a-1", "a-1/z", "a.txt", "a/b", "a/b/c", "a/d/e", "a0", "b", *LIKE_DATA])
 
@@ -54,7 +54,7 @@ def prefixes(page: Response) -> list[str]:
 
 
 def pages(nodes: Nodes, node: int, bucket: str, size: int, **query: str) -> Iterator[Response]:
-    """The pages of a listing, up to its end or its first error."""
+    """Yield the pages of a listing until the last page or the first error."""
     query["max-keys"] = str(size)
     while True:
         yield (page := nodes.list(node, bucket, **query))
@@ -64,7 +64,7 @@ def pages(nodes: Nodes, node: int, bucket: str, size: int, **query: str) -> Iter
 
 
 def listed(nodes: Nodes, bucket: str, size: int = 1000, **query: str) -> list[str]:
-    """Keys and common prefixes of all pages, or the error's code in their place."""
+    """Return the keys and common prefixes of all pages. A failed page adds its error code."""
     return [
         name
         for page in pages(nodes, min(nodes.processes), bucket, size, **query)
@@ -88,7 +88,9 @@ def decommission(nodes: Nodes) -> None:
 
 
 @fixed_by("listings-by-quorum")
-def test_listing_fails_where_it_depends_on_a_silent_drive(nodes: Nodes) -> None:
+def test_listing_returns_503_if_one_drive_is_offline_and_the_other_two_disagree(
+    nodes: Nodes,
+) -> None:
     buckets = {kind: nodes.bucket() for kind in ("deleted", "replaced", "created", "equal")}
     buckets["marked"] = nodes.bucket(versioned=True)
     for bucket in buckets.values():
@@ -111,7 +113,7 @@ def test_listing_fails_where_it_depends_on_a_silent_drive(nodes: Nodes) -> None:
     assert nodes.list(2, buckets["deleted"], delimiter="/").status == 503
     assert listed(nodes, buckets["equal"], delimiter="/") == ["dir/"]
     assert listed(nodes, late, prefix="1") == [str(number) for number in range(10, 20)]
-    # The second page starts the listing's cache, which must not end as if it were complete.
+    # MinIO caches a listing from page two on. A failed listing must not be cached as complete.
     for size in (3, 16):
         assert listed(nodes, late, size)[-1] == "SlowDownRead"
 
@@ -126,7 +128,7 @@ def test_listing_is_served_when_one_drive_lacks_the_bucket(nodes: Nodes) -> None
 
 
 @fixed_by("listings-by-quorum")
-def test_deleted_keys_on_single_drives_hide_no_key_and_make_no_prefix(nodes: Nodes) -> None:
+def test_leftovers_of_deleted_objects_on_single_drives_do_not_affect_listings(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     fill(nodes, bucket, ["kept"])
     for stale in (1, 2):
@@ -141,7 +143,7 @@ def test_deleted_keys_on_single_drives_hide_no_key_and_make_no_prefix(nodes: Nod
 
 
 @fixed_by("listings-by-quorum")
-def test_keys_before_the_marker_do_not_end_the_listing(nodes: Nodes) -> None:
+def test_listing_with_start_after_does_not_end_early_after_many_skipped_keys(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     fill(nodes, bucket, [*(f"a-{number}" for number in range(10)), "a/1", "a/2", "b"])
     assert listed(nodes, bucket, 2, **{"start-after": "a/1"}) == ["a/2", "b"]
@@ -172,7 +174,7 @@ def test_listing_is_served_during_writes_with_a_node_down(nodes: Nodes, versione
 
 @pytest.mark.nightly
 @fixed_by("listings-by-quorum", count=4, drives=2, environment=NO_SCANNER)
-def test_listing_of_eight_drives_needs_four_that_agree(nodes: Nodes) -> None:
+def test_listing_on_eight_drives_returns_an_error_unless_four_drives_agree(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     fill(nodes, bucket, ["deleted", "kept"])
     stale = [nodes.drive(node, drive) / bucket[1:] for node, drive in ((2, 1), (2, 2), (3, 1))]
@@ -202,7 +204,7 @@ def check_nested(nodes: Nodes) -> str:
 
 
 @fixed_by("objects-below-objects")
-def test_keys_below_a_key_are_listed_in_order(nodes: Nodes) -> None:
+def test_objects_whose_prefix_is_also_an_object_are_listed_in_order(nodes: Nodes) -> None:
     bucket = check_nested(nodes)
     must(nodes.put(1, f"{bucket}/a", b"again"))
     must(nodes.delete(1, f"{bucket}/a"))
@@ -211,21 +213,23 @@ def test_keys_below_a_key_are_listed_in_order(nodes: Nodes) -> None:
 
 @pytest.mark.nightly
 @fixed_by("objects-below-objects", pools=2)
-def test_keys_below_a_key_are_listed_across_pools(nodes: Nodes) -> None:
+def test_objects_whose_prefix_is_also_an_object_are_listed_across_pools(nodes: Nodes) -> None:
     for _round in range(4):
         check_nested(nodes)
 
 
 @pytest.mark.nightly
 @fixed_by("objects-below-objects", passes_unpatched=True)
-def test_keys_below_a_key_are_listed_on_another_file_system(nodes: Nodes) -> None:
+def test_objects_whose_prefix_is_also_an_object_are_listed_on_tmpfs_drives(nodes: Nodes) -> None:
     with tempfile.TemporaryDirectory(dir="/dev/shm") as tmpfs:
         with Nodes(Path(tmpfs), executable=nodes.executable) as other:
             check_nested(other)
 
 
 @fixed_by("objects-below-objects")
-def test_data_directories_are_no_prefixes_and_hide_no_key(nodes: Nodes) -> None:
+def test_minios_internal_data_directories_do_not_appear_as_prefixes_in_listings(
+    nodes: Nodes,
+) -> None:
     bucket = nodes.bucket()
     fill(nodes, bucket, ["leftover", "without-data", "without-data/key"])
     must(nodes.put(1, f"{bucket}/without-data", PROBE))
@@ -240,7 +244,9 @@ def test_data_directories_are_no_prefixes_and_hide_no_key(nodes: Nodes) -> None:
 
 
 @fixed_by("objects-below-objects")
-def test_key_with_long_metadata_is_listed_with_the_keys_below_it(nodes: Nodes) -> None:
+def test_object_with_large_metadata_does_not_hide_objects_under_its_key_from_listings(
+    nodes: Nodes,
+) -> None:
     bucket, keys = nodes.bucket(versioned=True), ["a"] * 8 + ["a/b", "b/xl.meta"]
     for key in keys:
         must(nodes.put(1, f"{bucket}/{key}", b"x", x_amz_meta_note="x" * 1000))
@@ -248,7 +254,7 @@ def test_key_with_long_metadata_is_listed_with_the_keys_below_it(nodes: Nodes) -
 
 
 @fixed_by("objects-below-objects")
-def test_heal_restores_keys_below_a_key_and_deletes_none(nodes: Nodes) -> None:
+def test_heal_restores_objects_whose_prefix_is_also_an_object(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     fill(nodes, bucket, ["a"])
     with missed(nodes, bucket, 3):
@@ -263,7 +269,7 @@ def test_heal_restores_keys_below_a_key_and_deletes_none(nodes: Nodes) -> None:
 
 @pytest.mark.nightly
 @fixed_by("objects-below-objects", own=True)
-def test_new_drive_receives_keys_below_a_key(nodes: Nodes) -> None:
+def test_healing_a_new_drive_includes_objects_whose_prefix_is_also_an_object(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     fill(nodes, bucket, NESTED)
     nodes.stop(3)
@@ -275,7 +281,7 @@ def test_new_drive_receives_keys_below_a_key(nodes: Nodes) -> None:
 
 @pytest.mark.nightly
 @fixed_by("objects-below-objects", environment=FAST_SCANNER)
-def test_scanner_counts_keys_below_a_key(nodes: Nodes) -> None:
+def test_bucket_usage_counts_objects_whose_prefix_is_also_an_object(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     fill(nodes, bucket, NESTED)
 
@@ -288,7 +294,9 @@ def test_scanner_counts_keys_below_a_key(nodes: Nodes) -> None:
 
 
 @fixed_by("expire-exact-key")
-def test_lifecycle_rule_for_a_key_spares_the_keys_below_it(nodes: Nodes) -> None:
+def test_lifecycle_expiry_of_an_object_keeps_objects_that_have_its_key_as_prefix(
+    nodes: Nodes,
+) -> None:
     bucket = nodes.bucket(versioned=True)
     for _version in range(2):
         must(nodes.put(1, f"{bucket}/report", b"old", x_amz_tagging="old=yes", **LONG_AGO))
@@ -296,7 +304,7 @@ def test_lifecycle_rule_for_a_key_spares_the_keys_below_it(nodes: Nodes) -> None
     must(nodes.set(1, bucket, "lifecycle", EXPIRE_TAGGED))
 
     def versions() -> list[str]:
-        """A listing applies the rules, so the test need not wait for the scanner."""
+        """Listing triggers lifecycle rules, so the test need not wait for the scanner."""
         return must(nodes.get(1, bucket, versions="")).all("Key")
 
     until("the expiry", lambda: "report" not in versions())
@@ -305,8 +313,8 @@ def test_lifecycle_rule_for_a_key_spares_the_keys_below_it(nodes: Nodes) -> None
 
 @pytest.mark.nightly
 @fixed_by("expire-exact-key", environment=NO_SCANNER)
-def test_lifecycle_rule_spares_a_version_written_since(nodes: Nodes) -> None:
-    """The expiry waits behind a download of the old version, as does the new version's commit."""
+def test_lifecycle_expiry_keeps_a_version_written_after_the_expiry_was_queued(nodes: Nodes) -> None:
+    """An open download locks the object, so the expiry and the new PUT both wait for it."""
     bucket, body = nodes.bucket(versioned=True), bytes(16 << 20)
     keys = [f"{bucket}/{number}" for number in range(10)]
     for key in keys:
@@ -326,7 +334,7 @@ def test_lifecycle_rule_spares_a_version_written_since(nodes: Nodes) -> None:
 
 
 @fixed_by("expire-exact-key")
-def test_batch_expiry_of_a_key_spares_the_keys_below_it(nodes: Nodes) -> None:
+def test_batch_expiry_of_an_object_keeps_objects_that_have_its_key_as_prefix(nodes: Nodes) -> None:
     bucket = nodes.bucket(versioned=True)
     fill(nodes, bucket, ["report", "report", "report/page"])
     rule = {"type": "object", "name": "report", "purge": {"retainVersions": 0}}
@@ -338,7 +346,7 @@ def test_batch_expiry_of_a_key_spares_the_keys_below_it(nodes: Nodes) -> None:
 
 @pytest.mark.nightly
 @fixed_by("expire-exact-key", pools=2)
-def test_decommission_moves_keys_below_a_key(nodes: Nodes) -> None:
+def test_pool_decommission_moves_objects_whose_prefix_is_also_an_object(nodes: Nodes) -> None:
     keys = sorted(f"{number}{below}" for number in range(20) for below in ("", "/b", "/b/c/"))
     buckets = [nodes.bucket(), nodes.bucket(versioned=True)]
     for bucket in buckets:
@@ -351,7 +359,7 @@ def test_decommission_moves_keys_below_a_key(nodes: Nodes) -> None:
 
 @pytest.mark.nightly
 @fixed_by("moved-objects-keep-tags", pools=2)
-def test_decommission_keeps_tags_and_expires(nodes: Nodes) -> None:
+def test_pool_decommission_keeps_object_tags_and_the_expires_header(nodes: Nodes) -> None:
     bucket, expires = nodes.bucket(), "Tue, 01 Jan 2030 00:00:00 GMT"
     headers = {"x-amz-tagging": "tag=kept", "expires": expires}
     keys = [f"{bucket}/{number}" for number in range(24)]
@@ -387,7 +395,9 @@ def test_bucket_deleted_during_an_outage_stays_deleted(nodes: Nodes) -> None:
 
 
 @fixed_by("deleted-bucket-stays-deleted", own=True)
-def test_bucket_that_depends_on_a_silent_node_is_neither_denied_nor_changed(nodes: Nodes) -> None:
+def test_bucket_requests_get_503_if_one_node_is_down_and_the_other_two_disagree(
+    nodes: Nodes,
+) -> None:
     created, deleted, equal = nodes.bucket(), nodes.bucket(), nodes.bucket()
     with missed(nodes, deleted, 3):
         must(nodes.delete(1, deleted))
@@ -409,7 +419,7 @@ def test_bucket_that_depends_on_a_silent_node_is_neither_denied_nor_changed(node
 
 @pytest.mark.nightly
 @fixed_by("deleted-bucket-stays-deleted")
-def test_put_and_delete_bucket_do_not_both_succeed(nodes: Nodes) -> None:
+def test_concurrent_put_object_and_delete_bucket_never_both_succeed(nodes: Nodes) -> None:
     seen = Counter[tuple[int, int]]()
     for number in range(100):
         bucket = nodes.bucket()
@@ -423,7 +433,7 @@ def test_put_and_delete_bucket_do_not_both_succeed(nodes: Nodes) -> None:
 
 
 @fixed_by("deleted-bucket-stays-deleted", passes_unpatched=True)
-def test_heal_spares_a_foreign_directory_and_a_bucket_that_has_its_settings(nodes: Nodes) -> None:
+def test_automatic_repair_does_not_delete_a_non_minio_directory_on_a_drive(nodes: Nodes) -> None:
     foreign = nodes.file(1, "/operators-notes/file")
     foreign.parent.mkdir()
     foreign.touch()
@@ -441,7 +451,9 @@ def test_heal_spares_a_foreign_directory_and_a_bucket_that_has_its_settings(node
 
 @pytest.mark.nightly
 @fixed_by("deleted-bucket-stays-deleted", count=4, drives=2, pools=2)
-def test_buckets_reach_every_drive_of_two_pools_after_an_outage(nodes: Nodes) -> None:
+def test_buckets_created_or_deleted_during_an_outage_are_synced_to_all_drives_of_two_pools(
+    nodes: Nodes,
+) -> None:
     deleted = nodes.bucket()
     fill(nodes, deleted, [f"old-{number}" for number in range(8)])
     nodes.kill(3)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Objects during and after the outage of one node at a time. See integrity.py."""
+"""Objects stay consistent during and after single-node outages. See integrity.py."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from nodes import LEGAL_HOLD, PROBE, TAGS, Nodes, Response, must, until
 
 
 def protect(nodes: Nodes, key: str, version: str) -> dict[str, tuple[str, str]]:
-    """Set tags, a legal hold and a retention through node 2; by sub-resource, an element to expect."""
+    """Set tags, legal hold and retention. Return the expected XML element and value for each."""
     date = (datetime.now(timezone.utc) + timedelta(days=1)).strftime("%Y-%m-%dT%H:%M:%SZ")
     retention = (
         f"<Retention><Mode>COMPLIANCE</Mode><RetainUntilDate>{date}</RetainUntilDate></Retention>"
@@ -37,7 +37,7 @@ def protect(nodes: Nodes, key: str, version: str) -> dict[str, tuple[str, str]]:
 
 
 @fixed_by("locks-and-tags-by-majority")
-def test_lock_and_tags_hold_although_one_drive_missed_them(nodes: Nodes) -> None:
+def test_object_lock_and_tags_apply_even_if_one_drive_missed_the_update(nodes: Nodes) -> None:
     bucket = nodes.bucket(locked=True)
     for stale in nodes.all:
         key = f"{bucket}/missed-by-{stale}"
@@ -50,7 +50,7 @@ def test_lock_and_tags_hold_although_one_drive_missed_them(nodes: Nodes) -> None
 
 
 @fixed_by("locks-and-tags-by-majority")
-def test_heal_repairs_a_copy_with_stale_lock_and_tags(nodes: Nodes) -> None:
+def test_heal_updates_a_drive_that_has_outdated_object_lock_and_tags(nodes: Nodes) -> None:
     bucket = nodes.bucket(locked=True)
     key = f"{bucket}/key"
     version = must(nodes.put(2, key, b"evidence")).version
@@ -62,9 +62,9 @@ def test_heal_repairs_a_copy_with_stale_lock_and_tags(nodes: Nodes) -> None:
 
 
 @fixed_by("multipart-parts-by-majority")
-def test_part_that_one_drive_has_in_an_older_upload_is_not_mixed_in(nodes: Nodes) -> None:
+def test_multipart_upload_ignores_an_outdated_copy_of_a_part_on_one_drive(nodes: Nodes) -> None:
     bucket, old, new = nodes.bucket(), os.urandom(1 << 20), os.urandom(1 << 20)
-    # The key decides which drive has the parity.
+    # Use several keys, because the key determines which drive stores the parity shard.
     uploads = {key: nodes.begin_upload(1, key) for key in (f"{bucket}/{n}" for n in range(6))}
     for key, upload in uploads.items():
         must(nodes.upload_part(1, key, upload, 1, old))
@@ -80,7 +80,9 @@ def test_part_that_one_drive_has_in_an_older_upload_is_not_mixed_in(nodes: Nodes
 
 @pytest.mark.nightly
 @fixed_by("multipart-parts-by-majority")
-def test_upload_across_a_rolling_restart_ends_with_full_redundancy(nodes: Nodes) -> None:
+def test_multipart_upload_that_spans_a_rolling_restart_ends_with_full_redundancy(
+    nodes: Nodes,
+) -> None:
     key = f"{nodes.bucket()}/key"
     upload, parts, etags = nodes.begin_upload(1, key), [], []
     for away in nodes.all:
@@ -98,10 +100,12 @@ def test_upload_across_a_rolling_restart_ends_with_full_redundancy(nodes: Nodes)
 
 
 @fixed_by("repair-journal")
-def test_upload_in_progress_continues_during_the_next_outage(nodes: Nodes) -> None:
-    """Node 1 misses the start and the parts. Its rebuilt shards must then give the content."""
+def test_multipart_upload_completes_although_two_nodes_go_down_one_after_the_other(
+    nodes: Nodes,
+) -> None:
+    """Node 1 is down during the upload. Its healed shards are needed when node 2 goes down."""
     bucket = nodes.bucket()
-    # The key decides which drive has the parity. The last part may be small, or empty.
+    # Several keys put the parity shard on different drives. The last part may be small or empty.
     contents = {
         f"{bucket}/{size}": [os.urandom((5 << 20) + 7), os.urandom(size)]
         for size in (0, 1, 1000, 1 << 20, (1 << 20) + 1)
@@ -128,7 +132,9 @@ def test_upload_in_progress_continues_during_the_next_outage(nodes: Nodes) -> No
 
 
 @fixed_by("silent-drive-no-guess")
-def test_two_drives_that_disagree_give_the_truth_or_503(nodes: Nodes) -> None:
+def test_get_never_returns_stale_data_if_one_drive_is_offline_and_another_is_outdated(
+    nodes: Nodes,
+) -> None:
     buckets, first = [nodes.bucket(), nodes.bucket(versioned=True)], {}
     for bucket in buckets:
         first[bucket] = must(nodes.put(1, f"{bucket}/replaced", b"old")).etag
@@ -162,7 +168,7 @@ def test_version_is_not_deleted_while_two_drives_disagree_on_its_legal_hold(node
     for query in ({"versionId": version}, {}):
         hold = nodes.get(1, key, **{"legal-hold": ""}, **query)
         assert hold.status == 503 or hold.one("Status") == "ON", hold
-    # This must not spread the copy without the hold.
+    # Setting tags must not copy the metadata that lacks the legal hold to the other drive.
     nodes.set(1, key, "tagging", TAGS % b"later", versionId=version)
     assert nodes.delete(1, key, versionId=version).status != 204
     nodes.start(3)
@@ -170,7 +176,7 @@ def test_version_is_not_deleted_while_two_drives_disagree_on_its_legal_hold(node
 
 
 def serves_everything(nodes: Nodes, bucket: str, turn: int) -> None:
-    """Each kind of request, through the two nodes that run, after `turn - 1` earlier outages."""
+    """Check each type of request on the two running nodes. `turn` counts the outages from 1."""
     one, other = nodes.processes
     kept, gone, now = f"{bucket}/kept", f"{bucket}/gone{turn}", b"%d" % turn
 
@@ -213,7 +219,7 @@ def serves_everything(nodes: Nodes, bucket: str, turn: int) -> None:
 
 @pytest.mark.nightly
 @fixed_by("silent-drive-no-guess", passes_unpatched=True, own=True)
-def test_every_request_is_served_with_each_node_down_in_turn(nodes: Nodes) -> None:
+def test_common_s3_requests_succeed_while_any_one_node_is_down(nodes: Nodes) -> None:
     buckets = [nodes.bucket(), nodes.bucket(versioned=True)]
     for bucket in buckets:
         must(nodes.put(1, f"{bucket}/kept", b"0"))
@@ -228,7 +234,7 @@ def test_every_request_is_served_with_each_node_down_in_turn(nodes: Nodes) -> No
 @pytest.mark.nightly
 @fixed_by("connect-all-drives")
 def test_first_write_through_a_restarted_node_reaches_all_drives(nodes: Nodes) -> None:
-    """Of two nodes only one dials the other, by their names, so each node is tried."""
+    """Node names determine which peer opens a connection, so the test restarts each node."""
     bucket = nodes.bucket()
     for away in nodes.all * 2:
         key = f"{bucket}/{os.urandom(4).hex()}"
@@ -242,8 +248,10 @@ def test_first_write_through_a_restarted_node_reaches_all_drives(nodes: Nodes) -
 
 @pytest.mark.parametrize("restarted", [False, pytest.param(True, marks=pytest.mark.nightly)])
 @fixed_by("dead-node-locks")
-def test_lock_of_a_killed_node_ends(nodes: Nodes, restarted: bool) -> None:
-    """Upstream keeps it for one to two minutes."""
+def test_write_lock_held_by_a_killed_node_is_released_within_30_seconds(
+    nodes: Nodes, restarted: bool
+) -> None:
+    """Unpatched MinIO keeps the lock for one to two minutes."""
     key = f"{nodes.bucket()}/key"
     # A conditional PUT holds the lock while its body arrives.
     with nodes.send(1, "PUT", key, None, {"If-None-Match": "*"}, b"never whole", only=1):
@@ -256,8 +264,10 @@ def test_lock_of_a_killed_node_ends(nodes: Nodes, restarted: bool) -> None:
 
 @pytest.mark.nightly
 @fixed_by("dead-node-locks", own=True)
-def test_thawed_node_keeps_no_locks_of_requests_that_timed_out(nodes: Nodes) -> None:
-    """Upstream keeps them for one to two minutes, and they block keys when another node is down."""
+def test_node_that_resumes_after_a_freeze_releases_the_locks_of_timed_out_requests(
+    nodes: Nodes,
+) -> None:
+    """Unpatched MinIO keeps the locks for 1 to 2 minutes. They block keys if another node fails."""
     bucket, thawed = nodes.bucket(), threading.Event()
 
     def write(node: int) -> None:
@@ -276,7 +286,7 @@ def test_thawed_node_keeps_no_locks_of_requests_that_timed_out(nodes: Nodes) -> 
         pool.map(write, nodes.all * 4)
         time.sleep(2)
         nodes.freeze(3)
-        # Until the peers have closed their connections.
+        # Wait until the other nodes have closed their connections to the frozen node.
         time.sleep(33)
         nodes.thaw(3)
         time.sleep(3)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""With several pools, a key is still one object. See integrity.py."""
+"""In a cluster with several pools, each object is stored in only one. See integrity.py."""
 
 from __future__ import annotations
 
@@ -10,8 +10,10 @@ from nodes import Nodes, must
 
 
 @fixed_by("one-pool-per-object", pools=2)
-def test_conditions_and_overwrites_find_the_object_in_its_pool(nodes: Nodes) -> None:
-    """Upstream picks a pool at random for each write, so each is repeated."""
+def test_conditional_put_finds_the_existing_object_in_a_cluster_with_two_pools(
+    nodes: Nodes,
+) -> None:
+    """Unpatched MinIO picks a random pool for each write, so the test repeats the writes."""
     bucket = nodes.bucket()
     key = f"{bucket}/key"
     etag = must(nodes.put(1, key, b"first")).etag

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What was acknowledged survives the power loss of all hosts. Needs root. See integrity.py.
+"""Acknowledged writes survive a power loss on all hosts. Needs root. See integrity.py.
 
-Each drive is an XFS in a file. Power loss: the file system shuts down without writing its log.
+Each drive is an XFS image file. To simulate power loss, XFS is shut down without flushing its log.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ def mount(nodes: Nodes) -> None:
 def unmount(nodes: Nodes) -> None:
     nodes.kill(*nodes.processes)
     for drive in map(nodes.drive, nodes.all):
-        # After a shutdown the mount point cannot even be looked at.
+        # Read /proc/mounts, because stat() on the mount point fails after an XFS shutdown.
         if f" {drive} " in Path("/proc/mounts").read_text():
             subprocess.run(["umount", drive], check=True)
 
@@ -72,7 +72,7 @@ def lose_power(nodes: Nodes, xfs_io: str) -> None:
 
 @fixed_by("sync-before-answer", own=True)
 def test_last_acknowledged_change_survives_power_loss(nodes: Nodes) -> None:
-    """One power loss for each change: the sync of a later change would write the log for it."""
+    """Cut the power after each change, because a later fsync would flush earlier changes too."""
     plain, locked, empty = nodes.bucket(), nodes.bucket(locked=True), nodes.bucket()
     key, held, parts = f"{plain}/deep/below/key", f"{locked}/key", f"{plain}/parts"
     bulk = b"<Delete><Object><Key>parts</Key></Object></Delete>"
@@ -127,14 +127,16 @@ def test_last_acknowledged_change_survives_power_loss(nodes: Nodes) -> None:
 
 
 @fixed_by("repair-journal", own=True)
-def test_bucket_deleted_while_a_drive_fails_is_removed_from_it_later(nodes: Nodes) -> None:
-    """The server of node 3 outlives its file system, so its drive looks online to the repair."""
+def test_bucket_deleted_during_a_drive_failure_is_removed_from_that_drive_after_recovery(
+    nodes: Nodes,
+) -> None:
+    """MinIO on node 3 keeps running after its file system fails, so the drive looks online."""
     bucket, drive = nodes.bucket(), nodes.drive(3)
     with on_xfs(nodes):
         nodes.await_repairs()
         subprocess.run([program("xfsprogs", "xfs_io"), "-x", "-c", "shutdown", drive], check=True)
         must(nodes.delete(1, bucket))
-        # Time for a repair that would take the drive's errors for success.
+        # Give a faulty repair the time to run and to mistake the drive's I/O errors for success.
         time.sleep(3)
         nodes.kill(3)
         subprocess.run(["umount", drive], check=True)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Redundancy comes back without a heal request or a read, and heals are right. See integrity.py."""
+"""MinIO restores redundancy by itself after an outage, and heals correctly. See integrity.py."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from drives import differing, missed
 from integrity import fixed_by, unpatched
 from nodes import Nodes, SetupError, must, until
 
-# Seconds from a node's return in which 300 missed changes must be repaired.
+# Time limit in seconds for healing 300 missed changes after a node returns.
 PROMISE = 60
 INLINE_BLOCK = "MINIO_STORAGE_CLASS_INLINE_BLOCK"
 JOURNAL = "/.minio.sys/repair"
@@ -29,7 +29,7 @@ def delete_many(nodes: Nodes, bucket: str, names: Iterable[str]) -> None:
 
 
 def miss_changes(nodes: Nodes, bucket: str, count: int = 100) -> dict[str, bytes | None]:
-    """Kill node 1; then create, overwrite and delete so many keys through node 2. What each holds."""
+    """Kill node 1, then create, overwrite and delete `count` keys each. Return their contents."""
     created, replaced, deleted = (
         [f"prefix/{kind}{number}" for number in range(count)]
         for kind in ("created", "replaced", "deleted")
@@ -48,7 +48,7 @@ def miss_changes(nodes: Nodes, bucket: str, count: int = 100) -> dict[str, bytes
 
 
 def assert_repaired(nodes: Nodes, bucket: str, held: dict[str, bytes | None]) -> None:
-    """The drives become equal, no node says so too early, and another node may then fail."""
+    """Check that the drives match once no repair is pending, and that node 3 can then fail."""
     deadline = time.monotonic() + PROMISE
     while True:
         reported = all(nodes.pending(node) == 0 for node in nodes.all)
@@ -75,7 +75,9 @@ def assert_repaired(nodes: Nodes, bucket: str, held: dict[str, bytes | None]) ->
     ids=["unversioned", "versioned"],
 )
 @fixed_by("repair-journal")
-def test_300_missed_changes_are_repaired_within_a_minute(nodes: Nodes, versioned: bool) -> None:
+def test_300_changes_that_a_node_missed_are_healed_within_a_minute_of_its_return(
+    nodes: Nodes, versioned: bool
+) -> None:
     bucket = nodes.bucket(versioned=versioned)
     held = miss_changes(nodes, bucket)
     nodes.start(1, wait=False)
@@ -85,7 +87,9 @@ def test_300_missed_changes_are_repaired_within_a_minute(nodes: Nodes, versioned
 @pytest.mark.nightly
 @pytest.mark.parametrize("fate", ["stopped", "killed", "killed-while-repairing", "journal-lost"])
 @fixed_by("repair-journal", own=True)
-def test_repair_survives_the_node_that_took_the_writes(nodes: Nodes, fate: str) -> None:
+def test_missed_writes_are_healed_even_if_the_node_that_accepted_them_restarts(
+    nodes: Nodes, fate: str
+) -> None:
     bucket = nodes.bucket()
     held = miss_changes(nodes, bucket)
     if fate == "killed-while-repairing":
@@ -101,7 +105,7 @@ def test_repair_survives_the_node_that_took_the_writes(nodes: Nodes, fate: str) 
 
 @pytest.mark.nightly
 @fixed_by("repair-journal", environment={"_MINIO_REPAIR_LIMIT": "50"})
-def test_repair_survives_more_missed_changes_than_the_queue_holds(nodes: Nodes) -> None:
+def test_missed_writes_are_healed_even_if_the_repair_queue_overflows(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     held = miss_changes(nodes, bucket)
     nodes.start(1, wait=False)
@@ -119,7 +123,7 @@ def test_health_endpoints_report_pending_repairs(nodes: Nodes) -> None:
     must(nodes.put(2, f"{bucket}/key", b"x"))
     live = nodes.get(2, "/minio/health/live").headers
     assert int(live.get("x-minio-repair-pending", 0)) > 0 and live.get("x-minio-repair-since")
-    # The repair cannot succeed while a file is where the object belongs.
+    # Block the repair with a regular file at the path of the object's directory.
     obstacle = nodes.file(1, f"{bucket}/key")
     obstacle.touch()
     nodes.start(1)
@@ -135,7 +139,7 @@ def test_health_endpoints_report_pending_repairs(nodes: Nodes) -> None:
 
 
 def replace_inline_objects(nodes: Nodes, bucket: str) -> dict[str, bytes]:
-    """Node 3 keeps inline objects that were replaced after the collection adopted the cluster."""
+    """Overwrite objects stored inline in xl.meta, with inlining off. Node 3 misses the writes."""
     sizes = [3000, 9000, 600_000] * 3
     new = {f"{bucket}/{number}": os.urandom(size) for number, size in enumerate(sizes)}
     for key in new:
@@ -158,7 +162,9 @@ def unreadable_without_node_1(nodes: Nodes, held: dict[str, bytes]) -> dict[str,
 
 @pytest.mark.nightly
 @fixed_by("stale-inline-data", environment={INLINE_BLOCK: None})
-def test_heal_drops_the_inline_data_of_a_replaced_object(nodes: Nodes) -> None:
+def test_heal_removes_the_old_content_of_an_overwritten_small_object_from_its_metadata(
+    nodes: Nodes,
+) -> None:
     bucket = nodes.bucket()
     held = replace_inline_objects(nodes, bucket)
     nodes.heal(bucket)
@@ -168,7 +174,9 @@ def test_heal_drops_the_inline_data_of_a_replaced_object(nodes: Nodes) -> None:
 @pytest.mark.nightly
 @pytest.mark.parametrize("heal", [False, True], ids=["as-found", "healed"])
 @fixed_by("stale-inline-data", environment={INLINE_BLOCK: None})
-def test_copies_that_an_older_build_healed_wrongly_do_no_harm(nodes: Nodes, heal: bool) -> None:
+def test_objects_that_an_unpatched_server_healed_incorrectly_are_still_readable(
+    nodes: Nodes, heal: bool
+) -> None:
     def restart_with(executable: str) -> None:
         nodes.stop(*nodes.all)
         nodes.executable = executable

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Requests to a healthy cluster: conditions, the order of versions, chunks. See integrity.py."""
+"""Conditional requests, version order and chunked uploads on a healthy cluster. See integrity.py."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ EITHER = pytest.mark.parametrize("versioned", [False, True], ids=["unversioned",
 
 @EITHER
 @fixed_by("conditional-delete-and-copy")
-def test_delete_honours_if_match(nodes: Nodes, versioned: bool) -> None:
+def test_delete_object_honours_the_if_match_header(nodes: Nodes, versioned: bool) -> None:
     bucket = nodes.bucket(versioned=versioned)
     for key, body in ((f"{bucket}/key", b"precious"), (f"{bucket}/folder/", b"")):
         etag = must(nodes.put(1, key, body)).etag
@@ -38,7 +38,9 @@ def test_delete_honours_if_match(nodes: Nodes, versioned: bool) -> None:
 
 @EITHER
 @fixed_by("conditional-delete-and-copy")
-def test_copy_honours_conditions_on_its_target(nodes: Nodes, versioned: bool) -> None:
+def test_copy_object_honours_if_match_and_if_none_match_on_the_destination(
+    nodes: Nodes, versioned: bool
+) -> None:
     bucket = nodes.bucket(versioned=versioned)
     etag = must(nodes.put(1, f"{bucket}/source", b"source")).etag
     steps = [
@@ -56,7 +58,9 @@ def test_copy_honours_conditions_on_its_target(nodes: Nodes, versioned: bool) ->
 
 @EITHER
 @fixed_by("conditional-delete-and-copy")
-def test_bulk_delete_honours_the_conditions_of_each_key(nodes: Nodes, versioned: bool) -> None:
+def test_bulk_delete_skips_objects_whose_etag_size_or_time_condition_fails(
+    nodes: Nodes, versioned: bool
+) -> None:
     bucket, s3 = nodes.bucket(versioned=versioned), nodes.s3(2)
     etag, long_ago = must(nodes.put(1, f"{bucket}/plain", b"x")).etag, datetime(2020, 1, 1)
     kept = {"etag": {"ETag": WRONG}, "size": {"Size": 2}, "time": {"LastModifiedTime": long_ago}}
@@ -74,7 +78,7 @@ def test_bulk_delete_honours_the_conditions_of_each_key(nodes: Nodes, versioned:
 
 
 @fixed_by("conditional-delete-and-copy")
-def test_delete_honours_conditions_on_size_and_time(nodes: Nodes) -> None:
+def test_delete_object_honours_conditions_on_size_and_modification_time(nodes: Nodes) -> None:
     key = f"{nodes.bucket()}/key"
     must(nodes.put(1, key, b"x"))
     modified = nodes.get(1, key).headers["last-modified"]
@@ -90,7 +94,9 @@ def test_delete_honours_conditions_on_size_and_time(nodes: Nodes) -> None:
 
 
 @fixed_by("refused-delete-keeps-tier", own=True)
-def test_refused_bulk_delete_keeps_the_content_on_the_tier(nodes: Nodes, tmp_path: Path) -> None:
+def test_bulk_delete_blocked_by_a_legal_hold_keeps_the_data_on_the_remote_tier(
+    nodes: Nodes, tmp_path: Path
+) -> None:
     bucket, s3 = nodes.bucket(locked=True), nodes.s3()
     with running(tmp_path) as remote:
         remote.boto3().create_bucket(Bucket="cold")
@@ -113,7 +119,7 @@ def test_refused_bulk_delete_keeps_the_content_on_the_tier(nodes: Nodes, tmp_pat
 
 
 @fixed_by("damaged-inline-shard", environment={"MINIO_STORAGE_CLASS_INLINE_BLOCK": None})
-def test_inline_object_is_read_although_one_shard_is_damaged(nodes: Nodes) -> None:
+def test_small_object_is_readable_although_its_shard_on_one_drive_is_corrupt(nodes: Nodes) -> None:
     bucket, content, unreadable = nodes.bucket(), os.urandom(4000), []
     for number in range(15):
         key, node = f"{bucket}/{number}", nodes.all[number % 3]
@@ -126,12 +132,12 @@ def test_inline_object_is_read_although_one_shard_is_damaged(nodes: Nodes) -> No
 
 
 @fixed_by("version-order", environment={"ORACLE1_INLINE_OBJECTS": None})
-def test_put_that_waited_for_the_lock_becomes_the_current_version(nodes: Nodes) -> None:
+def test_put_that_waited_for_a_concurrent_put_becomes_the_latest_version(nodes: Nodes) -> None:
     key = f"{nodes.bucket(versioned=True)}/key"
     etag = must(nodes.put(1, key, b"first")).etag
 
     def staged() -> list[int]:
-        # The server's own writes come and go there.
+        # MinIO's own temporary files can disappear while this directory is read.
         with contextlib.suppress(FileNotFoundError):
             parts = nodes.file(2, "/.minio.sys/tmp").glob("[!.]*/*/part.1")
             return [part.stat().st_size for part in parts]
@@ -153,8 +159,10 @@ def test_put_that_waited_for_the_lock_becomes_the_current_version(nodes: Nodes) 
 
 @pytest.mark.parametrize("write", ["put", "copy", "multipart", "delete"])
 @fixed_by("version-order")
-def test_write_through_a_node_with_a_slow_clock_becomes_current(nodes: Nodes, write: str) -> None:
-    """Emulated: root gives the first version the time of a node whose clock is a minute ahead."""
+def test_write_through_a_node_whose_clock_is_behind_still_becomes_the_latest_version(
+    nodes: Nodes, write: str
+) -> None:
+    """To simulate clock skew, the first version gets a timestamp one minute in the future."""
     bucket = nodes.bucket(versioned=True)
     key, ahead = f"{bucket}/key", datetime.now(timezone.utc) + timedelta(minutes=1)
     must(nodes.put(1, key, b"first", x_minio_source_mtime=ahead.isoformat()))
@@ -184,11 +192,11 @@ def test_upload_with_a_legal_hold_header_gets_the_default_retention(nodes: Nodes
 
 
 @fixed_by("flush-responses")
-def test_listener_receives_bucket_events(nodes: Nodes) -> None:
+def test_client_listening_for_bucket_notifications_receives_events(nodes: Nodes) -> None:
     bucket, heard = nodes.bucket(), b""
     query = {"events": "s3:ObjectCreated:*", "ping": "1", "prefix": "", "suffix": ""}
     with nodes.send(1, "GET", bucket, query, timeout=20) as stream:
-        # The first ping says that the listener is registered.
+        # The first keep-alive message shows that the listener is registered.
         with contextlib.suppress(TimeoutError):
             heard = stream.recv(65536)
             must(nodes.put(1, f"{bucket}/key", b"x"))
@@ -207,7 +215,7 @@ def chunked(data: bytes, size: int, checksum_of: bytes | None = None) -> bytes:
 
 
 def upload_chunks(nodes: Nodes, body: bytes, size: int) -> tuple[Response, Response]:
-    """The responses to an anonymous upload of unsigned chunks, and to a GET after it."""
+    """Upload unsigned chunks anonymously, then GET the object. Return both responses."""
     bucket = nodes.bucket()
     anybody = {"Effect": "Allow", "Principal": "*", "Action": "s3:PutObject"}
     policy = {
@@ -226,14 +234,14 @@ def upload_chunks(nodes: Nodes, body: bytes, size: int) -> tuple[Response, Respo
 
 
 @fixed_by("large-unsigned-chunk")
-def test_unsigned_chunk_may_be_larger_than_16_mib(nodes: Nodes) -> None:
+def test_upload_with_an_unsigned_chunk_larger_than_16_mib_is_accepted(nodes: Nodes) -> None:
     data = os.urandom(17 << 20)
     put, stored = upload_chunks(nodes, chunked(data, len(data)), len(data))
     assert put.status == 200 and stored == Response(200, stored.headers, data)
 
 
 @fixed_by("large-unsigned-chunk", passes_unpatched=True)
-def test_unsigned_chunks_are_stored_whole_or_not_at_all(nodes: Nodes) -> None:
+def test_malformed_upload_with_unsigned_chunks_stores_no_object(nodes: Nodes) -> None:
     data = os.urandom(5000)
     for good, size in ((data, 1), (data, 4096), (b"", 1)):
         put, stored = upload_chunks(nodes, chunked(good, size), len(good))

@@ -22,7 +22,7 @@ from nodes import DEFAULT_RETENTION, TAGS, VERSIONING, Nodes, Response, must, re
 
 
 def stored(bucket: str) -> str:
-    """Where the settings of a bucket are on a drive."""
+    """Return the path of a bucket's metadata on a drive."""
     return f"/.minio.sys/buckets{bucket}/.metadata.bin"
 
 
@@ -33,7 +33,7 @@ def compliance_bucket(nodes: Nodes) -> str:
 
 
 @fixed_by("settings-lock")
-def test_concurrent_changes_of_two_settings_are_both_kept(nodes: Nodes) -> None:
+def test_concurrent_changes_of_bucket_versioning_and_tags_are_both_kept(nodes: Nodes) -> None:
     for _round in range(10):
         bucket = nodes.bucket()
         changes = [
@@ -48,7 +48,7 @@ def test_concurrent_changes_of_two_settings_are_both_kept(nodes: Nodes) -> None:
 
 
 @fixed_by("settings-lock")
-def test_concurrent_additions_to_a_group_are_all_kept(nodes: Nodes) -> None:
+def test_users_added_to_a_group_concurrently_all_become_members(nodes: Nodes) -> None:
     admin, users = "/minio/admin/v3", {node: f"member-{node}" for node in nodes.all}
     for user in users.values():
         nodes.mc(1, "admin", "user", "add", "s3", user, f"secret-of-{user}")
@@ -76,8 +76,8 @@ def test_heal_repairs_a_stale_copy_of_bucket_settings(nodes: Nodes) -> None:
 
 @pytest.mark.nightly
 @fixed_by("silent-drive-no-guess")
-def test_node_that_missed_a_change_of_a_bucket_returns_with_its_object_lock(nodes: Nodes) -> None:
-    """The fault needs a start with one peer only, which depends on the names; so each node is tried."""
+def test_node_that_was_down_during_a_bucket_change_still_enforces_object_lock(nodes: Nodes) -> None:
+    """The bug needs a node that starts with only one peer. That depends on its name, so try all."""
     for away in nodes.all:
         bucket, other = compliance_bucket(nodes), away % 3 + 1
         nodes.stop(away)
@@ -91,14 +91,16 @@ def test_node_that_missed_a_change_of_a_bucket_returns_with_its_object_lock(node
 
 @pytest.mark.nightly
 @fixed_by("silent-drive-no-guess", own=True)
-def test_node_that_missed_a_server_setting_does_not_reset_the_others(nodes: Nodes) -> None:
+def test_node_that_was_down_during_a_config_change_does_not_reset_the_server_config(
+    nodes: Nodes,
+) -> None:
     nodes.mc(1, "admin", "config", "set", "s3", "scanner", "speed=slow")
     for away in nodes.all:
         nodes.stop(away)
         nodes.mc(away % 3 + 1, "admin", "config", "set", "s3", "heal", f"max_io=7{away}")
         nodes.start(away)
         nodes.await_repairs()
-    # Running nodes answer from memory.
+    # Restart, because running nodes serve the server settings from their cache.
     nodes.stop(*nodes.all)
     nodes.start(*nodes.all)
     assert "speed=slow" in nodes.mc(1, "admin", "config", "get", "s3", "scanner")
@@ -141,7 +143,7 @@ def cut_off(nodes: Nodes, node: int) -> Iterator[None]:
     with ThreadPoolExecutor(1) as thread:
         resetting = thread.submit(reset)
         try:
-            # Until its own connections have timed out, it would get the others' messages later.
+            # Wait until the peers disconnect, or the node would get their updates on resuming.
             for other in set(nodes.all) - {node}:
                 until(
                     f"node {other} to drop its peer",
@@ -159,7 +161,7 @@ def cut_off(nodes: Nodes, node: int) -> Iterator[None]:
 
 @pytest.mark.nightly
 @fixed_by("settings-after-partition", own=True)
-def test_node_that_was_cut_off_learns_of_settings_users_and_policies(nodes: Nodes) -> None:
+def test_node_reloads_bucket_settings_and_iam_after_a_network_partition(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     key = f"{bucket}/key"
     must(nodes.put(1, key, b"content"))
@@ -191,20 +193,22 @@ def test_node_that_was_cut_off_learns_of_settings_users_and_policies(nodes: Node
         nodes.mc(1, "admin", "user", "remove", "s3", "removed")
         nodes.mc(1, "admin", "policy", "detach", "s3", "readwrite", "--user", "detached")
     nodes.settle()
-    # Upstream reloads users after about ten minutes, and buckets after fifteen.
+    # Unpatched MinIO reloads users after about ten minutes, and buckets after fifteen.
     assert eventually(lambda: not stale()), stale()
 
 
 @fixed_by("settings-after-partition", own=True, passes_unpatched=True)
-def test_starting_node_never_shows_default_server_settings(nodes: Nodes) -> None:
-    """The window is short, so a server without the patch can pass."""
+def test_starting_node_never_returns_defaults_instead_of_the_stored_server_settings(
+    nodes: Nodes,
+) -> None:
+    """The race window is short, so an unpatched server may pass this test too."""
 
     def read(node: int) -> Response:
         return nodes.request(node, "GET", "/minio/admin/v3/get-config-kv", {"key": "scanner"})
 
     default = len(must(read(1)).body)
     nodes.mc(1, "admin", "config", "set", "s3", "scanner", "alert_excess_folders=123456789")
-    # The response is encrypted. Its length tells the value from the default.
+    # The response is encrypted. Only its length shows whether it has the default value.
     assert len(must(read(1)).body) != default
 
     def first_response(node: int) -> int:

@@ -138,7 +138,7 @@ CASES = [
 
 
 @pytest.mark.parametrize(("name", "fits", "refused"), CASES)
-def test_value_at_the_limit_is_accepted_and_one_beyond_is_rejected(
+def test_modules_enforce_the_same_size_limits_as_the_minio_server(
     run, server, monkeypatch, name, fits, refused
 ):
     module, wish, _most = LIMITS[name]

@@ -20,7 +20,7 @@ def load(server, **options) -> Load:
     return Load(server.direct, ACCESS_KEY, SECRET_KEY, rate=None, **options)
 
 
-def test_load_report_of_a_healthy_server_has_no_problems(server):
+def test_load_generator_reports_no_problems_for_a_healthy_server(server):
     with load(server) as run:
         assert eventually(lambda: len(run.successes) > 100, 120)
         assert eventually(lambda: {ABSENT} in list(run.workers[0].may.values()))
@@ -31,7 +31,7 @@ def test_load_report_of_a_healthy_server_has_no_problems(server):
     run.remove()
 
 
-def test_load_report_lists_lost_corrupt_and_resurrected_objects(server):
+def test_load_generator_reports_lost_corrupt_and_reappearing_objects(server):
     with load(server) as run:
         assert eventually(lambda: {ABSENT} in list(run.workers[0].may.values()))
     s3, worker = server.boto3(), run.workers[0]
@@ -47,7 +47,7 @@ def test_load_report_lists_lost_corrupt_and_resurrected_objects(server):
     run.remove()
 
 
-def test_load_report_counts_the_errors_and_the_duration_of_an_outage(tmp_path):
+def test_load_generator_reports_the_error_count_and_duration_of_an_outage(tmp_path):
     with running(tmp_path) as server, load(server) as run:
         assert eventually(lambda: bool(run.successes))
         server.process.kill()
@@ -80,7 +80,9 @@ def test_load_report_counts_the_errors_and_the_duration_of_an_outage(tmp_path):
         ([("doubt", "one")], "two", "corrupt"),
     ],
 )
-def test_read_is_classified_by_the_acknowledged_writes_of_its_key(history, read, verdict):
+def test_load_generator_checks_each_read_against_the_acknowledged_writes_of_its_key(
+    history, read, verdict
+):
     worker = Worker(0, None)
     for step, digest in history:
         getattr(worker, step)("key", digest)

@@ -19,7 +19,7 @@ def server(tmp_path_factory):
         yield started
 
 
-def test_exported_text_is_not_run_as_a_template(run, server, tmp_path):
+def test_jinja_syntax_in_an_exported_manifest_is_not_evaluated(run, server, tmp_path):
     """Export and reapply as the guide describes, with a description written by an unprivileged
     user.
     """
@@ -47,12 +47,14 @@ def test_exported_text_is_not_run_as_a_template(run, server, tmp_path):
     assert "has no objects" in " ".join(play(tmp_path, tasks, server).split())
 
 
-def test_invalid_choice_is_reported_with_the_object(run):
+def test_error_for_an_invalid_option_value_names_the_manifest_entry(run):
     result = run("apply", {"manifest": {"buckets": [{"name": "abc", "versioning": False}]}})
     assert result["msg"].startswith("bucket abc: value of versioning must be one of")
 
 
-def test_prune_keeps_objects_whose_names_the_server_normalizes_as_paths(run, converge, server):
+def test_prune_keeps_listed_users_and_policies_whose_names_have_extra_slashes(
+    run, converge, server
+):
     manifest = {
         "policies": [{"name": "/team-readers", "policy": READ}],
         "users": [{"name": "/app", "secret_key": SECRET, "policies": ["/team-readers"]}],
@@ -69,12 +71,12 @@ def test_prune_keeps_objects_whose_names_the_server_normalizes_as_paths(run, con
 
 
 @pytest.mark.parametrize("other", ["/readers", "readers/", "./readers", "readers "])
-def test_two_spellings_of_one_policy_are_rejected(run, other):
+def test_manifest_that_names_one_policy_in_two_spellings_is_rejected(run, other):
     policies = [{"name": name, "policy": READ} for name in (other, "readers")]
     assert "listed 2 times" in run("apply", {"manifest": {"policies": policies}})["msg"]
 
 
-def test_prune_keeps_an_object_whose_manifest_entry_has_an_invalid_name(run, server):
+def test_prune_keeps_a_user_whose_name_has_a_trailing_space_in_the_manifest(run, server):
     run("user", {"name": "spaced", "user_secret_key": SECRET})
     manifest = {"users": [{"name": "spaced ", "secret_key": SECRET}]}
     result = run("apply", {"manifest": manifest, "prune": ["users"]})
@@ -82,7 +84,7 @@ def test_prune_keeps_an_object_whose_manifest_entry_has_an_invalid_name(run, ser
     assert server.signs("spaced", SECRET)
 
 
-def test_only_the_notification_rule_is_deferred_until_a_restart_loads_its_target(
+def test_notification_rule_waits_for_a_restart_but_other_bucket_settings_apply_at_once(
     run, converge, server
 ):
     """The first pass adds a target, and the second replaces it with another."""

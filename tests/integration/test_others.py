@@ -38,7 +38,9 @@ def unchanged(run, module, params):
 
 
 @pytest.mark.parametrize(("mc", "access"), [("private", "private"), ("download", "public-read")])
-def test_anonymous_access_set_by_mc_is_unchanged(run, server, mc, access):
+def test_module_reports_no_change_for_anonymous_access_set_by_the_mc_client(
+    run, server, mc, access
+):
     name = server.new()
     server.mc("mb", f"s3/{name}")
     server.mc("anonymous", "set", "public", f"s3/{name}")
@@ -78,7 +80,7 @@ def test_anonymous_bulk_delete_in_a_public_bucket_cannot_reach_another_bucket(ru
     )
 
 
-def test_equivalent_bucket_made_by_mc_is_unchanged(run, server):
+def test_module_reports_no_change_for_an_equivalent_bucket_made_by_the_mc_client(run, server):
     name = server.new()
     server.mc("mb", "--with-lock", f"s3/{name}")
     server.mc("quota", "set", f"s3/{name}", "--size", "3GiB")
@@ -122,7 +124,7 @@ def test_equivalent_bucket_made_by_mc_is_unchanged(run, server):
     )
 
 
-def test_versioning_exclusions_set_by_mc_are_unchanged(run, server):
+def test_module_reports_no_change_for_versioning_exclusions_set_by_the_mc_client(run, server):
     name = server.new()
     server.mc("mb", f"s3/{name}")
     server.mc(
@@ -147,7 +149,9 @@ def test_versioning_exclusions_set_by_mc_are_unchanged(run, server):
         (("compliance", "1y"), {"mode": "compliance", "years": 1}),
     ],
 )
-def test_default_retention_set_by_mc_is_unchanged(run, server, mc, retention):
+def test_module_reports_no_change_for_default_retention_set_by_the_mc_client(
+    run, server, mc, retention
+):
     name = server.new()
     server.mc("mb", "--with-lock", f"s3/{name}")
     server.mc("retention", "set", "--default", *mc, f"s3/{name}")
@@ -163,7 +167,9 @@ def test_default_retention_set_by_mc_is_unchanged(run, server, mc, retention):
         (("sse-kms", KMS_KEY), {"algorithm": "sse-kms", "kms_key_id": KMS_KEY}),
     ],
 )
-def test_default_encryption_set_by_mc_is_unchanged(run, server, mc, encryption):
+def test_module_reports_no_change_for_default_encryption_set_by_the_mc_client(
+    run, server, mc, encryption
+):
     name = server.new()
     server.mc("mb", f"s3/{name}")
     server.mc("encrypt", "set", *mc, f"s3/{name}")
@@ -218,7 +224,7 @@ def test_notification_rule_without_an_id_is_matched_by_its_content(converge, run
     unchanged(run, "bucket", {"name": name, "notification": [], "notification_authoritative": True})
 
 
-def test_equivalent_bucket_made_by_boto3_is_unchanged(run, server):
+def test_module_reports_no_change_for_an_equivalent_bucket_made_by_boto3(run, server):
     name, s3 = server.new(), server.boto3()
     s3.create_bucket(Bucket=name, ObjectLockEnabledForBucket=True)
     s3.put_object_lock_configuration(
@@ -339,7 +345,7 @@ def test_equivalent_bucket_made_by_boto3_is_unchanged(run, server):
     )
 
 
-def test_equivalent_bucket_made_by_minio_py_is_unchanged(run, server):
+def test_module_reports_no_change_for_an_equivalent_bucket_made_by_minio_py(run, server):
     from minio.commonconfig import ENABLED, Filter, Tags
     from minio.lifecycleconfig import Expiration, LifecycleConfig, NoncurrentVersionExpiration, Rule
     from minio.notificationconfig import NotificationConfig, PrefixFilterRule, QueueConfig
@@ -414,7 +420,9 @@ def test_equivalent_bucket_made_by_minio_py_is_unchanged(run, server):
     )
 
 
-def test_equivalent_policy_user_and_service_account_made_by_mc_are_unchanged(run, server, tmp_path):
+def test_modules_report_no_change_for_equivalent_policies_and_accounts_made_by_mc(
+    run, server, tmp_path
+):
     policy, user = server.new("policy"), server.new("user")
     (tmp_path / "policy.json").write_text(
         json.dumps(
@@ -477,7 +485,7 @@ def test_equivalent_policy_user_and_service_account_made_by_mc_are_unchanged(run
     )
 
 
-def test_equivalent_group_and_attachments_made_by_mc_are_unchanged(run, server):
+def test_modules_report_no_change_for_an_equivalent_group_and_its_policies_made_by_mc(run, server):
     group, users = server.new("group"), [server.new("user"), server.new("user")]
     for user in users:
         server.mc("admin", "user", "add", "s3", user, "some-secret")
@@ -514,7 +522,7 @@ def test_equivalent_group_and_attachments_made_by_mc_are_unchanged(run, server):
     )
 
 
-def test_drift_made_by_mc_is_shown_and_repaired(converge, run, server):
+def test_modules_show_and_revert_changes_made_with_the_mc_client(converge, run, server):
     bucket, user = server.new("drift"), server.new("user")
     wish = {
         "manifest": {

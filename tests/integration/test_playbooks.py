@@ -102,7 +102,7 @@ def offsite(second):
 
 
 @pytest.mark.nightly
-def test_module_examples_run_and_print_no_secret(server, offsite, tmp_path):
+def test_documented_module_examples_run_without_printing_secrets(server, offsite, tmp_path):
     tasks = []
     for name in MODULES:
         entry = importlib.import_module(f"ansible_collections.oracle1.minio.plugins.modules.{name}")
@@ -296,9 +296,7 @@ def test_apply_prints_its_progress_in_verbose_mode(server, tmp_path):
     assert line and line.start() < output.index("changed: [localhost]")
 
 
-def test_new_master_secret_updates_existing_accounts_only_with_minio_secret_update(
-    server, tmp_path
-):
+def test_new_master_secret_changes_the_keys_of_existing_accounts_only_on_request(server, tmp_path):
     task = {
         "oracle1.minio.apply": {
             "derive_secrets": True,

@@ -58,7 +58,7 @@ def objects_in(server, pool):
 
 
 @pytest.mark.nightly
-def test_decommission_moves_every_version_and_is_idempotent(many, tmp_path):
+def test_pool_decommission_moves_every_object_version(many, tmp_path):
     run, before, name = runner(many), versions(many), f"{many.directory}/d{{1...4}}"
     listed = run("pool", {})
     assert [pool["name"] for pool in listed["pool"]["pools"]] == [
@@ -184,7 +184,7 @@ def test_a_rebalance_moves_objects_off_the_fuller_pool(uneven):
 
 
 @pytest.mark.nightly
-def test_a_rebalance_can_be_stopped(uneven):
+def test_running_pool_rebalance_can_be_stopped(uneven):
     run = runner(uneven)
     uneven.mc("admin", "rebalance", "start", "s3")
     running_one = run("pool", {"action": "rebalance"})
@@ -196,7 +196,7 @@ def test_a_rebalance_can_be_stopped(uneven):
 
 
 @pytest.mark.nightly
-def test_pool_module_works_after_a_pool_of_the_last_rebalance_was_removed(tmp_path):
+def test_pool_module_works_after_a_previously_rebalanced_pool_was_removed(tmp_path):
     """MinIO's rebalance status fails if the last rebalance had more pools than exist now."""
     with running(tmp_path, pools=("d", "e", "f")) as server:
         server.mc("admin", "rebalance", "start", "s3")

@@ -156,14 +156,14 @@ def server(tmp_path):
         yield started
 
 
-def test_unprepared_decommission_damages_objects_and_settings(server):
+def test_pool_decommission_without_the_safety_checks_damages_objects_and_settings(server):
     """This reproduces the damage that the checks before a decommission must prevent."""
     s3 = written(server)
     decommission(server)
     assert damage(server, s3) == {"old", "lost", "back", "settings"}
 
 
-def test_data_at_risk_is_detected_and_survives_a_prepared_decommission(server):
+def test_pool_decommission_damages_no_data_once_the_reported_risks_are_fixed(server):
     s3 = written(server)
     s3.create_multipart_upload(Bucket="plain", Key="an upload")
     before = moving(server)

@@ -99,7 +99,7 @@ MANIFEST = {
 }
 
 
-def test_prune_removes_only_the_given_kinds_and_keeps_dependencies(converge, run):
+def test_prune_removes_only_the_selected_resource_types(converge, run):
     run("apply", {"manifest": STRANGERS})
     result = converge("apply", {"manifest": MANIFEST, "prune": ["policies", "users"]})
     assert removed(result) == {"policy stray", "user stray"}
@@ -122,15 +122,13 @@ def test_prune_removes_only_the_given_kinds_and_keeps_dependencies(converge, run
     }
 
 
-def test_user_in_prune_keep_stays_with_its_policies(converge, run):
+def test_user_excluded_from_pruning_is_kept_with_its_policies(converge, run):
     run("apply", {"manifest": STRANGERS})
     wish = {"manifest": MANIFEST, "prune": ["policies", "users"], "prune_keep": ["stray"]}
     assert removed(converge("apply", wish)) == set()
 
 
-def test_pruning_all_identity_kinds_keeps_the_manifests_objects_and_dependencies(
-    converge, run, server
-):
+def test_pruning_iam_keeps_everything_that_the_manifest_lists_or_depends_on(converge, run, server):
     run("apply", {"manifest": STRANGERS})
     manifest = {
         **MANIFEST,
@@ -217,7 +215,7 @@ def test_prune_keeps_the_calling_account_and_its_permissions(run, server, by):
         assert not expected or predicted["results"] == result["results"]
 
 
-def test_non_empty_bucket_is_pruned_only_with_prune_force(converge, run, server):
+def test_non_empty_bucket_is_pruned_only_when_forced(converge, run, server):
     run(
         "apply",
         {
@@ -277,7 +275,7 @@ def test_tier_is_not_pruned_while_a_lifecycle_rule_uses_it(converge, run, server
     assert removed(result) == {"tier USED", "bucket user-of-it"} and kept(result) == {}
 
 
-def test_prune_works_with_single_reads(converge, run):
+def test_prune_works_when_resources_are_read_one_by_one_instead_of_in_bulk(converge, run):
     run("apply", {"manifest": STRANGERS})
     result = converge(
         "apply", {"manifest": MANIFEST, "prune": ["policies", "users"], "observe": "single"}
@@ -288,7 +286,7 @@ def test_prune_works_with_single_reads(converge, run):
     )
 
 
-def test_pruning_a_kind_without_entries_requires_prune_empty(run, server):
+def test_pruning_users_needs_confirmation_if_the_manifest_lists_none(run, server):
     run("user", {"name": "somebody", "user_secret_key": SECRET})
     for manifest in ({}, {"users": []}, {"users": [{"name": "somebody", "state": "absent"}]}):
         before = len(server.wire.requests)
@@ -315,7 +313,7 @@ def test_pruning_a_kind_without_entries_requires_prune_empty(run, server):
 
 
 @pytest.mark.nightly
-def test_ldap_attachments_are_pruned_and_attached_policies_are_kept(directory, tmp_path):
+def test_prune_removes_unlisted_ldap_policy_attachments(directory, tmp_path):
     with running(tmp_path / "directory") as server:
 
         def call(name, params, check=False):

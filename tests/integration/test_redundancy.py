@@ -40,7 +40,7 @@ def on_drive(nodes: Nodes, node: int, paths: list[str]) -> bool:
     return all((nodes.file(node, path) / "xl.meta").exists() for path in paths)
 
 
-def test_rolling_restart_waits_for_the_repair_journals_instead_of_a_full_heal(
+def test_rolling_restart_waits_for_minios_own_repairs_instead_of_starting_a_full_heal(
     tmp_path, monkeypatch
 ):
     monkeypatch.setattr(readiness, "heal", lambda *_: pytest.fail("a full heal was started"))
@@ -60,7 +60,7 @@ def test_rolling_restart_waits_for_the_repair_journals_instead_of_a_full_heal(
 
 
 @pytest.mark.nightly
-def test_update_to_the_patched_server_heals_while_the_first_node_is_initializing(tmp_path):
+def test_rolling_update_to_the_patched_server_heals_the_writes_that_each_node_missed(tmp_path):
     with Nodes(tmp_path, executable=binary("MINIO_UNPATCHED_BINARY", "minio", [])) as nodes:
         bucket = nodes.bucket()
         paths = miss(nodes, 3, bucket)

@@ -131,7 +131,7 @@ def arrives(second, bucket, key, body):
 
 
 @pytest.mark.parametrize(("first", "second_state"), pairs(STATES))
-def test_replication_change_is_idempotent_and_predicted_by_check_mode(
+def test_check_mode_predicts_each_change_of_bucket_replication_rules(
     converge, run, server, located, first, second_state
 ):
     name = server.new("replicated")
@@ -149,7 +149,7 @@ def test_replication_change_is_idempotent_and_predicted_by_check_mode(
 
 
 @pytest.mark.parametrize("number", range(len(STATES)))
-def test_returned_replication_can_be_passed_back_as_options_without_a_change(
+def test_passing_returned_replication_rules_back_as_options_changes_nothing(
     run, server, located, number
 ):
     """The result has no secret key, and an existing target needs none, so an export can be applied."""
@@ -178,7 +178,9 @@ def test_object_and_its_delete_marker_are_replicated(converge, server, second, l
     assert markers
 
 
-def test_account_from_the_backup_guide_can_replicate(converge, server, second):
+def test_account_described_in_the_backup_guide_has_enough_permissions_to_replicate(
+    converge, server, second
+):
     guide = (ROOT / "docs/backup.md").read_text().partition("## Replicate to another site")[2]
     there, here = (
         next(iter(yaml.safe_load(block).values()))
@@ -194,7 +196,9 @@ def test_account_from_the_backup_guide_can_replicate(converge, server, second):
     assert arrives(second, "oracle1-backups", "a", b"hello")
 
 
-def test_equivalent_replication_rules_made_by_mc_are_unchanged(run, server, second, located):
+def test_module_reports_no_change_for_equivalent_replication_rules_made_by_mc(
+    run, server, second, located
+):
     name = server.new("replicated")
     server.mc("mb", "--with-versioning", f"s3/{name}")
     url = second.direct.replace("://", f"://{ACCESS_KEY}:{SECRET_KEY}@")
@@ -275,7 +279,7 @@ def test_equivalent_replication_rules_made_by_mc_are_unchanged(run, server, seco
         assert result["changed"] is False, result
 
 
-def test_mc_can_read_and_update_a_rule_made_by_the_module(run, server, located):
+def test_mc_client_can_read_and_update_a_replication_rule_made_by_the_module(run, server, located):
     name = server.new("replicated")
     run("bucket", located({"name": name, **STATES[1]}))
     rule = server.mc("replicate", "ls", f"s3/{name}")["rule"]
@@ -288,7 +292,7 @@ def test_mc_can_read_and_update_a_rule_made_by_the_module(run, server, located):
     )
 
 
-def test_rule_in_the_legacy_format_is_recognised_and_converted(converge, run, server, located):
+def test_replication_rule_in_the_legacy_format_is_converted(converge, run, server, located):
     """The legacy format has the target's ARN in the configuration's Role element."""
     name, s3 = server.new("replicated"), server.boto3()
     run("bucket", located({"name": name, **STATES[1]}))
@@ -319,7 +323,7 @@ def test_rule_in_the_legacy_format_is_recognised_and_converted(converge, run, se
     assert (now["Role"], now["Rules"][1]["Destination"]) == ("", rule["Destination"])
 
 
-def test_unmanaged_rule_is_kept_and_shows_changes_to_its_shared_target(
+def test_replication_rule_that_the_task_does_not_list_is_kept_by_default(
     converge, run, server, second, located
 ):
     name, s3 = server.new("replicated"), server.boto3()
@@ -363,7 +367,9 @@ def test_unmanaged_rule_is_kept_and_shows_changes_to_its_shared_target(
     assert [rule["target"]["bucket"] for rule in result["bucket"]["replication"]] == ["two"]
 
 
-def test_target_that_was_already_unused_is_kept(converge, run, server, located):
+def test_replication_target_that_was_unused_before_the_task_is_not_removed(
+    converge, run, server, located
+):
     name = server.new("replicated")
     run("bucket", located({"name": name, **STATES[4]}))
     arns = {
@@ -405,7 +411,7 @@ def test_target_that_was_already_unused_is_kept(converge, run, server, located):
     assert now["more"] == arns["offsite"]
 
 
-def test_target_secret_is_sent_for_a_new_access_key_or_with_update_secret_always(
+def test_replication_target_secret_is_sent_only_for_a_new_access_key_or_on_request(
     converge, run, server, second, located
 ):
     name = server.new("replicated")
@@ -543,7 +549,7 @@ def test_versioning_cannot_be_suspended_while_replication_rules_exist(
     )
 
 
-def test_force_does_not_remove_a_non_empty_bucket_with_replication_rules(
+def test_non_empty_bucket_with_replication_rules_is_not_removed_even_when_forced(
     converge, run, server, located
 ):
     name = server.new("replicated")
@@ -575,7 +581,9 @@ def test_removing_a_bucket_removes_its_replication_rules_and_targets(
     ],
     ids=["bucket", "secret", "region and secret"],
 )
-def test_rejected_target_leaves_the_replication_untouched(run, server, located, target):
+def test_replication_rules_stay_unchanged_if_the_server_rejects_a_new_target(
+    run, server, located, target
+):
     name = server.new("replicated")
     run("bucket", located({"name": name, **STATES[1]}))
     before = server.boto3().get_bucket_replication(Bucket=name)["ReplicationConfiguration"]
@@ -587,7 +595,7 @@ def test_rejected_target_leaves_the_replication_untouched(run, server, located, 
 
 
 @pytest.mark.parametrize("restorable", [True, False])
-def test_replication_is_restored_when_the_new_rules_are_rejected(
+def test_old_replication_setup_is_restored_if_the_server_rejects_the_new_rules(
     run, server, second, located, restorable
 ):
     """MinIO checks the target's object lock only when the rules are written, after the target."""

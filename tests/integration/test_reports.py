@@ -25,7 +25,7 @@ MASTER = "a master secret of these tests alone, long enough"
         ("report", "minio_report_path"),
     ],
 )
-def test_unreachable_host_is_reported_along_with_the_reachable_ones(
+def test_reporting_playbooks_still_cover_the_other_hosts_when_one_is_unreachable(
     server, tmp_path, playbook, path
 ):
     here = {

@@ -61,7 +61,7 @@ def test_bucket_cors_rules_override_the_global_origins_on_all_nodes_at_once(node
 
 
 @fixed_by("bucket-cors")
-def test_invalid_rules_are_rejected_and_the_old_ones_stay(nodes: Nodes) -> None:
+def test_rejected_cors_rules_do_not_replace_the_existing_ones(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     assert nodes.set(1, bucket, "cors", RULES).status == 200
     for bad in (

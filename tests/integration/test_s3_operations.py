@@ -45,7 +45,7 @@ def test_no_s3_operation_is_misrouted_to_another_handler(nodes: Nodes) -> None:
 
 
 @fixed_by("reject-unsupported")
-def test_unsupported_protection_features_are_rejected_with_501(nodes: Nodes) -> None:
+def test_unsupported_s3_features_such_as_mfa_delete_are_rejected_with_501(nodes: Nodes) -> None:
     bucket = nodes.bucket(locked=True)
     must(nodes.put(1, f"{bucket}/key", b"x"))
     until = "<Mode>GOVERNANCE</Mode><RetainUntilDate>2100-01-01T00:00:00Z</RetainUntilDate>"
@@ -95,7 +95,9 @@ def test_policy_with_a_misspelt_key_is_rejected(nodes: Nodes) -> None:
 
 
 @fixed_by("locked-folder-marker")
-def test_rewriting_a_locked_folder_marker_succeeds_and_changes_nothing(nodes: Nodes) -> None:
+def test_repeated_put_of_an_empty_folder_object_under_retention_succeeds_without_a_change(
+    nodes: Nodes,
+) -> None:
     bucket, s3 = nodes.bucket(locked=True), nodes.s3()
     rule = {"DefaultRetention": {"Mode": "GOVERNANCE", "Days": 1}}
     s3.put_object_lock_configuration(
@@ -110,7 +112,7 @@ def test_rewriting_a_locked_folder_marker_succeeds_and_changes_nothing(nodes: No
 
 
 @fixed_by("s3-details")
-def test_key_with_too_many_bytes_between_slashes_gets_400(nodes: Nodes) -> None:
+def test_object_key_with_an_overlong_path_segment_gets_http_400(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     assert [
         nodes.put(1, f"{bucket}/new{count}/{'漢' * count}", b"x").status for count in (85, 86)

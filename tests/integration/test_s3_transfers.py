@@ -55,7 +55,9 @@ def test_overwrites_of_any_size_leave_no_orphaned_data_directories(nodes: Nodes)
 
 
 @fixed_by("small-objects", passes_unpatched=True)
-def test_object_with_many_inline_versions_is_read(nodes: Nodes) -> None:
+def test_object_with_many_small_versions_stored_in_its_metadata_file_is_readable(
+    nodes: Nodes,
+) -> None:
     """Its xl.meta is too large for the multiplexed connection between the nodes."""
     key = f"{nodes.bucket(versioned=True)}/key"
     for _version in range(12):

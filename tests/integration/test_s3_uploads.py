@@ -46,7 +46,7 @@ def part(response: Response, number: int = 1) -> str:
 
 
 @fixed_by("verify-all-checksums")
-def test_checksum_of_every_algorithm_is_verified(nodes: Nodes) -> None:
+def test_upload_checksum_is_verified_for_every_supported_algorithm(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     for name, checksum in CHECKSUMS.items():
         key, header = f"{bucket}/{name}", {f"x-amz-checksum-{name}": encoded(checksum)}
@@ -58,7 +58,7 @@ def test_checksum_of_every_algorithm_is_verified(nodes: Nodes) -> None:
 
 
 @fixed_by("verify-all-checksums")
-def test_checksum_in_a_trailer_is_verified(nodes: Nodes) -> None:
+def test_upload_checksum_in_an_http_trailer_is_verified(nodes: Nodes) -> None:
     key = f"{nodes.bucket()}/key"
     policy = (
         '{"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*", '

@@ -116,7 +116,9 @@ def receiver() -> Iterator[str]:
     ("name", "states", "first", "second"),
     [*pairs(API, "api", API), *pairs(BROWSER, "browser", BROWSER)],
 )
-def test_subsystem_settings_converge_from_every_state(converge, run, name, states, first, second):
+def test_server_settings_reach_the_desired_state_from_any_initial_state(
+    converge, run, name, states, first, second
+):
     run("config", {"name": name, "settings": states[first]})
     result = converge("config", {"name": name, "settings": states[second]})
     assert result["restart_needed"] is False and set(result["config"]["settings"]) == set(
@@ -125,7 +127,9 @@ def test_subsystem_settings_converge_from_every_state(converge, run, name, state
 
 
 @pytest.mark.parametrize(("first", "second"), pairs(AUDIT))
-def test_audit_target_converges_from_every_state(converge, run, first, second):
+def test_audit_log_target_reaches_the_desired_state_from_any_initial_state(
+    converge, run, first, second
+):
     run("config", {"name": "audit_webhook:siem", **AUDIT[first]})
     result = converge("config", {"name": "audit_webhook:siem", **AUDIT[second]})
     assert result["changed"] is True and TOKEN not in str(result)
@@ -157,7 +161,7 @@ def test_omitted_config_keys_are_left_unchanged(converge, run, server):
     )
 
 
-def test_new_target_is_enabled_by_default_and_a_disabled_one_stays_disabled(
+def test_config_module_enables_a_new_target_but_leaves_a_disabled_one_disabled(
     converge, run, server, receiver
 ):
     name = f"audit_webhook:{server.new('new')}"
@@ -231,7 +235,7 @@ def test_no_audit_log_entry_is_lost_while_the_receiver_is_down(run, server, clie
     siem.server_close()
 
 
-def test_config_secret_is_sent_only_if_missing_or_with_update_secret_always(
+def test_secret_server_setting_is_sent_only_if_it_is_missing_or_on_request(
     converge, run, server, client
 ):
     name = f"audit_webhook:{server.new('secret')}"
@@ -255,7 +259,9 @@ def test_config_secret_is_sent_only_if_missing_or_with_update_secret_always(
     assert "another-token" not in exported(client)
 
 
-def test_secret_that_the_server_returns_is_compared_and_updated(converge, run, server):
+def test_changed_password_in_a_postgresql_connection_string_is_detected_and_updated(
+    converge, run, server
+):
     name = f"notify_postgres:{server.new('db')}"
     wish = {"name": name, "settings": {"enable": False, "table": "events"}}
     for password in ("first-password", "second-password"):
@@ -275,7 +281,7 @@ def test_secret_that_the_server_returns_is_compared_and_updated(converge, run, s
         )
 
 
-def test_setting_that_awaits_a_restart_is_compared_with_the_stored_value(
+def test_stored_setting_that_still_needs_a_restart_is_not_reported_as_changed_again(
     converge, run, server, client, receiver
 ):
     name = f"notify_webhook:{server.new('hook')}"
@@ -310,7 +316,7 @@ def test_setting_that_awaits_a_restart_is_compared_with_the_stored_value(
     assert run("config", {"name": name, "state": "absent"})["restart_needed"] is False
 
 
-def test_equivalent_config_set_by_mc_is_unchanged(run, server, receiver):
+def test_module_reports_no_change_for_equivalent_server_settings_made_by_mc(run, server, receiver):
     server.mc(
         "admin", "config", "set", "s3", "site", "name=here", "region=eu-west-7", "comment=of mc"
     )
@@ -358,7 +364,7 @@ def test_equivalent_config_set_by_mc_is_unchanged(run, server, receiver):
         run("config", {"name": name, "state": "absent"})
 
 
-def test_key_overridden_by_the_environment_is_reported_and_cannot_be_changed(run, server):
+def test_setting_overridden_by_an_environment_variable_cannot_be_changed(run, server):
     assert run("config", {"name": "scanner", "settings": {"speed": "slow"}})["changed"] is False
     assert run("config", {"name": "api", "settings": {"delete_cleanup_interval": "600s"}})[
         "overridden"
@@ -492,7 +498,7 @@ def test_password_in_a_stored_connection_string_is_hidden_in_the_diff(run):
     } and TOKEN not in str(told)
 
 
-def test_server_error_names_the_target_and_the_reason(run):
+def test_error_for_an_unreachable_webhook_names_the_webhook_and_the_reason(run):
     result = run(
         "config", {"name": "notify_webhook:gone", "settings": {"endpoint": "http://127.0.0.1:1/"}}
     )
@@ -572,7 +578,7 @@ def test_concurrent_config_writes_lose_no_update(server, client):
     } == set(range(16))
 
 
-def test_reset_restores_the_defaults_and_applies_at_once_only_to_dynamic_subsystems(server, client):
+def test_config_modules_table_of_defaults_and_restart_needs_matches_the_real_server(server, client):
     """Checks the module's tables against every subsystem that the server lists."""
     names = [
         item["key"]

@@ -111,7 +111,7 @@ def single(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     )
 
 
-def test_kms_key_is_created_idempotently_and_encrypts_objects(converge, run, server):
+def test_kms_key_created_by_the_module_encrypts_objects(converge, run, server):
     name = server.new("key")
     assert converge("kms_key", {"name": name})["diff"] == {
         "before": {},
@@ -131,13 +131,13 @@ def test_kms_key_is_created_idempotently_and_encrypts_objects(converge, run, ser
     assert s3.get_object(Bucket=bucket, Key="object")["SSEKMSKeyId"].endswith(name)
 
 
-def test_kms_key_examples_run(server, tmp_path):
+def test_documented_examples_of_the_kms_key_module_run(server, tmp_path):
     assert (
         play(tmp_path, yaml.safe_load(kms_key.EXAMPLES), server).count("changed: [localhost]") == 1
     )
 
 
-def test_kms_key_created_by_mc_is_unchanged(run, server):
+def test_module_reports_no_change_for_a_kms_key_created_by_the_mc_client(run, server):
     name = server.new("mc")
     server.mc("admin", "kms", "key", "create", "s3", name)
     for check in (True, False):
@@ -153,7 +153,7 @@ def test_kms_key_cannot_be_removed(run, server):
         )
 
 
-def test_kes_error_for_an_invalid_key_name_is_reported(run):
+def test_error_from_the_kms_for_an_invalid_key_name_is_reported(run):
     result = run("kms_key", {"name": "a name/x"})
     assert (
         result["failed"]

@@ -75,7 +75,7 @@ def user(run: Any, server: Any, *actions: str) -> str:
 
 
 @pytest.mark.parametrize("path", METRICS)
-def test_token_works_only_for_an_enabled_user_with_the_prometheus_permission(
+def test_metrics_token_works_only_for_an_enabled_user_with_the_prometheus_permission(
     run, server, tmp_path, path
 ):
     name = user(run, server, "admin:Prometheus")
@@ -90,7 +90,7 @@ def test_token_works_only_for_an_enabled_user_with_the_prometheus_permission(
     assert status(server, path, bearer) == 403
 
 
-def test_token_is_equivalent_to_the_one_that_mc_generates(server, tmp_path):
+def test_metrics_token_is_equivalent_to_the_one_that_the_mc_client_generates(server, tmp_path):
     made = yaml.safe_load(server.text("admin", "prometheus", "generate", "s3"))["scrape_configs"][
         0
     ]["bearer_token"]
@@ -106,7 +106,7 @@ def test_token_is_equivalent_to_the_one_that_mc_generates(server, tmp_path):
     assert [status(server, path, ours) for path in METRICS] == [200, 200]
 
 
-def test_token_file_is_rewritten_if_invalid_expiring_or_with_the_wrong_mode(tmp_path):
+def test_metrics_token_file_is_rewritten_if_invalid_expiring_or_with_wrong_permissions(tmp_path):
     path = tmp_path / "token"
     assert kept(path)["changed"] is True and stat.S_IMODE(path.stat().st_mode) == 0o600
     soon = token_of.make(ACCESS_KEY, SECRET_KEY, int(time.time()) + 20 * token_of.DAY)

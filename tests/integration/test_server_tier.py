@@ -100,7 +100,7 @@ def test_tier_location_changes_only_by_removing_and_recreating_the_tier(
         ),
     ],
 )
-def test_tier_added_by_mc_is_unchanged_and_equals_one_added_by_the_module(
+def test_module_reports_no_change_for_an_equivalent_remote_tier_added_by_mc(
     run, server, remote, arguments, wish
 ):
     theirs, ours = server.new("mc").upper(), server.new("ours").upper()
@@ -135,7 +135,7 @@ def test_tier_added_by_mc_is_unchanged_and_equals_one_added_by_the_module(
         run("tier", {"name": name, "state": "absent"})
 
 
-def test_tier_credentials_change_only_with_update_secret_always(converge, run, server, remote):
+def test_remote_tier_credentials_are_overwritten_only_on_request(converge, run, server, remote):
     name = server.new("tier").upper()
     wish = {
         "name": name,
@@ -207,7 +207,9 @@ def test_lifecycle_rule_transitions_an_object_to_a_tier_added_by_the_module(
 
 
 @pytest.mark.nightly
-def test_tier_examples_run_and_print_no_secret(server, remote, tmp_path):
+def test_documented_examples_of_the_tier_module_run_without_printing_secrets(
+    server, remote, tmp_path
+):
     output = play(
         tmp_path,
         yaml.safe_load(tier.EXAMPLES),
@@ -422,7 +424,9 @@ def test_azure_tier_is_created_updated_and_removed(converge, run, server, stand_
     converge("tier", {"name": name, "state": "absent"})
 
 
-def test_gcs_tier_sends_its_credentials_and_reports_their_rejection(run, server, stand_in):
+def test_tier_module_reports_when_google_cloud_storage_credentials_are_rejected(
+    run, server, stand_in
+):
     """Only Google's token endpoint can be mocked, so the test ends at the rejected login."""
     key = (
         rsa.generate_private_key(public_exponent=65537, key_size=2048)

@@ -50,7 +50,7 @@ def uptime(server):
     return server.mc("admin", "info", "s3")["info"]["servers"][0].get("uptime", 0)
 
 
-def test_restart_returns_only_when_the_new_process_serves(own):
+def test_restart_task_returns_only_when_the_new_minio_process_serves_requests(own):
     run = runner(own)
     before, began = uptime(own), time.monotonic()
     checked = run("service", {"action": "restart"}, check=True)
@@ -61,7 +61,7 @@ def test_restart_returns_only_when_the_new_process_serves(own):
     assert answers(own)
 
 
-def test_freeze_is_idempotent_and_unfreeze_undoes_every_freeze(own):
+def test_unfreeze_resumes_s3_requests_even_if_the_server_was_frozen_twice(own):
     run, quick = runner(own), {"probe_timeout": 1}
     assert run("service", {"action": "unfreeze", **quick})["changed"] is False
     assert run("service", {"action": "freeze", **quick}, check=True)["changed"] is True
@@ -95,7 +95,7 @@ def test_unreachable_server_is_not_mistaken_for_a_frozen_one(run):
     assert result["failed"] and "no answer from" in result["msg"]
 
 
-def test_action_stop_is_rejected(run):
+def test_service_module_does_not_accept_stop_as_an_action(run):
     assert "value of action must be one of" in run("service", {"action": "stop"})["msg"]
 
 

@@ -141,7 +141,7 @@ def test_application_keeps_its_access_key_and_policies_after_the_switch_to_ldap(
     assert reads_reports_alone(key)
 
 
-def test_buckets_shorthand_works_for_applications_with_ldap_enabled(with_directory):
+def test_per_bucket_access_for_application_accounts_works_with_ldap_enabled(with_directory):
     user = {**APPLICATION, "name": "short", "buckets": {"reports": "read-only"}}
     for changed in (True, False):
         result = runner(with_directory)("apply", {"manifest": {"users": [user]}})
@@ -186,7 +186,7 @@ def permissions(server: Server, name: str) -> list[bool]:
     return allowed
 
 
-def test_switching_ldap_on_changes_no_permission(tmp_path, directory):
+def test_enabling_ldap_does_not_change_the_permissions_of_existing_accounts(tmp_path, directory):
     own = [
         {"Effect": "Allow", "Action": "s3:*", "Resource": "arn:aws:s3:::home/${aws:username}/*"},
         {

@@ -79,7 +79,7 @@ def told(server):
     )
 
 
-def test_site_replication_is_set_up_extended_reduced_and_removed(sites):
+def test_site_replication_module_adds_and_removes_sites(sites):
     converge = converger(runner(sites["berlin"]))
     sites["berlin"].boto3().create_bucket(Bucket="before")
     linked = converge("site_replication", wish(sites, "berlin", "paris"))
@@ -155,7 +155,7 @@ def test_site_replication_is_set_up_extended_reduced_and_removed(sites):
     }
 
 
-def test_verify_leaves_no_bucket_behind_on_replicated_sites(sites):
+def test_verify_playbook_leaves_no_test_bucket_behind_on_replicated_sites(sites):
     """Replicated buckets are versioned, and keep a deleted version until all sites have deleted it."""
     runner(sites["berlin"])("site_replication", wish(sites, "berlin", "paris"))
     for name in ("berlin", "paris"):
@@ -211,7 +211,7 @@ def test_replication_metrics_used_by_alerts_and_panels_exist_with_site_replicati
     assert asked == exposed().keys() and "minio_node_replication_link_online" in asked
 
 
-def test_site_replication_set_up_by_mc_is_unchanged_and_can_be_updated(sites, monkeypatch):
+def test_module_takes_over_site_replication_that_the_mc_client_set_up(sites, monkeypatch):
     for name in ("berlin", "paris"):
         monkeypatch.setitem(sites["berlin"].aliases, name, sites[name].direct)
     sites["berlin"].mc("admin", "replicate", "add", "berlin", "paris", "--replicate-ilm-expiry")
@@ -242,7 +242,7 @@ def test_site_replication_set_up_by_mc_is_unchanged_and_can_be_updated(sites, mo
     assert told(sites["berlin"])["paris"] == moved
 
 
-def test_unlisted_sites_are_removed_with_sites_authoritative(sites):
+def test_unlisted_sites_are_removed_from_replication_in_authoritative_mode(sites):
     converge = converger(runner(sites["berlin"]))
     converge("site_replication", wish(sites, "berlin", "paris"))
     converge("site_replication", wish(sites, "berlin", "rome", sites_authoritative=True))
@@ -366,7 +366,7 @@ def test_removing_site_replication_also_removes_its_bucket_replication_rules(
         assert [rule["ID"] for rule in left] == ["mine"]
 
 
-def test_cluster_in_site_replication_cannot_change_its_name_or_join_another(sites):
+def test_replicated_site_cannot_be_added_to_a_second_site_replication_setup(sites):
     runner(sites["berlin"])("site_replication", wish(sites, "berlin", "paris"))
     paris, rome = runner(sites["paris"]), runner(sites["rome"])
     assert (

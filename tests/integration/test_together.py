@@ -147,7 +147,9 @@ def hosts(server):
         for there in (True, False)
     ],
 )
-def test_concurrent_additions_to_one_object_are_all_kept(run, server, hosts, places, what, there):
+def test_concurrent_tasks_that_add_to_the_same_resource_lose_no_update(
+    run, server, hosts, places, what, there
+):
     module, addition, question, found = ADDED[what]
     name = server.new(module)
     if there:

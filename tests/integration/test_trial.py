@@ -60,7 +60,7 @@ def command_line(path: Path) -> str:
 
 
 @pytest.mark.parametrize(("settings", "words"), REFUSED)
-def test_invalid_setting_fails_the_smoke_test_with_the_servers_error(
+def test_smoke_test_before_a_restart_fails_on_an_invalid_server_setting(
     settings: dict[str, str], words: str
 ) -> None:
     with pytest.raises(trial.TrialFailed, match=words):
@@ -69,11 +69,13 @@ def test_invalid_setting_fails_the_smoke_test_with_the_servers_error(
 
 @pytest.mark.nightly
 @pytest.mark.parametrize("drives", [(1,), (2,), (3,), (16,), (4, 6)], ids=str)
-def test_smoke_test_passes_for_every_erasure_set_size(drives: tuple[int, ...]) -> None:
+def test_smoke_test_of_new_server_settings_passes_for_every_erasure_set_size(
+    drives: tuple[int, ...],
+) -> None:
     attempt({}, drives)
 
 
-def test_smoke_test_contacts_no_external_service() -> None:
+def test_smoke_test_of_new_server_settings_contacts_no_external_service() -> None:
     with socket.create_server(("127.0.0.1", 0)) as outside:
         outside.settimeout(0)
         address = f"127.0.0.1:{outside.getsockname()[1]}"

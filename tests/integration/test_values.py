@@ -41,7 +41,9 @@ STATEMENTS = {
 
 
 @pytest.mark.parametrize("statements", STATEMENTS.values(), ids=STATEMENTS)
-def test_policy_that_the_server_normalizes_is_idempotent(converge, server, statements):
+def test_policy_is_not_reported_as_changed_after_the_server_normalizes_it(
+    converge, server, statements
+):
     converge("policy", {"name": server.new("policy"), "policy": {"Statement": statements}})
     name = server.new()
     for item in statements:

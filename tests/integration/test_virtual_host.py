@@ -77,7 +77,7 @@ def test_path_style_and_virtual_hosted_style_address_the_same_object(
     assert balancer.boto3().list_objects_v2(Bucket="photos")["KeyCount"] == 0
 
 
-def test_buckets_are_listed_at_the_domain_and_created_at_a_subdomain(s3: Any) -> None:
+def test_virtual_hosted_style_requests_can_list_and_create_buckets(s3: Any) -> None:
     s3.create_bucket(Bucket="new")
     assert {"new", "photos"} <= {bucket["Name"] for bucket in s3.list_buckets()["Buckets"]}
 
@@ -107,7 +107,7 @@ def test_virtual_hosted_multipart_upload_is_listed_and_completed(s3: Any) -> Non
         (f"not-{DOMAIN}", "/photos", False),
     ],
 )
-def test_blocking_rule_delete_tags_matches_objects_but_not_buckets(
+def test_load_balancer_filter_blocks_deleting_object_tags_but_not_bucket_tags(
     balancer: Server, host: str, path: str, is_object: bool
 ) -> None:
     answer = ask(balancer, "DELETE", host, f"{path}?tagging")
@@ -144,7 +144,7 @@ def test_health_endpoint_works_at_the_s3_domain(balancer: Server) -> None:
     assert ask(balancer, "GET", DOMAIN, "/health").json()["status"] == "serving"
 
 
-def test_object_named_health_is_held_and_blocked_for_maintenance_like_any_other(
+def test_request_for_an_object_named_health_is_not_mistaken_for_a_health_check(
     balancer: Server, s3: Any
 ) -> None:
     hold, stopped = balancer.directory / "hold", balancer.directory / "stopped"

@@ -108,12 +108,14 @@ def changes(server: Server, manifest: dict[str, Any], **options: Any) -> list[st
 
 
 @pytest.mark.parametrize("name", ["reader", "nested", "jdoe", "zoe", "pat"])
-def test_members_of_an_ad_group_list_and_read(with_samba, name):
+def test_active_directory_group_members_can_read_only_the_bucket_granted_to_the_group(
+    with_samba, name
+):
     s3 = by_password(with_samba, name)
     assert reads_reports_alone(s3) and s3.list_objects_v2(Bucket="reports")["KeyCount"] == 1
 
 
-def test_members_of_the_administrators_group_write(with_samba):
+def test_active_directory_administrators_can_write_objects(with_samba):
     assert by_password(with_samba, "alice").put_object(Bucket="others", Key="b", Body=b"")
 
 
@@ -125,11 +127,13 @@ def test_members_of_the_administrators_group_write(with_samba):
         (r"EXAMPLE\alice", "no user has this name and this password"),
     ],
 )
-def test_ad_logins_fail_as_the_guide_says(with_samba, name, words):
+def test_failed_active_directory_logins_give_the_errors_that_the_guide_documents(
+    with_samba, name, words
+):
     assert words in by_password(with_samba, name) and words in GUIDE
 
 
-def test_ad_distinguished_names_survive_export_and_prune_regardless_of_case(with_samba):
+def test_export_and_prune_ignore_the_case_of_active_directory_distinguished_names(with_samba):
     entities = [f"ldap_user:{dn(name)}" for name in ("jdoe", "zoe", "pat")]
     groups = ("Team", r"Sales\, Europe", "Büro", r"R&D \+ QA/Test")
     entities += [f"ldap_group:{dn(name)}" for name in groups]
@@ -146,7 +150,7 @@ def test_ad_distinguished_names_survive_export_and_prune_regardless_of_case(with
     assert sorted(map(str.lower, removed)) == sorted(f"removed {e.lower()}" for e in entities)
 
 
-def test_the_attachment_of_a_deleted_ad_group_is_pruned(with_samba, samba):
+def test_policy_attachment_of_a_deleted_active_directory_group_is_pruned(with_samba, samba):
     samba.tool("group", "add", "Aufgelöst", "--groupou=OU=Groups")
     entity = "ldap_group:cn=Aufgelöst,ou=Groups,dc=example,dc=com"
     changes(with_samba, {"policy_attachments": [{"entity": entity, "policies": ["readonly"]}]})
@@ -159,16 +163,20 @@ def test_the_attachment_of_a_deleted_ad_group_is_pruned(with_samba, samba):
 
 
 @pytest.mark.parametrize("name", ["reader", "intern", "seller"])
-def test_members_of_a_keycloak_group_or_its_subgroup_read(with_keycloak, keycloak, name):
+def test_members_of_a_keycloak_group_or_its_subgroup_get_the_groups_read_access(
+    with_keycloak, keycloak, name
+):
     assert reads_reports_alone(by_token(with_keycloak, keycloak, name))
 
 
 @pytest.mark.parametrize("name", ["guest", "comma", "nogroup"])
-def test_the_name_of_a_subgroup_grants_nothing(with_keycloak, keycloak, name):
+def test_name_of_a_keycloak_subgroup_is_not_taken_as_a_policy_name(with_keycloak, keycloak, name):
     assert "claim missing from the JWT token" in by_token(with_keycloak, keycloak, name)
 
 
-def test_group_paths_in_the_claim_are_as_unsafe_as_the_guide_says(tmp_path, keycloak):
+def test_keycloak_group_name_with_a_comma_grants_extra_access_if_paths_are_the_claim(
+    tmp_path, keycloak
+):
     manifest = recipe("Keycloak", "https://login.example.com", keycloak.url)
     manifest["openid"][0]["claim_name"] = "groups"
     with configured(tmp_path, keycloak.folder, manifest) as server:

@@ -155,7 +155,7 @@ def sources(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[Source, 
 
 
 @pytest.mark.parametrize("package", patched_packages())
-def test_patches_break_no_upstream_test_unintentionally(
+def test_upstream_minio_tests_pass_with_our_patches_except_for_known_differences(
     sources: tuple[Source, Source], package: str
 ) -> None:
     names, patched_names = (source.compile(package) for source in sources)

@@ -232,7 +232,7 @@ def installed(kind: str) -> Existing:
     return Existing(f"http://{LAB[f'{kind}1']['ansible_host']}:{port}", root, region, STATE / kind)
 
 
-def test_adopt_generates_an_inventory_from_a_container_cluster(containers):
+def test_adopt_playbook_generates_an_inventory_from_a_minio_cluster_in_containers(containers):
     containers.fill()
     user = STATE / "old.json"
     user.write_text(json.dumps({"all": {"hosts": {"old": {"ansible_user": "ops"}}}}))
@@ -264,7 +264,7 @@ def test_adopt_generates_an_inventory_from_a_container_cluster(containers):
     assert run.status == 0 and run.changed() == [], run.text[-3000:]
 
 
-def test_live_migration_replicates_containers_while_clients_use_both_clusters(containers):
+def test_live_migration_copies_all_data_from_a_container_cluster_that_is_in_use(containers):
     before = containers.everything(containers.root)
     inventory = ["-i", str(containers.folder)]
     # Port 9100 of the old load balancer always reaches the old cluster.
@@ -310,7 +310,7 @@ def test_live_migration_replicates_containers_while_clients_use_both_clusters(co
     assert run.status == 0, run.text[-3000:]
 
 
-def test_containers_migrate_to_new_hosts_while_clients_write(containers):
+def test_minio_cluster_in_containers_is_migrated_to_new_hosts_while_clients_write(containers):
     before = containers.everything(containers.root)
     inventory = ["-i", str(containers.folder)]
     with Load(
@@ -351,7 +351,7 @@ def test_containers_migrate_to_new_hosts_while_clients_write(containers):
 
 
 @pytest.mark.parametrize("kind", ["hand", "role"])
-def test_existing_cluster_is_adopted_in_place(kind):
+def test_collection_takes_over_an_existing_cluster_on_the_same_hosts(kind):
     cluster, hosts = installed(kind), [f"{kind}{number}" for number in (1, 2, 3)]
     before = cluster.fill()
     run = cluster.adopt(",".join(hosts))

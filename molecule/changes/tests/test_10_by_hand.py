@@ -1,4 +1,4 @@
-"""verify.yml and drift.yml name what was changed by hand, and a full system disk fails no upload."""
+"""verify.yml and drift.yml report manual changes, and uploads work with a full system disk."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def by_hand(host, change, undo):
 
 
 def failures():
-    """The failed rows of the table that verify.yml shows."""
+    """Run verify.yml and return the FAILED rows of its result table."""
     run = play("verify", "-e", "minio_verify_repair_timeout=0")
     assert run.status != 0
     return "\n".join(
@@ -28,18 +28,18 @@ def failures():
     )
 
 
-def test_verify_names_a_drained_node():
+def test_verify_playbook_reports_a_node_left_drained_on_a_load_balancer():
     mark = "/etc/nginx/minio_lb_drained/minio2"
     with by_hand("minio3", f"touch {mark}", f"rm {mark}"):
         assert "minio3 sends no requests to minio2" in failures()
 
 
-def test_verify_names_a_second_holder_of_the_vip():
+def test_verify_playbook_reports_when_two_hosts_hold_the_vip():
     with by_hand("util4", f"ip address add {VIP}/32 dev eth0", f"ip address del {VIP}/32 dev eth0"):
         assert f"{holders()[0]} holds the VIP, and so does" in failures()
 
 
-def test_verify_names_a_wrong_address_and_the_broken_link():
+def test_verify_playbook_reports_a_wrong_node_address_in_etc_hosts():
     right, wrong = LAB["minio2"]["ansible_host"], LAB["util4"]["ansible_host"]
     swap = "sed 's/^{} /{} /' /etc/hosts > /tmp/hosts && cat /tmp/hosts > /etc/hosts && systemctl restart minio"
     with by_hand("minio1", swap.format(right, wrong), swap.format(wrong, right)):
@@ -49,14 +49,14 @@ def test_verify_names_a_wrong_address_and_the_broken_link():
     assert "minio1:9001 cannot reach minio2:9001" in found or "minio2 is offline" in found
 
 
-def test_parity_cannot_be_changed_by_hand(cluster):
+def test_erasure_coding_parity_cannot_be_changed_with_the_mc_client(cluster):
     cluster.mc("admin", "config", "set", "oracle1", "storage_class", "standard=EC:0", ok=False)
     info = json.loads(cluster.mc("admin", "info", "oracle1").stdout)["info"]
     cluster.mc("admin", "config", "reset", "oracle1", "storage_class", ok=False)
     assert info["backend"]["standardSCParity"] == 1
 
 
-def test_drift_names_the_object_and_the_difference(tmp_path):
+def test_drift_report_shows_manual_changes_to_the_load_balancer_with_their_diff(tmp_path):
     mark, unit = "/etc/nginx/minio_lb_drained/minio2", "/etc/systemd/system/minio-lb-hold.service"
     with by_hand(
         "minio1",
@@ -70,12 +70,12 @@ def test_drift_names_the_object_and_the_difference(tmp_path):
     assert differences[unit]["missing lines"]["after"] == ["TimeoutStopSec=10"]
 
 
-def test_another_order_of_the_hosts_is_the_same_cluster(tmp_path):
+def test_reordering_the_hosts_in_the_inventory_changes_nothing(tmp_path):
     reversed_groups = {group: hosts[::-1] for group, hosts in GROUPS.items()}
     assert succeeds("site", inventories=inventory(tmp_path, **reversed_groups)).changed() == []
 
 
-def test_access_log_has_a_size_limit(s3):
+def test_nginx_access_log_is_rotated_when_it_exceeds_its_size_limit(s3):
     log = "/var/log/nginx/minio_access.log"
     (holder,) = holders()
     ssh(holder, "truncate", "--size=300M", log)
@@ -86,7 +86,7 @@ def test_access_log_has_a_size_limit(s3):
     ssh(holder, "rm", f"{log}.full")
 
 
-def test_full_system_disk_fails_no_upload_while_a_node_is_drained(s3, bucket):
+def test_upload_succeeds_with_a_full_load_balancer_disk_while_a_node_is_drained(s3, bucket):
     bodies, mark = "/var/lib/nginx", "/etc/nginx/minio_lb_drained/minio2"
     fill = f"mount -t tmpfs -o size=64k full {bodies} && systemctl restart nginx && touch {mark}"
     with by_hand("minio1", fill, f"rm {mark}; umount {bodies}; systemctl restart nginx"):
@@ -97,7 +97,7 @@ def test_full_system_disk_fails_no_upload_while_a_node_is_drained(s3, bucket):
         s3.put_object(Bucket=bucket, Key="large", Body=bytes(5_000_000))
 
 
-def test_drive_that_is_not_mounted_is_reported_as_that():
+def test_minio_service_log_names_a_drive_that_is_not_mounted():
     node, drive = "minio3", "/mnt/minio/drive1"
     unit = "mnt-minio-drive1.mount"
     unmount = f"systemctl stop minio && umount {drive} && systemctl mask --runtime {unit} && systemctl start --no-block minio"
@@ -114,8 +114,8 @@ def test_drive_that_is_not_mounted_is_reported_as_that():
     MACHINES.wait_whole()
 
 
-def test_drives_grow_while_clients_write(cluster):
-    """The steps of docs/hosts_change.md."""
+def test_drives_can_be_enlarged_while_clients_write(cluster):
+    """Follows the procedure for enlarging drives in docs/hosts_change.md."""
     drive = "/mnt/minio/drive1"
 
     def sizes():

@@ -1,4 +1,4 @@
-"""Two runs meet, and a second node fails during maintenance."""
+"""Concurrent playbook runs, and the failure of a second node during a rolling restart."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from changes import MACHINES, succeeds
 from conftest import ROOT, command, environment, play, ssh, wait_until
 
 
-def test_second_run_names_the_first_and_the_lock_of_a_killed_run_ends(tmp_path):
+def test_second_playbook_run_is_rejected_while_another_run_holds_the_cluster_lock(tmp_path):
     (tmp_path / "slow.yml").write_text(
         "- ansible.builtin.command: sh -c 'touch /tmp/slow; sleep 300'\n"
     )
@@ -37,7 +37,7 @@ def test_second_run_names_the_first_and_the_lock_of_a_killed_run_ends(tmp_path):
     succeeds("deploy", "--tags", "lb")
 
 
-def test_host_is_not_rebooted_after_a_second_node_has_failed(tmp_path):
+def test_rolling_restart_does_not_reboot_a_host_if_another_node_has_just_failed(tmp_path):
     (tmp_path / "fail.yml").write_text(
         "- ansible.builtin.command: systemctl stop minio\n  delegate_to: minio3\n"
     )

@@ -1,4 +1,4 @@
-"""With a host down, each playbook works, or refuses before it changes anything and names the way out."""
+"""With a host down, each playbook either works, or fails before any change and explains the fix."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def dead():
 class TestWhileAHostIsDead:
     @LIMITS
     @pytest.mark.parametrize("playbook", ["site", "configure", "monitoring", "rotate_credentials"])
-    def test_playbook_works_and_says_what_is_pending(self, playbook, limit):
+    def test_playbook_reports_the_work_on_an_unreachable_host_as_pending(self, playbook, limit):
         with clients():
             run = play(playbook, *limit)
         assert f"Pending: {DEAD} is down" in run.text, run.text[-3000:]
@@ -34,11 +34,11 @@ class TestWhileAHostIsDead:
             if line.startswith("FAILED ") and f"FAILED {DEAD}" not in line
         }
         assert all("survey |" in task or "verify |" in task for task in failed), failed
-        # The host has no change to wait for, so the others have none either.
+        # The inventory is unchanged, so the run must not change the reachable hosts.
         assert run.changed() == []
 
     @LIMITS
-    def test_diagnosis_works(self, limit, tmp_path):
+    def test_diagnose_playbook_writes_its_archive_while_a_host_is_down(self, limit, tmp_path):
         succeeds("diagnose", *limit, "-e", f"minio_diagnose_path={tmp_path}/made.tar.gz")
         assert (tmp_path / "made.tar.gz").exists()
 
@@ -53,7 +53,7 @@ class TestWhileAHostIsDead:
         ],
         ids=lambda words: words.split()[0],
     )
-    def test_playbook_that_needs_all_hosts_refuses(self, words):
+    def test_playbook_that_needs_all_hosts_fails_before_any_change_if_one_is_down(self, words):
         run = play(*words.split())
         assert run.status != 0 and run.changed() == []
         assert f"{DEAD} cannot be used" in run.text and "replace_node.yml" in run.text
@@ -61,23 +61,25 @@ class TestWhileAHostIsDead:
     @pytest.mark.parametrize(
         "words", ["restart", "rotate_ca", "expand", "destroy -e minio_destroy_confirm=oracle1"]
     )
-    def test_limit_does_not_bypass_the_refusal(self, words):
+    def test_excluding_a_dead_host_with_limit_does_not_bypass_the_check_that_all_hosts_are_up(
+        self, words
+    ):
         run = play(*words.split(), "--limit", f"!{DEAD}")
         assert run.status != 0 and run.changed() == [] and DEAD in run.text
 
     @LIMITS
     @pytest.mark.parametrize("playbook", ["heal", "resync", "status", "report"])
-    def test_playbook_for_the_api_works_or_names_the_host(self, playbook, limit):
+    def test_api_only_playbook_either_succeeds_or_names_the_unreachable_host(self, playbook, limit):
         run = play(playbook, *limit)
         assert run.status == 0 or DEAD in run.text.partition("\nFAILED ")[2], run.text[-3000:]
 
-    def test_new_root_password_is_refused(self):
+    def test_root_password_rotation_is_rejected_while_a_host_is_down(self):
         run = play("rotate_credentials", "-e", '{"minio_secret_generations": {"root": 2}}')
         assert run.status != 0 and run.changed() == []
         assert "MINIO_ROOT_PASSWORD" in run.text and "minio_server_allow_down" in run.text
 
     @LIMITS
-    def test_cluster_stops_and_starts(self, limit, s3):
+    def test_cluster_can_be_stopped_and_started_while_a_host_is_down(self, limit, s3):
         options = (*limit, "-e", "minio_server_allow_outage=true", "-e", "minio_start_timeout=5")
         run = play("stop", *options)
         assert f"Pending: {DEAD} is down" in run.text, run.text[-3000:]
@@ -87,7 +89,7 @@ class TestWhileAHostIsDead:
         assert f"Pending: {DEAD} is down" in run.text, run.text[-3000:]
         s3.put_object(Bucket="oracle1-cache", Key="started", Body=b"x")
 
-    def test_setting_that_needs_a_restart_waits(self):
+    def test_restart_for_a_new_manifest_setting_is_postponed_while_a_host_is_down(self):
         config = {
             "name": "notify_webhook:waits",
             "settings": {"endpoint": "http://127.0.0.1:9100/"},
@@ -99,11 +101,11 @@ class TestWhileAHostIsDead:
         gone = {"config": [{"name": config["name"], "state": "absent"}]}
         succeeds("configure", "-e", json.dumps({"minio_configure_manifest_more": gone}))
 
-    def test_new_setting_waits(self):
+    def test_change_to_minios_environment_file_is_postponed_while_a_host_is_down(self):
         assert "Pending: minio1 gets /etc/default/minio" in play("deploy", "-e", NEW).text
 
 
-def test_next_run_completes_the_work():
+def test_postponed_changes_are_applied_once_the_dead_host_is_back():
     MACHINES.wait_whole()
     with clients():
         assert "Pending" not in succeeds("site", "-e", NEW).text

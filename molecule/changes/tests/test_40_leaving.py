@@ -1,4 +1,4 @@
-"""A host that leaves a group or the inventory is like one that never had the role."""
+"""Removing a host from a group or from the inventory removes that group's services from the host."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from changes import clients, footprint, holders, inventory, succeeds, switched_o
 from conftest import GROUPS, LAB, NODES, play, secret, ssh, wait_until
 
 BALANCERS = [*GROUPS["minio_lb"], "util4"]
-# The stand-in for Grafana's packages is served on the first monitoring host only.
+# The mock Grafana package repository runs on the first monitoring host only.
 NO_GRAFANA = ("--skip-tags", "grafana")
 
 
-def test_load_balancer_that_leaves_the_inventory_is_as_before(tmp_path):
+def test_load_balancer_host_removed_from_the_inventory_is_cleaned_up(tmp_path):
     before = footprint("util4")
     with clients():
         succeeds("site", inventories=inventory(tmp_path, minio_lb=BALANCERS))
@@ -23,7 +23,7 @@ def test_load_balancer_that_leaves_the_inventory_is_as_before(tmp_path):
     assert "util4" not in ssh("minio1", "cat", "/etc/oracle1-minio-members.json").stdout
 
 
-def test_host_that_left_while_it_was_down_is_named_until_it_is_cleaned(tmp_path):
+def test_load_balancer_removed_from_the_inventory_while_down_is_cleaned_up_on_its_return(tmp_path):
     before = footprint("util4")
     succeeds("deploy", "--tags", "lb", inventories=inventory(tmp_path, minio_lb=BALANCERS))
     with switched_off("util4"):
@@ -33,12 +33,12 @@ def test_host_that_left_while_it_was_down_is_named_until_it_is_cleaned(tmp_path)
     assert footprint("util4") == before
 
 
-def test_monitoring_moves_with_its_history(tmp_path):
+def test_monitoring_can_move_to_another_host_with_its_prometheus_data(tmp_path):
     samples = "/var/lib/prometheus/metrics2"
     moved = inventory(tmp_path, minio_monitoring=["util4"])
     succeeds("site", *NO_GRAFANA, inventories=moved)
     assert footprint("minio3") == footprint("minio2")
-    # The steps of docs/hosts_change.md.
+    # Copy the Prometheus data as docs/hosts_change.md describes.
     archive = ssh("minio3", "sh", "-c", f"tar -C {samples} -cz . | base64").stdout
     unpack = (
         f"systemctl stop prometheus && find {samples} -mindepth 1 -delete && base64 -d | tar -C {samples} -xz"
@@ -55,7 +55,7 @@ def test_monitoring_moves_with_its_history(tmp_path):
     assert "prometheus.service" in footprint("minio3") and footprint("util4") == set()
 
 
-def test_empty_monitoring_group_stops_every_exporter(tmp_path):
+def test_emptying_the_monitoring_group_stops_all_monitoring_services(tmp_path):
     before = footprint("minio3")
     succeeds("site", inventories=inventory(tmp_path, minio_monitoring=[]))
     assert [
@@ -78,7 +78,7 @@ def test_empty_monitoring_group_stops_every_exporter(tmp_path):
     ],
     ids=lambda value: next(iter(value)) if isinstance(value, dict) else "",
 )
-def test_switch_that_goes_off_undoes_its_effect(switch, gone):
+def test_disabling_a_feature_removes_its_services_from_the_host(switch, gone):
     before = footprint("minio2")
     succeeds("deploy", "-e", json.dumps(switch))
     assert footprint("minio2") == before - gone and gone <= before
@@ -95,7 +95,7 @@ def test_switch_that_goes_off_undoes_its_effect(switch, gone):
     ],
     ids=lambda switch: next(iter(switch)),
 )
-def test_switch_that_is_reset_restores_the_files(switch):
+def test_resetting_a_variable_to_its_default_restores_the_original_config_files(switch):
     def files():
         places = "/etc/default/minio /etc/minio* /etc/systemd/system /etc/sysctl.d /etc/tmpfiles.d"
         script = f"find {places} -type f ! -name '*.previous' -exec sha256sum {{}} + | sort"
@@ -108,7 +108,7 @@ def test_switch_that_is_reset_restores_the_files(switch):
     assert files() == before
 
 
-def test_block_in_the_hosts_file_goes_once_the_names_resolve_without_it():
+def test_managed_block_in_etc_hosts_is_removed_only_if_node_names_resolve_without_it():
     off = ("--tags", "server", "-e", '{"minio_server_manage_hosts_file": false}')
     assert "only through the collection's block" in succeeds("deploy", *off).text
     lines = "".join(f"{LAB[node]['ansible_host']} {node}\n" for node in NODES)
@@ -118,7 +118,7 @@ def test_block_in_the_hosts_file_goes_once_the_names_resolve_without_it():
     assert "MinIO nodes of" in ssh("minio2", "cat", "/etc/hosts").stdout
 
 
-def test_node_gets_another_name(tmp_path, s3):
+def test_renaming_a_node_in_the_inventory_requires_permission_for_an_outage(tmp_path, s3):
     s3.put_object(Bucket="oracle1-cache", Key="renamed", Body=b"kept")
     renamed = inventory(tmp_path, renamed={"minio2": "store2"})
     refused = play("site", inventories=renamed)

@@ -39,7 +39,7 @@ def inside(*argv: str, ok: bool = True) -> str:
     return done.stdout if ok else str(done.returncode)
 
 
-def test_bundle_has_packages_for_each_requested_architecture(tmp_path):
+def test_offline_bundle_has_packages_for_each_requested_architecture(tmp_path):
     sys.path.insert(0, str(ROOT / "lab"))
     import bundle
 

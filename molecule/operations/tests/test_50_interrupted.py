@@ -41,7 +41,7 @@ def served(node: str) -> str:
 
 
 @pytest.mark.parametrize("point", POINTS)
-def test_next_run_finishes_a_killed_run(point):
+def test_playbook_run_finishes_the_work_of_a_previous_run_that_was_killed(point):
     (title, times), wanted = POINTS[point], f"site{list(POINTS).index(point)}"
     interrupt(
         "deploy",

@@ -114,7 +114,7 @@ def unnoticed(load: Load) -> None:
     load.remove()
 
 
-def test_drained_node_gets_no_requests_and_no_request_fails(cluster):
+def test_node_drained_from_the_load_balancer_gets_no_requests(cluster):
     addresses = {node: LAB[node]["ansible_host"] for node in NODES}
     with clients(cluster) as load:
         try:
@@ -137,7 +137,7 @@ def test_rolling_restart_restarts_every_node_without_failed_requests(cluster):
     assert not drained()
 
 
-def test_check_mode_lists_the_restarts_and_changes_nothing():
+def test_check_mode_lists_pending_restarts_without_performing_them():
     before = {node: started(node) for node in NODES}
     run = play("restart", "--check")
     assert run.status == 0, run.text[-3000:]
@@ -147,7 +147,7 @@ def test_check_mode_lists_the_restarts_and_changes_nothing():
     assert {node: started(node) for node in NODES} == before and not drained()
 
 
-def test_restart_is_rejected_while_a_node_is_down():
+def test_rolling_restart_is_rejected_while_a_node_is_down():
     before = [started(node) for node in NODES[:2]]
     try:
         with refusing("minio3", "true"):
@@ -176,7 +176,7 @@ def test_downgrade_and_upgrade_cause_no_failed_requests(cluster):
         unnoticed(load)
 
 
-def test_downgrade_is_rejected_before_any_change():
+def test_minio_downgrade_is_rejected_by_default_before_any_change():
     run = play("upgrade", "-e", f"minio_release={OLD}")
     assert run.status != 0 and "minio_upgrade_allow_downgrade" in run.text
     assert {running(node) for node in NODES} == {NEW}
@@ -195,7 +195,7 @@ def test_release_that_fails_to_start_is_rolled_back_without_failed_requests(clus
     unnoticed(load)
 
 
-def test_switching_all_nodes_at_once_and_back_loses_no_data(cluster):
+def test_switching_all_nodes_to_another_minio_release_at_once_loses_no_data(cluster):
     """Runs the migration to another MinIO distribution, but between two builds of the same distribution."""
     for release in (OLD, NEW):
         with clients(cluster) as load:

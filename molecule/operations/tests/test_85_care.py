@@ -40,7 +40,7 @@ def newest() -> str:
     )
 
 
-def test_backup_is_encrypted_for_the_recipient_key(cluster):
+def test_backup_archive_is_encrypted_with_the_configured_public_key(cluster):
     ssh("minio1", "mkdir", "-p", METRICS)
     run = play("backup")
     assert run.status == 0, run.text[-3000:]
@@ -108,7 +108,9 @@ def report(tmp_path):
     return look
 
 
-def test_drift_is_reported_by_host_and_object(cluster, report, tmp_path):
+def test_drift_report_names_the_changed_bucket_and_the_host_with_the_changed_file(
+    cluster, report, tmp_path
+):
     # Earlier tests leave different settings, so converge first.
     assert play("deploy").status == 0
     cluster.mc("version", "suspend", "oracle1/oracle1-backups")
@@ -163,7 +165,9 @@ def test_deep_scan_finds_and_heals_a_corrupted_part(s3, bucket):
     assert s3.get_object(Bucket=bucket, Key="whole")["Body"].read() == body
 
 
-def test_object_that_grew_during_an_outage_is_readable_from_the_healed_node(cluster, bucket):
+def test_small_object_replaced_by_a_large_one_during_an_outage_is_readable_after_healing(
+    cluster, bucket
+):
     client = cluster.boto3(node_url("minio1"), response_checksum_validation="when_required")
     keys, body = [f"grown{number}" for number in range(8)], os.urandom(300_000)
     for key in keys:

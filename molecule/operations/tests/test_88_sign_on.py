@@ -21,7 +21,7 @@ def directory(cluster, tmp_path):
         yield started
 
 
-def test_one_run_enables_ldap_login_and_application_keys_keep_working(cluster, directory):
+def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(cluster, directory):
     part = {
         "ldap": [directory.wish],
         "policy_attachments": [

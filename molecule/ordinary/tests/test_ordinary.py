@@ -14,7 +14,7 @@ def run(playbook: str, *arguments: str) -> Run:
     return play(playbook, *arguments, inventories=HOSTS)
 
 
-def test_conflicts_are_reported_before_any_change(tmp_path):
+def test_used_port_and_existing_nginx_sites_are_reported_before_any_change(tmp_path):
     balancer = tmp_path / "hosts.json"
     balancer.write_text('{"minio_lb": {"hosts": {"minio1": {}}}}')
     refused = play("site", "-e", "minio_prometheus_port=9090", inventories=(*HOSTS, balancer))
@@ -26,19 +26,19 @@ def test_conflicts_are_reported_before_any_change(tmp_path):
         assert words in refused.text, refused.text[-3000:]
 
 
-def test_preflight_tag_changes_nothing():
+def test_site_playbook_with_the_preflight_tag_changes_nothing():
     done = run("site", "--tags", "preflight")
     assert (done.status, done.changed()) == (0, []), done.text[-3000:]
 
 
-def test_tls_tag_runs_and_opens_ports_in_ufw_and_firewalld():
+def test_site_playbook_with_the_tls_tag_opens_ports_in_ufw_and_firewalld():
     done = run("site", "--tags", "tls")
     assert done.status == 0, done.text[-5000:]
     assert "oracle1-minio" in ssh("minio1", "ufw", "status").stdout
     assert "oracle1-minio" in ssh("minio2", "firewall-cmd", "--list-services").stdout
 
 
-def test_tls_tag_installs_the_monitoring_certificate():
+def test_run_with_the_tls_tag_installs_the_monitoring_certificate():
     certificate = "/etc/minio/certs/public.crt"
     assert ssh("minio3", "rm", certificate).returncode == 0
     done = run("monitoring", "--skip-tags", "tls,monitoring")
@@ -49,7 +49,7 @@ def test_tls_tag_installs_the_monitoring_certificate():
 
 
 @pytest.mark.nightly
-def test_cluster_runs_beside_existing_services():
+def test_cluster_runs_on_hosts_that_already_run_other_services():
     done = run("site")
     assert done.status == 0, done.text[-5000:]
     assert (
@@ -79,7 +79,7 @@ def test_http_proxy_is_used_only_for_packages():
 
 
 @pytest.mark.nightly
-def test_destroy_keeps_existing_services():
+def test_destroy_playbook_leaves_unrelated_services_running():
     gone = run("destroy", "-e", "minio_destroy_confirm=oracle1")
     assert gone.status == 0, gone.text[-3000:]
     assert (

@@ -168,7 +168,7 @@ def cluster(request, tmp_path_factory) -> Iterator[Cluster]:
     subprocess.run([*lab, "down", "molecule-releases"], check=True)
 
 
-def test_earlier_release_installs_a_cluster_with_data(cluster):
+def test_earlier_collection_release_installs_the_cluster_for_the_upgrade_tests(cluster):
     cluster.green("site", checkout=cluster.checkout)
     cluster.mc("admin", "user", "add", "oracle1", "by-hand", "a-secret-of-tests")
     cluster.mc("admin", "policy", "attach", "oracle1", "readonly", "--user", "by-hand")
@@ -226,7 +226,7 @@ def test_collection_upgrade_under_load_loses_no_data(cluster):
     load.remove()
 
 
-def test_backup_of_the_earlier_release_is_readable(cluster):
+def test_backup_made_by_the_earlier_collection_release_is_still_readable(cluster):
     """A restore in check mode lists the contents of the backup."""
     name = next(
         name for name in ssh("minio1", "ls", BACKUPS).stdout.split() if name.endswith(".tar.cms")
@@ -242,7 +242,7 @@ def test_backup_of_the_earlier_release_is_readable(cluster):
     assert "oracle1-backups" in held["buckets"] and held["identities"]["users"] > 1
 
 
-def test_a_second_run_changes_nothing(cluster):
+def test_second_run_after_the_collection_upgrade_changes_nothing(cluster):
     assert cluster.green("site").changed() == []
 
 
@@ -259,7 +259,7 @@ def boot(host: str) -> None:
     )
 
 
-def test_two_hosts_rebooted_a_minute_apart_lose_nothing(cluster: Cluster) -> None:
+def test_rebooting_two_hosts_a_minute_apart_loses_no_data(cluster: Cluster) -> None:
     """Imitates unattended upgrades: no playbook drains or heals. The load balancer stays up.
 
     The checks run while the second host is down, so they pass only if the first host has caught up.
@@ -285,7 +285,7 @@ def test_two_hosts_rebooted_a_minute_apart_lose_nothing(cluster: Cluster) -> Non
 
 
 @pytest.mark.parametrize("cluster", ["1.1.0"], indirect=True)
-def test_rollback_to_the_old_build_under_load_loses_nothing(cluster: Cluster) -> None:
+def test_rollback_to_the_old_minio_build_under_load_loses_no_data(cluster: Cluster) -> None:
     """The patches change no format, so the old build reads what the new one wrote."""
     old = {"minio_release_corrections": [cluster.version]}
     with cluster.load() as load:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from conftest import LAB, NODES, play, ssh
 
 
-def test_check_mode_on_fresh_hosts_predicts_the_installation_and_changes_nothing():
+def test_check_mode_on_fresh_hosts_predicts_the_installation_without_changing_them():
     run = play("site", "--check", "--diff")
     assert run.status == 0, run.text[-3000:]
     predicted = run.changed()

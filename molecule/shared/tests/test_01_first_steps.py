@@ -1,4 +1,7 @@
-"""The README's steps, typed as they stand there, on hosts that have nothing. Then another controller with the inventory and its vault, and nothing else."""
+"""Run the README's commands verbatim against fresh hosts.
+
+Then manage the cluster from a second controller that has only the inventory and the vault password.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +24,7 @@ from tests.credentials import MASTER  # noqa: E402
 GUIDE = (
     (ROOT / "README.md").read_text().partition("## Set up your cluster")[2].partition("\n## ")[0]
 )
-# The lines that the steps give to type, and what they show of the answers to two of them.
+# The README's shell commands, and its sample output of preflight.yml and verify.yml.
 STEPS = re.findall(r"^ {7}(\S.*)$", re.sub(r"```.*?```", "", GUIDE, flags=re.S), re.M)
 PLAN, RESULT = re.findall(r"```text\n(.*?)```", GUIDE, re.S)
 START = (ROOT / "docs/getting_started.md").read_text()
@@ -29,7 +32,7 @@ CONNECT, AUTHORITY = re.findall(r"^ {4}(ansible-playbook playbooks/credentials.*
 (ASK,) = re.findall(r"^curl .*/health$", START, re.M)
 SCENARIO_VARIABLES = yaml.safe_load((ROOT / "molecule" / SCENARIO / "vars.yml").read_text())
 ADDRESS = SCENARIO_VARIABLES["minio_lb_address"]
-# What somebody with these hosts writes into the files that the README names: what stands there, and what they put in its place.
+# A user's edits to the sample inventory, as {file: {sample text: replacement}}.
 WRITTEN = {
     "hosts.yml": {
         f"192.0.2.{11 + number}": LAB[node]["ansible_host"] for number, node in enumerate(NODES)
@@ -38,13 +41,13 @@ WRITTEN = {
         "ansible_user: ansible": "ansible_user: root",
         "/dev/sdb": "/dev/vdb",
         "minio_preflight_resources: fail": "minio_preflight_resources: warn",
-        # The tests begin with an upgrade (test_05_resilience.py).
+        # Install without patches, so that test_05_resilience.py can test the upgrade.
         "minio_release: RELEASE.2026-02-12T20-18-48Z": "minio_release: RELEASE.2026-02-12T20-18-48Z\nminio_release_corrections: []",
         "192.0.2.10": ADDRESS,
     },
     "group_vars/all/vault.yml": {"CHANGE_ME_master_secret": MASTER},
 }
-# What other tests look for, and how these hosts are reached.
+# Extra inventory variables: settings that later tests expect, and SSH settings for the test hosts.
 FURTHER = {
     **yaml.safe_load((ROOT / "molecule/inventory/group_vars/all/main.yml").read_text()),
     **SCENARIO_VARIABLES,
@@ -53,7 +56,7 @@ FURTHER = {
 
 
 def published(to: Path) -> Path:
-    """A repository with what this checkout holds, changes that are not committed included."""
+    """Create a git repository from this working tree, including uncommitted changes."""
     listed = subprocess.run(
         ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"],
         cwd=ROOT,
@@ -83,7 +86,7 @@ def published(to: Path) -> Path:
 
 
 class Controller:
-    """A computer with Python, git and an empty home, where somebody types commands."""
+    """Simulates a user's Ansible controller: Python, git and an empty home directory."""
 
     def __init__(self, folder: Path) -> None:
         self.home, self.folder = folder, folder
@@ -107,11 +110,11 @@ class Controller:
                 "__molecule_state",
             )
         }
-        # After main.yml in the order of their names.
+        # Ansible loads place.yml after main.yml (alphabetical order), so its values win.
         (self.inventory / "group_vars/all/place.yml").write_text(yaml.safe_dump(further))
 
     def type(self, line: str) -> str:
-        """What the command prints in a new terminal, where the virtual environment is active; it must succeed."""
+        """Run a command in a new shell with the virtualenv active. Assert success, return the output."""
         kept = {
             name: value
             for name, value in os.environ.items()
@@ -146,7 +149,7 @@ class Controller:
         return done.stdout
 
     def get_collection(self, line: str) -> None:
-        """The step that clones, and changes into the clone."""
+        """Run the README's `git clone` step, and use the clone as the working directory."""
         self.type(line.replace("REPOSITORY", str(published(self.home / "published"))))
         self.folder = self.folder / "oracle1.minio"
 
@@ -154,7 +157,7 @@ class Controller:
 @pytest.fixture(scope="module", name="first")
 def fixture_first(tmp_path_factory) -> Controller:
     controller = Controller(tmp_path_factory.mktemp("first"))
-    # What was built on this machine need not be built again, and the next release shares most packages with it.
+    # Share this machine's build caches, so that MinIO and its Go packages are not compiled again.
     (controller.home / ".cache").mkdir()
     for name in (".cache/oracle1.minio", ".cache/go-build", "go"):
         (Path.home() / name).mkdir(parents=True, exist_ok=True)
@@ -164,7 +167,7 @@ def fixture_first(tmp_path_factory) -> Controller:
 
 @pytest.fixture(scope="module", name="second")
 def fixture_second(tmp_path_factory, first) -> Controller:
-    """Somebody else, elsewhere, who was given the inventory and the password of its vault."""
+    """A second controller that has only a copy of the inventory and the vault password."""
     controller = Controller(tmp_path_factory.mktemp("second"))
     controller.get_collection(STEPS[0])
     (controller.folder / ".venv").symlink_to(first.folder / ".venv")
@@ -175,7 +178,7 @@ def fixture_second(tmp_path_factory, first) -> Controller:
 
 @pytest.fixture(name="load")
 def fixture_load(cluster):
-    """Clients that are at work during the test and notice nothing."""
+    """Run S3 clients during the test, and assert afterwards that they saw no errors."""
     with Load(
         cluster.endpoint, cluster.access_key, cluster.secret_key, ca=cluster.ca, rate=5
     ) as load:
@@ -185,7 +188,7 @@ def fixture_load(cluster):
 
 
 def shows(output: str, expected: str) -> bool:
-    """Whether each expected line is there. Ansible may fold lines."""
+    """Return whether the output has each expected line. Ignores whitespace, as Ansible wraps lines."""
     said = " ".join(output.split())
     return all(" ".join(line.split()) in said for line in expected.splitlines())
 
@@ -195,15 +198,15 @@ def playbook(name: str, *arguments: str) -> str:
 
 
 def changed(output: str) -> list[str]:
-    """The recap's lines of hosts on which something has changed."""
+    """Return the PLAY RECAP lines of the hosts that have changed tasks."""
     recap = output.rpartition("PLAY RECAP")[2]
     assert " ok=" in recap, output[-3000:]
     return [line for line in recap.splitlines() if "changed=" in line and "changed=0 " not in line]
 
 
-def test_the_steps_of_the_readme_end_with_a_verified_cluster(first):
+def test_following_the_readme_steps_produces_a_working_cluster(first):
     clone, environment, install, *lock, preflight, site, verify = STEPS
-    # The README asks for addresses only, and for no DNS.
+    # The README does not require DNS, so the node names must not resolve yet.
     assert ssh(NODES[0], "getent", "hosts", NODES[1]).returncode == 2
     first.get_collection(clone)
     first.type(environment)
@@ -217,24 +220,24 @@ def test_the_steps_of_the_readme_end_with_a_verified_cluster(first):
     assert shows(first.type(verify), RESULT.replace("192.0.2.10", ADDRESS))
 
 
-def test_an_application_gets_its_credentials_and_the_authority(first):
+def test_credentials_playbook_provides_an_applications_secret_key_and_the_ca_certificate(first):
     assert secret("user:ocr") in first.type(CONNECT)
     first.type(AUTHORITY)
     assert '"status":"serving"' in first.type(ASK.replace("192.0.2.10", ADDRESS))
 
 
-def test_a_second_controller_with_the_inventory_and_the_vault_changes_nothing(second, load):
+def test_site_playbook_changes_nothing_when_run_from_a_second_controller(second, load):
     assert changed(second.type(STEPS[-2])) == []
 
 
 @pytest.mark.nightly
 @pytest.mark.parametrize("name", ["monitoring", "configure", "rotate_ca", "rotate_credentials"])
-def test_its_other_playbooks_change_nothing_either(second, load, name):
+def test_maintenance_playbooks_change_nothing_when_run_from_a_second_controller(second, load, name):
     assert changed(second.type(playbook(name))) == []
 
 
 @pytest.mark.nightly
-def test_what_one_controller_backs_up_the_other_restores(first, second, load):
+def test_backup_made_from_one_controller_can_be_restored_from_another(first, second, load):
     first.type(playbook("backup"))
     archive = (
         ssh(NODES[0], "sh", "-c", "ls -t /var/backups/minio/cluster-*.tar.cms | head -1")

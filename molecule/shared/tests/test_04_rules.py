@@ -95,7 +95,9 @@ def credential(cluster) -> str:
     REFUSED,
     ids=[f"{case[0]}-{number}" for number, case in enumerate(REFUSED)],
 )
-def test_request_that_exploits_a_vulnerability_is_blocked(cluster, rule, method, path, headers):
+def test_load_balancer_blocks_requests_that_exploit_a_minio_vulnerability(
+    cluster, rule, method, path, headers
+):
     known = {
         "bucket": "/oracle1-documents",
         "key": "/oracle1-documents/key",
@@ -111,7 +113,9 @@ def test_request_that_exploits_a_vulnerability_is_blocked(cluster, rule, method,
     assert status == 403 and f"its rule {rule}," in said, said
 
 
-def test_header_spelled_with_underscores_does_not_bypass_the_rules(cluster, s3, bucket):
+def test_underscores_in_a_header_name_do_not_bypass_the_load_balancers_exploit_filter(
+    cluster, s3, bucket
+):
     """nginx treats X_Amz_Content_Sha256 as X-Amz-Content-Sha256, but MinIO does not."""
     forged = [
         ("X_Amz_Content_Sha256", "UNSIGNED-PAYLOAD"),

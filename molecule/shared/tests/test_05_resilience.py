@@ -87,7 +87,7 @@ def test_upgrade_under_load_causes_no_failed_requests(request):
 
 
 @pytest.mark.nightly
-def test_resumed_host_does_not_finish_writes_that_were_retried_elsewhere():
+def test_unpaused_host_does_not_commit_old_writes_that_clients_retried_on_other_nodes():
     """Finishing such a stale write would bring back an object that was deleted in the meantime."""
     load, keys = LAB.load(workers=12), [f"write-{number}" for number in range(24)]
     victim = next(node for node in reversed(LAB.nodes) if node != LAB.balancer)
@@ -132,5 +132,5 @@ def test_resumed_host_does_not_finish_writes_that_were_retried_elsewhere():
 @pytest.mark.parametrize(
     "row", [row for row in ROWS if row.name in SHORT], ids=lambda row: row.name
 )
-def test_fault_loses_no_data_and_stays_within_its_known_failure_count(row):
+def test_injected_fault_causes_no_data_loss_and_no_more_failed_requests_than_expected(row):
     assert run(LAB, dataclasses.replace(row, failed=row.known))["problems"] == []

@@ -17,7 +17,7 @@ def test_minio_is_running_and_enabled_at_boot(hosts, node):
 
 
 @pytest.mark.parametrize("node", NODES)
-def test_drive_is_xfs_and_its_failure_does_not_block_startup(hosts, node):
+def test_data_drive_is_mounted_so_that_its_failure_does_not_block_startup(hosts, node):
     mount = hosts[node].mount_point("/mnt/minio/drive1")
     assert mount.exists and mount.filesystem == "xfs" and "noatime" in mount.options
     fstab = hosts[node].file("/etc/fstab").content_string
@@ -34,7 +34,7 @@ def test_drive_is_xfs_and_its_failure_does_not_block_startup(hosts, node):
 
 
 @pytest.mark.parametrize("node", NODES)
-def test_the_binary_is_versioned_and_linked(hosts, node):
+def test_minio_command_is_a_symlink_to_a_versioned_binary(hosts, node):
     link = hosts[node].file("/usr/local/bin/minio")
     assert link.is_symlink and link.linked_to.startswith("/opt/minio/RELEASE.")
     assert link.linked_to.split("/")[3] in hosts[node].run("/usr/local/bin/minio --version").stdout
@@ -61,13 +61,13 @@ def test_load_balancer_key_is_owned_by_root_and_not_world_readable(hosts):
 
 
 @pytest.mark.parametrize("host", [*NODES, BALANCER])
-def test_no_secret_in_any_command_line(hosts, cluster, host):
+def test_no_secret_appears_in_the_command_line_of_any_process(hosts, cluster, host):
     shown = hosts[host].run("cat /proc/[0-9]*/cmdline | tr '\\0' ' '").stdout
     assert "sshd" in shown and cluster.secret_key not in shown
 
 
 @pytest.mark.parametrize("node", NODES)
-def test_no_secret_in_the_journal(hosts, cluster, node):
+def test_no_secret_appears_in_the_systemd_journal(hosts, cluster, node):
     journal = hosts[node].run("journalctl --no-pager -o cat").stdout
     assert "MinIO Object Storage Server" in journal and cluster.secret_key not in journal
 
@@ -93,7 +93,7 @@ def test_three_drives_form_one_erasure_set_with_parity_one(cluster):
 
 
 @pytest.mark.parametrize("node", NODES)
-def test_sandbox_makes_the_system_read_only(node):
+def test_systemd_sandbox_makes_system_directories_read_only_for_minio(node):
     """Writes through /proc/PID/root, which shows the file system as the unit sees it."""
     pid = ssh(node, "systemctl", "show", "minio", "-p", "MainPID", "--value").stdout.strip()
     written = ssh(node, "touch", f"/proc/{pid}/root/usr/local/bin/x")
@@ -103,7 +103,7 @@ def test_sandbox_makes_the_system_read_only(node):
 @pytest.mark.parametrize(
     ("unit", "most"), [("minio", 15), ("nginx", 30), ("minio-watchdog", 27), ("minio-healer", 27)]
 )
-def test_service_is_hardened(unit, most):
+def test_systemd_units_of_minio_and_nginx_are_hardened(unit, most):
     """`most` is the highest allowed systemd-analyze exposure score, where 100 means no hardening."""
     analysis = ssh(
         NODES[0] if unit.startswith("minio") else BALANCER,

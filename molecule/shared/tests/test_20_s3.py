@@ -28,7 +28,7 @@ ODD_KEYS = [
 ]
 
 
-def test_sample_buckets_exist(s3):
+def test_buckets_of_the_sample_manifest_exist_after_installation(s3):
     names = {bucket["Name"] for bucket in s3.list_buckets()["Buckets"]}
     assert names >= {
         "oracle1-documents",
@@ -81,7 +81,7 @@ def test_minio_py_handles_keys_with_special_characters(cluster, bucket, key):
     assert client.get_object(bucket, key).read() == b"odd"
 
 
-def test_multipart_upload_of_80_mib_with_trailing_checksums(s3, bucket):
+def test_multipart_upload_of_80_mib_with_trailing_checksums_succeeds(s3, bucket):
     body = os.urandom(80 * 2**20)
     s3.upload_fileobj(io.BytesIO(body), bucket, "big")
     head = s3.head_object(Bucket=bucket, Key="big")
@@ -128,14 +128,14 @@ def test_streaming_upload_uses_a_trailing_checksum(cluster, bucket):
     assert client.head_object(Bucket=bucket, Key="stream", ChecksumMode="ENABLED")["ChecksumCRC32"]
 
 
-def test_range_reads(s3, bucket):
+def test_range_request_returns_the_requested_bytes(s3, bucket):
     s3.put_object(Bucket=bucket, Key="r", Body=bytes(range(256)) * 64)
     answer = s3.get_object(Bucket=bucket, Key="r", Range="bytes=250-259")
     assert answer["ResponseMetadata"]["HTTPStatusCode"] == 206
     assert answer["Body"].read() == bytes([250, 251, 252, 253, 254, 255, 0, 1, 2, 3])
 
 
-def test_presigned_get_and_put(cluster, s3, bucket):
+def test_presigned_get_and_put_urls_work_through_the_load_balancer(cluster, s3, bucket):
     context = ssl.create_default_context(cafile=cluster.ca)
     put = s3.generate_presigned_url(
         "put_object", Params={"Bucket": bucket, "Key": "signed key+1"}, ExpiresIn=60
@@ -148,13 +148,15 @@ def test_presigned_get_and_put(cluster, s3, bucket):
     assert urllib.request.urlopen(get, context=context).read() == b"signed"
 
 
-def test_virtual_host_style(cluster, bucket, names_resolve_to_the_balancer):
+def test_virtual_hosted_style_requests_work_through_the_load_balancer(
+    cluster, bucket, names_resolve_to_the_balancer
+):
     client = cluster.boto3(f"https://{DOMAIN}:9000", s3={"addressing_style": "virtual"})
     client.put_object(Bucket=bucket, Key="v h", Body=b"virtual")
     assert client.get_object(Bucket=bucket, Key="v h")["Body"].read() == b"virtual"
 
 
-def test_mc_copies_through_the_balancer(cluster, bucket):
+def test_minio_client_mc_copies_files_through_the_load_balancer(cluster, bucket):
     cluster.mc("cp", "/usr/bin/python3", f"oracle1/{bucket}/a b/python3")
     assert cluster.mc("stat", f"oracle1/{bucket}/a b/python3").stdout
 
@@ -183,7 +185,7 @@ def test_only_the_documents_bucket_is_publicly_readable(cluster, s3):
     [{"url": "x", "data": b"x", "method": "PUT"}, {"url": "?list-type=2"}],
     ids=["write", "list"],
 )
-def test_anonymous_clients_cannot_write_or_list_documents(cluster, anonymous):
+def test_anonymous_clients_cannot_write_to_or_list_the_public_sample_bucket(cluster, anonymous):
     request = urllib.request.Request(
         **{**anonymous, "url": f"{cluster.endpoint}/oracle1-documents/{anonymous['url']}"}
     )

@@ -13,7 +13,7 @@ from conftest import ssh
 from minio.commonconfig import SnowballObject
 
 
-def test_legitimate_requests_are_not_blocked(cluster, s3, bucket):
+def test_load_balancers_exploit_filter_does_not_block_legitimate_requests(cluster, s3, bucket):
     s3.put_bucket_versioning(Bucket=bucket, VersioningConfiguration={"Status": "Enabled"})
     version = s3.put_object(Bucket=bucket, Key="a/one", Body=b"1", Tagging="team=ocr")["VersionId"]
     s3.put_object_tagging(Bucket=bucket, Key="a/one", VersionId=version, Tagging={"TagSet": []})
@@ -40,7 +40,7 @@ def test_legitimate_requests_are_not_blocked(cluster, s3, bucket):
     cluster.mc("admin", "replicate", "status", "oracle1")
 
 
-def test_patched_server_needs_no_blocked_s3_features(cluster, s3):
+def test_load_balancer_blocks_no_s3_feature_if_the_server_has_the_security_patches(cluster, s3):
     """A patched server validates these requests itself, so the load balancer blocks none of them."""
     place = {"Bucket": "all-of-s3", "Key": "key"}
     s3.create_bucket(Bucket=place["Bucket"], ObjectLockEnabledForBucket=True)

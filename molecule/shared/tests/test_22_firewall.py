@@ -72,7 +72,7 @@ def test_firewall_rules_are_restored_after_nftables_is_flushed(stranger):
 
 
 @pytest.mark.nightly
-def test_record_mode_allows_untrusted_clients_and_reports_them(stranger):
+def test_firewall_in_log_only_mode_reports_untrusted_clients_without_blocking_them(stranger):
     assert play("deploy", "--tags", "tls", "-e", "minio_firewall=record").status == 0
     assert reaches(NODES[0], API, stranger)
     said = play("preflight", "-e", "minio_firewall=record").text

@@ -84,7 +84,7 @@ def test_vip_fails_over_when_nginx_stops():
 
 
 @pytest.mark.nightly
-def test_briefly_stalled_nginx_keeps_the_vip_and_hung_nginx_releases_it():
+def test_frozen_nginx_loses_the_vip_only_after_a_grace_period():
     (first,) = holders()
     ssh(first, "systemctl", "kill", "--signal=STOP", "nginx")
     try:
@@ -96,7 +96,7 @@ def test_briefly_stalled_nginx_keeps_the_vip_and_hung_nginx_releases_it():
 
 
 @pytest.mark.parametrize("unit", [UNIT, "minio-lb-clients"])
-def test_vip_services_are_hardened(unit):
+def test_systemd_services_that_manage_the_vip_are_hardened(unit):
     analysis = ssh(
         GROUPS["minio_lb"][0],
         "systemd-analyze",

@@ -8,7 +8,7 @@ import json
 from conftest import NODES, ssh
 
 
-def test_nodes_and_load_balancers_connect_only_through_the_tunnel():
+def test_nodes_and_load_balancers_connect_only_through_the_wireguard_tunnel():
     inside = {}
     for node in NODES:
         shown = json.loads(ssh(node, "ip", "-json", "address", "show", "dev", "minio").stdout)

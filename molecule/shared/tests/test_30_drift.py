@@ -50,7 +50,7 @@ def differences(run) -> dict[str, list[str]]:
     return found
 
 
-def test_check_mode_shows_exactly_the_drift_and_the_run_repairs_it(drift):
+def test_manual_configuration_changes_are_shown_in_check_mode_and_reverted_by_a_real_run(drift):
     check = play("configure", "--check", "--diff")
     assert check.status == 0, check.text[-3000:]
     shown = differences(check)

@@ -27,7 +27,7 @@ def served_certificate(cluster, host: str, port: int) -> bytes:
 
 
 @pytest.mark.nightly
-def test_controller_can_reach_the_api_through_ssh_only():
+def test_controller_can_reach_the_minio_api_through_an_ssh_tunnel():
     host = LAB[NODES[0]]
     ssh_alone = f"ssh -i {host['ansible_ssh_private_key_file']} {host['ansible_ssh_common_args']} -W %h:%p root@{host['ansible_host']}"
     # Only the hosts can resolve this name.
@@ -40,7 +40,7 @@ def test_controller_can_reach_the_api_through_ssh_only():
 
 
 @pytest.mark.nightly
-def test_disabled_minio_unit_is_enabled_again():
+def test_playbook_enables_the_minio_systemd_unit_again_if_it_was_disabled():
     ssh(NODES[0], "systemctl", "disable", "minio")
     run = play("deploy", "--tags", "minio_server_service")
     assert run.status == 0 and len(run.changed()) == 1, run.text[-3000:]
@@ -57,7 +57,7 @@ def test_disabled_minio_unit_is_enabled_again():
     ],
     ids=" ".join,
 )
-def test_run_with_limit_or_tags_succeeds_and_changes_nothing(part):
+def test_run_with_limit_or_tags_changes_nothing_on_an_installed_cluster(part):
     run = play("site", *part)
     assert run.status == 0 and run.changed() == [], run.text[-3000:]
 
@@ -167,7 +167,7 @@ class Reader(threading.Thread):
 
 
 @pytest.mark.nightly
-def test_invalid_setting_fails_with_the_servers_error_and_restarts_no_node(s3, bucket):
+def test_invalid_server_setting_fails_the_run_before_any_node_restarts(s3, bucket):
     s3.put_object(Bucket=bucket, Key="kept", Body=b"served")
     processes = [process(node) for node in NODES]
     reader = Reader(s3, bucket)

@@ -90,7 +90,7 @@ def watched_processes() -> Iterator[set[str]]:
 
 
 @pytest.mark.nightly
-def test_oldest_and_newest_ansible_core_change_nothing_and_leak_no_secret(libraries):
+def test_run_with_the_oldest_or_newest_supported_ansible_core_changes_nothing(libraries):
     image = subprocess.run(
         ["docker", "inspect", "--format", "{{.Image}}", f"molecule-{SCENARIO}-{NODES[0]}"],
         text=True,

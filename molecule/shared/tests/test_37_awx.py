@@ -137,7 +137,7 @@ def runner(tmp_path_factory) -> Path:
 
 @pytest.mark.nightly
 @pytest.mark.parametrize("name", TEMPLATES)
-def test_job_template_runs_under_ansible_runner(runner, tmp_path, name):
+def test_awx_job_template_runs_under_ansible_runner(runner, tmp_path, name):
     template = TEMPLATES[name]
     job = tmp_path / "job"
     shutil.copytree(

@@ -105,7 +105,7 @@ def test_killed_node_causes_no_failed_requests(s3, outage):
     assert lost(s3, outage.bucket, outage.written) == []
 
 
-def test_verify_fails_and_shows_the_log_of_a_node_that_is_down(outage):
+def test_verify_playbook_fails_with_the_log_of_a_node_that_is_down(outage):
     run = play("verify")
     assert run.status != 0
     assert AWAY in run.text and f"last log lines of {AWAY}" in run.text
@@ -123,14 +123,14 @@ def diagnosed(outage):
         }
 
 
-def test_a_diagnosis_changes_nothing_on_any_host(diagnosed):
+def test_diagnose_playbook_changes_nothing_on_any_host(diagnosed):
     assert {name.rpartition(" | ")[2] for name in diagnosed[0].changed()} <= {
         "Create the archive",
         "Create the archive's directory",
     }
 
 
-def test_diagnosis_names_the_stopped_node(diagnosed):
+def test_diagnose_playbook_names_the_stopped_node(diagnosed):
     summary = diagnosed[1]["summary.txt"]
     # systemd reports a unit that was killed and then stopped as either inactive or failed.
     assert "cluster: 2 of 3 servers" in summary and re.search(
@@ -140,7 +140,7 @@ def test_diagnosis_names_the_stopped_node(diagnosed):
     assert re.search(rf"{BALANCER}: \d+ requests, \d+ failed", summary)
 
 
-def test_a_diagnosis_has_every_host_and_no_secret(diagnosed, cluster):
+def test_diagnostic_archive_has_the_logs_of_every_node_without_secrets(diagnosed, cluster):
     texts = diagnosed[1]
     for host in NODES:
         assert {
@@ -158,7 +158,7 @@ def test_a_diagnosis_has_every_host_and_no_secret(diagnosed, cluster):
     assert ARCHIVE.stat().st_mode & 0o77 == 0
 
 
-def test_a_node_that_returns_is_healed_without_an_operator(s3, outage):
+def test_node_that_returns_from_an_outage_is_healed_automatically(s3, outage):
     missed = f"/mnt/minio/drive1/{outage.bucket}/missed"
     assert ssh(AWAY, "ls", missed).returncode != 0
     ssh(AWAY, "systemctl", "start", "minio")
@@ -172,7 +172,7 @@ def test_a_node_that_returns_is_healed_without_an_operator(s3, outage):
 
 @pytest.mark.nightly
 @pytest.mark.usefixtures("every_node_runs_before_and_afterwards")
-def test_loss_of_quorum_rejects_writes_and_loses_no_acknowledged_data(cluster, s3, bucket):
+def test_cluster_without_quorum_rejects_writes_but_keeps_acknowledged_data(cluster, s3, bucket):
     before, _ = write(s3, bucket, "before", 10)
     for node in ("minio2", "minio3"):
         ssh(node, "systemctl", "stop", "minio")
@@ -342,7 +342,7 @@ def test_connections_are_queued_while_nginx_restarts(cluster):
 
 
 @pytest.mark.parametrize(("status", "drained"), [(400, []), (400, NODES[:2]), (503, NODES[:2])])
-def test_put_that_a_starting_node_fails_is_retried_once(status, drained):
+def test_load_balancer_retries_a_put_once_if_a_starting_node_returns_an_error(status, drained):
     done = ssh(BALANCER, "python3", "-", str(status), *drained, stdin=TWICE)
     part = "/part 200 10000000 2" if drained else f"/part {status} 10000000 1"
     assert done.stdout.splitlines() == [

@@ -22,7 +22,7 @@ def pending_metric() -> float:
     )
 
 
-def test_healer_runs_on_every_node_with_its_credentials_in_a_private_file(cluster):
+def test_healing_service_runs_on_every_node_with_credentials_in_a_private_file(cluster):
     for node in NODES:
         assert ssh(node, "systemctl", "is-active", "minio-healer").stdout == "active\n"
         assert ssh(node, "stat", "-c", "%U %a", "/etc/minio/healer.json").stdout == "root 600\n"
@@ -30,7 +30,9 @@ def test_healer_runs_on_every_node_with_its_credentials_in_a_private_file(cluste
 
 
 @pytest.mark.nightly
-def test_outage_is_visible_until_the_cluster_has_repaired_it(cluster, bucket):
+def test_verify_and_status_playbooks_fail_after_an_outage_until_all_objects_are_healed(
+    cluster, bucket
+):
     client = cluster.boto3(node_url(NODES[0]))
     keys = [f"deep/{number}" for number in range(100)]
     wait_until("the cluster is healthy", lambda: whole() and repaired())
@@ -55,7 +57,7 @@ def test_outage_is_visible_until_the_cluster_has_repaired_it(cluster, bucket):
 
 
 @pytest.mark.nightly
-def test_scrub_repairs_bit_rot(s3, bucket):
+def test_background_scrub_repairs_an_object_with_bit_rot(s3, bucket):
     s3.put_object(Bucket=bucket, Key="rotten", Body=bytes(300_000))
     part = ssh(AWAY, "find", f"/mnt/minio/drive1/{bucket}", "-name", "part.1").stdout.strip()
     good = ssh(AWAY, "sha256sum", part).stdout

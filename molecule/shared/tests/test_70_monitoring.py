@@ -32,7 +32,7 @@ ONLY_WHEN_IT_HAPPENS = re.compile(
 )
 
 
-def test_every_scrape_target_is_up(prometheus):
+def test_every_prometheus_scrape_target_is_up(prometheus):
     deadline = time.monotonic() + 60
     while True:
         targets = prometheus.ask("targets")["activeTargets"]
@@ -50,13 +50,13 @@ def test_every_scrape_target_is_up(prometheus):
 
 
 @pytest.mark.nightly
-def test_monitoring_playbook_runs_alone_and_changes_nothing():
+def test_monitoring_playbook_changes_nothing_on_an_installed_cluster():
     run = play("monitoring")
     assert run.status == 0 and run.changed() == [], run.text[-3000:]
 
 
 @pytest.mark.nightly
-def test_crash_looping_service_fails_the_run_and_shows_its_log():
+def test_monitoring_service_in_a_crash_loop_fails_the_run_with_its_log():
     # Break Prometheus with a drop-in that the role does not manage. The role would repair a broken TLS key.
     broken = "/etc/systemd/system/prometheus.service.d/zz-broken.conf"
     ssh(
@@ -105,7 +105,7 @@ def test_monitoring_endpoints_require_a_password_or_token(cluster):
     assert refused.value.code == 403
 
 
-def test_scrape_account_has_no_s3_permissions(cluster):
+def test_minio_account_of_prometheus_has_no_s3_permissions(cluster):
     client = boto3.client(
         "s3",
         endpoint_url=cluster.endpoint,
@@ -141,7 +141,7 @@ def test_secrets_are_in_files_that_only_prometheus_can_read(hosts):
     assert len(secrets) == 3 and not [secret for secret in secrets if secret in shown]
 
 
-def test_every_series_used_by_a_rule_exists(prometheus):
+def test_every_metric_used_by_a_prometheus_rule_exists(prometheus):
     def read() -> list[dict]:
         return [rule for group in prometheus.ask("rules")["groups"] for rule in group["rules"]]
 

@@ -44,7 +44,7 @@ def test_date_in_ansible_managed_does_not_restart_grafana(tmp_path):
 
 
 @pytest.mark.nightly
-def test_a_data_source_that_does_not_work_fails_the_run():
+def test_broken_grafana_data_source_fails_the_run():
     wrong = {
         "minio_grafana_prometheus_url": "https://127.0.0.1:1",
         "__minio_grafana_source_retries": 1,

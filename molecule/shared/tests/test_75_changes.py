@@ -9,7 +9,7 @@ from changes import MACHINES, clients, footprint, holders, inventory, succeeds, 
 from conftest import GROUPS, play, ssh
 
 
-def test_site_applies_only_safe_changes_while_a_host_is_down(s3):
+def test_site_playbook_creates_buckets_but_postpones_restarts_while_a_host_is_down(s3):
     MACHINES.wait_whole()
     wanted = {
         "minio_configure_manifest_more": {"buckets": [{"name": "made-without-minio2"}]},
@@ -28,7 +28,7 @@ def test_site_applies_only_safe_changes_while_a_host_is_down(s3):
     s3.delete_bucket(Bucket="made-without-minio2")
 
 
-def test_load_balancer_that_leaves_the_group_gives_up_the_vip(tmp_path):
+def test_host_removed_from_the_load_balancer_group_releases_the_vip(tmp_path):
     (holder,) = holders()
     others = [host for host in GROUPS["minio_lb"] if host != holder]
     with clients():
@@ -38,7 +38,7 @@ def test_load_balancer_that_leaves_the_group_gives_up_the_vip(tmp_path):
 
 
 @pytest.mark.nightly
-def test_load_balancer_joins_again():
+def test_removed_host_can_be_added_to_the_load_balancer_group_again():
     with clients():
         succeeds("site")
     assert len(holders()) == 1

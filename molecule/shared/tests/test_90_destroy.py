@@ -15,7 +15,7 @@ def test_destroy_with_the_wrong_cluster_name_changes_nothing():
 
 
 @pytest.mark.nightly
-def test_destroy_removes_the_cluster_and_keeps_the_data():
+def test_destroy_playbook_uninstalls_the_cluster_but_keeps_the_data():
     run = play("destroy", "-e", "minio_destroy_confirm=oracle1")
     assert run.status == 0, run.text[-3000:]
     for node in NODES:
@@ -70,7 +70,7 @@ def test_destroy_restores_files_that_existed_before_the_installation():
 
 
 @pytest.mark.nightly
-def test_redeployment_finds_the_existing_data():
+def test_reinstallation_after_the_destroy_playbook_finds_the_existing_data():
     run = play("deploy")
     assert run.status == 0, run.text[-3000:]
     run = play("configure")

@@ -144,7 +144,7 @@ def versions(site: Site) -> list[tuple]:
     )
 
 
-def test_changes_replicate_in_both_directions(sites):
+def test_changes_replicate_between_two_sites_in_both_directions(sites):
     for name, site in sites.items():
         client = site.s3()
         client.put_object(Bucket="reports", Key=f"from-{name}", Body=name.encode())

@@ -291,7 +291,7 @@ def failing_drives(*nodes: str) -> Iterator[None]:
                 assert done.returncode == 0, (node, command, done.stderr)
 
 
-def test_failed_drive_raises_drive_alerts_but_not_node_down(prometheus, receiver):
+def test_failed_drive_raises_drive_alerts_but_not_the_node_down_alert(prometheus, receiver):
     expected = {"MinioDriveOffline", "MinioQuorumMarginGone"}
     with failing_drives("minio3"):
         took = prometheus.wait_for(expected, 150, FAILING)
@@ -341,9 +341,7 @@ def test_wiped_drive_raises_the_healing_alert_until_it_is_healed(prometheus, rec
     receiver.wait_for({"MinioDriveHealing"}, "resolved", 240)
 
 
-def test_replication_target_that_denies_access_raises_replication_failing(
-    prometheus, receiver, elsewhere
-):
+def test_alert_fires_when_the_replication_target_denies_access(prometheus, receiver, elsewhere):
     expected = {"MinioReplicationFailing"}
     try:
         elsewhere.refuse(True)
@@ -356,7 +354,7 @@ def test_replication_target_that_denies_access_raises_replication_failing(
     receiver.wait_for(expected, "resolved", 90)
 
 
-def test_stopped_replication_target_raises_target_offline(prometheus, receiver, elsewhere):
+def test_alert_fires_when_the_replication_target_is_offline(prometheus, receiver, elsewhere):
     expected = {"MinioReplicationTargetOffline"}
     try:
         elsewhere.stop()

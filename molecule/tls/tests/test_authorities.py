@@ -114,13 +114,13 @@ def test_invalid_ca_rotation_is_rejected_before_any_change(name):
     assert run.changed() == []
 
 
-def test_deploy_does_not_rotate_the_ca():
+def test_deploy_playbook_does_not_rotate_the_ca():
     run = play("deploy", *SECOND)
     assert (run.status, run.changed()) == (0, []), run.text[-3000:]
     assert {trusted(host) for host in LAB} == {OLD}
 
 
-def test_first_phase_trusts_both_cas_and_keeps_old_clients_working(cluster, tmp_path):
+def test_clients_with_only_the_old_ca_keep_working_in_phase_one_of_a_ca_rotation(cluster, tmp_path):
     before = {node: started(node) for node in NODES}
     with clients(cluster, tmp_path, OLD) as load:
         run = play("rotate_ca", *SECOND, *DOCUMENTED[0])
@@ -134,7 +134,7 @@ def test_first_phase_trusts_both_cas_and_keeps_old_clients_working(cluster, tmp_
     )
 
 
-def test_second_phase_drops_the_old_ca_without_disturbing_clients(cluster, tmp_path):
+def test_phase_two_of_a_ca_rotation_removes_the_old_ca_without_failed_requests(cluster, tmp_path):
     with clients(cluster, tmp_path, OLD + NEW) as load:
         run = play("rotate_ca", *SECOND, *DOCUMENTED[1])
     assert run.status == 0, run.text[-3000:]
@@ -148,7 +148,7 @@ def test_second_phase_drops_the_old_ca_without_disturbing_clients(cluster, tmp_p
     assert (run.status, run.changed()) == (0, []), run.text[-3000:]
 
 
-def test_inventory_with_the_old_ca_generation_is_rejected():
+def test_inventory_that_still_selects_the_old_ca_is_rejected_after_a_rotation():
     run = play("deploy")
     assert run.status != 0 and "set minio_tls_ca_generation: 2" in run.text and run.changed() == []
 

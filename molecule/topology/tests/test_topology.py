@@ -105,7 +105,7 @@ def kept(load: Load, name: str | None = None) -> None:
     assert report.problems(failed=None) == [] and report.failures_counted <= 2, str(report)
 
 
-def test_site_rejects_a_new_pool_and_points_to_expand():
+def test_site_playbook_rejects_a_new_pool_and_points_to_the_expand_playbook():
     refused(play("site", *EXPANDED), "add it with playbooks/expand.yml")
 
 
@@ -200,7 +200,7 @@ def policies(cluster):
     ]
 
 
-def test_decommission_requires_that_writers_are_stopped():
+def test_pool_decommission_requires_confirmation_that_no_client_writes():
     green(play("decommission", "--check", *SECOND_POOL, *EXPANDED))
     refused(play("decommission", *SECOND_POOL, *EXPANDED), "Stop all clients that write")
 
@@ -251,7 +251,7 @@ def slow_upload(
     return thread
 
 
-def test_pool_is_decommissioned_while_clients_read_and_late_uploads_are_kept(
+def test_upload_that_finishes_after_a_pool_decommission_is_not_lost(
     cluster, written, rewritten, policies
 ):
     """An upload that starts before the decommission and ends after it still goes to its original pool."""

@@ -70,7 +70,7 @@ def clients(cluster) -> Iterator[Load]:
     load.remove()
 
 
-def test_one_host_enforces_selinux():
+def test_exactly_one_test_host_runs_selinux_in_enforcing_mode():
     """Without such a host, the other tests would prove nothing about SELinux."""
     assert [
         node for node in NODES if ssh(node, "cat", "/sys/fs/selinux/enforce").stdout.strip() == "1"
@@ -111,7 +111,7 @@ def test_cluster_recovers_from_power_loss_on_all_hosts(cluster):
     )
 
 
-def test_a_host_boots_without_its_drive(cluster):
+def test_host_still_boots_when_its_data_drive_is_missing(cluster):
     with clients(cluster):
         MACHINES.power_off(VICTIM)
         boot(VICTIM, drives=[])
@@ -133,7 +133,7 @@ def test_clock_skew_of_one_hour_loses_no_data(cluster, seconds):
         ssh(VICTIM, "date", "--set", f"{-seconds:+d} seconds")
 
 
-def test_frozen_machine_loses_no_data(cluster):
+def test_freezing_one_virtual_machine_loses_no_data(cluster):
     with clients(cluster):
         MACHINES.monitor(VICTIM, "stop")
         time.sleep(25)
