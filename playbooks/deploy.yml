@@ -19,6 +19,8 @@
       ansible.builtin.import_role:
         name: oracle1.minio.minio_server
         tasks_from: release
+        # The validation task has the tag `always`, and would run in every deployment.
+        rolespec_validate: false
       tags: [release, never]
 
 - name: Deploy the nodes

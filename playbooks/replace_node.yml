@@ -40,7 +40,7 @@
     - role: oracle1.minio.minio_tls
     - role: oracle1.minio.minio_server
       vars:
-        __minio_server_new_drive_buckets: "{{ __minio_topology_cluster.info.buckets }}"
+        __minio_server_new_drive_buckets: "{{ __minio_topology_cluster.info.buckets | default([]) }}"
 
 - name: Deploy the node's load balancer
   hosts: "{{ minio_topology_host | default('minio_server') }}:&minio_lb"
