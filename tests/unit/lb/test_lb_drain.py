@@ -120,7 +120,7 @@ def test_only_the_last_node_is_drained_if_nginx_cannot_drain_the_requested_combi
 
 
 @pytest.mark.parametrize(
-    ("wanted", "words"), [(["minio9"], "minio9 is no node"), (nodes(4), "no node is left")]
+    ("wanted", "words"), [(["minio9"], "minio9 is not a node"), (nodes(4), "would leave no node")]
 )
 def test_invalid_request_to_drain_nodes_is_rejected_with_a_reason(settings, wanted, words):
     with pytest.raises(lb.CannotDrain, match=words):

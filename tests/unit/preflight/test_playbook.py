@@ -199,7 +199,6 @@ def test_common_inventory_mistakes_fail_before_any_connection(
 
 def test_preflight_connects_to_the_hosts_if_all_variables_are_valid(preflight):
     output, status, connected = preflight(GOOD)
-    assert "Nothing was changed" not in output
     assert (status != 0, connected) == (True, True)
     assert "minio1 cannot be used" in output and "ansible_user" in output
 

@@ -129,7 +129,7 @@ def test_user_can_select_bundled_patches_and_add_custom_ones(role, correction):
     assert "SN-2026-020" not in open_in(role, one) and len(open_in(role, one)) == 30
     more = releases.builds(catalogue, DEFAULT, ["all", str(correction.parent)])
     assert more["release"] != releases.builds(catalogue, DEFAULT)["release"]
-    with pytest.raises(ReleaseError, match="'SN-9' is neither a file nor a correction of RELEASE"):
+    with pytest.raises(ReleaseError, match="'SN-9' is neither a file nor a patch of RELEASE"):
         releases.builds(catalogue, DEFAULT, ["SN-9"])
 
 
