@@ -53,7 +53,7 @@ NEVER = "0001-01-01T00:00:00Z"
 
 
 def as_json(value: Any) -> bytes:
-    """Serialize a value as compact JSON. The server's size limits apply to these bytes."""
+    """Serialize a value as compact JSON, because the server limits the size of documents."""
     return json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode()
 
 
@@ -281,8 +281,8 @@ class Client:
                 answer = Answer(
                     response.status, response.headers, response.data, endpoint.written, attempt
                 )
-                # An HTML error page is quoted in the error below, because it may show a proxy's
-                # reason.
+                # An HTML page with a success status did not come from MinIO. An HTML error page is
+                # handled below, where it is quoted, because it often shows why a proxy failed.
                 if answer.status < 400 and answer.is_page:
                     raise answer.foreign()
                 if answer.status < 300:
@@ -290,7 +290,8 @@ class Client:
                 problem = rejected(response.status, response.data, attempt)
                 wanted = expected_region(response.status, response.headers, response.data)
                 if wanted not in ("", region):
-                    # Retry with the server's region. Another thread may already have set it.
+                    # The request was signed for the wrong region: retry with the region that the
+                    # server named.
                     self.region = wanted
                     return self._send(
                         method, path, query, body, headers, attempt, repeatable, reading

@@ -22,8 +22,8 @@ from .errors import NotPossible
 PBKDF2_AES_GCM = b"\x02"
 ITERATIONS = 8192
 PIECE = 16 * 1024
-# Argon2id needs 64 MB per decryption, whatever the body size. The lock limits memory use by
-# allowing one decryption at a time.
+# Lock that allows one decryption at a time, to limit memory use: Argon2id needs 64 MB per
+# decryption, whatever the body size.
 _ONE = threading.Lock()
 _LIBRARY = "install the Python library minio>=7.2.20,<8 on the host that runs the module"
 

@@ -30,7 +30,7 @@ class Problem(Exception):
 
 
 class NotPossible(Problem):
-    """The request is invalid or unsupported. Nothing was written."""
+    """The user's options are invalid or unsupported. Nothing was written to the server."""
 
 
 class Unreachable(Problem):

@@ -24,8 +24,8 @@ from .errors import Problem, Rejected
 
 # Maximum number of conflicting heals to stop before giving up.
 MOST_ENDED = 10
-# FORGOTTEN: seconds until the server discards a stopped heal.
-# UNDISTURBED: a heal that finishes within this many seconds cannot have been stopped by others.
+# FORGOTTEN: seconds until the server discards a stopped heal. UNDISTURBED: if our heal finishes
+# within this many seconds, no other client can have stopped it.
 FORGOTTEN, UNDISTURBED = 1.5, 0.2
 NEVER = "0001-01-01T00:00:00Z"
 IN_THE_WAY = re.compile(r"overlaps with an existing heal path: (.*)")
@@ -98,7 +98,7 @@ class Heal:
 
 
 def end(ask: Ask, path: str, token: str) -> None:
-    """Stop the heal with this token if it is still running. Other heals are not affected."""
+    """Stop the heal that has this client token, if it still runs. Other heals continue."""
     try:
         if ask(path, {"clientToken": token}, None)["Summary"] == "running":
             ask(path, {"forceStop": ""}, {})
@@ -123,7 +123,7 @@ def is_broken(item: Mapping[str, Any], when: str) -> bool:
 
 
 def skips_a_drive(item: Mapping[str, Any]) -> bool:
-    """Whether the object is reported as healed although a drive was offline."""
+    """Whether a heal result reports the object as healed although a drive was offline."""
     return not item.get("detail") and "offline" in _states(item, "after")
 
 

@@ -42,8 +42,8 @@ _TAGS, _STORED = "minio-go, pkg/tags/tags.go", "cmd/xl-storage.go"
 # -- identities ------------------------------------------------------------------------------------
 
 POLICY = Limit("a policy", "bytes", 0, 20 * 1024, "cmd/bucket-policy-handlers.go")
-# Limits per slash-separated segment of a name. Group names are shorter because the server stores a
-# group's policy list in a file with a longer suffix.
+# Length limits of IAM names, per slash-separated segment. The server stores names as file names,
+# and a group's file has a longer suffix, so group names must be shorter.
 NAMES = {
     "policy": Limit("a policy name", "bytes", 1, 255, _STORED),
     "user": Limit("a user name", "bytes", 1, 255, _STORED),

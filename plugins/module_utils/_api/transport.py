@@ -11,7 +11,7 @@ import socket
 import subprocess
 from typing import Any
 
-# _engine/run.py reports a missing urllib3 to the user.
+# Ignore a missing urllib3 here: _engine/run.py reports it to the user.
 with contextlib.suppress(ImportError):
     import urllib3
 

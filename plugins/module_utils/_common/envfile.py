@@ -16,7 +16,8 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 NAME = re.compile(r"^[A-Za-z_][A-Za-z0-9_]*$")
-# Lower case is allowed because some variables end in a user-chosen target name.
+# Matches the names of MinIO's environment variables. Lower case is allowed because some names end
+# in a user-chosen target name.
 OWN = re.compile(r"^_?MINIO_[A-Za-z0-9_]+$")
 _PLAIN = re.compile(r"^[A-Za-z0-9_/:.,@%+={}~^-]+$")
 _WHITESPACE = " \t\r"

@@ -170,9 +170,9 @@ class Part:
         self._note("units", {"not stopped": self._done["stopped"]}, {"not stopped": []})
 
     def _start(self, specs: Sequence[Mapping[str, Any]]) -> None:
-        # Reload even if this run changed nothing, because an interrupted run may have left a new
-        # file. NeedDaemonReload is not reliable: it misses a unit's first drop-in, because systemd
-        # only checks the drop-in directories that it already knows.
+        # Run daemon-reload even if this run changed no unit file: an interrupted run may have
+        # written one. systemd's NeedDaemonReload property cannot be used instead, because it misses
+        # a unit's first drop-in file.
         changed = any(path.startswith(UNIT_FILES) for path in self._done["paths"])
         if (specs or changed) and not self._module.check_mode:
             self._run(["systemctl", "daemon-reload"])
@@ -183,8 +183,8 @@ class Part:
         due = units.due(specs, found)
         if not self._module.check_mode:
             found = self._start_now(names, due, units.sockets(specs, found))
-        # Check this after the start, because a starting service updates its stamp file. Check mode
-        # starts nothing, so skip the units that it would have started.
+        # Find the units that run with outdated files. Do so after starting units, because a start
+        # updates a service's stamp file. In check mode, skip the units that would be started.
         stale = [
             item
             for item in units.stale(specs, found)
@@ -208,7 +208,8 @@ class Part:
     ) -> list[dict[str, str]]:
         if due["enable"]:
             self._run(["systemctl", "enable", "--", *due["enable"]])
-        # Close the old sockets. Starting the service opens them again.
+        # Stop the socket units of the services to start, because systemd does not pass on a socket
+        # that was opened before its unit file changed. The start reopens them.
         if sockets:
             self._run(["systemctl", "stop", "--", *sockets])
         # Do not fail here: a unit that cannot start is reported below, together with its log.

@@ -157,8 +157,8 @@ def _write_block(module: AnsibleModule, item: Mapping[str, Any]) -> list[dict[st
     path = item["path"]
     before = _read(path) if os.path.isfile(path) else ""
     begin, end = (f"# {mark} {item['marker']}\n" for mark in ("BEGIN", "END"))
-    # Accept trailing whitespace and CRLF, which editors may add. If somebody deleted an END marker,
-    # the lines after its BEGIN are not treated as part of the block.
+    # Match the BEGIN and END marker lines, also with trailing whitespace or CRLF from an editor. If
+    # an END marker was deleted, the lines after its BEGIN do not count as the block.
     first, last = (re.escape(mark.strip()) + r"[^\S\n]*(?:\n|\Z)" for mark in (begin, end))
     found = re.search(f"^{first}(?:(?!^{first}).)*?^{last}", before, re.DOTALL | re.MULTILINE)
     text = item["content"] and item["content"].rstrip("\n") + "\n"
@@ -169,7 +169,7 @@ def _write_block(module: AnsibleModule, item: Mapping[str, Any]) -> list[dict[st
         after = before + ("\n" if before and not before.endswith("\n") and block else "") + block
     differences = [_difference(path, before, after)] if after != before else []
     if differences:
-        # In a container the file may be a bind mount, which cannot be replaced atomically.
+        # Allow a non-atomic write: in a container the file may be a bind mount.
         _put(module, item, after, unsafe_writes=True)
     if path == HOSTS:
         for template in sorted(set(HOSTS_TEMPLATE.findall(before))):

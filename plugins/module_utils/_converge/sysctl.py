@@ -58,7 +58,7 @@ def apply(key: str, value: str) -> str:
 
 
 def remembered(text: str) -> dict[str, str]:
-    """Parse the original values from the file's "# was" comments."""
+    """Parse the "# was" comments, which record each sysctl's value before we changed it."""
     return dict(_WAS.findall(text))
 
 

@@ -30,8 +30,8 @@ ENABLED = {"enabled", "enabled-runtime", "static", "alias", "indirect", "generat
 DISABLED_BY_COMMAND = {"enabled", "enabled-runtime"}
 RUNNING = {"active", "activating", "reloading", "refreshing"}
 ENDED = {"inactive", "failed"}
-# Seconds that a process must run to count as stable. The second value applies if systemd has
-# already restarted the process.
+# Seconds that a newly started service must run to count as stable. SECOND_TRIAL applies if systemd
+# has already restarted the service.
 TRIAL, SECOND_TRIAL = 2, 10
 
 State = Mapping[str, str]
@@ -161,8 +161,8 @@ def _is_younger(files: Iterable[str], stamp: str | None, state: State) -> bool:
         if stamp:
             read = os.stat(stamp).st_mtime
             return any(os.stat(path).st_mtime > read for path in files)
-        # Use the monotonic clock, which does not jump when the time is set after boot. Compare
-        # ctime, because a copied file may keep the mtime of its source.
+        # Compute the service's start time from the monotonic clock, which does not jump when the
+        # time is set. It is compared with each file's ctime, because a copy may keep an old mtime.
         read = time.time() - time.monotonic() + _started(state)
         return any(os.stat(path).st_ctime > read for path in files)
     except FileNotFoundError:

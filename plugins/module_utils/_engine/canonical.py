@@ -19,7 +19,7 @@ from .._api.errors import NotPossible
 VERSION = "2012-10-17"
 _UNITS = {"": 1, "b": 1}
 for _power, _letter in enumerate("kmgtp", start=1):
-    # As in mc, 10G means 10GB.
+    # A unit without the B is decimal, as in the mc client: 10G means 10GB.
     _UNITS[_letter] = _UNITS[f"{_letter}b"] = 1000**_power
     _UNITS[f"{_letter}ib"] = _UNITS[f"{_letter}i"] = 1024**_power
 # Patterns for passwords in connection strings: URLs, PostgreSQL's password= parameter (in a
@@ -106,7 +106,7 @@ def words(value: Any) -> str:
 
 def digits(value: Any, place: str = "") -> Iterator[str]:
     """Yield the key path and value of each integer that was converted to a string."""
-    # A rules.Wish also lists the rules to remove. Only its desired rules are searched.
+    # For a bucket's rule list (rules.Wish), search the rules to keep, not the ids to remove.
     value = getattr(value, "rules", value)
     if isinstance(value, Digits):
         yield f"{place} {value}"
@@ -303,7 +303,7 @@ def _principal(statement: Mapping[str, Any]) -> dict[str, list[str]]:
 
 
 def _resource(value: str) -> str:
-    # The server returns "*" as "**".
+    # The server rewrites the wildcard "*" as "**". Undo that, so that policies compare equal.
     return "*" if value == "**" else value
 
 

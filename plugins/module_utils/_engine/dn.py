@@ -17,7 +17,7 @@ _TYPE = r"[A-Za-z][A-Za-z0-9-]*|\d+(?:\.\d+)+"
 _ESCAPED = r'\\[0-9A-Fa-f]{2}|\\[ "#+,;<=>\\]'
 # Matches an attribute type, its trimmed value and the next separator (+ within an RDN, or a comma).
 _PAIR = re.compile(rf" *({_TYPE}) *= *((?:{_ESCAPED}|[^\\,;+])*?) *([,;+]|\Z)")
-# The server lists DNs with lowercase attribute types and no space after separators.
+# Matches a separator and attribute type in a DN as the server lists it: lowercase, without a space.
 _LISTED = re.compile(rf"([,+])({_TYPE.replace('A-Z', '')})=")
 _USUAL = frozenset(("cn", "uid", "ou", "dc", "o", "c", "l", "st"))
 

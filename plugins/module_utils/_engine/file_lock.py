@@ -18,13 +18,13 @@ import tempfile
 import time
 from collections.abc import Iterator
 
-# Lock timeout in seconds. The lock holder may be waiting for a server that hangs.
+# Seconds to wait for the lock. Limited, because its holder may be waiting for a server that hangs.
 PATIENCE = 30.0
 
 
 @contextlib.contextmanager
 def turn(record: str) -> Iterator[None]:
-    """Lock the record for all clusters. On timeout, continue without the lock.
+    """Lock a server record by name, across all clusters. On timeout, continue without the lock.
 
     The lock is released if its process dies. The holder deletes the lock file.
     """

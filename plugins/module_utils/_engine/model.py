@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The engine's data types. Code outside state.py and resource.py imports all of them from here."""
+"""Re-exports the engine's data types, so that other code imports them from one place."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ __all__ = [
 
 
 def everything_of(resource: Resource, name: str) -> Wanted:
-    """Build a Wanted that reads all fields of an object and requests no change."""
+    """Build a desired state that changes nothing, but makes read() fetch every field."""
     return Wanted(resource, name, present=True, values={}, options={}, all_fields=True)
 
 

@@ -103,7 +103,7 @@ def _refusal(wanted: Wanted, attempt: str, reason: str) -> NotPossible:
 def _with_secret(
     wanted: Wanted, observed: Observed | None, before: dict[str, Any], after: dict[str, Any]
 ) -> Plan:
-    """Build the plan, with placeholders in the diff if the secret must be sent."""
+    """Build the plan. If a secret will be sent, the diff shows a placeholder for it."""
     resource, name = wanted.resource, wanted.resource.secret
     if name is None:
         return Plan(before, after)

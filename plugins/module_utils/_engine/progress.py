@@ -16,7 +16,7 @@ from .._common.basics import size
 
 # Seconds between progress lines.
 INTERVAL = 3.0
-# For long operations the interval grows with the elapsed time, up to this many seconds.
+# Maximum seconds between progress lines. The interval grows as an operation runs longer.
 LONGEST_INTERVAL = 60.0
 INTERVAL_SHARE = 0.05
 # Seconds over which the transfer rate is averaged.

@@ -47,7 +47,7 @@ def _notification_target_exists(source: Source, name: str) -> bool:
     info = source.admin("GET", "info", attempt="list the notification targets").json()
     for arn in info.get("sqsARN") or []:
         parts = arn.split(":")
-        # Target ARNs are compared without the server's region.
+        # Blank the ARN's region, because notification targets are compared without it.
         parts[3] = ""
         if ":".join(parts) == name:
             return True

@@ -61,7 +61,8 @@ class Resource:
     key_spec: Mapping[str, Any] = {}
     # Argument specs of options that control the run and are not stored on the object.
     options: Mapping[str, dict[str, Any]] = {}
-    # Options that the module renames because they clash with a connection option.
+    # Maps a manifest option to its name in the module, where the manifest's name would clash with a
+    # connection option (endpoint becomes tier_endpoint).
     renamed: Mapping[str, str] = {}
     # Kinds that must be written before this kind when a manifest is applied.
     after: Sequence[str] = ()
@@ -109,15 +110,15 @@ class Resource:
     # -- optional methods --------------------------------------------------------------------------
 
     def canonical_name(self, name: str) -> str:
-        """Normalize an object name that has several equivalent spellings."""
+        """Return one canonical spelling for object names that the server treats as equal."""
         return name
 
     def record(self, name: str) -> str:
-        """Name the server record that stores this object. Writes to one record are serialized."""
+        """Return the lock name for this object. Objects with one lock name are written in turn."""
         return f"{self.kind} {name}"
 
     def complete(self, wanted: Wanted, observed: Observed | None) -> Mapping[str, Any]:
-        """Return the desired field values, plus any values that they imply."""
+        """Return the desired field values, plus values that follow from them, such as defaults."""
         return wanted.values
 
     def problem(self, values: Mapping[str, Any]) -> str | None:
@@ -136,7 +137,7 @@ class Resource:
     def references(
         self, before: Mapping[str, Any], after: Mapping[str, Any]
     ) -> Sequence[tuple[str, str]]:
-        """Return (kind, name) of each object that this change requires. Kinds: see EXISTS."""
+        """Return (kind, name) of each object that must exist first, such as a user's policies."""
         return ()
 
     def finds(self, source: Source, kind: str, name: str) -> bool:
@@ -154,7 +155,7 @@ class Resource:
     def notes(
         self, source: Source, wanted: Wanted, observed: Observed | None, plan: Plan
     ) -> Mapping[str, Any]:
-        """Return extra result keys. They must be the same in check mode and in a real run."""
+        """Return extra result keys, such as restart_needed. Check mode must return them too."""
         return {}
 
     def describe(self, name: str, observed: Observed) -> Mapping[str, Any] | None:

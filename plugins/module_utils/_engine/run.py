@@ -41,7 +41,7 @@ class Module(AnsibleModule):
         super()._load_params()
         self.params, problems = self._read(self.params)
         if problems:
-            # no_log has not been processed yet, so hide all options.
+            # Hide all options from the result, because Ansible has not masked secrets yet.
             self.fail_json(msg="; ".join(problems), invocation={"module_args": {}})
 
 
@@ -53,7 +53,8 @@ def start(
     Fails the module if urllib3 is missing.
     """
     module = kind(argument_spec={**CONNECTION, **spec}, supports_check_mode=True, **rules)
-    # An endpoint with a password is rejected later. Also mask it in the logged module arguments.
+    # Mask a password in an endpoint URL in the logged module arguments. The client rejects such a
+    # URL, but only later.
     in_endpoints = [
         written.rpartition("@")[0] for written in module.params["endpoint"] if "@" in written
     ]

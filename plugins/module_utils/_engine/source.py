@@ -22,7 +22,7 @@ class Source(Protocol):
         *,
         attempt: str = "",
     ) -> Answer:
-        """See Client.s3."""
+        """Send an S3 request. Takes the arguments of Client.s3."""
 
     def admin(
         self,
@@ -33,12 +33,12 @@ class Source(Protocol):
         decrypted: bool = False,
         attempt: str = "",
     ) -> Answer:
-        """See Client.admin."""
+        """Send an admin API request. Takes the arguments of Client.admin."""
 
     def kms(
         self, command: str, query: Mapping[str, str] | None = None, *, attempt: str = ""
     ) -> Answer:
-        """See Client.kms."""
+        """Send a GET request to the KMS API. Takes the arguments of Client.kms."""
 
     def like(self, **changes: Any) -> Client:
-        """See Client.like."""
+        """Return a client with some connection options changed, as Client.like does."""

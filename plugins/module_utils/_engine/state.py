@@ -15,7 +15,7 @@ SENT = "(not shown, newly set)"
 
 
 def unmarked(value: Any) -> Any:
-    """Remove the UNSEEN and SENT placeholders recursively, for comparison with the server."""
+    """Remove the placeholders for secrets from a nested value, to compare it with the server's."""
     if isinstance(value, Mapping):
         return {
             name: unmarked(content)

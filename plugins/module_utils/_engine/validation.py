@@ -24,7 +24,7 @@ from .resource import Resource
 
 
 class Loose(str):
-    """Marks an argument spec type "str" whose option also accepts a number or a date."""
+    """The argument spec type "str", for an option that also accepts a number or a date."""
 
 
 VALUE = Loose("str")

@@ -26,7 +26,8 @@ LOOKS = (0, 0.1, 0.3, 0.6, 1, 2)
 # Seconds to wait before verifying a write that the server does not lock. By then, a concurrent
 # writer that read the old state has finished, and may have overwritten our change.
 MOMENT = 0.5
-# Maximum number of such writes, and the step in seconds of the random backoff between them.
+# TRIES: maximum write attempts when concurrent writers keep overwriting our change. APART: the
+# step, in seconds, of the random backoff between attempts.
 TRIES = 10
 APART = 0.2
 
@@ -93,7 +94,8 @@ def write(
         except Rejected as error:
             if error.status >= 500:
                 raise
-            # A concurrent run may have made the change, or a retried request was applied twice.
+            # The write failed, but the object may be correct anyway: a concurrent run may have made
+            # the change, or a retried request was applied twice. So read it again.
             now = wanted.resource.read(client, wanted)
             again = plan(wanted, now)
             if again == planned:
@@ -117,7 +119,7 @@ def _send(client: Client, wanted: Wanted, observed: Observed | None, planned: Pl
 
 
 def settle(wishes: Iterable[Wanted]) -> None:
-    """Wait for concurrent writers to finish if the server does not lock one of these objects."""
+    """If the server updates any of these objects without a lock, wait for other writers."""
     if any(wanted.resource.unlocked for wanted in wishes):
         time.sleep(MOMENT)
 
@@ -149,10 +151,11 @@ def verify(
         unchanged = unmarked(shown.after) == unmarked(expected.after)
         if not unlocked or (unchanged and alone):
             break
-        # Concurrent writers may still overwrite the change, so verify until the state is stable.
+        # A concurrent writer can still overwrite our change, so check again until the object stays
+        # unchanged.
         expected, alone = shown, unchanged
     if shown is not None:
-        # The secret may have been sent only in the first write, so keep its placeholder.
+        # Keep the secret's placeholder in the diff, even if only the first attempt sent the secret.
         after = {**shown.after, **_secret_mark(wanted, planned)}
         return Plan(planned.before, after, planned.send_secret or shown.send_secret)
     if unlocked:
@@ -171,7 +174,8 @@ def wait_until_shown(
     Raises NotKept on timeout.
     """
     resource = wanted.resource
-    # Use the state from the first read, because the object may have been removed since.
+    # Fill in the desired values from the state before the write, because the object may have been
+    # removed since.
     values = resource.complete(wanted, existing(observed))
     options = {**wanted.options, "update_secret": "on_create"}
     expected = replace(wanted, values=values, options=options)

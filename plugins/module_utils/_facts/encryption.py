@@ -22,7 +22,7 @@ SERVICES = {
 
 
 def services(environment: Mapping[str, Any]) -> list[str]:
-    """Return the names in SERVICES that the environment enables."""
+    """Return the key sources (KMS or static key) that these environment variables enable."""
     return [
         service
         for service, names in SERVICES.items()

@@ -22,7 +22,7 @@ _HOST = re.compile(r"^https?://\[?(.*?)\]?(?::\d+)?/")
 
 
 def found() -> dict[str, Any]:
-    """Return the result of the member_info module, which documents the keys."""
+    """Return the recorded cluster members and this host's components, for member_info."""
     pools = system.pools(
         system.read_text("/etc/default/minio"), system.read_text("/etc/minio/config.yml")
     )
@@ -44,7 +44,7 @@ def record() -> dict[str, Any]:
 
 
 def nodes(pools: list[list[str]]) -> list[str]:
-    """Return the host names in a MinIO volume list, in order."""
+    """Return the host names in MinIO's volume arguments (MINIO_VOLUMES), in order."""
     matches = (_HOST.match(drive) for pool in pools for item in pool for drive in expand(item))
     return list(dict.fromkeys(match[1] for match in matches if match))
 

@@ -41,7 +41,8 @@ class Program(NamedTuple):
     traces: tuple[str, ...]
     # Paths that our roles overwrite or remove.
     replaced: tuple[str, ...]
-    # Data that is too large to back up. If it predates our installation, uninstalling keeps it.
+    # Paths of data that is too large to back up. Uninstalling keeps this data if it existed before
+    # this collection installed the service.
     shared: tuple[str, ...] = ()
 
 
@@ -55,7 +56,7 @@ def _monitoring(name: str, traces: tuple[str, ...] = (), shared: tuple[str, ...]
     )
 
 
-# Keyed by systemd unit name.
+# The files of each service that this collection installs, keyed by systemd unit name.
 PROGRAMS = {
     "minio": Program(
         f"{UNITS}/minio.service",
@@ -82,8 +83,8 @@ PROGRAMS = {
     "prometheus-node-exporter": _monitoring("prometheus-node-exporter"),
     "grafana-server": Program("/etc/grafana/minio_admin_password", "", ("/usr/sbin/grafana",), ()),
 }
-# These start when their package is installed, which our role prevents. So if one is running,
-# somebody else installed it.
+# Services that count as installed by somebody else if they are running. Their packages start them
+# on installation, but our role prevents that start.
 USED_IF_RUNNING = ("prometheus", "prometheus-alertmanager", "prometheus-node-exporter")
 
 
@@ -179,7 +180,7 @@ def keep(name: str) -> None:
 
 
 def put_back(name: str) -> None:
-    """Restore the files that `keep` backed up."""
+    """Restore the files that were backed up before our roles replaced them."""
     # Copy the directory's entries, not the directory itself: cp would apply its mode to /.
     files = glob.glob(f"{BEFORE}/{name}/files/*")
     if files:

@@ -23,8 +23,8 @@ from .drives import mounts, read_format
 from .encryption import STATIC, STATIC_FILE
 from .system import read_text
 
-# The upstream image sets *_FILE variables to names relative to this directory, even if the files do
-# not exist.
+# Directory of container secrets. Upstream's image sets *_FILE variables to names relative to it,
+# even if the files do not exist.
 _SECRETS = "/run/secrets"
 _SWITCHES = frozenset("json quiet anonymous no-compat strict-s3-compat".split())
 _ENDPOINT = re.compile(r"^https?://(?P<host>\[[^]]+\]|[^/:]+)(?::(?P<port>\d+))?(?P<path>/.*)$")
@@ -118,7 +118,8 @@ def _environment(directory: str, root: str) -> dict[str, str]:
     if file:
         found.update(parse_systemd(read_text(_inside(root, file))))
     if STATIC_FILE in found:
-        # Inline the key: other hosts do not have the file, and the data is unreadable without it.
+        # Replace the encryption key's file name with the key itself: other hosts do not have the
+        # file, and the data is unreadable without the key.
         key = read_text(_inside(root, found.pop(STATIC_FILE))).strip()
         found.update({STATIC: key} if key else {})
     return found
@@ -187,7 +188,7 @@ def own_paths(volumes: Sequence[str], port: int) -> list[str]:
 
 
 def hosts_of(volumes: Sequence[str]) -> list[str]:
-    """Return the node names in a volume list, in order."""
+    """Return the node names in MinIO's volume arguments (MINIO_VOLUMES), in order."""
     found = map(_ENDPOINT.match, itertools.chain.from_iterable(map(expand, volumes)))
     return list(dict.fromkeys(endpoint["host"] for endpoint in found if endpoint))
 

@@ -47,14 +47,15 @@ GO_ARCHITECTURES = {
 }
 _TCP_LISTEN = "0A"
 _STA_UNSYNC = 0x40
-# If cloud-init regenerates /etc/hosts at each boot, the file's header names this template.
+# Matches the template path that cloud-init puts in the header of /etc/hosts if it regenerates the
+# file at each boot.
 HOSTS_TEMPLATE = re.compile(r"/etc/cloud/templates/hosts\.\w+\.tmpl")
 _OUR_BLOCK = re.compile(
     r"^# BEGIN MinIO nodes of .*?^# END MinIO nodes of [^\n]*", re.DOTALL | re.MULTILINE
 )
 
 
-# Paths relative to MinIO's certificate directory.
+# The certificate and key paths to inspect, relative to MinIO's certificate directory.
 CERTIFICATES = ("CAs", "CAs/ca.crt", "node.crt", "node.key", "private.key", "public.crt")
 
 
@@ -90,7 +91,8 @@ def pools(environment: str, configuration: str) -> list[list[str]]:
             found.append([])
         elif found and line.startswith(("  - ", "    - ")):
             found[-1].append(line.strip()[2:].strip("'\""))
-    # One of the files may be left over from an earlier layout. MINIO_VOLUMES takes precedence.
+    # MINIO_VOLUMES takes precedence over config.yml, because one of the two can be left over from
+    # an earlier pool layout.
     volumes = parse_systemd(environment).get("MINIO_VOLUMES", "")
     return [[argument] for argument in volumes.split()] or found
 
@@ -179,7 +181,7 @@ def proxied(names: Sequence[str], environment: str) -> list[str]:
     if not (given.get("http_proxy") or given.get("https_proxy")):
         return []
     without = {"no": given.get("no_proxy", "")}
-    # This function is undocumented, but urllib itself uses it to evaluate no_proxy.
+    # proxy_bypass_environment is undocumented, but urllib itself uses it to evaluate no_proxy.
     passes = urllib.request.proxy_bypass_environment  # type: ignore[attr-defined]
     return [name for name in names if not passes(name, without)]
 
@@ -373,7 +375,7 @@ def lost_at_boot(
 
 
 def only_in_block(names: Sequence[str], hosts: str) -> list[str]:
-    """Return the names that resolve only through our block in /etc/hosts."""
+    """Return the host names that resolve only through this collection's block in /etc/hosts."""
     rest = _OUR_BLOCK.sub("", hosts)
     return [name for name in names if name in _named(hosts) - _named(rest) and not _in_dns(name)]
 

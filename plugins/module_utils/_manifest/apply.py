@@ -34,14 +34,14 @@ from .restart import hold_back
 from .snapshot import Snapshot
 
 NOTHING = Plan({}, {})
-# From this many objects on, a bulk export is faster than reading each object.
+# Minimum number of objects for which one bulk export is faster than reading each object.
 MANY = 3
 
 
 def survey(
     client: Client, wishes: Sequence[Wanted], how: str, pruned: Sequence[str] = ()
 ) -> Snapshot:
-    """Return the Snapshot to read the objects from, with bulk exports loaded where useful.
+    """Return a Snapshot to read the current state from, with bulk exports loaded where faster.
 
     how: auto, bulk (always use exports) or single (read each object separately).
     pruned: manifest keys to prune, for which all objects must be read anyway.
@@ -169,7 +169,7 @@ def _check_removals(source: Source, outcomes: Sequence[Outcome]) -> None:
     released = set()
     for outcome in due:
         kind, name = outcome.wanted.resource.kind, outcome.wanted.name
-        # An attachment is named after the user or group that has the policies.
+        # A policy attachment's name already has the form user:NAME or group:NAME.
         released.add(comparable(name) if kind == "policy_attachment" else f"{kind}:{name}")
     for outcome in due:
         _stop_if(outcome, partial(blocked_removal, source, outcome.wanted, outcome.plan, released))
@@ -254,7 +254,8 @@ class Reconciling(Module):
         super().fail_json(msg, **result)
 
     def _log_invocation(self) -> None:
-        # The default would log megabytes, and first search them for each of hundreds of secrets.
+        # Log only the number of objects. Ansible's default would log megabytes, and first search
+        # them for each of hundreds of secrets.
         manifest = self.params["manifest"] or {}
         self.log(f"Invoked with {sum(map(len, manifest.values()))} objects")
 
@@ -315,7 +316,8 @@ def run() -> None:
     except Problem as problem:
         module.fail_json(msg=str(problem))
     result = report(outcomes)
-    # Echoing a large manifest in the result would take most of the run time.
+    # Replace the manifest in the echoed options with its object count: returning a large manifest
+    # would take most of the run time.
     shown = {**params, "manifest": f"{len(outcomes)} objects"}
     result["invocation"] = {"module_args": shown}
     result["observation"] = observation(source)

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a manifest means to servers whose people are in an LDAP directory, or in Keycloak.
+"""Validate and adapt a manifest for servers that use LDAP or Keycloak for SSO.
 
-A server with LDAP has no users of its own. A user of the manifest, which is an application there,
-is an access key of the administrator instead, with the same name, secret key and permissions.
+With LDAP, MinIO has no built-in users. So each user in the manifest (typically an application)
+becomes an access key of the administrator, with the user's name, secret key and permissions.
 """
 
 from __future__ import annotations
@@ -30,9 +30,10 @@ from .._resources.policy_attachment import POLICY_ATTACHMENT
 from .._resources.service_account import SERVICE_ACCOUNT
 from .._resources.user import USER
 
-# For a user without policies: an account without one would have all rights of the administrator.
+# Deny-all statement for the access key of a user without policies. An access key without a policy
+# would inherit all permissions of its owner, the administrator.
 NOTHING = {"Effect": "Deny", "Action": ["s3:*"], "Resource": ["arn:aws:s3:::*"]}
-# Keys of policies that the server answers with the owner of an access key, not with the key.
+# Policy variables that the server resolves to an access key's owner, not to the key's own name.
 _NAME_KEYS = ("aws:username", "aws:userid", "ldap:username")
 _TYPE_KEY = "aws:principaltype"
 _BASES = {"ldap_user": "user_dn_search_base_dn", "ldap_group": "group_search_base_dn"}
@@ -49,14 +50,17 @@ def _enables(wanted: Wanted) -> bool:
 
 
 def _purges(openid: Mapping[str, Any]) -> bool:
-    """Whether the server looks up the owner of every access key in Keycloak, its own users too."""
+    """Whether this OpenID setup makes MinIO delete access key owners unknown to Keycloak.
+
+    The server looks up every owner in Keycloak, including its own built-in users.
+    """
     return bool(
         openid.get("vendor") and openid.get("enabled", True) and not openid.get("role_policy")
     )
 
 
 def contradictions(wishes: Sequence[Wanted]) -> list[str]:
-    """What cannot work with the manifest's SSO, as far as no server is needed."""
+    """Return an error for each manifest entry that conflicts with its SSO settings. No I/O."""
     present = [wanted for wanted in wishes if wanted.present]
     users = {wanted.name for wanted in present if wanted.resource is USER}
     problems = _spelt_twice(wishes) + _harmed_by_lookup(present, users)
@@ -67,7 +71,8 @@ def contradictions(wishes: Sequence[Wanted]) -> list[str]:
     for wanted in present:
         remedy = None
         if wanted.resource is USER:
-            # Preflight has no derived secrets, and knows no policies of the server.
+            # Use a dummy secret and no server-side policies: during preflight, secret keys are not
+            # derived yet and the server is not queried.
             known = replace(wanted, secret=wanted.secret or "a derived secret")
             problems += _unfit(known, policies, lambda _name: [])
         elif wanted.resource is POLICY_ATTACHMENT and wanted.name.startswith("ldap_"):
@@ -82,7 +87,7 @@ def contradictions(wishes: Sequence[Wanted]) -> list[str]:
 
 
 def _harmed_by_lookup(present: Sequence[Wanted], users: Collection[str]) -> list[str]:
-    """What the server's hourly lookup of users in Keycloak would destroy."""
+    """Return errors for setups where MinIO's hourly Keycloak lookup deletes users or crashes."""
     providers = [
         wanted
         for wanted in present
@@ -105,7 +110,7 @@ def _harmed_by_lookup(present: Sequence[Wanted], users: Collection[str]) -> list
 
 
 def _spelt_twice(wishes: Sequence[Wanted]) -> list[str]:
-    """Attachments to one DN in two spellings, of which one would undo the other in every run."""
+    """Return errors for attachments that spell one DN differently and would undo each other."""
     problems = []
     seen: dict[str, Wanted] = {}
     for wanted in (wanted for wanted in wishes if wanted.resource is POLICY_ATTACHMENT):
@@ -117,10 +122,13 @@ def _spelt_twice(wishes: Sequence[Wanted]) -> list[str]:
 
 
 def _out_of_reach(attachment: Wanted, ldap: Wanted) -> list[str]:
-    """The server would say that the user or the group does not exist."""
+    """Return an error if the attachment's DN is outside the LDAP search bases.
+
+    The server would only report that the user or group does not exist.
+    """
     kind, _colon, name = attachment.name.partition(":")
     bases = ldap.values.get(_BASES[kind])
-    # A base that is no DN is the server's to refuse.
+    # Skip the check if a search base is not a valid DN: the server reports that error.
     with contextlib.suppress(NotPossible):
         if bases and not dn.is_below(name, bases):
             return [
@@ -134,7 +142,7 @@ def _out_of_reach(attachment: Wanted, ldap: Wanted) -> list[str]:
 
 
 def translate(source: Source, outcomes: Iterable[Outcome]) -> None:
-    """Make access keys of the users that are wished for, if the server takes people from LDAP."""
+    """If the server uses LDAP, convert the manifest's users to access keys of the caller."""
     outcomes = list(outcomes)
     users = [outcome for outcome in outcomes if outcome.wanted.resource is USER]
     if not users or not _has_directory(source):
@@ -161,7 +169,7 @@ def _has_directory(source: Source) -> bool:
 
 
 def _policies(wishes: Iterable[Wanted]) -> dict[str, Statements]:
-    """The statements of the manifest's policies, as the server gets them."""
+    """Return each manifest policy's statements, with the Deny statements that we add to it."""
     return {
         wanted.name: guarded({"guard": True, **wanted.values})["Statement"]
         for wanted in wishes
@@ -170,12 +178,12 @@ def _policies(wishes: Iterable[Wanted]) -> dict[str, Statements]:
 
 
 def _stored(source: Source, name: str) -> Statements:
-    """The statements of a policy that only the server has."""
+    """Read the statements of a policy that is on the server but not in the manifest."""
     query = {"name": name, "v": "2"}
     answer = look_up(source, "info-canned-policy", query, ["XMinioAdminNoSuchPolicy"])
     if answer is None:
         raise NotPossible(f"policy {name} does not exist", attempt="refer to it")
-    # No legitimate request is denied by this part of the guard.
+    # Add BEYOND, which denies keys such as ../other/key. No legitimate request uses such a key.
     return [*canonical.policy(answer["Policy"], principals=False)["Statement"], BEYOND]
 
 
@@ -185,7 +193,10 @@ def _access_key(
     policies: Mapping[str, Statements],
     stored: Callable[[str], Statements],
 ) -> Wanted:
-    """The access key that may do what the user may. stored: asked for what policies lacks."""
+    """Build the desired state of an access key with the user's name, secret and permissions.
+
+    stored: reads a policy from the server if it is not in `policies`.
+    """
     entry: dict[str, Any] = {"access_key": wanted.name, "secret_key": wanted.secret}
     if not wanted.present:
         return want(SERVICE_ACCOUNT, {**entry, "state": "absent"})
@@ -210,7 +221,7 @@ def _access_key(
 
 
 def _personal(statement: Mapping[str, Any], user: str, policy: str) -> dict[str, Any]:
-    """The statement with the values that its policy variables have for this user."""
+    """Replace policy variables such as ${aws:username} with their values for this user."""
     known = {**dict.fromkeys(_NAME_KEYS, user), _TYPE_KEY: "User"}
     for tests in statement.get("Condition", {}).values():
         for key in sorted(known.keys() & tests.keys()):
@@ -234,7 +245,7 @@ def _personal(statement: Mapping[str, Any], user: str, policy: str) -> dict[str,
 def _unfit(
     user: Wanted, policies: Mapping[str, Statements], stored: Callable[[str], Statements]
 ) -> list[str]:
-    """Why the server would not create the user's access key."""
+    """Return an error if the user cannot be converted to an access key, which LDAP requires."""
     try:
         if user.secret is None:
             raise NotPossible("it needs a secret_key for that")
@@ -248,9 +259,9 @@ def _unfit(
 
 
 def guard_switch(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) -> None:
-    """Do not switch on LDAP or Keycloak's user lookup while an account would lose by it.
+    """Block enabling LDAP or Keycloak's user lookup if an existing account would lose access.
 
-    outcomes: as planned, with what is pruned; keep: accounts that other tasks manage.
+    outcomes: the planned changes, including pruning. keep: accounts that other tasks manage.
     """
     for outcome in (outcome for outcome in outcomes if outcome.wanted.resource in (LDAP, OPENID)):
         before, losses = outcome.plan.before, []
@@ -268,7 +279,7 @@ def guard_switch(source: Source, outcomes: Sequence[Outcome], keep: Collection[s
 
 
 def _losses(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) -> Iterator[str]:
-    """What works today and would not with LDAP, each with its remedy."""
+    """Yield an error, with the fix, for each account that would lose access under LDAP."""
     planned = {(outcome.wanted.resource, outcome.wanted.name): outcome for outcome in outcomes}
     policies = _policies(outcome.wanted for outcome in outcomes)
     users = _working(source, outcomes, USER)
@@ -301,7 +312,7 @@ def _losses(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) 
 
 
 def _deletions(source: Source, outcomes: Sequence[Outcome]) -> Iterator[str]:
-    """The users that the server would delete because Keycloak does not know them."""
+    """Yield an error for each user that MinIO would delete because Keycloak does not know it."""
     for name, owner in _owned(source, outcomes, _remaining(source, outcomes, USER)).items():
         yield _DELETED.format(account=name, user=owner)
 
@@ -309,7 +320,7 @@ def _deletions(source: Source, outcomes: Sequence[Outcome]) -> Iterator[str]:
 def _remaining(
     source: Source, outcomes: Sequence[Outcome], resource: Resource
 ) -> dict[str, Mapping[str, Any]]:
-    """The objects of a kind that the server has and keeps, as they are after this run."""
+    """Return the server's objects of a kind that this run keeps, with their planned values."""
     planned = {item.wanted.name: item for item in outcomes if item.wanted.resource is resource}
     found: dict[str, Mapping[str, Any]] = {}
     for name in resource.names(source):
@@ -327,13 +338,13 @@ def _working(
 
 
 def _owned(source: Source, outcomes: Sequence[Outcome], users: Collection[str]) -> dict[str, str]:
-    """The service accounts of these users, each with its user."""
+    """Map each service account of these users to the user who owns it."""
     accounts = _remaining(source, outcomes, SERVICE_ACCOUNT)
     return {name: values["user"] for name, values in accounts.items() if values["user"] in users}
 
 
 def postpone(outcomes: Sequence[Outcome]) -> None:
-    """Leave to the next run what needs a directory that the servers know after their restart."""
+    """Defer failed policy attachments and service accounts if LDAP still awaits a restart."""
     if not any(
         outcome.wanted.resource is LDAP
         and outcome.wanted.present

@@ -51,10 +51,12 @@ _READ = (
     "GetObjectVersionAttributes",
 )
 _WRITE = ("AbortMultipartUpload", "ListMultipartUploadParts", "PutObject")
-# Tagging counts as destructive, because a tag can make a lifecycle rule expire the object.
+# S3 actions that can destroy data. They include tagging, because a tag can make a lifecycle
+# rule expire an object.
 _CHANGE = ("DeleteObject", "DeleteObjectTagging", "PutObjectTagging")
 _WATCH, _UPLOADS = "ListenBucketNotification", "ListBucketMultipartUploads"
-# Requests that clients send on startup. With HeadBucket they need no bucket-wide ListBucket.
+# S3 actions that clients use on startup to probe a bucket. With HeadBucket, they need no ListBucket
+# on the whole bucket.
 _PROBE = (
     "GetBucketLocation",
     "GetBucketObjectLockConfiguration",
@@ -67,8 +69,8 @@ LEVELS = {
     "read-write": Access((*_READ, *_WRITE, *_CHANGE), (_WATCH, _UPLOADS)),
     "append-only": Access((*_READ, *_WRITE), (_WATCH, _UPLOADS)),
 }
-# Placeholder for empty grants, because a policy needs a statement. The guard that is added to
-# policies (see _resources/iam.py) denies the same resource, so this statement has no effect.
+# Placeholder statement for an account without buckets, because a policy cannot be empty. It has no
+# effect: the Deny statements that _resources/iam.py adds to policies cover its resource.
 _NO_BUCKETS = {"Sid": "NoBuckets", "Effect": "Deny", "Action": "s3:*", "Resource": f"{ARN}*/.."}
 _BUCKET = re.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")
 
@@ -138,7 +140,7 @@ def document(grants: Sequence[Grant]) -> dict[str, Any]:
 def expand(
     key: str, kind: str, entry: Mapping[str, Any]
 ) -> tuple[Mapping[str, Any], dict[str, Any] | None]:
-    """Expand the shorthand. Return the entry and its generated policy entry, if any.
+    """Expand an entry's `buckets` option. Return the entry and its generated policy, if any.
 
     Raises NotPossible.
     """

@@ -74,7 +74,7 @@ def arguments() -> dict[str, dict[str, Any]]:
 
 
 def _spec(key: str) -> dict[str, Any]:
-    """Return the spec of a manifest entry: its module's options, plus the buckets shorthand."""
+    """Return the spec of a manifest entry: its module's options, plus the `buckets` option."""
     short = {grants.OPTION: {"type": "dict"}} if key in grants.KEYS else {}
     return {**MANIFEST[key].spec(), **short}
 
@@ -113,7 +113,7 @@ def _wishes(manifest: Mapping[str, Any]) -> tuple[list[Wanted], list[str]]:
 
 
 def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, Any]]], list[str]]:
-    """Expand the buckets shorthand into policies. Return the manifest and a list of errors."""
+    """Turn each `buckets` option into a policy. Return the manifest and a list of errors."""
     expanded: dict[str, list[Mapping[str, Any]]] = {key: [] for key in MANIFEST}
     written = {entry["name"] for entry in manifest.get("policies") or []}
     problems = []
@@ -156,7 +156,7 @@ def _references(wanted: Wanted) -> list[tuple[str, str]]:
     """List the objects that a desired state references, ignoring the current state."""
     after = {wanted.resource.key: wanted.name}
     for name, value in wanted.values.items():
-        # A rules.Wish also lists the rules to remove. Only its desired rules have references.
+        # For a bucket's rule list (rules.Wish), use the rules to keep, not the ids to remove.
         after[name] = getattr(value, "rules", value)
     return [(kind, stored_name(name)) for kind, name in wanted.resource.references({}, after)]
 
@@ -186,7 +186,7 @@ def merge(parts: Mapping[str, Any]) -> dict[str, list[dict[str, Any]]]:
 
 
 def _merged(parts: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
-    """Merge the parts. Return the manifest and a list of errors."""
+    """Merge several manifests into one. Return it and a list of errors."""
     problems = [
         f"{part}: {problem}" for part, manifest in parts.items() for problem in _misshapen(manifest)
     ]
@@ -206,7 +206,7 @@ def _merged(parts: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], 
         name = entry.get(resource.key)
         home, first = seen.get((key, name), (part, None))
         if first is None or home == part:
-            # A duplicate within one part is kept here, and reported by _wishes().
+            # Keep an object that one manifest lists twice, so that _wishes() reports it.
             result.setdefault(key, []).append(dict(entry))
             seen[key, name] = part, result[key][-1]
             continue

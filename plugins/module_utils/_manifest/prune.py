@@ -34,7 +34,7 @@ PRUNABLE = (
     "service_accounts",
     "buckets",
 )
-# For each prunable kind, the kinds that may depend on it.
+# For each kind that can be pruned, the kinds that can depend on it.
 _NEEDED_BY: Mapping[str, Sequence[str]] = {
     "policies": ("users", "groups", "policy_attachments", "openid", "config"),
     "users": ("service_accounts", "groups", "policy_attachments"),
@@ -158,7 +158,8 @@ class Pruning:
             for (key, name), found in zip(asked, needs)
         }
         for who, outcome in planned.items():
-            # With LDAP, a user's access key is rebuilt from the user's policies on every run.
+            # With LDAP, a manifest user is an access key whose policy is rebuilt from the user's
+            # policies on every run. So those policies must not be pruned.
             for policy in outcome.wanted.options.get("built_from", ()):
                 result.setdefault(who, set()).add(("policy", policy))
         return result
@@ -242,8 +243,8 @@ def _needs(source: Source, key: str, name: str, planned: Mapping[Object, Outcome
     if key == "policy_attachments":
         kind, _colon, holder = name.partition(":")
         return needed | {(kind, holder)}
-    # A group only protects the members that the manifest lists. Other members can be pruned, and
-    # then leave the group.
+    # A group protects a member from pruning only if the manifest lists that member in the group.
+    # Other members can be pruned, and then leave the group.
     named = outcome.wanted.values.get("members") or [] if outcome is not None else []
     return needed | {("user", member) for member in named}
 

@@ -53,5 +53,5 @@ def _awaits_restart(source: Source, outcome: Outcome) -> bool:
     try:
         return not BUCKET.finds(source, "notification_target", target_arn(wanted.name))
     except Problem:
-        # The reference check of each bucket reports this error later.
+        # Ignore the error here: it is reported later, when each bucket's targets are checked.
         return False

@@ -150,11 +150,11 @@ class Snapshot:
         return Answer(200, {}, json.dumps(found).encode())
 
     def kms(self, command: str, query: Mapping[str, str] | None = None, **more: Any) -> Answer:
-        """See Client.kms."""
+        """Forward a KMS request to the server: the exports contain no KMS data."""
         return self.client.kms(command, query, **more)
 
     def like(self, **changes: Any) -> Client:
-        """See Client.like."""
+        """Return a client with some connection options changed. It does not use the exports."""
         return self.client.like(**changes)
 
     def _known(self, command: str, query: Mapping[str, str]) -> Any:

@@ -27,22 +27,27 @@ from . import bucket_settings, redundancy
 from .health import Node, find_problems
 from .outages import Outages
 
-# Seconds between two polls of the cluster, and between two writes of an unchanged state.
+# INTERVAL: seconds between polls of the cluster. HEARTBEAT: seconds between writes of the state
+# file while nothing changes.
 INTERVAL, HEARTBEAT = 3.0, 60.0
 # Seconds until the next attempt after a heal was interrupted or could not start.
 RETRY = 10.0
-# Seconds after which a repair force-stops another heal that blocks it and may be abandoned.
+# Seconds to wait for another client's heal that blocks ours. After that it counts as abandoned and
+# is stopped.
 PATIENCE = 900.0
-# An object counts as failed after this many heals. Retries are needed because a killed node's locks
+# Heal attempts before an object counts as failed. Retries are needed because a killed node's locks
 # last up to two minutes.
 ATTEMPTS = 3
-# Seconds until failed objects are retried. LATER applies if the retry must heal whole buckets.
+# Seconds until failed objects are retried: SOON if they are healed one by one, LATER if whole
+# buckets must be healed.
 SOON, LATER = 60.0, 3600.0
 # Maximum number of failed objects to remember, and to retry individually instead of by bucket.
 MOST_FAILED, MOST_SINGLY = 1000, 50
-# The scrub's rate limit counts each object as at least this many bytes.
+# Minimum size in bytes that an object counts as in the rate limit of the scrub (periodic deep
+# scan).
 SMALLEST = 4 * 2**20
-# In seconds. MinIO discards a finished heal, including unread results, after ten minutes.
+# Maximum seconds to pause between reads of heal results. MinIO discards a finished heal, including
+# unread results, after ten minutes.
 LONGEST_PAUSE = 480.0
 DAY = 86400
 SYSTEM = ".minio.sys"
@@ -121,7 +126,7 @@ class Healer:
         self._saved, self._said = ("", 0.0), ""
 
     def step(self) -> None:
-        """Observe the cluster, and work for about INTERVAL seconds."""
+        """Poll the cluster for outages, then heal for about INTERVAL seconds."""
         until = time.monotonic() + INTERVAL
         self._observe()
         self._save()
@@ -146,7 +151,7 @@ class Healer:
         outages.healed(redundancy.last_heal(self.settings.directory))
 
     def _select_account(self) -> dict[str, Any]:
-        """Select the first account that works. Return the server info, or {} if none does."""
+        """Select the first credentials that work. Return the server info, or {} if none do."""
         for access_key, secret_key in self.settings.accounts:
             info, error = self.node.info(access_key, secret_key)
             if not error:
@@ -156,7 +161,7 @@ class Healer:
         return {}
 
     def _choose(self) -> None:
-        """Start the most urgent job. An outage cancels the running job, which restarts later."""
+        """Start the most urgent heal job. An outage cancels the running job; it restarts later."""
         state, now = self.state, time.time()
         if state.outages.since or state.outages.degraded:
             if not state.outages.due(now):
@@ -300,8 +305,8 @@ class Healer:
 
     def _save(self) -> None:
         state, status = asdict(self.state), self.status()
-        # These fields change at every poll and need not trigger a write. Outdated values only make
-        # the healer more cautious after a restart.
+        # Ignore these timestamps when deciding whether to save, because they change at every poll.
+        # If saved values are outdated, the healer at worst heals more after a restart.
         moving = {"checked": 0, "started": 0, "ended": 0}
         essence = json.dumps([{**state, "outages": {**state["outages"], **moving}}, status])
         if essence != self._saved[0] or time.monotonic() - self._saved[1] > HEARTBEAT:

@@ -115,7 +115,7 @@ class Node:
             connection.close()
 
     def live(self) -> Answer:
-        """Query the liveness check. Its headers carry the repair backlog for redundancy.py."""
+        """Query the liveness check. A patched server reports pending repairs in its headers."""
         return self.get(LIVE)
 
     def cluster(self) -> Answer:

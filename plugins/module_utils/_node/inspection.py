@@ -31,7 +31,8 @@ from collections.abc import Sequence
 FILE = ".minio.sys/format.json"
 PATH = "/minio/admin/v3/inspect-data"
 _PIECE, _TAG, _HEAD = 16384, 16, 33
-# The file names are at the end of the zip. This many chunks cover several hundred drives.
+# Number of final 16 KiB chunks to decrypt. A zip lists its file names at the end, and five chunks
+# hold the names for several hundred drives.
 _WANTED_PIECES = 5
 
 

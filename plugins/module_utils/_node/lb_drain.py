@@ -56,7 +56,7 @@ def state(path: str = SETTINGS) -> dict[str, Any] | None:
 
 
 def choose(settings: Mapping[str, Any], nodes: Sequence[str]) -> list[str]:
-    """Return the nodes to drain: the largest configured group within the requested nodes."""
+    """Return the largest subset of the requested nodes that nginx is configured to drain."""
     unknown = [node for node in nodes if node not in settings["addresses"]]
     if unknown:
         raise CannotDrain(
@@ -65,7 +65,8 @@ def choose(settings: Mapping[str, Any], nodes: Sequence[str]) -> list[str]:
         )
     if nodes and len(set(nodes)) == len(settings["addresses"]):
         raise CannotDrain(f"draining {', '.join(nodes)} would leave no node to serve requests")
-    # Prefer a group with the last requested node, because that node is about to stop.
+    # Among node groups of equal size, prefer one with the last requested node, because that node is
+    # about to stop.
     fitting = [group for group in [[], *settings["groups"]] if set(group) <= set(nodes)]
     return max(fitting, key=lambda group: (len(group), set(nodes[-1:]) <= set(group)))
 

@@ -14,7 +14,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-# After a polling gap of this many seconds, assume that a drive may have been offline.
+# Longest tolerated gap between polls, in seconds. After a longer gap, assume that a drive was
+# offline unnoticed.
 BLIND = 180
 # Seconds after an outage until all servers have reconnected all drives. They retry every 15 s.
 QUIET = 17
@@ -52,7 +53,8 @@ class Outages:
                     self.lost.setdefault(name, asked)
                 continue
             uptime = server.get("uptime") or 0
-            # The uptime is in whole seconds and was read at some point during the request.
+            # Allow 2 s of error: the uptime is in whole seconds, and was read at an unknown moment
+            # during the request.
             restarted = asked - uptime - 2 > self.started.get(name, 0)
             self.started[name] = answered - uptime
             lost = self.lost.pop(name, 0)

@@ -30,15 +30,16 @@ from . import xl_meta
 from .health import Node
 
 SYSTEM = ".minio.sys"
-# IAM data and server configuration, and the settings of each bucket.
+# Directories on a drive that hold IAM data, server configuration and bucket settings.
 SETTINGS = (f"{SYSTEM}/config", f"{SYSTEM}/buckets")
 UPLOADS = f"{SYSTEM}/multipart"
-# Superseded copies are moved here, into one directory per run. MinIO ignores this directory.
+# Directory that outdated copies of objects are moved to, with one subdirectory per run. MinIO
+# ignores it.
 ASIDE = f"{SYSTEM}/superseded"
 # Maximum number of object names to return per category.
 NAMES = 200
 _DIRECTORY = "__XLDIR__"
-# MinIO's internal state files. It rewrites them constantly and recreates them if missing.
+# Matches MinIO's internal state files, which it rewrites constantly and recreates if missing.
 _OWN = re.compile(r"/(\.usage|\.bloomcycle|\.background-heal|\.tracker|\.heal)")
 
 
@@ -229,7 +230,10 @@ def fault(held: Sequence[xl_meta.Version], listed: Sequence[Listed]) -> str:
 
 
 def faults(drives: Sequence[str], server: Server) -> Iterator[tuple[str, str, str]]:
-    """Yield (fault, drive, path) for each object that is unsafe to move. Raises Unreadable."""
+    """Yield (fault, drive, path) for each object that a decommission would lose or roll back.
+
+    Raises Unreadable.
+    """
     for bucket in server.buckets():
         there = [drive for drive in drives if os.path.isdir(os.path.join(drive, bucket))]
         for key, group in groupby(server.versions(bucket), key=lambda version: version.key):
@@ -274,14 +278,14 @@ def survey(
 
 
 def may_be_set_aside(drive: str, path: str) -> bool:
-    """Return whether the object's directory holds only the one superseded version."""
+    """Whether the object's directory holds only one outdated version, so it is safe to move."""
     return len(read(drive, path)) == 1 and not any(
         key for key, _above in walk(os.path.join(drive, path))
     )
 
 
 def set_aside(drive: str, path: str, run: str) -> None:
-    """Move an object's directory to ASIDE, where MinIO does not see it."""
+    """Move an object's directory to .minio.sys/superseded, where MinIO does not see it."""
     goal = os.path.join(drive, ASIDE, run, path)
     os.makedirs(os.path.dirname(goal), mode=0o700, exist_ok=True)
     os.rename(os.path.join(drive, path), goal)

@@ -91,7 +91,7 @@ class Unit:
     invocation: str = ""
     job: bool = False
     assertion_failed: bool = False
-    # Comparable with time.monotonic(). 0 if the unit has never been active.
+    # When the unit became active, on the time.monotonic() clock. 0 if it never was active.
     active_since: float = 0.0
     user: str = ""
     group: str = ""
@@ -224,7 +224,8 @@ def wanted_environment(
     """
     wanted = dict(unit.environment)
     files = [file.lstrip("-") for file in unit.environment_files]
-    # A unit that does not load our file is not ours, and will be replaced before the next start.
+    # Always read our environment file: a unit that does not load it yet will be replaced before the
+    # next start.
     for path in files if environment_file in files else [environment_file]:
         is_coming = content is not None and path == environment_file
         wanted.update(parse_systemd((content or "") if is_coming else read_file(path)))

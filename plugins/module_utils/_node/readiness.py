@@ -21,7 +21,7 @@ FORBIDDEN = (401, 403, 404)
 # Number of heal attempts before an object is reported as failed.
 HEALS = 3
 OPTIONS = {"recursive": True, "remove": True, "scanMode": 1}
-# Seconds that the patched server needs to connect all drives, with a margin.
+# Seconds that a patched MinIO build needs after its start to connect all drives, with a margin.
 CONNECTED = 2
 # Seconds to wait for the servers' own repairs while a node is initializing or a drive is missing.
 BRIEFLY = 20
@@ -48,7 +48,8 @@ def reach(
         try:
             waits = params["heal_timeout"] and unit.running and not order.pools_differ
             if waits and journaled(order) and is_whole(order):
-                # Wait here, because a long repair backlog would outlast the quorum check's timeout.
+                # Wait for pending repairs before the quorum check, because a long backlog would
+                # exceed that check's timeout.
                 await_repairs(order, params["heal_timeout"])
             restart.prepare_for(order, unit, params["guard"], log_lines)
             if not unit.running:
@@ -58,7 +59,8 @@ def reach(
             )
         except NotServing as error:
             raise restart.RestartRefused(f"{error}. Nothing was restarted") from error
-    # The repair journal has no record of writes that drives missed under an unpatched release.
+    # Note whether an unpatched release is being replaced. It keeps no journal of the writes that
+    # drives missed, so a full heal is needed after the restart.
     unpatched = action == "restarted" and not redundancy.of_server(order.node.live())
     if action:
         guarded = action == "restarted" and params["guard"]
@@ -66,7 +68,7 @@ def reach(
         restart.act(order, "restart" if action == "restarted" else "start", unit)
     reached = restart.wait(order, unit.invocation if action == "restarted" else None)
     if state != "serving":
-        # Wait even without an action: systemd may have just started the server after a reboot.
+        # Wait even if this run started nothing: systemd may have just started MinIO after a reboot.
         return reached, wait_until_healthy(
             order, reached, "all", settle, params["heal_timeout"], unpatched
         )
@@ -104,7 +106,8 @@ def restore_redundancy(order: Order, timeout: float, full: bool = False) -> str:
                 f"{failed} objects cannot be repaired; run heal.yml to list them" if failed else ""
             )
         except NotServing:
-            # Repairs for an offline drive stay pending, so fall back to healing the online drives.
+            # Waiting for repairs failed. With a drive offline that is expected, so heal the online
+            # drives instead. In a healthy cluster it is an error.
             if whole:
                 raise
     began, whole = time.time(), is_whole(order)
@@ -117,7 +120,7 @@ def restore_redundancy(order: Order, timeout: float, full: bool = False) -> str:
 
 
 def journaled(order: Order) -> bool:
-    """Return whether all responding nodes run the patched server, which has a repair journal."""
+    """Whether all responding nodes run a patched build, which records missed writes for repair."""
     answers = [answer for answer in (node.live() for node in order.nodes) if answer.status]
     return bool(answers) and all(redundancy.of_server(answer) for answer in answers)
 
@@ -183,7 +186,8 @@ def _unused(order: Order, scope: str) -> tuple[list[str], str]:
         if answer.status in FORBIDDEN:
             return [], f"{node.host}: {answer.text}"
         if answer.status == 200 and node.host in order.behind:
-            # This node has a different pool list, so compare it with its own list of drives.
+            # This node runs with a different list of pools, so check it against the drives that it
+            # knows itself.
             found += lacking(node.present(*who)[0], {node.host: used}, hosts)
         elif answer.status == 200:
             seen[node.host] = used
@@ -231,7 +235,7 @@ def unused_by_peers(order: Order) -> tuple[list[str], str]:
             if node.host in order.behind:
                 known, error = node.members(*who)
                 if not error and order.node.host not in known:
-                    continue  # This node is not in that peer's pool list yet.
+                    continue  # That peer does not know this node's pool yet.
             found.append(f"{node.host} does not use the drives of {order.node.host}")
     return found, ""
 

@@ -20,10 +20,11 @@ from .health import Answer, Node
 
 DIRECTORY = "/var/lib/minio-healer"
 STATUS = "status.json"
-# This file's mtime is the start time of the last full heal that a playbook ran from this node.
+# Name of the file whose mtime is the start time of the last full heal that a playbook ran from this
+# node.
 HEALED = "healed"
 PENDING, SINCE, FAILED = (f"x-minio-repair-{name}" for name in ("pending", "since", "failed"))
-# Seconds after which a status is outdated. The healer writes one every minute.
+# Seconds after which minio-healer's status file is outdated. The service writes it every minute.
 STALE = 300
 SERVER, HEALER, NOBODY = "server", "healer", "none"
 
@@ -92,7 +93,7 @@ def of_healer(directory: str = DIRECTORY) -> Backlog:
 
 
 def of_node(node: Node, directory: str = DIRECTORY) -> Backlog:
-    """Return the local node's backlog, including objects that its scrub could not repair."""
+    """Return this node's pending repairs, plus objects that its deep scan could not repair."""
     healer, server = of_healer(directory), of_server(node.live())
     if server is None:
         return healer

@@ -18,12 +18,15 @@ from .._common import envfile
 from . import process, redundancy, trial
 from .health import Answer, Node, find_problems
 
-# Poll slowly: each failed maintenance check writes a stack trace to MinIO's log.
+# Seconds between checks whether the node can stop safely. Polling is slow because each failed check
+# writes a stack trace to MinIO's log.
 GUARD_INTERVAL = 3.0
 POLL_INTERVAL = 1.0
-# A node that waits for its peers counts as joined once it responds and has run this many seconds.
+# Seconds that a restarted node must have run, while it responds but still waits for its peers, to
+# count as joined.
 JOINED_AFTER = 5.0
-# systemd restarts a server that exits. Tolerate one restart, which may be a transient error.
+# Automatic restarts by systemd to tolerate while waiting for MinIO. One exit can be a transient
+# error.
 RESTARTS_TOLERATED = 1
 
 
@@ -166,7 +169,7 @@ def try_out(order: Order, unit: process.Unit, lines: int) -> None:
 
 
 def prepare_for(order: Order, unit: process.Unit, guarded: bool, lines: int) -> None:
-    """Run all checks that can reject a restart before anything is changed."""
+    """Run all safety checks for a restart. They change nothing on the node."""
     check_certificates(order)
     if order.trial:
         try_out(order, unit, lines)
@@ -243,7 +246,7 @@ def is_whole(order: Order) -> bool:
 
 
 def _repairs_must_wait(order: Order) -> bool:
-    """Return whether to ignore pending repairs because they cannot finish before this restart."""
+    """Whether pending repairs cannot finish until this node restarts, so must not block it."""
     if not redundancy.of_server(order.node.live()):
         return False
     return (
@@ -290,7 +293,8 @@ def prepare(unit: process.Unit) -> None:
     """Reload systemd, enable the unit and clear its failed state."""
     _systemctl("daemon-reload")
     enable(unit)
-    # This also resets the restart counter. Errors are ignored: the unit may never have been loaded.
+    # reset-failed also clears the restart counter. Ignore its errors: it fails for a unit that was
+    # never loaded.
     process.systemctl("reset-failed", unit.name)
 
 
@@ -344,7 +348,7 @@ def wait(order: Order, before: str | None) -> str:
 
 
 def ended(unit: process.Unit, restarts: int) -> str:
-    """Return the reason why the server will never come up, or "" if it still may.
+    """Return why the server has failed for good, or "" if it can still come up.
 
     `restarts` is the number of automatic restarts since the wait began.
     """

@@ -150,8 +150,8 @@ def _start(client: Client, params: Mapping[str, Any]) -> Step:
         local = definition["bucket"]
     demand(client, "bucket", local, f"start a job of type {kind}")
     running = _running(client, kind, definition) if params["unless_active"] else None
-    # MinIO reports a replicate job as failed between attempts. On a retry its failure counter can
-    # go negative, and then it never reports an end.
+    # Get the number of attempts, to tell when a replicate job has ended. MinIO reports it as failed
+    # between attempts, and after a retry may never report an end at all.
     attempts = _attempts(definition) if kind == "replicate" else 0
     value = {"action": "start", **(running or _shape("", kind, "", "not started", {}))}
 

@@ -33,14 +33,15 @@ SPEC: dict[str, dict[str, Any]] = {
     "progress_path": {"type": "path"},
 }
 RULES: dict[str, Any] = {"required_by": {"prefix": ["bucket"]}}
-# A new drive is formatted shortly before it reports that it is healing. So it must look finished in
-# this many polls in a row.
+# Consecutive polls in which a replaced drive must look healed. One is not enough: a new drive looks
+# healthy for a moment before it reports that it is healing.
 LOOKS = 2
 SCAN_MODES = {"normal": 1, "deep": 2}
 MOST_PROBLEMS = 20
-# Holds the server configuration, IAM and bucket settings.
+# MinIO's internal bucket, which holds the server configuration, IAM and bucket settings.
 SYSTEM = ".minio.sys"
-# Locked objects are reported as failed: retry, unless too many failed for locks to be the cause.
+# RETRIES: how often to heal failed objects again, because a locked object is reported as failed.
+# MOST_RETRIED: above this many failures, locks are not the cause, so nothing is retried.
 RETRIES = 2
 MOST_RETRIED = 1000
 # Seconds before a retry.
@@ -62,7 +63,8 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
             attempt="heal it",
         )
     if bucket:
-        # Check first: for a missing bucket, MinIO returns only an internal error, after a delay.
+        # Check that the bucket exists: healing a missing bucket only returns a delayed internal
+        # error.
         demand(client, "bucket", bucket, "heal it")
     return _heal_step(client, params, bucket, prefix)
 
@@ -331,7 +333,8 @@ def replaced(info: Mapping[str, Any], wanted: Sequence[str]) -> list[dict[str, A
                 "name": name,
                 "state": state,
                 "used": drive.get("usedspace") or 0,
-                # When healed, it will hold about as much as the fullest drive in its erasure set.
+                # Estimate of the drive's usage once healed: that of the fullest other drive in its
+                # erasure set.
                 "used_by_others": max(peers, default=0),
                 "finished": state == "ok" and not drive.get("healing"),
             }

@@ -27,7 +27,8 @@ SPEC: dict[str, dict[str, Any]] = {
 RULES: dict[str, Any] = {
     "required_if": [("action", name, ["pool"]) for name in ("decommission", "cancel_decommission")]
 }
-# MinIO does not rebalance a pool whose free space ratio is within this margin of the cluster's.
+# Margin for the free space ratio. MinIO does not rebalance a pool that is this close to the
+# cluster's ratio.
 TOLERANCE = 0.05
 
 
@@ -197,9 +198,8 @@ def _cancel(client: Client, there: dict[str, Any], pool: dict[str, Any]) -> Step
         )
 
     def act() -> tuple[bool, Mapping[str, Any]]:
-        # The cancelled worker records its own exit as a failure, which can overwrite the
-        # cancellation. MinIO resumes a failed decommission after a restart, so repeat until the
-        # state is "canceled".
+        # Repeat the cancel request until the state is "canceled". The stopping worker can overwrite
+        # that state with "failed", and MinIO resumes a failed decommission after a restart.
         for _attempt in range(10):
             client.admin("POST", "pools/cancel", {"pool": name}, repeatable=False, attempt=attempt)
             time.sleep(0.5)

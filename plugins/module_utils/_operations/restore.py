@@ -42,7 +42,7 @@ SPEC: dict[str, dict[str, Any]] = {
     "overwrite": {"type": "bool", "default": False},
 }
 FORMAT = 1
-# This response header is "true" if a setting took effect without a restart.
+# Name of the response header that is "true" if a setting took effect without a restart.
 APPLIED = "x-minio-config-applied"
 ANY = Callable[[str], Any]
 # The fields of a replication target: (name in the archive, name in the admin API, converter).

@@ -81,7 +81,8 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
 
     def act() -> tuple[bool, Mapping[str, Any]]:
         for entry in due:
-            # MinIO would reject a duplicate of this request, because the resync is then running.
+            # Never retry this request: the resync is then already running, and MinIO rejects a
+            # second one.
             client.s3(
                 "PUT",
                 entry["bucket"],
@@ -97,7 +98,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
                 "wait for the resync",
                 _progress,
             )
-            # "none" is accepted: a bucket created in the meantime needs no resync.
+            # The state "none" is not a failure: a bucket created during the resync needs none.
             if any(entry["state"] not in ("completed", "none") for entry in now):
                 raise Problem(_progress(now), attempt="finish the resync")
         return bool(due), {"targets": now}

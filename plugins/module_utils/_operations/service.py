@@ -21,7 +21,7 @@ SPEC: dict[str, dict[str, Any]] = {
 # Minimum uptime before a restart, in seconds. MinIO reports whole seconds, so a shorter uptime
 # could not be told apart from that of the restarted server.
 OLD_ENOUGH = 4
-# MinIO counts freezes, and each one needs its own unfreeze.
+# Maximum unfreeze requests to send. MinIO counts freezes, and each one needs its own unfreeze.
 MOST_FREEZES = 50
 
 

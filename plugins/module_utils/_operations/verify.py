@@ -29,7 +29,7 @@ try:
     import minio
     import urllib3
 except ImportError:
-    pass  # Reported through LIBRARY_ERROR in _api.client.
+    pass  # A missing library is reported to the user by the API client.
 
 
 @dataclass(frozen=True)
@@ -137,7 +137,7 @@ def check_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]
     stamps = {
         node: "RELEASE."
         + server.get("version", "").replace(":", "-")
-        # A patched build appends its patch suffix to the commit id.
+        # Append the suffix that identifies a patched build. It follows the dot in the commit id.
         + "".join(str(server.get("commitID")).partition(".")[1:])
         for node, server in servers.items()
     }

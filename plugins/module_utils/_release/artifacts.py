@@ -22,7 +22,8 @@ from .corrections import digest, read
 from .download import DownloadError, fetch
 
 LOG = "build.log"
-# A read-only cache that an Ansible execution environment can ship, with the same layout.
+# Path of a read-only binary cache that an Ansible execution environment can ship. It has the layout
+# of the controller's cache.
 SHARED = Path("/usr/share/oracle1.minio")
 _LOG_LIMIT_BYTES = 2 * 1024**2
 

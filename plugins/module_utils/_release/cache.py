@@ -26,7 +26,8 @@ from . import diff
 from .catalogue import Entry, ReleaseError
 
 RECORD = "artifact.json"
-# A binary is 30 to 120 MB. Unpacking and linking need several times that.
+# Free disk space needed to obtain one binary. It is 30 to 120 MB, but unpacking and linking need
+# several times that.
 NEEDED_BYTES = 600 * 1024 * 1024
 
 

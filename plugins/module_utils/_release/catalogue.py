@@ -19,7 +19,7 @@ SOURCES = ("auto", "build", "download", "file")
 # Maps `uname -m` names to Go's architecture names, which this collection uses everywhere.
 ARCHITECTURES = {"x86_64": "amd64", "amd64": "amd64", "aarch64": "arm64", "arm64": "arm64"}
 
-# The default for entries that do not specify a Go version.
+# The Go version for builds whose catalogue entry does not specify one.
 GO_VERSION = "1.26.12"
 
 # Prefix of the ids of data integrity faults. All other ids are security advisories.

@@ -38,7 +38,7 @@ from typing import Any
 from . import diff
 from .catalogue import ReleaseError
 
-# A patched build's release name is the upstream name, this marker, and the digest of the patches.
+# Separator in a patched build's release name, between the upstream name and the patches' digest.
 MARK = ".oracle1."
 _HEADER = re.compile(r"([a-z0-9]+): (.+)")
 _EDIT = re.compile(r"(after|replace) (\d+)(?:-(\d+))?")
@@ -86,7 +86,7 @@ def read(path: Path) -> Correction:
             first, last = int(edit[2]), int(edit[3] or edit[2])
             if edit[1] == "after":
                 first, last = first + 1, first
-            # Read up to the line that contains only a dot.
+            # Read the edit's new text, which ends at a line that contains only a dot.
             text = tuple(iter(lambda: next(rest, "."), "."))
             edits[said.get("file", ""), said.get("sha256", "")].append(
                 Edit(first, last, text, path.name)

@@ -24,7 +24,7 @@ from .style import STYLE
 POINTS = 180
 # Maximum number of series per chart.
 MOST = 8
-# Panels to draw, as (dashboard UID, panel title).
+# The report's charts of requests and latency, as (dashboard UID, panel title).
 LOAD = (
     ("minio-overview", "Requests by API"),
     ("minio-overview", "Traffic"),
@@ -69,7 +69,7 @@ class Measured:
         ]
 
     def over_time(self, panel: panels.Panel) -> dict[str, list[tuple[float, float]]]:
-        """Return the points of each series by legend. Of many series, keep the highest nonzero."""
+        """Return each series' points by legend. If there are too many, keep the highest ones."""
         found: dict[str, list[tuple[float, float]]] = {}
         for legend, query in panel.queries.items():
             asked = (self._expanded(query), self.start, self.end, self.step)

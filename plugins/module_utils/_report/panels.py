@@ -21,7 +21,7 @@ from typing import Any, Optional
 SCOPES = {
     "all": 'cluster=~"$cluster"',
     "cluster": 'job="minio-cluster",cluster=~"$cluster"',
-    # Per-server metrics from the single cluster scrape, labelled with host and port.
+    # Per-server metrics from the cluster-wide scrape. Their `server` label is host:port.
     "server": 'job="minio-cluster",cluster=~"$cluster",server=~"($node)(:[0-9]+)?"',
     "bucket": 'job="minio-bucket",cluster=~"$cluster",bucket=~"$bucket"',
     # The buckets in minio_prometheus_buckets, scraped from each node.
@@ -34,7 +34,8 @@ SCOPES = {
 }
 METRIC = re.compile(r"([a-zA-Z_:][a-zA-Z0-9_:]*)@([a-z]+)(?:\{([^}]*)\})?")
 
-# Metrics that appear only after the given event. Any other missing metric has a wrong name.
+# Metrics that do not exist until some event, each with that event. Any other metric that Prometheus
+# does not have is misspelled.
 SELDOM = {
     "minio_s3_requests_5xx_errors_total": "the first 5xx response",
     "minio_s3_requests_canceled_total": "the first request that a client cancels",
@@ -118,7 +119,8 @@ def metrics(query: str) -> set[str]:
     return {found[1] for found in METRIC.finditer(query)}
 
 
-# 1 if every cluster accepts writes, 0 without write quorum, -1 if a cluster's metrics are missing.
+# Query that returns 1 if every cluster accepts writes, 0 without write quorum, and -1 if a
+# cluster's metrics are missing.
 SERVING = (
     "min(min by (cluster) (minio_cluster_health_status@cluster) "
     "or max by (cluster) (up@cluster) * 0 - 1)"
@@ -161,9 +163,11 @@ FREE, TOTAL = (
     "minio_cluster_capacity_usable_free_bytes@cluster",
     "minio_cluster_capacity_usable_total_bytes@cluster",
 )
-# Forecasts use the free fraction, because the free bytes also drop while a node is down.
+# Query for the free fraction of the capacity. Forecasts use it because the free bytes also drop
+# while a node is down.
 LEFT = f"({FREE} / {TOTAL})"
-# With less than an hour of history, report 3650 days instead of a forecast.
+# Query for the days until the cluster is full. With less than an hour of history, it returns the
+# maximum of 3650.
 DAYS = (
     f"(clamp_max({LEFT} / clamp_min(-deriv({LEFT}[6h:]), 1e-15) / 86400, 3650) "
     f"and {FREE} offset 1h) or {FREE} * 0 + 3650"
@@ -1174,7 +1178,7 @@ BALANCER = Board(
             stat(
                 "nginx",
                 "none",
-                # A load balancer whose host is down reports nothing.
+                # A load balancer whose host is down has no nginx_up metric, so count it as 0.
                 "min(nginx_up@lb or last_over_time(nginx_up@lb[7d]) * 0 and on (cluster, node) "
                 f"up@hosts == 0) * (1 + scalar({SERVING} == bool 1))",
                 steps=((None, "red"), (1, "orange"), (2, "green")),

@@ -76,11 +76,11 @@ def misnamed(kind: str, name: str) -> str | None:
 
 # -- policy documents ------------------------------------------------------------------------------
 
-# The guard: Deny statements that are added to policies to block two vulnerabilities.
-# BEYOND (SN-2026-020): before the fork's 2026-11 release, a bulk delete can reach other buckets
-# through keys such as ../other/key. No legitimate request uses such a key.
-# REPLICAS (SN-2026-016): s3:ReplicateObject lets a client mark an upload as a replica, which can
-# replace a locked version. A policy must name this action, because `s3:*` is not meant to grant it.
+# Deny statements (the "guard") that are added to policies to block two vulnerabilities. BEYOND: in
+# releases before the maintained fork's 2026-11, a bulk delete can reach other buckets through keys
+# such as ../other/key (advisory SN-2026-020). No legitimate request uses such a key. REPLICAS:
+# s3:ReplicateObject lets a client mark an upload as a replica and so replace a locked version
+# (advisory SN-2026-016). A policy must name this action; `s3:*` is not meant to grant it.
 BEYOND, REPLICAS = canonical.policy(
     {
         "Statement": [
@@ -97,7 +97,7 @@ BEYOND, REPLICAS = canonical.policy(
 
 
 def _guard(statements: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
-    """Return the guard statements that a policy with these statements needs."""
+    """Return the Deny statements to add to this policy to block known vulnerabilities."""
     allowed = [
         action for item in statements if item["Effect"] == "Allow" for action in item["Action"]
     ]
@@ -107,9 +107,10 @@ def _guard(statements: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
 
 
 def unguarded(document: Mapping[str, Any]) -> dict[str, Any]:
-    """Split a canonical document from the server into the fields policy and guard.
+    """Split a policy from the server into the user's policy and the `guard` flag.
 
-    An incomplete guard, such as the one written by version 1.0.0, stays part of the policy.
+    guard is true if the policy has all the Deny statements that we add against vulnerabilities. An
+    incomplete set, such as version 1.0.0 wrote, stays part of the user's policy.
     """
     statements = document.get("Statement", [])
     kept = [statement for statement in statements if statement not in (BEYOND, REPLICAS)]
@@ -119,7 +120,7 @@ def unguarded(document: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def guarded(values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the document to send to the server: the policy, plus the guard if enabled."""
+    """Return the policy to send, with our protective Deny statements if `guard` is true."""
     document = dict(values.get("policy") or {})
     if document and values.get("guard"):
         document["Statement"] = [*document["Statement"], *_guard(document["Statement"])]
@@ -129,7 +130,7 @@ def guarded(values: Mapping[str, Any]) -> dict[str, Any]:
 def too_large(
     limit: limits.Limit, values: Mapping[str, Any], written: Callable[[Any], bytes] = as_json
 ) -> str | None:
-    """Return an error if the policy, including its guard, exceeds the size limit."""
+    """Return an error if the policy, with the Deny statements that we add, is too large."""
     problem = limit.problem(written(guarded(values)))
     if problem and not limit.problem(written(guarded({**values, "guard": False}))):
         problem += " including the guard statements: shorten it, or set guard: false"
@@ -137,9 +138,9 @@ def too_large(
 
 
 def with_guard(values: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Default guard to true, and normalize policy and guard to match a read from the server.
+    """Default the `guard` option to true, and normalize the policy as if read from the server.
 
-    Normalizing is necessary because the user's policy may already contain guard statements.
+    The user's policy may already contain the Deny statements that `guard` adds.
     """
     if "policy" not in values:
         return values
@@ -148,7 +149,7 @@ def with_guard(values: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def without_guard(values: Mapping[str, Any]) -> dict[str, Any]:
-    """Drop the guard field from an export if it has its default value or there is no policy."""
+    """Omit the `guard` option from an export if it has its default or there is no policy."""
     if values["guard"] or not values["policy"]:
         return {name: value for name, value in values.items() if name != "guard"}
     return dict(values)
@@ -262,9 +263,10 @@ def _entity(source: Source, kind: str, listed: str) -> str:
 
 
 def reaching_further(source: Source) -> list[str]:
-    """List the users and groups whose bulk deletes could reach other buckets (SN-2026-020).
+    """List the users and groups whose bulk deletes could reach other buckets via ../ keys.
 
-    They may delete objects in some buckets, and none of their policies has the guard.
+    They are allowed to delete objects in some buckets, and none of their policies denies such keys.
+    The vulnerability is advisory SN-2026-020.
     """
     documents = source.admin("GET", "list-canned-policies", attempt="list the policies").json()
     statements = {

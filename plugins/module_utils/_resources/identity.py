@@ -199,7 +199,7 @@ class Provider(Resource):
         self, client: Client, wanted: Wanted, observed: Observed | None, plan: Plan, secret: Any
     ) -> None:
         changed = {key: value for key, value in plan.after.items() if plan.changes(key)}
-        # Always send enable, or the server would enable the configuration.
+        # Always send the `enable` key: without it, the server turns on a disabled provider.
         changed["enabled"] = self._whole(observed, plan.after)["enabled"]
         settings = self._encoded(changed)
         if secret is not None:
@@ -207,8 +207,8 @@ class Provider(Resource):
         self._store(client, wanted.name, settings, "store it")
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
-        # Reset to the defaults first. This has the same effect as a deletion, but appears in the
-        # configuration history, so runs before the restart can see it.
+        # Reset the provider to its defaults before deleting it. Unlike a deletion, a reset appears
+        # in the configuration history, where runs before the next restart can see it.
         self._store(client, wanted.name, self.defaults, "remove it")
         if wanted.name == DEFAULT_NAME:
             return
@@ -453,7 +453,7 @@ class OpenID(Provider):
         _text("redirect_uri"),
         _flag("redirect_uri_dynamic"),
         _text("vendor", choices=["", "keycloak"]),
-        # Ansible would take these for secrets because their names contain "key".
+        # no_log=False: Ansible would take the keycloak_* options for secrets because of "key".
         _text("keycloak_realm", no_log=False),
         _text("keycloak_admin_url", no_log=False),
     )

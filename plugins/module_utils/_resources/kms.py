@@ -14,7 +14,7 @@ from .._engine.model import Observed, Plan, Wanted
 from .._engine.resource import Resource
 from .._engine.source import Source
 
-# The server passes on KMS errors as plain text, so they are matched by their wording.
+# Texts that identify KMS errors. The server passes these errors on without an error code.
 _ABSENT = "key with given key ID does not exist"
 _PRESENT = "(key with given key ID already exits)"
 

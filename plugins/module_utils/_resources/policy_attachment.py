@@ -61,7 +61,7 @@ class PolicyAttachment(Resource):
         return entity(name)
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
-        """Read the attached policies. For state: absent, keep only the listed ones, if any."""
+        """Read the attached policies. With state: absent and a policy list, return only those."""
         kind, name = _parts(wanted)
         status = "enabled"
         if kind in ("user", "group"):

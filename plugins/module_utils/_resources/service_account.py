@@ -214,7 +214,7 @@ def _refuse_size(wanted: Wanted, there: Mapping[str, Any], after: Mapping[str, A
 
 
 def _stored(document: Mapping[str, Any]) -> bytes:
-    """Return bytes of the size the server stores: Go's JSON escapes some characters to 6 bytes."""
+    """Return the policy padded to its stored size: Go escapes <, > and & to 6 bytes in JSON."""
     return re.sub("[<>&\u2028\u2029]", "......", as_json(document).decode()).encode()
 
 

@@ -86,7 +86,8 @@ class SiteReplication(Resource):
         Field("sites", SITES, _sites, _merge, needed=True),
         Field("replicate_ilm_expiry", {"type": "bool"}),
     )
-    # The canonical value of sites has no credentials, so write() takes them from the option.
+    # `sites` is also a run option, so that write() can read the sites' credentials. The `sites`
+    # field, which appears in diffs, omits them.
     options = {"sites": SITES, "sites_authoritative": {"type": "bool", "default": False}}
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
@@ -160,7 +161,8 @@ class SiteReplication(Resource):
             try:
                 _link(client, wanted, after, expiry)
             except Problem as problem:
-                # The removal cannot be rolled back: a site with buckets cannot be added again.
+                # Adding sites failed. Name the sites already removed in the error, because that
+                # cannot be rolled back: a site with buckets cannot be added again.
                 if not removed:
                     raise
                 gone = ", ".join(removed)
@@ -175,7 +177,8 @@ class SiteReplication(Resource):
                     "deploymentID": observed.facts["ids"][name],
                 }
                 _send(client, "edit", site, "change an endpoint", encrypted=True)
-        # Adding a site has already enabled this on all sites, and enabling it again would fail.
+        # Skip if a site was just added with lifecycle expiry replication: that enabled it on all
+        # sites, and enabling it again would fail.
         if plan.changes("replicate_ilm_expiry") and not (added and expiry):
             switch = "enableILMExpiryReplication" if expiry else "disableILMExpiryReplication"
             attempt = "set replicate_ilm_expiry"

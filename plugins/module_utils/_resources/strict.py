@@ -28,7 +28,7 @@ def _allows(statement: Mapping[str, Any], action: str) -> bool:
 def read_more_strictly(
     policies: Mapping[str, Mapping[str, Any]], closed: Collection[str]
 ) -> list[str]:
-    """Return a warning, with the fix, for each permission lost by patching these advisories."""
+    """Return a warning, with the fix, for each permission that a patched server would deny."""
     found = []
     for name, document in sorted(policies.items()):
         statements = canonical.policy(document, principals=False).get("Statement", [])

@@ -92,7 +92,8 @@ class Tier(Resource):
     )
     options = {"force": {"type": "bool", "default": False}}
     secret = "secret_key"
-    # jsonarg, because Ansible passes the content of a credentials.json as a dictionary.
+    # The type is jsonarg because Ansible turns the content of a GCS credentials.json into a
+    # dictionary.
     secret_spec = {"type": "jsonarg", "aliases": ["account_key", "client_secret", "credentials"]}
     renamed = {
         "endpoint": "tier_endpoint",

@@ -33,7 +33,7 @@ from .iam import (
 
 
 def _policies(names: Any) -> list[str]:
-    """Normalize policy names to match the manifest's policies, which are looked up with LDAP."""
+    """Normalize policy names as the server does. With LDAP they are looked up in the manifest."""
     return sorted({canonical.stored_name(name) for name in canonical.names(names)})
 
 

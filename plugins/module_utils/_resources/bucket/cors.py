@@ -65,7 +65,7 @@ _FORMS = {
 
 def translated(written: Any) -> Any:
     """Convert rules in the AWS CLI's format to module options."""
-    # Accept any empty value, as the option did before CORS was implemented.
+    # Treat any empty value as "no rules", for compatibility with earlier versions.
     written = unwrapped(from_json(written), "CORSRules") if written else []
     if not isinstance(written, list):
         return written

@@ -39,9 +39,9 @@ class Facet:
     empty: bytes | None = None
     decode: Callable[[bytes | None], Any] | None = None
     encode: Callable[[Any, bytes | None], bytes] | None = None
-    # Whether the server supports DELETE for it. If not, an empty document is written instead.
+    # Whether the sub-resource supports DELETE. If not, it is cleared by writing an empty document.
     removable: bool = True
-    # Error message for a write that returns HTTP 501, if only some servers support it.
+    # Error message for HTTP 501, for a sub-resource that only some MinIO releases support.
     unsupported: str = ""
 
     def read(self, source: Source, bucket: str) -> bytes | None:
@@ -95,7 +95,7 @@ def _encode_policy(policy: Mapping[str, Any], there: bytes | None) -> bytes:
     return as_json(policy)
 
 
-# Sub-resources are written in this order.
+# All bucket sub-resources, in the order in which they are written.
 FACETS = {
     facet.name: facet
     for facet in (
@@ -129,7 +129,8 @@ FACETS = {
             decode=lifecycle.decode,
             encode=lifecycle.encode,
         ),
-        # This document also holds the object lock flag, which cannot be changed.
+        # The object-lock document holds the default retention, and also whether object lock is
+        # enabled, which cannot be changed.
         Facet(
             "default_retention",
             "object-lock",

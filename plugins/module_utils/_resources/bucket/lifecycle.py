@@ -196,7 +196,7 @@ def _translated(rule: Mapping[str, Any]) -> dict[str, Any]:
 
 
 _ABORT = "AbortIncompleteMultipartUpload"
-# The AWS CLI exports this key next to Rules. It only affects transitions.
+# A key that the AWS CLI exports next to Rules. It only affects transitions.
 _MINIMUM = "TransitionDefaultMinimumObjectSize"
 _PREDICATES = ("Prefix", "Tag", "Tags", "ObjectSizeGreaterThan", "ObjectSizeLessThan")
 # Allowed keys of each dictionary in a JSON rule. Keys not listed here hold a scalar.
@@ -359,7 +359,7 @@ def _decode_rule(element: ElementTree.Element) -> dict[str, Any]:
     for option, path in _PLACES.items():
         found[option] = _decode_value(option, inner(element, *path))
     if not found["noncurrent_expire_newer_versions"]:
-        # Older servers use this element name.
+        # Older servers call the element MaxNoncurrentVersions.
         older = inner(element, "NoncurrentVersionExpiration", "MaxNoncurrentVersions")
         found["noncurrent_expire_newer_versions"] = int(older or 0)
     rule = {

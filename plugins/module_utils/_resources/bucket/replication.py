@@ -196,7 +196,7 @@ def _host(target: Mapping[str, Any]) -> str:
 
 
 def complete(wanted: Wish, there: There | None) -> Wish:
-    """Fill in the unset target settings, and mark the targets whose secret must be sent."""
+    """Fill in unset settings of replication targets, and mark those whose secret must be sent."""
     known = {_host(target): target for target in map(_target, there.targets)} if there else {}
     rules = []
     for rule in wanted.rules:
@@ -352,7 +352,8 @@ def write(
             wanted[host] = rule["target"]
     wanted.pop("", None)
     listed = {_host(_target(item)): item for item in there.targets}
-    # The server allows one target per endpoint, so a new bucket or region replaces the target.
+    # Find the targets to recreate because their bucket or region changes. The server allows one
+    # target per endpoint, so the old one must be removed first.
     outdated = {
         host: item
         for host, item in listed.items()
@@ -395,8 +396,8 @@ def _probe(
     """
     now = _target(listed)
     if all(target[name] == now[name] for name in ("endpoint", "bucket", "access_key")):
-        # Only the region differs, so the server would skip its checks. Test the secret on the old
-        # target instead, because a rollback needs a working secret.
+        # The new target differs only in its region, so the server would not test its credentials.
+        # Test the secret key on the old target instead: a rollback needs it to work.
         _set_target(client, bucket, listed, {**now, "secret_key": SENT}, secret)
         return
     try:

@@ -72,7 +72,7 @@ def canned(access: str, bucket: str) -> dict[str, Any]:
         if allowed
     ]
     if "s3:DeleteObject" in of_objects:
-        # Same guard as in IAM policies: a bulk delete of ../other/key would reach another bucket.
+        # Deny keys that contain "..": a bulk delete of ../other/key would reach another bucket.
         beyond = [f"{arn}/..", f"{arn}/../*", f"{arn}/*/../*"]
         statements.append(
             {"Effect": "Deny", "Principal": "*", "Action": "s3:*", "Resource": beyond}
@@ -183,7 +183,8 @@ class Bucket(Resource):
         try:
             return self._read(source, wanted)
         except Rejected as error:
-            # Any of the reads can return this, because a concurrent run may remove the bucket.
+            # NoSuchBucket can come from any of the requests, if a concurrent run removes the
+            # bucket.
             if error.code == "NoSuchBucket":
                 return None
             if error.code == "InvalidBucketName":
@@ -342,14 +343,15 @@ def _read_facet(source: Source, wanted: Wanted, facet: facets.Facet) -> bytes | 
     try:
         return facet.read(source, wanted.name)
     except Rejected as error:
-        # Export accounts created before 1.2.0 may lack the s3:GetBucketCors permission.
+        # An export skips CORS if access is denied: accounts created by collection versions before
+        # 1.2.0 can lack s3:GetBucketCors.
         if facet.name == "cors" and wanted.all_fields and error.code == "AccessDenied":
             return None
         raise
 
 
 def _removal_facts(source: Source, name: str) -> dict[str, Any]:
-    """Read the facts that decide whether a bucket can be removed."""
+    """Read the bucket's state that can block its removal."""
     empty = facets.is_empty(source, name)
     locked, _retention = facets.read_lock(source, name)
     replicates = not empty and replication.in_force(FACETS["replication"].read(source, name))
@@ -357,7 +359,7 @@ def _removal_facts(source: Source, name: str) -> dict[str, Any]:
 
 
 def _named_principals(after: Mapping[str, Any], observed: Observed | None) -> list[str]:
-    """List the principals other than * in a changed bucket policy. Unchanged policies pass."""
+    """List the principals other than * in a bucket policy, or none if the policy is unchanged."""
     document = after.get("policy") or {}
     if observed is not None and document == observed.values.get("policy"):
         return []

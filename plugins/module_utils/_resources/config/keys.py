@@ -45,7 +45,8 @@ _KAFKA = {
 }
 _NOTIFY = {"enable": "off", "queue_limit": "0"}
 _DATABASE = {**_NOTIFY, "format": "namespace"}
-# Defaults that the server's help output omits. Keys not listed in either default to "".
+# Default values that the server's help output omits. A key without a default in the help or in this
+# table defaults to "".
 DEFAULTS: dict[str, dict[str, str]] = {
     "api": {"requests_max": "0", "replication_max_lrg_workers": "10", "gzip_objects": "off"},
     "audit_kafka": {**_KAFKA, "queue_size": "100000"},

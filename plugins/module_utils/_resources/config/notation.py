@@ -12,8 +12,8 @@ from typing import Any
 from ..._api.errors import NotPossible
 from ..._engine import canonical
 
-# The server quotes values that contain a space, but escapes nothing. The three alternatives match a
-# quoted value, an unquoted value, and a quoted value with a quote in its first word.
+# Matches one key=value pair. The server quotes values that contain a space, but escapes nothing. So
+# the value is quoted, unquoted, or quoted with a quote in its first word.
 _PAIR = re.compile(r'(\w+)=(?:"([^"]*\s.*?)"|(\S*)|"(.*?\s.*?)") (?=\w+=|$)')
 
 

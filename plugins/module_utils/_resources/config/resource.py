@@ -24,7 +24,8 @@ from ..._engine.source import Source
 from .keys import DEFAULTS, DYNAMIC, OTHER_KINDS, REVEALING, SECRET, USERINFO, Help
 from .notation import command, printed, texts, understood, unwritable
 
-# The server stores its whole configuration as one record.
+# Lock name shared by all subsystems, because the server stores its whole configuration as one
+# record.
 CONFIGURATION = "configuration"
 # Placeholder for a value that is set but not shown by the server.
 HIDDEN = "(hidden)"
@@ -92,7 +93,8 @@ class Config(Resource):
         wish = wanted.values["settings"]
         settings: dict[str, str] = {}
         if observed is None:
-            # A new target has nothing to reset, and is enabled by default.
+            # The target does not exist yet: skip the keys to reset (None), and enable it by
+            # default.
             given = {key: value for key, value in wish.items() if value is not None}
             settings = {"enable": "on", **given} if wish else {}
         else:
@@ -137,8 +139,8 @@ class Config(Resource):
         """Whether any secret must be added, changed or removed on the server."""
         there = observed.facts["values"]
         for key, value in texts(wanted.secret).items():
-            # A hidden secret cannot be compared, so it only counts as different if it must be
-            # removed.
+            # The server hides some secrets, so they cannot be compared. Such a secret counts as
+            # different only if it must be removed.
             if there[key] != (value or "") and (value is None or there[key] != HIDDEN):
                 return True
         return False
@@ -384,7 +386,8 @@ def _chosen(facts: Mapping[str, Any], is_target: bool) -> dict[str, str]:
         for key, value in sorted(values.items())
         if key not in overridden and not help_.same(key, value, help_.default(key))
     }
-    # Always export enable, because applying new settings without it would enable them.
+    # Always export the `enable` key: without it, applying the export would turn on a disabled
+    # subsystem.
     if values.get("enable") and "enable" not in overridden and (chosen or is_target):
         chosen["enable"] = values["enable"]
     return chosen
