@@ -9,8 +9,8 @@ Runs a patched and an unpatched server with four drives each. The patched server
 load balancer's configuration, one with and one without the blocking rules. Clients with presigned URLs load the
 two sides of a pair in turns, so that noise affects both equally.
 
-The table has the ratio with : without for requests per second and for CPU time per request, as the median and
-interquartile range of the pairs.
+The table compares requests per second and CPU time per request with and without the patches or rules. Each
+figure is the ratio of the two, as the median and interquartile range of all measurements.
 
 Build the servers with tests/binaries.py: once without arguments and once with '{"minio_release_corrections":
 []}'. Needs Go and takes an hour. `--rounds 1 --seconds 1` is a smoke test. `--serve` measures nothing: it runs a
@@ -67,7 +67,7 @@ def processor_seconds(server: Server) -> float:
 def load(
     program: Path, server: Server, method: str, size: int, seconds: float
 ) -> tuple[float, float]:
-    """Return the requests per second and the CPU seconds per request."""
+    """Run the load generator. Return the requests per second and the CPU seconds per request."""
     keys = [f"{size}/{number}" for number in range(WORKERS)]
     client = server.minio()
     urls = [client.get_presigned_url(method, BUCKET, key) for key in keys]

@@ -1,17 +1,17 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How long `site.yml` takes, as a Markdown table.
+"""Measure how long `site.yml` takes, as a Markdown table.
 
     .venv/bin/python -m benchmarks.hosts 3 --against 7be67a1
 
-Each cluster is made on this machine from bare hosts, timed once, and timed again with nothing to
-change. Three of its nodes are also its load balancers, with a shared address, and the third has the
-monitoring. Another commit gets hosts of its own, and runs in turns with this checkout.
+Installs a cluster on empty containers on this machine. Times the first run, and later runs that change
+nothing. Three nodes are also load balancers with a virtual IP, and the third runs the monitoring.
+`--against COMMIT` gives that commit its own hosts, and runs it in turns with this checkout.
 
-All hosts share this machine's processors. Real hosts work side by side, and only what the controller
-computes adds up, so that is shown, too. Needs root and what `make lab` installs. Nothing else should
-use the machine meanwhile.
+The containers share this machine's CPUs. Real hosts work in parallel, and only the controller's CPU time
+adds up, so the table shows that too. Needs root, the packages that `make lab` installs, and an otherwise
+idle machine.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ def definition(nodes: int, network: str) -> dict[str, object]:
 
 
 def cached() -> dict[str, dict[str, dict[str, str]]]:
-    """The default server without corrections and the client, as minio_release_files names them."""
+    """Return the cached binaries of the unpatched default MinIO server and of mc, in the format of minio_release_files."""
     artifacts = Path.home() / ".cache/oracle1.minio/artifacts"
     programs = {"server": f"{DEFAULT}/*/minio", "client": f"{CLIENT}/*/mc"}
     return {
@@ -67,16 +67,16 @@ def cached() -> dict[str, dict[str, dict[str, str]]]:
 
 @contextlib.contextmanager
 def bare_hosts(nodes: int, commit: str = "") -> Iterator[Cluster]:
-    """Hosts for this checkout or for a commit."""
+    """Create empty lab hosts, and yield a cluster that runs the playbooks of `commit`, or of this checkout if `commit` is empty."""
     name, network = ("benchmark-against", "198.18.42") if commit else ("benchmark", "198.18.41")
     lab = sys.executable, str(ROOT / "lab/lab.py")
     with tempfile.TemporaryDirectory() as folder:
         state = Path(folder)
-        # Monitoring at its usual pace, not at that of the tests.
+        # Use Prometheus' production intervals (pace 1), not the shortened intervals of the tests.
         variables = {"minio_lb_address": f"{network}.10", "minio_prometheus_pace": 1}
         if commit:
             check_out(commit, state)
-            # It gets the same programs as files, so that it builds none and leaves the cache alone.
+            # Give the other commit ready-made binaries and a cache of its own, so that it builds nothing and leaves the user's cache alone.
             variables |= {"minio_release_files": cached(), "minio_release_cache_dir": folder}
         checkout = state if commit else ROOT
         inventories = (str(checkout / "molecule/inventory"),)
@@ -84,7 +84,7 @@ def bare_hosts(nodes: int, commit: str = "") -> Iterator[Cluster]:
         (state / "lab.json").write_text(json.dumps(definition(nodes, network)))
         try:
             run(*lab, "up", name, str(state / "lab.json"))
-            # Its first play serves the packages that stand in for Grafana's.
+            # The first play of prepare.yml serves stand-in Grafana packages for the monitoring host.
             cluster.play("../molecule/shared/prepare", "--limit", "minio_monitoring")
             yield cluster
         finally:
@@ -92,7 +92,7 @@ def bare_hosts(nodes: int, commit: str = "") -> Iterator[Cluster]:
 
 
 def timed(cluster: Cluster) -> tuple[float, float]:
-    """Seconds that one run takes, and seconds of processor time on the controller."""
+    """Run site.yml once. Return the elapsed seconds and the controller's CPU seconds."""
     start, before = time.monotonic(), os.times()
     cluster.play("site")
     took, after = time.monotonic() - start, os.times()
@@ -103,7 +103,7 @@ def timed(cluster: Cluster) -> tuple[float, float]:
 
 
 def rows(nodes: int, commits: list[str], rounds: int) -> Iterator[str]:
-    """One for each commit: its first run, and the medians of the runs that change nothing."""
+    """Yield one table row per commit: the duration of the first site.yml run, and the medians of the later runs, which change nothing."""
     with contextlib.ExitStack() as labs:
         clusters = [labs.enter_context(bare_hosts(nodes, commit)) for commit in commits]
         runs = [[timed(cluster) for cluster in clusters] for _round in range(1 + rounds)]
@@ -120,7 +120,7 @@ def main() -> None:
     parser.add_argument("--against", metavar="COMMIT", help="a version to compare with")
     parser.add_argument("--rounds", type=int, default=3, help="runs that change nothing")
     given = parser.parse_args()
-    # As under `make`: the tools of .venv, and compiled code.
+    # Set up the environment as `make` does: .venv's tools on PATH, and Python's bytecode cache enabled.
     os.environ["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     run(sys.executable, str(ROOT / "tests/run.py"), "binaries")

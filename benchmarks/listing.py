@@ -28,7 +28,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests/integrati
 from integrity import unpatched
 from nodes import PROBE, Nodes, must
 
-# How the keys are named, and the delimiter of the listing.
+# The benchmark cases. Each has a naming pattern for the object keys, and the delimiter of the list request.
 CASES = {
     "one directory": (lambda number: f"{number:06}", ""),
     "100 directories": (lambda number: f"{number % 100:03}/{number:06}", ""),

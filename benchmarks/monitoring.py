@@ -88,7 +88,7 @@ def fill(there: conftest.Server, number: int, token: str) -> None:
 
 
 def meet(there: conftest.Server, token: str, seconds: float = 90) -> str:
-    """Run requests and scrapes concurrently, and return the columns of the second table."""
+    """Run S3 requests while the metrics are scraped. Return the request latencies during and outside scrapes, as table cells."""
     client, requests, scrapes = there.boto3(), [], []
     over = threading.Event()
 
@@ -134,7 +134,7 @@ def meet(there: conftest.Server, token: str, seconds: float = 90) -> str:
 
 
 def table(number: int) -> tuple[list[str], str]:
-    """Return the rows of the first table and one row of the second table."""
+    """Benchmark one number of buckets. Return the table rows for the scrape cost, and one row for the effect on S3 clients."""
     with tempfile.TemporaryDirectory(prefix="oracle1-bench-") as directory:
         process, port = conftest.start(Path(directory), 4)
         try:

@@ -34,7 +34,7 @@ from nodes import ROOT_USER, Nodes, must  # noqa: E402
 
 WORKERS = 9
 SIZES = {"4 KiB": 4 << 10, "64 KiB": 64 << 10, "4 MiB": 4 << 20}
-# The method, and whether each request has a new key.
+# Benchmark case -> (HTTP method, whether each request uses a new object key).
 REQUESTS = {"PUT, overwrite": ("PUT", False), "GET": ("GET", False), "PUT, new key": ("PUT", True)}
 # Both clusters store small objects inline. The scanner is off, because it would run at different times in each cluster.
 DEFAULTS = {"MINIO_STORAGE_CLASS_INLINE_BLOCK": None, "_MINIO_SCANNER": "off"}
@@ -51,7 +51,7 @@ def prepare(nodes: Nodes) -> None:
 def load(
     program: Path, nodes: Nodes, method: str, fresh: bool, size: int, seconds: float
 ) -> tuple[float, float]:
-    """Return the requests per second and the CPU milliseconds per request."""
+    """Run the load generator. Return the requests per second and the CPU milliseconds per request."""
     keys = dict(zip(("access_key", "secret_key"), ROOT_USER))
     addresses = [nodes.address(node) for node in nodes.all]
     urls = [
@@ -70,8 +70,8 @@ def load(
         "workers": WORKERS,
         "seconds": seconds,
     }
-    # Write the objects again: each run aborts its last requests, which can destroy an object on an unpatched server
-    # (DATA-1).
+    # Write the objects again. Each load run aborts its last requests, and on an unpatched server an aborted overwrite
+    # can destroy the object (DATA-1 in docs/releases.md).
     for worker in range(0 if fresh else WORKERS):
         must(nodes.put(1, f"/bench/{size}/{worker}", bytes(size)))
     os.sync()

@@ -59,7 +59,7 @@ print(json.dumps({"inside": wall, "waiting": 1 - cpu / wall, "memory": resource.
 
 
 def manifest(number: int) -> dict[str, Any]:
-    """Return the desired state for all tools, as a manifest."""
+    """Return the manifest of buckets, policies and users that each benchmarked tool must create."""
     few = range(number // 10)
     return {
         "buckets": [
@@ -167,7 +167,7 @@ def apply_task(there: conftest.Server, **manifest: str) -> list[dict[str, Any]]:
 
 
 def ours(number: int) -> list[str]:
-    """Rows of the first table."""
+    """Time this collection's `apply` module on a manifest with `number` buckets, and return the table rows."""
     wanted, rows = manifest(number), []
     with server() as there:
         idle = inside(there, {})["memory"]
@@ -196,7 +196,7 @@ def ours(number: int) -> list[str]:
 
 
 def mc_loop(there: conftest.Server, number: int) -> float:
-    """Time a typical shell loop of mc commands. The commands are the same for create and no-op."""
+    """Time a typical shell loop of mc commands. It sends the same commands whether or not the buckets already exist."""
     wanted = manifest(number)
     (there.directory / "life.json").write_text(
         json.dumps(
@@ -310,7 +310,7 @@ def amazon_loop(there: conftest.Server, number: int) -> float:
 
 
 def beside(number: int) -> list[str]:
-    """Return the rows of the second table: each tool's process time for a no-op run on the same server."""
+    """Return table rows that compare the tools: the time that each needs for a run without changes, all on one server."""
     wanted, rows = manifest(number), []
     with server() as there:
         inside(there, wanted)

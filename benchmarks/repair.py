@@ -33,7 +33,7 @@ from drives import differing  # noqa: E402
 from nodes import Nodes, must  # noqa: E402
 from test_integrity_repair import miss_changes  # noqa: E402
 
-# Objects per folder. Each folder gets a new original, because file systems limit the hard links per file.
+# The number of objects per folder. They are hard links to one file per folder, because file systems limit the links to a file.
 FOLDER = 1000
 PATIENCE = 1800
 
@@ -71,7 +71,7 @@ def measure(nodes: Nodes, bucket: str) -> tuple[int, float, float]:
     if rest := differing(nodes, f"{bucket}/prefix"):
         sys.exit(f"no repair is pending, but {len(rest)} files differ, such as {rest[0]}")
     nodes.settle()
-    # Delete the keys, so that the next round can create them again.
+    # Delete the objects, so that the next measurement can create them again.
     for key in held:
         must(nodes.delete(2, key))
     return len(held), serves, repaired

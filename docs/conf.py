@@ -24,7 +24,7 @@ include_patterns = [
 ]
 exclude_patterns = [".*", "build", "collections", "playbooks/collections"]
 myst_heading_anchors = 4
-# The highlighter fails on blocks such as "text" that are not code, and on YAML that contains Jinja.
+# Ignore syntax highlighting warnings: the highlighter fails on code blocks that hold plain output, or YAML with Jinja.
 suppress_warnings = ["misc.highlighting_failure"]
 html_theme = "furo"
 html_title = "oracle1.minio"

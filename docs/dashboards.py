@@ -39,16 +39,16 @@ from module_utils._report.prometheus import Prometheus, PrometheusError  # noqa:
 FOLDER = Path("roles/minio_grafana/files/dashboards")
 TAG, GRID = "oracle1.minio", 24
 SOURCE = models.DataSourceRef(type_val="prometheus", uid="${datasource}")
-# Width and height in Grafana's grid.
+# Panel type -> (width, height) in Grafana's grid units.
 SIZES = {"stat": (4, 4), "graph": (8, 8), "bars": (8, 9), "table": (12, 9)}
-# Variable -> the query that lists its values.
+# Dashboard variable -> the query that lists the values of its drop-down menu.
 VARIABLES = {
     "cluster": "label_values(up, cluster)",
     "node": 'label_values(up{job="minio-node",cluster=~"$cluster"}, node)',
     "bucket": 'label_values(minio_bucket_usage_total_bytes{cluster=~"$cluster"}, bucket)',
 }
 JOB = re.compile(r'\bjob="([^"]+)"')
-# Without this mapping, Grafana shows a stat panel without data in its lowest threshold's colour, usually green.
+# A value mapping for panels without data. Otherwise Grafana shows them in the colour of the lowest threshold, usually green.
 NO_DATA = models.SpecialValueMap(
     models.DashboardSpecialValueMapOptions(
         models.SpecialValueMatch.NULL_AND_NAN,

@@ -103,7 +103,7 @@ def entry(name: str, spec: dict[str, Any], defaults: dict[str, Any], depth: int)
         said += [f"Default: `{literal(default)}`."]
     lines = wrap(f"- **`{name}`** ({', '.join(facts)}): {' '.join(said)}", indent) + block
     inner = spec.get("suboptions") or spec.get("options") or spec.get("contains") or {}
-    # Do not repeat nested options that are documented on another module's page.
+    # If the description refers to the options of another module, do not repeat those options on this page.
     if not re.search(rf"\boptions of M\({re.escape(COLLECTION)}\.", str(spec.get("description"))):
         for child, child_spec in inner.items():
             lines += entry(child, child_spec, {}, depth + 1)
@@ -188,10 +188,10 @@ def role_defaults(role: str) -> dict[str, Any]:
 
 
 def role_spec(role: str) -> dict[str, Any]:
-    """The argument spec of the role itself, without private variables. Other entry points are not in the reference."""
+    """Return the argument spec of a role's main entry point, without the private `__` variables. The reference omits other entry points."""
     path = ROOT / "roles" / role / "meta/argument_specs.yml"
     specs = yaml.safe_load(path.read_text())["argument_specs"]
-    # minio_cluster has no tasks, and so no "main".
+    # The role minio_cluster has no tasks, so its argument spec is named "cluster" instead of "main".
     spec = specs.get("main") or specs["cluster"]
     options = spec.get("options") or {}
     return {**spec, "options": {name: options[name] for name in options if name[:2] != "__"}}
@@ -206,7 +206,7 @@ def role_page(role: str, plays: list[tuple[str, dict[str, Any]]]) -> str:
             f"`{COLLECTION}.{name}`" for name in sorted({name for name, play in users})
         )
         play = users[0][1]
-        # If `hosts` is a template, show its first alternative.
+        # If a play's `hosts` is a Jinja expression, show only the first host pattern in it.
         hosts = re.sub(r"^{{ '([^']+)'.*", r"\1", play["hosts"])
         body += [
             f"Used by {names}. To run the role on its own:",
@@ -229,7 +229,7 @@ def role_page(role: str, plays: list[tuple[str, dict[str, Any]]]) -> str:
 
 
 def former_role_page(role: str) -> str:
-    """Galaxy rejects a collection in which a role has no README."""
+    """Return the README for the former name of a role. Galaxy rejects a collection in which a role has no README."""
     (task,) = yaml.safe_load((ROOT / "roles" / role / "tasks/main.yml").read_text())
     (successor,) = (value["name"] for key, value in task.items() if key.endswith("_role"))
     link = f"[`{successor}`](../{successor.rpartition('.')[2]}/README.md)"
@@ -284,7 +284,7 @@ def in_source_order(found: dict[str, Any], source: str) -> dict[str, Any]:
 
 
 def coverage_page(names: list[str]) -> str:
-    """The table of docs/coverage.yml. names: the modules with a page."""
+    """Render docs/coverage.yml, which maps MinIO's features to modules, as a page. `names`: the modules that have a reference page."""
     body = [
         "Each row has a feature of MinIO, and what manages it: a module of this collection with its options, a resource of the",
         "Terraform provider `aminueza/minio` 3.40, and a command of `mc`.",
@@ -316,7 +316,7 @@ def coverage_page(names: list[str]) -> str:
 
 
 def default_cell(name: str, spec: dict[str, Any], defaults: dict[str, Any]) -> str:
-    """A variable's default for a table. Templates and long values are left to the role's README."""
+    """Format a variable's default as a table cell. Jinja templates and long values are shown only in the role's README."""
     default = defaults.get(name, spec.get("default"))
     if default is None:
         return "required" if spec.get("required") else "unset"

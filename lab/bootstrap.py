@@ -33,11 +33,10 @@ LAB_PACKAGES = [
     "util-linux",
     "xfsprogs",
 ]
-# Extracted from their packages, because installing those would start services. Only Debian 13 has a
-# separate promtool package.
+# Tool -> the Debian packages that may contain it. The tools are extracted, because installing the packages would start
+# services. Only Debian 13 has a separate promtool package.
 TOOLS = {"promtool": ("promtool", "prometheus"), "amtool": ("prometheus-alertmanager",)}
-# apt's errors for an unreachable mirror. `apt-get update` only warns, and the install then cannot
-# find the package.
+# Matches apt's errors for an unreachable mirror. `apt-get update` only warns, and the install then cannot find the package.
 UNREACHABLE = re.compile(r"Unable to (?:locate|fetch)|Failed to fetch|no installation candidate")
 INSTALLER = "uv==0.13.15"
 # The oldest Python that Ansible supports.
@@ -142,7 +141,7 @@ def venv() -> Path:
     if Path(sys.executable).resolve().parent == Path("/usr/bin"):
         install(["python3-venv"])
     activate = home / "bin" / "activate"
-    # Preserve the user's vault password setting in the activate script (see README.md).
+    # Keep the `export ANSIBLE_...` lines that the user added to the activate script, such as the vault password file from README.md.
     settings = (
         re.findall(r"^export ANSIBLE_.*\n", activate.read_text(), re.MULTILINE)
         if activate.exists()
@@ -154,7 +153,7 @@ def venv() -> Path:
         fetch(str(home / "bin" / "pip"), "install", "-q", "--disable-pip-version-check", INSTALLER)
         if sys.version_info < PYTHON:
             newer_python(home)
-        # uv takes a fifth of pip's time.
+        # Install with uv, which takes a fifth of pip's time.
         fetch(
             str(home / "bin" / "uv"),
             "pip",
@@ -174,7 +173,7 @@ def venv() -> Path:
 
 def fetch(*argv: str) -> None:
     """Run pip or uv."""
-    # uv does not read pip's variables.
+    # uv ignores pip's environment variables, so pass the index URL and the CA bundle under uv's names.
     given = {
         new: os.environ[old]
         for old, new in (("PIP_INDEX_URL", "UV_DEFAULT_INDEX"), ("PIP_CERT", "SSL_CERT_FILE"))

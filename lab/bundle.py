@@ -35,7 +35,7 @@ PACKAGES = (
     "python3-cryptography nftables iproute2 xfsprogs openssl nginx keepalived prometheus prometheus-alertmanager "
     "prometheus-node-exporter python3-apt python3-debian rsync wireguard-tools"
 ).split()
-# Selects the requirements for running playbooks, without the test tools.
+# Matches the pinned lines of ansible and ansible-core. Playbooks need these, but not the test tools.
 PLAYBOOKS = re.compile(r"^(ansible|ansible-core)==.*$", re.MULTILINE)
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A lab of systemd containers, and the helpers that all lab scripts share. lab.py describes the lab definition."""
+"""Test hosts ("a lab") as systemd containers, and the helpers that all lab scripts share. lab.py documents the JSON file that defines a lab."""
 
 from __future__ import annotations
 
@@ -24,8 +24,7 @@ ROOT = Path(__file__).resolve().parent.parent
 STATE = ROOT / "build" / "lab"
 CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "oracle1.minio" / "lab"
 PACKAGES = "systemd,systemd-sysv,dbus,python3,ca-certificates,iproute2,curl,openssh-server,sudo"
-# The privileges that systemd and mount need. A fully privileged container could damage any device
-# of the machine.
+# `docker run` options that grant only what systemd and mount need. A fully privileged container could damage any device of the machine.
 SYSTEMD = [
     "--cap-add",
     "SYS_ADMIN",
@@ -52,7 +51,7 @@ SYSTEMD = [
     "/sys/fs/cgroup:/sys/fs/cgroup:rw",
     "--ulimit",
     "nofile=20000:20000",
-    # For userspace WireGuard, if the machine's kernel lacks the module.
+    # Pass in the TUN device, which userspace WireGuard needs if the machine's kernel lacks the WireGuard module.
     *(["--device", "/dev/net/tun"] if Path("/dev/net/tun").exists() else []),
 ]
 
@@ -87,7 +86,7 @@ def step(text: str) -> Iterator[None]:
 
 
 class Lab:
-    """One lab: its definition, its state directory and its containers."""
+    """One set of test hosts: its JSON definition, its state directory and its containers."""
 
     def __init__(self, name: str, definition: dict[str, Any] | None = None) -> None:
         self.name = name
@@ -122,7 +121,7 @@ class Lab:
             emulate(arch)
         CACHE.mkdir(parents=True, exist_ok=True)
         with open(CACHE / f"{suite}-{arch}.lock", "w") as lock:
-            # Another lab may be building the same image.
+            # Take a lock, because another lab process may be building this image right now.
             fcntl.flock(lock, fcntl.LOCK_EX)
             if not run("docker", "images", "-q", tag):
                 self.make_image(tag, CACHE / f"{suite}-{arch}-{recipe}.tar")
@@ -148,7 +147,7 @@ class Lab:
                 str(tar),
                 tag,
             )
-        # Also tag it without the recipe hash, for molecule/images.
+        # Add a tag without the hash of the build inputs, so that molecule/images can refer to the image by a fixed name.
         run("docker", "tag", tag, f"oracle1-lab:{suite}")
 
     def key(self) -> Path:
@@ -237,7 +236,7 @@ class Lab:
         return run("docker", "inspect", "-f", template, *containers).split() if containers else []
 
     def check_files(self) -> None:
-        """Fail if existing hosts have lost their SSH key or belong to another checkout."""
+        """Fail if the SSH key for the lab's existing containers is missing, or if another checkout created the containers."""
         for path in map(
             Path,
             self.inspect(
@@ -295,8 +294,7 @@ class Lab:
             *SYSTEMD,
         ]
         if not self.definition.get("dns", True):
-            # Docker always resolves its container names, so make the resolver append an invalid
-            # domain.
+            # Simulate a network without DNS. Docker always resolves container names, so make the resolver append an invalid domain to them.
             argv += ["--dns-search=invalid", "--dns-option=ndots:1", "--dns-option=no-tld-query"]
         for letter, device in zip("bcdefghijklmnop", devices):
             argv += ["--device", f"{device}:/dev/vd{letter}"]
@@ -358,8 +356,7 @@ class Lab:
                 ):
                     return
             if not state:
-                # Docker stops a container shortly after an interrupted start. Starting a running
-                # container does nothing.
+                # Start the container again: Docker stops it shortly after an interrupted start. This has no effect on a running container.
                 run("docker", "start", self.container(host))
             time.sleep(0.5)
         raise LabError(
@@ -422,7 +419,9 @@ class Lab:
 def attach(image: Path) -> str:
     """Attach an image to a free loop device. Create the device node if udev has not."""
     with open("/dev/loop-control", "rb") as control:
-        fcntl.flock(control, fcntl.LOCK_EX)  # Concurrent labs would get the same device.
+        fcntl.flock(
+            control, fcntl.LOCK_EX
+        )  # Without the lock, two labs could get the same loop device.
         number = fcntl.ioctl(control, 0x4C82)  # LOOP_CTL_GET_FREE
         device = f"/dev/loop{number}"
         if not os.path.exists(device):

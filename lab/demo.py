@@ -138,8 +138,7 @@ def stop_engine() -> None:
     if process.exists() and (process / "comm").read_text().strip() == "dockerd":
         os.kill(int(process.name), 15)
         deadline = time.monotonic() + 30
-        # Wait for the exit, or the next dockerd would find this one's files. A zombie process has
-        # an empty command line.
+        # Wait until dockerd has exited, or the next dockerd would find its leftover files. An empty command line means that it is a zombie.
         with contextlib.suppress(OSError):
             while (process / "cmdline").read_bytes() and time.monotonic() < deadline:
                 time.sleep(0.1)

@@ -27,19 +27,19 @@ from typing import Any
 
 from containers import CACHE, Lab, LabError, mmdebstrap, run, step
 
-# The last line preinstalls the roles' packages, which would take 15 minutes under emulation. The
-# container labs test their installation.
+# The packages of the VM image. They include those that the roles install, which would take 15 minutes under emulation.
+# The tests in containers cover that installation.
 PACKAGES = (
     "systemd-sysv,dbus,udev,python3,ca-certificates,iproute2,curl,openssh-server,sudo,cloud-init,cloud-initramfs-growroot,dmsetup,"
     "linux-image-cloud-{arch},netbase,selinux-policy-default,policycoreutils-python-utils,python3-apt,"
     "keepalived,nftables,nginx,python3-cryptography,xfsprogs"
 )
 EMULATOR = {"amd64": ["qemu-system-x86_64"], "arm64": ["qemu-system-aarch64", "-machine", "virt"]}
-# With the newest CPU model, programs choose vector instructions that are slow to emulate.
+# QEMU's CPU model per architecture. With the newest x86 model, programs would use vector instructions that are slow to emulate.
 PROCESSOR = {"amd64": "Westmere", "arm64": "max"}
 CONSOLE = {"amd64": "ttyS0", "arm64": "ttyAMA0"}
 MEMORY = "1400"
-# systemd-networkd sets the lab's static address, instead of cloud-init.
+# The systemd-networkd configuration with a VM's static address. cloud-init does not configure the network.
 NETWORK = """[Match]
 Type=ether
 [Network]
@@ -49,8 +49,7 @@ Gateway={gateway}
 CLOUD_INIT = """#cloud-config
 manage_etc_hosts: true
 """
-# Other cloud-init modules would add seconds to every boot. power_on masks cloud-init's last two
-# stages.
+# The cloud-init configuration. It runs only the hostname modules, because others would add seconds to every boot.
 CLOUD_INIT_SYSTEM = """network: {config: disabled}
 datasource_list: [NoCloud]
 cloud_init_modules: [set_hostname, update_hostname, update_etc_hosts]

@@ -1,6 +1,6 @@
 ---
-# Configure our load balancer with one candidate's variables, and copy the configuration so that candidates can run side
-# by side.
+# Configure this collection's nginx with the variables of one benchmark candidate. Copy the configuration, so that the
+# candidates can run side by side.
 - name: Configure the load balancer
   hosts: minio_lb
   gather_subset: ["!all", min, network]

@@ -42,7 +42,7 @@ NODES = {name: spec["address"] for name, spec in DEFINITION["hosts"].items() if 
 BALANCER = DEFINITION["hosts"]["lb1"]["address"]
 SIZES = {"16 KiB": 16 << 10, "1 MiB": 1 << 20, "4 MiB": 4 << 20, "64 MiB": 64 << 20}
 USER, PASSWORD, BUCKET = "benchmark", "benchmark-only-here", "bench"
-# Our configuration with one rule that never matches, in place of the rules that block exploits (docs/security.md).
+# Variables that replace nginx's exploit-blocking rules (docs/security.md) with one rule that never matches, to measure the rules' cost.
 WITHOUT_RULES = {
     "bare": {
         "__minio_lb_rules": [
@@ -92,7 +92,7 @@ def play(playbook: str, **variables: Any) -> None:
         "-i",
         str(HERE / "inventory.yml"),
         str(HERE / playbook),
-        # This script starts the nodes itself. No load balancer shares their hosts, so they use port 9000.
+        # This script starts the MinIO servers itself. They can listen on port 9000, because no load balancer shares their hosts.
         "-e",
         json.dumps(
             {
@@ -331,7 +331,7 @@ def load(
 def measure(
     arguments: argparse.Namespace, command: list[str], scheme: str, paths: dict[str, str]
 ) -> list[dict[str, Any]]:
-    """Measure every cell in each round. The order of the candidates rotates between rounds."""
+    """Run the load test for each object size, method and load balancer, `--rounds` times. The order of the load balancers rotates each time."""
     rows = []
     names = list(paths)
     for number in range(arguments.rounds):

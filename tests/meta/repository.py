@@ -80,9 +80,9 @@ def entry_points(role: str) -> dict[str, dict[str, Any]]:
 
 
 def public_options(role: str) -> dict[str, Any]:
-    """The variables that users may set: the options of the role's own spec, without private ones."""
+    """Return the variables that users may set for a role: the options of its main argument spec, without the private `__` variables."""
     specs = entry_points(role)
-    # minio_cluster has no tasks, and so no "main".
+    # The role minio_cluster has no tasks, so its argument spec is named "cluster" instead of "main".
     options = (specs.get("main") or specs["cluster"])["options"]
     return {name: option for name, option in options.items() if not name.startswith("__")}
 
@@ -152,7 +152,7 @@ def plugins(kind: str) -> list[str]:
 
 
 def faults(paths: Iterable[str], rule: Callable[[str], list[str]]) -> list[str]:
-    """Apply a rule to each file and return its violations, with the line number if one line reproduces it."""
+    """Apply a rule to each file, and return the violations as "path:line: message". Violations that span lines get no line number."""
     found = []
     for path in paths:
         for fault in rule(text(path)):

@@ -18,7 +18,7 @@ from ansible.playbook.handler import Handler
 from jinja2 import Environment, nodes
 from repository import COLLECTION, Task
 
-# The key of a task that is not one of these keywords is its module.
+# Ansible's task keywords. Any other key of a task is the name of its module.
 KEYWORDS = {*Handler.fattributes, *Block.fattributes, "local_action"}
 RUNS_ROLE = {f"ansible.builtin.{name}" for name in ("import_role", "include_role")}
 
@@ -71,7 +71,7 @@ DATE = re.compile(
 )
 
 JINJA = Environment()
-# Keywords whose text is an expression, not a template.
+# Task keywords whose value is a bare Jinja expression, without {{ }}.
 CONDITIONS = {"when", "that", "until", "failed_when", "changed_when"}
 
 ENGINE_ONLY = {"check_mode", "exit_json", "fail_json", "_diff"}
@@ -82,7 +82,7 @@ def module_of(task: dict[str, Any]) -> str | None:
     return next((key for key in task if key not in KEYWORDS and not key.startswith("with_")), None)
 
 
-# Tasks
+# -- rules for tasks -------------------------------------------------------------------------------
 
 
 def swallows_errors(task: Task) -> list[str]:
@@ -102,7 +102,7 @@ def loops_with_a_label(task: Task) -> list[str]:
 
 
 def lets_one_module_install_packages(task: Task) -> list[str]:
-    """oracle1.minio.host refreshes missing package lists. Other modules fail on a new virtual machine."""
+    """Only oracle1.minio.host may install packages. It refreshes missing package lists, while other modules fail on a new virtual machine."""
     module = module_of(task.data) or ""
     installs = (
         module.rpartition(".")[2] in ("package", "apt", "dnf")
@@ -112,7 +112,7 @@ def lets_one_module_install_packages(task: Task) -> list[str]:
 
 
 def reads_english(task: Task) -> list[str]:
-    """Commands print errors in the host's locale. Module messages are English, except those that mount passes through."""
+    """A task that searches error output for English text must set LC_ALL=C, because commands (and the mount module) use the host's locale."""
     conditions = str([task.data.get(key) for key in ("failed_when", "changed_when", "until")])
     reads = "search(" in conditions and (
         "stderr" in conditions or (module_of(task.data) or "").endswith(".mount")
@@ -136,7 +136,7 @@ def asks_hosts_directly(task: Task) -> list[str]:
 
 
 def is_nobody_else_on_the_controller(task: Task) -> list[str]:
-    """Inventory variables override task keywords, so `ansible_become: true` for all hosts also applies to the controller."""
+    """Tasks on the controller must disable become in `vars`, because an inventory's `ansible_become: true` overrides the task keyword."""
     given = task.data.get("vars") or {}
     found = (
         ["an inventory's ansible_become overrides become: false; set ansible_become: false in vars"]
@@ -175,7 +175,7 @@ def needs_a_declared_collection(task: Task, declared: Collection[str]) -> list[s
 
 
 def keeps_results_internal(task: Task) -> list[str]:
-    """Registered variables and facts must be private, because they are not part of the interface."""
+    """A role's registered variables and facts must have private (`__`) names, because users must not rely on them."""
     if task.role is None:
         return []
     names = [task.data["register"]] if "register" in task.data else []
@@ -189,7 +189,7 @@ def keeps_results_internal(task: Task) -> list[str]:
     return [f"{name} must begin with __minio_" for name in names if not name.startswith("__minio_")]
 
 
-# Texts
+# -- rules for texts -------------------------------------------------------------------------------
 
 
 def injected_facts(text: str) -> list[str]:
@@ -238,7 +238,7 @@ def template_faults(text: str) -> list[str]:
 
 
 def stiff_words(text: str, plainer: Mapping[str, str] = PLAINER) -> list[str]:
-    """Words that read like a translation."""
+    """Find unidiomatic words in a text, and suggest the plain English word for each."""
     return [
         f"{found[0]}: say {better}"
         for word, better in plainer.items()
@@ -283,7 +283,7 @@ def absent_documents(text: str, known: Iterable[str]) -> list[str]:
     ]
 
 
-# Variables
+# -- rules for variables ---------------------------------------------------------------------------
 
 
 def untyped_options(options: dict[str, Any], free: Collection[str], prefix: str = "") -> list[str]:
@@ -381,7 +381,7 @@ def unconverted_switches(value: Any, switches: Collection[str], key: str = "") -
     ]
 
 
-# Python
+# -- rules for Python code -------------------------------------------------------------------------
 
 
 def documentation_blocks(source: str) -> dict[str, str]:
@@ -397,7 +397,7 @@ def documentation_blocks(source: str) -> dict[str, str]:
 
 
 def does_the_engines_work(source: str) -> list[str]:
-    """Uses of check mode, diff, exit_json and fail_json, which only the engine may handle."""
+    """Find uses of check mode, diff, exit_json and fail_json in a module. The shared code in module_utils/_engine must handle these."""
     found = []
     for node in ast.walk(ast.parse(source)):
         if isinstance(node, ast.Attribute) and node.attr in ENGINE_ONLY:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""docs/coverage.yml matches the modules and lists all of them."""
+"""docs/coverage.yml, the table of MinIO features and the modules that manage them, matches the modules and lists them all."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import yaml
 from repository import agree
 
 ROWS = [row for group in repository.load("docs/coverage.yml") for row in group["rows"]]
-# Modules that do not correspond to a MinIO API.
+# Modules that docs/coverage.yml need not list, because they do not correspond to a MinIO API.
 OF_HOSTS = {
     "diagnosis_info",
     "diagnosis_archive",

@@ -125,7 +125,7 @@ def test_every_panel_with_thresholds_tells_the_operator_what_to_do() -> None:
 
 
 def test_every_metric_in_a_dashboard_query_has_a_label_filter() -> None:
-    """A metric without a scope would be counted once for every job that has it."""
+    """Without a label filter, a metric would be counted once for every Prometheus job that scrapes it."""
     bare = re.compile(
         r"\b(?:oracle1_minio|minio|node|nginx|prometheus|alertmanager)_\w+|\bup\b|\bALERTS\b"
     )

@@ -27,7 +27,7 @@ GUIDES = [
     for path in repository.under("README.md", "CONTRIBUTING.md", "docs/")
     if path.endswith(".md") and path.count("/") < 2
 ]
-# adopt.yml writes inventories/adopted. docs/getting_started.md copies inventories/prod to inventories/paris.
+# The inventory paths that the guides may use. adopt.yml writes inventories/adopted, and docs/getting_started.md creates inventories/paris.
 INVENTORIES = ("inventories/prod", "inventories/adopted", "inventories/paris")
 # Variables that are in no role's argument spec: inputs of a playbook, or values passed to users' hook tasks.
 FURTHER = {"minio_destroy_confirm", "minio_move_step"}
@@ -67,7 +67,7 @@ def names() -> frozenset[str]:
         options()
         | set(repository.roles())
         | files
-        # Variables of earlier releases.
+        # Also accept the variable names of earlier releases of the collection.
         | set(re.findall(r"minio_\w+", repository.text("roles/minio_cluster/files/former.yml")))
         | tags
         | GROUPS
@@ -114,7 +114,7 @@ def commands(text: str) -> list[list[str]]:
 
 @cache
 def units() -> frozenset[str]:
-    """Return all words in the roles' files, which include the names of their units and scripts."""
+    """Return all words in the roles' files. The systemd units and scripts that a guide names must be among them."""
     texts = [
         repository.text(path)
         for path in repository.under("roles/")
@@ -268,7 +268,7 @@ def unknown(text: str) -> list[str]:
 
 
 def test_every_variable_named_in_docs_comments_or_messages_exists() -> None:
-    """Covers guides, comments and messages."""
+    """Each minio_* name in a guide, a comment or a message must exist."""
     texts = [
         path
         for path in repository.under(
@@ -283,7 +283,7 @@ def test_every_variable_named_in_docs_comments_or_messages_exists() -> None:
 
 
 def test_identifiers_named_in_the_contributor_docs_exist_in_the_code() -> None:
-    """Covers the modules, functions and files that docs/contributing mentions."""
+    """Each module, function and file that docs/contributing mentions must exist."""
     code = "\n".join(
         repository.text(path)
         for path in repository.files()

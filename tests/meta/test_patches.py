@@ -13,7 +13,7 @@ PATCHES = {path.stem for path in ROOT.glob("roles/minio_cluster/files/correction
 
 
 def named(proving: bool) -> set[str]:
-    """The patches in @fixed_by; with `proving`, only of tests that must fail without them."""
+    """Return the patch names in the integration tests' @fixed_by decorators. With `proving`, skip tests that also pass on an unpatched server."""
     return {
         ast.literal_eval(call.args[0])
         for path in ROOT.glob("tests/integration/test_*.py")
@@ -24,7 +24,7 @@ def named(proving: bool) -> set[str]:
 
 
 def test_every_minio_data_integrity_patch_has_a_regression_test() -> None:
-    # test_corrections.py checks the security patches, and test_sign_on.py covers console-sign-on.
+    # Exempt the patches that are tested elsewhere: security patches (CVE-*, SN-*) in test_corrections.py, console-sign-on in test_sign_on.py.
     others = {name for name in PATCHES if name.startswith(("CVE-", "SN-"))} | {"console-sign-on"}
     assert PATCHES - others - named(proving=True) == set()
 

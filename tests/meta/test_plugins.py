@@ -1,4 +1,4 @@
-"""Structure of the plugins: modules only declare, the engine does the work, and code for nodes has no dependencies."""
+"""Structure of the plugins: modules only declare options, module_utils/_engine does the work, and code for nodes needs no third-party library."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from repository import agree
 
 ENGINE = ("plugins/module_utils/_engine/run.py", "plugins/module_utils/_engine/action.py")
 
-# Modules that do not use the engine, because they manage no single MinIO resource.
+# Modules that call exit_json themselves, each with the reason. They manage no single MinIO resource, so module_utils/_engine does not fit.
 OWN_EXITS = {
     "apply": "reports one result for each object of the manifest",
     "manifest_info": "reads a whole cluster",
@@ -190,7 +190,7 @@ def test_every_filter_plugin_has_a_documentation_file_of_the_same_name() -> None
 
 
 def test_plugin_without_a_reference_page_is_marked_internal() -> None:
-    """ansible-doc lists internal plugins beside the public ones."""
+    """ansible-doc also lists internal plugins, so their documentation must tell users that they are internal."""
     for path in repository.under("plugins/modules/", "plugins/lookup/", "plugins/filter/"):
         kind = path.split("/")[1].removesuffix("s")
         public = f"docs/reference/{kind}s/{stem(path)}.md" in repository.files()
@@ -203,7 +203,7 @@ def test_plugin_without_a_reference_page_is_marked_internal() -> None:
 
 
 def test_api_modules_are_in_the_minio_action_group() -> None:
-    """`module_defaults: group/oracle1.minio.minio` sets endpoint and credentials once for all of them."""
+    """The action group lets `module_defaults: group/oracle1.minio.minio` set the endpoint and credentials once for all API modules."""
     docs = {
         stem(path): yaml.safe_load(
             rules.documentation_blocks(repository.text(path))["DOCUMENTATION"]

@@ -67,7 +67,7 @@ FOUND = {
     "__minio_server_trusted": [],
     "__minio_move_addresses": {"results": []},
     "__minio_prometheus_web_hash": "hash",
-    # Merges all three services, so that the drop-in contains the arguments of each.
+    # Merge the settings of Prometheus, Alertmanager and the exporter, so that one rendered systemd drop-in has the arguments of all three.
     "service": "{{ __minio_prometheus_service | combine(__minio_prometheus_alertmanager_service, "
     "__minio_prometheus_exporter_service, list_merge='append') }}",
 }
@@ -85,7 +85,7 @@ def _collections() -> None:
 
 
 def ours(name: str) -> Any:
-    """Import a module of the collection late. Ansible finds no plugins of a collection that was imported before its loader."""
+    """Import a Python module of the collection on first use. If it were imported before Ansible's loader starts, Ansible would not find its plugins."""
     return import_module(f"ansible_collections.oracle1.minio.plugins.{name}")
 
 
@@ -107,7 +107,7 @@ def keepalived(text: str) -> list[Any]:
 
 
 def systemd(text: str) -> list[Any]:
-    """The words of each setting. A specifier or variable that systemd would expand becomes a question mark."""
+    """Split each setting of a systemd unit into words. A specifier or variable that systemd would expand becomes a question mark."""
     found = []
     for line in re.split(r"[\n\r\0]", text.replace("\\\n", " ")):
         key, _, value = line.partition("=")
@@ -155,7 +155,7 @@ def names_in(template: str) -> set[str]:
         for name in set(re.findall(r"\b(?:_*minio_\w+|service)", texts.pop())) - found:
             found.add(name)
             texts.append(str({**DEFINED, **FOUND}.get(name, "")))
-    # Filters and lookups read these variables, so their names do not appear in the templates.
+    # Add the variables that only filters and lookups read, because their names do not appear in the templates.
     return (
         found
         | {"minio_address"}
@@ -232,7 +232,7 @@ def changed(value: Any, tail: str) -> Iterator[Any]:
 
 
 def comparable(parsed: Any, mark: str = MARK) -> str:
-    """The parsed file as text, without the backslashes that regex escaping adds."""
+    """Serialize a parsed configuration file for comparison: replace the test marker with `mark`, and drop the backslashes of regex escaping."""
     text = json.dumps(parsed, ensure_ascii=False).replace(
         MARK, json.dumps(mark, ensure_ascii=False)[1:-1]
     )
@@ -262,7 +262,7 @@ def test_every_role_template_is_covered_by_the_quoting_tests_or_exempt() -> None
 
 
 def accepted(having: Callable[[str], dict[str, Any]]) -> list[str]:
-    """The special characters that preflight accepts, joined into a few suffixes because rendering is slow."""
+    """Return suffixes made of the special characters that preflight accepts in a variable. Few suffixes are used, because rendering is slow."""
     tails: list[str] = []
     for odd in (f"{odd}x" for odd in ODD if not problems(having(f"{odd}x"))):
         if tails and not problems(having(tails[-1] + odd)):
@@ -287,7 +287,7 @@ def test_special_characters_in_a_variable_cannot_alter_other_config_file_setting
         tails = accepted(having)
         for template in templates if tails else ():
             plain = read(template, {})
-            # A numeric variable accepts only a trailing newline, so the marker cannot be appended.
+            # A numeric variable accepts no suffix except a newline, so compare with the file rendered from the unchanged value.
             expected = read(template, {name: marked}) if tails != ["\n"] else plain
             for tail in tails if expected != plain or tails == ["\n"] else ():
                 allowed = [comparable(expected, tail), *[comparable(plain)] * tail.isspace()]

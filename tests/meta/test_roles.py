@@ -15,7 +15,7 @@ from repository import Task, agree, faults
 
 GALAXY = repository.load("galaxy.yml")
 
-# Templates of blocks that are inserted between markers in files that we do not own.
+# Templates that render only a marked block inside a file that this collection does not own, such as /etc/hosts.
 BLOCKS = {"hosts.j2"}
 
 TASK_RULES: list[Callable[[Task], list[str]]] = [
@@ -56,8 +56,7 @@ def test_task_names_that_molecule_tests_wait_for_exist_in_roles_or_playbooks() -
 def test_role_templates_have_an_ansible_managed_header_without_a_timestamp() -> None:
     templates = [path for path in repository.under("roles/") if "/templates/" in path]
     agree([f"{path} does not end in .j2" for path in templates if not path.endswith(".j2")])
-    # These need no header: JSON has no comments, a block has markers, and templates in subdirectories are included by
-    # others.
+    # Templates that need no "managed by Ansible" header: JSON (it has no comments), marked blocks, and included fragments in subdirectories.
     bare = {
         path
         for path in templates
@@ -103,7 +102,7 @@ def test_role_has_its_required_files_and_metadata(role: str) -> None:
     )
     assert info["galaxy_info"]["license"] == "GPL-3.0-or-later"
     assert info["galaxy_info"]["min_ansible_version"] == "2.19"
-    # EL has no Prometheus packages, so that role does not list it.
+    # Enterprise Linux (EL) has no Prometheus packages, so minio_prometheus does not list EL as a platform.
     wanted = {"Debian", "Ubuntu"} | (set() if role == "minio_prometheus" else {"EL"})
     assert {platform["name"] for platform in info["galaxy_info"]["platforms"]} >= wanted
 
@@ -124,14 +123,14 @@ def role_calls() -> Iterator[tuple[str, str, str, set[str]]]:
     for path, call, task in calls:
         role = call["name"].rpartition(".")[2]
         entry = call.get("tasks_from", "main")
-        # A templated name cannot be resolved here.
+        # Skip calls whose role or entry point is a Jinja template, and calls from within the same role.
         if "{{" not in role + entry and not path.startswith(f"roles/{role}/"):
             yield path, role, entry, set(task.get("vars") or {})
 
 
 @pytest.mark.parametrize("role", repository.roles())
 def test_role_argument_specs_declare_the_private_variables_that_callers_pass(role: str) -> None:
-    """A variable that Ansible must not evaluate during validation is named in the spec's description instead."""
+    """Ansible evaluates every declared variable. If that is unsafe for a variable, the argument spec may name it in its description instead."""
     specs = repository.entry_points(role)
     code = " ".join(
         repository.text(path)
@@ -192,7 +191,7 @@ def test_a_play_has_roles_or_tasks_and_not_both() -> None:
     agree(both)
 
 
-# These playbooks report problems, so an unreachable host must not abort them.
+# Playbooks that only report problems. An unreachable host must not abort them.
 REPORTING = {"playbooks/diagnose.yml", "playbooks/report.yml"}
 
 

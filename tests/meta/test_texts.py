@@ -14,7 +14,7 @@ from packaging.requirements import Requirement
 from repository import agree, faults
 
 READ = (".md", ".yml", ".yaml", ".py", ".j2", ".txt", ".json", ".toml", ".cfg", ".sh", ".go")
-# tests/meta is exempt, because the tests of the rules contain the forbidden words.
+# The files whose text is checked. tests/meta is exempt, because its tests use the forbidden words as examples.
 TEXTS = [
     path
     for path in repository.files()
@@ -74,7 +74,7 @@ def headings(path: str) -> dict[str, str]:
 
 
 def test_doc_headings_named_in_links_and_messages_exist() -> None:
-    """Covers links, and references in messages and comments such as: docs/releases.md, "Add a release"."""
+    """Checks Markdown links, and references in messages and comments such as: docs/releases.md, "Add a release"."""
     found = []
     for path in TEXTS:
         text = repository.text(path)
@@ -100,7 +100,7 @@ def test_doc_files_named_anywhere_in_the_repository_exist() -> None:
 
 
 def test_git_ignores_files_that_playbooks_write_on_the_controller() -> None:
-    """These files include keys and secrets, which must not be committed by accident."""
+    """The files that playbooks write on the controller include keys and secrets, which must not be committed by accident."""
     texts = [repository.text(path) for path in repository.under("roles/", suffix=".yml")]
     written = {
         name
@@ -163,7 +163,7 @@ def test_pinned_python_library_versions_satisfy_requirements_txt() -> None:
             if pinned.get(item.name) not in item.specifier
         ]
     )
-    # If this fails, run `make lock`.
+    # If the lock file is out of date, run `make lock`.
     locked = {
         line.split()[0]
         for line in repository.text(".config/requirements.lock").splitlines()

@@ -17,7 +17,7 @@ from ansible.template import Templar, trust_as_template
 from jinja2 import Environment, nodes
 from repository import agree
 
-# Dictionaries with free-form keys, and the manifest, which the module apply and preflight validate.
+# Variables whose keys need no argument spec: free-form dictionaries, and the manifest, which the `apply` module and preflight validate.
 FREE_FORM = {
     "minio_awx_notification",
     "minio_awx_secrets",
@@ -243,7 +243,7 @@ def known_variables() -> frozenset[str]:
             {"minio_lb_health_path": "/alive", "minio_lb_port": 443},
             "https://127.0.0.1:443/alive",
         ),
-        # AWX deletes a job's files, so under AWX reports are kept in a directory of their own.
+        # AWX deletes a job's files when it ends, so under AWX the reports are also kept in a persistent directory.
         ("minio_report_keep_dir", {}, ""),
         ("minio_report_keep_dir", {"awx_job_id": 7}, "/var/lib/oracle1-minio/reports"),
         # AWX runs jobs in pods only if the instance group is a container group.
@@ -361,7 +361,7 @@ SWITCHES = {name for role in repository.roles() for name in switches(options(rol
 
 
 def evaluate_nested(name: str, value: Any) -> Any:
-    """The result of the Python code that receives this nested boolean option unconverted."""
+    """Pass `value` for a nested boolean option, such as minio_server_drives.format, to the Python code that reads it, and return the result."""
     # Import here, because Ansible's collection loader must be initialised first.
     from ansible_collections.oracle1.minio.plugins.module_utils._release import argspec
     from ansible_collections.oracle1.minio.plugins.plugin_utils import _prometheus as prometheus

@@ -9,9 +9,9 @@ import os
 
 from hypothesis import HealthCheck, settings
 
-# Inventories of the tests have sample addresses, which no playbook may connect to.
+# Disable SSH: the tests' inventories have sample addresses, and no playbook must ever connect to them.
 os.environ.setdefault("ANSIBLE_SSH_EXECUTABLE", "false")
 
-# Without deadlines, property tests do not fail on a slow machine.
+# Disable Hypothesis' time limits, so that property tests do not fail on a slow machine.
 settings.register_profile("patient", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("patient")

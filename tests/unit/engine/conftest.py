@@ -87,7 +87,7 @@ def serve() -> Iterator[Callable[..., tuple[str, list[str]]]]:
 def answers(
     serve: Callable[..., tuple[str, list[str]]],
 ) -> Callable[..., tuple[client_module.Client, list[str]]]:
-    """Factory: answers(status, ...) returns a client that gets these statuses, and the request log."""
+    """Return a factory: answers(status, ...) gives a client whose requests get these HTTP statuses in turn, and the request log."""
 
     def make(
         *statuses: int, body: bytes = b"{}", retries: int = 3

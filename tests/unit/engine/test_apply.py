@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests for reconciling a manifest, using two in-memory kinds where one depends on the other."""
+"""Tests for applying a manifest, with two in-memory resource types of which one depends on the other."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ THERE = {"size": 1, "colour": "red"}
 
 @pytest.fixture
 def kinds(monkeypatch, memory):
-    """Two test kinds: boxes, and things that reference a box."""
+    """Two resource types for tests: boxes, and things that reference a box."""
     box = memory.kind("box")
     thing = memory.kind(
         "thing",
@@ -158,7 +158,7 @@ def test_one_failed_resource_does_not_stop_the_others_from_being_applied(memory,
     ]
 
 
-# Columns: current state, options, simulated write failure, and the reported (before, after).
+# Cases of a write that fails midway. Columns: current state, options, simulated failure, and the reported (before, after).
 HALF_WAY = [
     ({}, {"size": 2, "colour": "red"}, "keep_half", ({}, {"name": "a", "size": 2, "colour": None})),
     (
@@ -195,7 +195,7 @@ def test_resource_that_is_unreadable_after_a_failed_write_is_reported_as_unchang
     ) and outcome.plan.after == outcome.plan.before == {"name": "a", **THERE}
 
 
-# Columns: concurrent change between read and write, expected writes, action, and final state.
+# Cases in which another client changes the object between our read and our write. Columns: that change, expected writes, action, final state.
 MEANWHILE = [
     ({"size": 2}, [], "unchanged", {"size": 2, "colour": "red"}),
     ({"colour": "blue"}, [("write", "a")], "updated", {"size": 2, "colour": "blue"}),

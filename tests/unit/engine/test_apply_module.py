@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests for the apply and manifest_info modules, with in-memory kinds and a real HTTP server."""
+"""Tests for the apply and manifest_info modules, with in-memory resource types and a real HTTP server."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ THERE = {"size": 1, "colour": "red"}
 
 @pytest.fixture(autouse=True)
 def manifest(monkeypatch, memory):
-    """Three test kinds: one that lists its objects, one that lists none, and one with a secret."""
+    """Three resource types for tests: one that lists its objects, one that lists none, and one with a secret."""
     kinds = {
         "boxes": memory.kind("box", names=lambda source: sorted(memory.things)),
         "things": memory.kind(),

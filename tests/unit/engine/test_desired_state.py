@@ -122,7 +122,7 @@ def test_planned_change_includes_values_that_the_resource_type_fills_in():
     assert plan(wish(striped, size=2), THERE).after == {"name": "a", "size": 2, "colour": "red"}
 
 
-# Columns: resource settings, options, current state, and expected result (a key of SHOWN).
+# Test cases for secret options. Columns: resource attributes, module options, current state, and the name of the expected result.
 SECRETS = [
     ({}, {"secret_key": SECRET}, None, "created"),
     ({}, {"secret_key": SECRET}, THERE, "unchanged"),

@@ -266,7 +266,7 @@ def sent(monkeypatch):
     ("body", "expected"),
     [
         (b"as it is", b"as it is"),
-        # JSON must be compact, because the server's limits count bytes.
+        # JSON bodies must have no spaces or needless escapes, because MinIO's size limits count bytes.
         ({"a": ["\u044f", 1]}, '{"a":["\u044f",1]}'.encode()),
         (None, b""),
     ],
@@ -281,7 +281,7 @@ def test_admin_api_request_body_is_encrypted_if_the_caller_asks_for_it(sent, ser
         "PUT", "add-user", body={"secretKey": "a-new-secret"}, encrypted=True
     )
     ((body, _headers),) = sent
-    # Salt, algorithm ID, nonce, ciphertext and authentication tag.
+    # An encrypted body consists of salt, algorithm ID, nonce, ciphertext and authentication tag.
     assert (
         len(body) == 32 + 1 + 8 + len(b'{"secretKey":"a-new-secret"}') + 16
         and b"a-new-secret" not in body

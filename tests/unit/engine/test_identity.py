@@ -99,7 +99,7 @@ def test_ldap_dns_are_compared_ignoring_case_and_unicode_form(one, other, same):
     ],
 )
 def test_service_account_update_always_sends_the_embedded_policy(there, wish, sent):
-    """If the policy is omitted, upstream MinIO removes it and the maintained fork keeps it."""
+    """If an update omits the policy, upstream MinIO removes the policy, while the fork Silo keeps it."""
     bodies = []
     client = SimpleNamespace(admin=lambda method, command, query, body, **more: bodies.append(body))
     observed = Observed({"status": "enabled", "policy": there})

@@ -310,7 +310,7 @@ def test_ansible_int_subclass_is_accepted_as_an_integer():
 
 
 def test_example_manifests_in_the_guides_are_valid():
-    """Validate them with the same filter that preflight uses."""
+    """Validates the guides' example manifests with the filter that preflight uses."""
     blocks = [
         yaml.safe_load(block)
         for path in GUIDES.glob("*.md")

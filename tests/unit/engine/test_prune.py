@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests for which objects are removed and which are kept when a kind is pruned."""
+"""Tests for pruning: which objects that the manifest does not list are removed, and which are kept."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ ALL = ["tiers", "policies", "users", "groups", "policy_attachments", "service_ac
 
 
 class Told:
-    """Fake client for the requests that the bulk exports do not cover."""
+    """Fake admin API client, for the data that MinIO's IAM and bucket metadata exports do not contain."""
 
     access_key = "own"
     account = "operator"
@@ -191,7 +191,7 @@ def test_pruning_all_resource_types_keeps_the_account_that_runs_the_module():
     }
 
 
-# Columns: kinds to prune, manifest, an object, and whether that object is kept.
+# Columns: resource types to prune, manifest, an object on the server, and whether that object is kept.
 STAYS: list[tuple[list[str], dict[str, Any], str, bool]] = [
     (["tiers"], {}, "tier COLD", True),
     (["tiers"], {"buckets": [{"name": "mover", "state": "absent"}]}, "tier COLD", False),

@@ -19,7 +19,7 @@ def error(code):
 
 ADMIN = "GET /minio/admin/v3/"
 TARGETS = json.dumps({"sqsARN": ["arn:minio:sqs:eu-west-1:PRIMARY:webhook"]}).encode()
-# Columns: kind, name, response status and body, whether the object exists, and expected request.
+# Columns: resource type, name, response status and body, whether the object exists, and expected request.
 ANSWERS = [
     ("policy", "p", 200, b"{}", True, ADMIN + "info-canned-policy?name=p&v=2"),
     (

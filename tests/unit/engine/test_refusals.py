@@ -269,7 +269,7 @@ def test_only_invalid_lifecycle_rules_are_rejected_each_with_a_reason(rule, why)
     assert why is not None or lifecycle.decode(lifecycle.encode([result])) == [result]
 
 
-# Columns: rule entries, expected (rules, removed ids), and the expected error.
+# Columns: the rules as the user lists them, the expected (rules to keep, IDs to remove), and the expected error (None if valid).
 WISHES = [
     ([], ([], []), None),
     ([{"id": "a"}, {"id": "b"}], ([{"id": "a"}, {"id": "b"}], []), None),

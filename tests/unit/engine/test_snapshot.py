@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests for truncated and corrupt bulk export archives.
+"""Tests for truncated and corrupt archives from MinIO's IAM and bucket metadata exports.
 
 These faults cannot be triggered on a real server, so the tests build the archives.
 """

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests for which requests a snapshot serves from bulk exports, and which it forwards."""
+"""A snapshot caches MinIO's IAM and bucket metadata exports. Tests for which requests it serves itself, and which it forwards to the server."""
 
 from __future__ import annotations
 

@@ -56,7 +56,7 @@ def test_single_write_brings_a_resource_to_the_desired_state(memory, there, para
     assert len(memory.written) == 1
 
 
-# Columns: current state, options, the server's fault on each write, and the state in the error.
+# Cases of writes that the server accepts but does not store. Columns: current state, options, fault of each write, and the state in the error.
 NOT_KEPT = [
     ({}, {"size": 2}, ("forget", "forget"), "{'name': None, 'size': None}"),
     (THERE, {"size": 2}, ("forget", "forget"), "{'size': 1}"),
@@ -95,7 +95,7 @@ def test_write_is_repeated_if_it_is_not_visible_before_the_timeout(memory):
     assert len(memory.written) == 2
 
 
-# Columns: initial state, and expected final state.
+# Cases of a lost write. Columns: initial state, and expected final state.
 LOST = [({}, {"size": 2}), (THERE, {**THERE, "size": 2})]
 
 
@@ -176,7 +176,7 @@ def test_diff_includes_list_items_that_a_concurrent_writer_added(memory):
 
 
 def test_write_is_not_retried_if_the_change_appears_just_before_the_retry(memory):
-    """The change is invisible to the last verification read, but visible to the retry's read."""
+    """The write becomes visible only after the last read that verifies it. The read before the retry sees it, so no second write is sent."""
     memory.writes = [memory.keep_late(looks=len(LOOKS))]
     planned = converge(wish(memory.kind(), size=2))
     assert planned.action == "created" and planned.after == {"name": "a", "size": 2}
@@ -308,7 +308,7 @@ def test_removing_a_resource_that_is_still_in_use_fails(memory, holders, left):
 
 
 def test_resource_is_created_if_the_lookup_reports_it_as_deleted(memory):
-    """A resource may return facts about an object that does not exist."""
+    """A lookup can return data for an object that does not exist, marked with gone=True. The object must still be created."""
 
     def read(source, wanted):
         return memory.kind().read(source, wanted) or Observed({}, {"default": "red"}, gone=True)

@@ -106,7 +106,7 @@ def test_password_is_derived_from_the_master_secret_if_no_old_password_file_exis
 def test_ca_created_by_release_0_1_0_keeps_signing_certificates() -> None:
     found = plan({"minio1": HOST, "minio2": HOST, "new": dict.fromkeys(HOST, "")})
     assert (found["trusted"], found["signs"], found["problems"]) == ([0], 0, [])
-    # Byte-identical, or the CA file would be rewritten on every host.
+    # The CA certificate must be byte-identical to the one from release 0.1.0, or it would be rewritten on every host.
     assert found["bundle"] == found["certificate"] == HOST["ca"]
     assert found["identifier"] == authority._signer(authority._certificates(HOST["certificate"])[0])
     key = serialization.load_pem_private_key(found["key"].encode(), None)
@@ -169,7 +169,7 @@ def test_backup_encrypted_by_release_0_1_0_can_still_be_decrypted(tmp_path: Path
     archive, found = str(RELEASED / "cluster.tar.cms"), recipient(RELEASED)
     assert found.certificate == (RELEASED / ".backup/recipient.crt").read_text()
     assert restore.opened(archive, found.key, None).about["cluster"] == "oracle1"
-    # The old private key may be kept offline, and passed as key_path.
+    # Backups from release 0.1.0 need that release's private key. A user who keeps the key offline passes it as key_path.
     own = recipient(tmp_path)
     with pytest.raises(NotPossible, match="the key is wrong"):
         restore.opened(archive, own.key, None)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The client configuration folder of credentials.yml. tests/clients tests it with real clients."""
+"""Tests for the S3 client configuration files that credentials.yml writes. tests/clients runs real clients with them."""
 
 from __future__ import annotations
 

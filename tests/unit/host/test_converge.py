@@ -298,7 +298,7 @@ def test_service_needs_a_restart_if_a_config_file_is_newer_than_its_process(tmp_
 def test_service_needs_a_restart_after_its_system_user_joins_a_group(monkeypatch):
     wish = [{"name": "a", "reads": [{"files": [], "stamp": None, "state": "restarted"}]}]
     seen = [started(time.monotonic(), MainPID=str(os.getpid()))]
-    # The unit's Group= differs from the user's primary group.
+    # Simulate a systemd unit whose Group= differs from its user's primary group.
     user = SimpleNamespace(pw_name="a", pw_uid=1, pw_gid=os.getgid() + 1)
     monkeypatch.setattr(units.pwd, "getpwuid", lambda number: user)
     joined: list[int] = []
@@ -312,7 +312,7 @@ DYING = {"ActiveState": "activating", "SubState": "auto-restart"}
 AGAIN = {**DYING, "Result": "success"}
 
 
-# The mocked monotonic clock reads 100 seconds.
+# The times in these cases are seconds on a mocked monotonic clock, which reads 100 during the test.
 @pytest.mark.parametrize(
     ("seen", "ended"),
     [
@@ -511,7 +511,7 @@ def test_package_module_runs_only_for_missing_packages_and_not_in_check_mode(
 
     def execute(task_vars: Any, module_args: Any = None) -> dict[str, Any]:
         if module_args is not None:
-            # The second module run comes after the package install, and omits `packages`.
+            # The action plugin runs the module again after installing the packages, without the `packages` option.
             assert module_args == {"files": []} and calls
             return {"changed": False, "missing": [], "diff": []}
         return {"changed": bool(missing), "missing": missing, "apt": {"a": 1}, "diff": []}
@@ -531,7 +531,7 @@ def test_package_module_runs_only_for_missing_packages_and_not_in_check_mode(
     assert [copy.environment for copy in copies] == [[ours, own]] * asked
     wanted = {"name": ["nginx"], "state": "present", "a": 1}
     assert calls == [("ansible.builtin.package", wanted)] * asked
-    # If the package module ran, its result decides `changed`.
+    # `changed` comes from the package module if that ran. So missing packages alone report a change only in check mode.
     assert result["changed"] is (bool(missing) and check)
 
 

@@ -134,7 +134,7 @@ def test_allowed_networks_are_merged_into_one_list_per_ip_version():
         by_family(["minio1"])
 
 
-# The ordering lines of each distribution's nftables.service, which flushes all tables at start.
+# The Before= and After= lines of each distribution's nftables.service, which flushes all tables when it starts.
 NFTABLES = {
     "Debian": "DefaultDependencies=no\nBefore=network-pre.target shutdown.target\n"
     "Conflicts=shutdown.target",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Per-host decisions of the role minio_host."""
+"""Tests for the code that decides what the role minio_host configures on each host."""
 
 from __future__ import annotations
 

@@ -68,7 +68,7 @@ def test_relative_credentials_file_path_is_resolved_against_the_working_director
     assert done.returncode == 0, done.stdout + done.stderr
     authority = tmp_path / "oracle1-ca.crt"
     assert authority.read_text().startswith("-----BEGIN CERTIFICATE-----")
-    # World-readable, because applications run as other users.
+    # The CA certificate must be world-readable, because applications run as other users.
     assert authority.stat().st_mode & 0o777 == 0o644
 
 

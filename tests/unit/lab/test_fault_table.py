@@ -1,4 +1,4 @@
-"""The summary table in docs/resilience.md."""
+"""Tests for the table of faults and their measured effects in docs/resilience.md."""
 
 from __future__ import annotations
 

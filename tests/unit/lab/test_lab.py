@@ -289,7 +289,7 @@ def test_stopping_docker_waits_until_dockerd_has_exited(tmp_path, monkeypatch):
         monkeypatch.setattr(demo, "STATE", tmp_path)
         monkeypatch.setattr(bootstrap, "answers", lambda: False)
         demo.stop_engine()
-        # The command line is empty shortly before the process can be reaped.
+        # An exited process has an empty command line, even before it is reaped.
         assert (
             Path(f"/proc/{engine.pid}/cmdline").read_bytes() == b""
             and not (tmp_path / "dockerd.pid").exists()

@@ -112,7 +112,7 @@ def test_open_client_connection_is_reset_after_vip_failover(hosts, pattern):
     time.sleep(3 * clients.INTERVAL)
     first.ip("link", "set", "cable", "down")
     second.ip("address", "add", *shared)
-    # Simulates keepalived's gratuitous ARP.
+    # Flush the client's ARP cache, to simulate keepalived's gratuitous ARP after a failover.
     client.ip("neighbour", "flush", "dev", "switch")
     assert (
         taking.stdout.readline()

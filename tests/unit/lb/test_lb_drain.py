@@ -108,7 +108,7 @@ def test_size_limit_regex_does_not_match_empty_malformed_or_too_large_numbers():
         (["minio2"], ["minio2"]),
         (["minio2", "minio1"], ["minio1", "minio2"]),
         (["minio4", "minio1"], ["minio1", "minio4"]),
-        # No upstream group exists for this set, so the node that is about to stop takes priority.
+        # nginx has no upstream group without both minio1 and minio3, so only the last node in the list, which is about to stop, is drained.
         (["minio1", "minio3"], ["minio3"]),
         (["minio3", "minio1"], ["minio1"]),
     ],

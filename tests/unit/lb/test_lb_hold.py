@@ -1,4 +1,4 @@
-"""Requests wait while the hold service runs, and continue when it stops or is killed."""
+"""nginx delays requests while the load balancer's hold service runs, and passes them on when the service stops or is killed."""
 
 from __future__ import annotations
 

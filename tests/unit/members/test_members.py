@@ -1,4 +1,4 @@
-"""Detection of hosts that are down, removed or renamed, from their membership records."""
+"""Detection of hosts that are down, removed or renamed, from the list of cluster members that each host stores."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def variables(name):
 
 
 def installed(groups):
-    """Each host's member_info result after a run with these groups."""
+    """Simulate an installation with these inventory groups, and return each host's result of the member_info module."""
     names = {name for hosts in groups.values() for name in hosts}
     bare = {"record": {}, "written": 0, "nodes": [], "installed": False, "parts": []}
     run = survey(groups, dict.fromkeys(names, {"member": bare}))

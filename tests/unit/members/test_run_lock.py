@@ -1,4 +1,4 @@
-"""The run lock, tested with concurrent ansible-playbook processes on localhost."""
+"""Tests for the lock that prevents two playbook runs on one cluster, with concurrent ansible-playbook processes on localhost."""
 
 from __future__ import annotations
 

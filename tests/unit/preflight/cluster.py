@@ -20,7 +20,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
 )
 
 TASKS = Path(__file__).parents[3] / "roles/minio_preflight/tasks/variables.yml"
-# The per-host inputs that the role passes to the host checks.
+# The per-host variables that minio_preflight passes to its checks, read from the role's set_fact task.
 (INPUTS,) = (
     task["ansible.builtin.set_fact"]["__minio_preflight_inputs"]
     for task in yaml.safe_load(TASKS.read_text(encoding="utf-8"))

@@ -131,7 +131,7 @@ def test_vip_outside_the_load_balancer_subnet_is_a_warning():
 
 
 def test_vip_that_is_a_load_balancers_own_ip_address_is_rejected():
-    """keepalived adds the VIP as a /32."""
+    """A VIP that keepalived added has the prefix /32, which tells it apart from the host's own address."""
     assert found(("192.0.2.10/32", {}), floating="192.0.2.10")["problems"] == []
     (problem,) = found(
         ("192.0.2.10/24", {"ansible_host": "minio1.example.com"}), floating="192.0.2.10"
@@ -140,7 +140,7 @@ def test_vip_that_is_a_load_balancers_own_ip_address_is_rejected():
 
 
 def test_nodes_with_the_same_nat_address_are_rejected():
-    """Applies if the role writes /etc/hosts and ansible_host is not an IP address."""
+    """The check applies only if the collection writes the node names to /etc/hosts and ansible_host is not an IP address."""
     guests = [("10.0.2.15/24", {"ansible_host": "gateway"})] * 3
     (problem,) = found(*guests, names_are_written=True)["problems"]
     assert (

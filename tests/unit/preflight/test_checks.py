@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The structure of the host checks: one table, one signature, and no copies of defaults."""
+"""Structure of preflight's host checks: all are listed in one table, share one signature, and do not repeat the roles' defaults."""
 
 from __future__ import annotations
 

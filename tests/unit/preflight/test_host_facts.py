@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The readers behind host_facts, run on real sockets, file system signatures and format.json."""
+"""Tests for the functions of the host_facts module, on real sockets, file system signatures and MinIO's format.json."""
 
 from __future__ import annotations
 

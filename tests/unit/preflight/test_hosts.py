@@ -37,7 +37,7 @@ def unmounted(name="minio1", **values):
 
 
 def clock(name, ahead, seconds=0.2):
-    """Set a clock `ahead` seconds fast. The host reads it halfway through a call of `seconds`."""
+    """Make a host's clock `ahead` seconds fast. The host reads its clock in the middle of a module call that takes `seconds`."""
     return host(
         name,
         time={
@@ -67,7 +67,7 @@ def option(**values):
 
 
 def releases(wanted, **others):
-    """Set minio_release, and a catalogue of name=(distribution, version)."""
+    """Set minio_release to `wanted`, and define the known releases, each given as name=(distribution, version)."""
     entries = [
         {"component": "server", "release": name, "distribution": distribution, "version": version}
         for name, (distribution, version) in others.items()
@@ -86,7 +86,7 @@ def listener(name, port, process, unit="session-3.scope"):
 
 
 def used(name, program, *by):
-    """Mark the service on that host as in use by another installation."""
+    """Mark a service on host `name` as already used by somebody else. `by` lists the files or units that show this."""
     return lambda cluster: cluster.facts[name]["programs"][program].update(used=list(by))
 
 
@@ -95,7 +95,7 @@ def monitored(cluster):
 
 
 BAD = {
-    # machines
+    # Faults of the machines and their identity.
     "changed cluster name": (
         host("minio2", cluster="berlin"),
         ["minio2", "minio_cluster_name is oracle1", "set minio_cluster_name: berlin"],
@@ -147,7 +147,7 @@ BAD = {
         host("minio2", stopped=True),
         ["minio2", "stop.yml", "start.yml"],
     ),
-    # clocks
+    # Faults of the clocks.
     "clock ahead": (
         clock("minio2", 10),
         ["minio2", "9.4 s ahead of minio3", "minio_preflight_clock_skew", "2 s", "chrony"],
@@ -156,7 +156,7 @@ BAD = {
         clock("minio3", -5),
         ["minio2", "4.8 s ahead of minio3"],
     ),
-    # ports
+    # Port conflicts.
     "port taken": (
         listener("minio1", 9001, "java"),
         ["minio1", "port 9001", "java", "minio_server_api_port"],
@@ -186,7 +186,7 @@ BAD = {
         listener("minio1", 9001, "systemd", "minio-lb.socket"),
         ["minio1", "port 9001", "minio-lb.socket"],
     ),
-    # existing installations
+    # Software that is already installed on a host.
     "existing MinIO": (
         both(
             used("minio1", "minio", "/etc/systemd/system/minio.service"),
@@ -217,7 +217,7 @@ BAD = {
         listener("minio1", 9000, None),
         ["minio1", "port 9000", "run as root"],
     ),
-    # names
+    # Faults of host name resolution.
     "unresolvable peer": (
         peer("minio1", "minio2", addresses=[], error="Name or service not known"),
         ["minio1", "minio2", "Name or service not known", "minio_server_manage_hosts_file: true"],
@@ -246,7 +246,7 @@ BAD = {
         host("minio1", lost_at_boot=["minio2"]),
         ["minio1", "minio2", "cloud-init", "minio_server_manage_hosts_file: true"],
     ),
-    # mounted drives
+    # Faults of mounted drives.
     "root file system": (
         drive(on_root=True),
         ["minio1:/mnt/minio/drive1", "root file system"],
@@ -276,7 +276,7 @@ BAD = {
         drive(format_error="/mnt/minio/drive1/.minio.sys/format.json: Input/output error"),
         ["Input/output error", "replace_drive.yml"],
     ),
-    # drives not mounted yet
+    # Faults of drives that are not mounted yet.
     "no mount, no device": (
         unmounted(named_by="", path="", exists=False, block=False),
         ["minio1:/mnt/minio/drive1", "device, uuid or label", "minio_server_drives"],
@@ -326,7 +326,7 @@ def test_correctly_prepared_hosts_cause_no_errors_or_warnings():
     assert (got["problems"], got["warnings"]) == ([], [])
 
 
-# Further problems that the same fault causes.
+# Test case -> additional error messages that its fault is allowed to cause.
 ALSO = {
     "one machine twice": ["which is minio2 itself", "minio2 resolves its own name to 192.0.2.12"],
     "unknown architecture": ["mix CPU architectures"],
@@ -380,9 +380,9 @@ def test_ports_and_drives_used_by_the_running_cluster_itself_cause_no_errors(pro
 @pytest.mark.parametrize(
     "change",
     [
-        # A patched build of the release that one node runs unpatched.
+        # minio_release is a patched build of the release that minio2 runs unpatched.
         both(host("minio2", release="NEW"), releases("NEW.oracle1.33e620cb", NEW=NEW)),
-        # An interrupted upgrade may be rolled back.
+        # Going back to the old release is allowed after an interrupted upgrade, while a node still runs it.
         both(
             host("minio1", release="NEW"),
             host("minio2", release="OLD"),
@@ -402,7 +402,7 @@ def test_version_check_accepts_a_patched_build_a_rollback_or_an_allowed_downgrad
 @pytest.mark.parametrize(
     "change",
     [
-        # The cluster does not run these services on this host.
+        # Somebody else's Prometheus and nginx are no conflict on a host where the collection installs neither.
         both(
             monitored,
             used("minio1", "prometheus", "prometheus.service"),
@@ -521,8 +521,7 @@ def test_two_drives_that_are_partitions_of_one_disk_cause_a_warning():
             unmounted("minio2", size=500_000_000_000),
             ["50 %", "minio2:/mnt/minio/drive1 has 500.0 GB"],
         ),
-        # The device name changed at a reboot. The role keeps the mounted drive
-        # (test_drive_plan.py).
+        # The drive's device name changed at a reboot. That is no error, because the role keeps using the mounted drive.
         (
             both(
                 mount(uuid="1234"),
@@ -547,7 +546,7 @@ class TestClocks:
         [
             (1.9, 0.0, False),
             (2.1, 0.0, True),
-            # The call's latency could explain the whole difference, so the check passes.
+            # A clock 2.5 s ahead passes if the module call took 1.5 s, because that latency makes the reading uncertain.
             (2.5, 1.5, False),
             (4.0, 1.5, True),
             (-4.0, 1.5, True),
@@ -746,7 +745,7 @@ def test_upgrade_from_release_0_1_0_requires_setting_variables_with_new_defaults
         ]
 
     (problem,) = check_hosts(change)["problems"]
-    # There is no monitoring host.
+    # The message lists no monitoring variables, because this cluster has no monitoring host.
     assert "minio_server_api_port: 9000; minio_firewall: record (docs" in problem
     assert check_hosts(lambda cluster: change(cluster, False))["problems"] == []
     assert check_hosts(host("minio2", former=True))["problems"] == []

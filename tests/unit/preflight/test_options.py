@@ -34,7 +34,7 @@ def receiver(**channels):
 
 
 BAD = {
-    # minio_prometheus
+    # Invalid variables of the role minio_prometheus.
     "string for an integer": (
         {"minio_prometheus_port": "http"},
         ["minio_prometheus_port is 'http'", "integer", "9090"],
@@ -161,7 +161,7 @@ BAD = {
         {"minio_prometheus_alertmanager_port": 9090},
         ["minio_prometheus_alertmanager_port", "minio_prometheus_port", "9090 on mon1"],
     ),
-    # minio_grafana
+    # Invalid variables of the role minio_grafana.
     "Grafana on Prometheus' port": (
         {"minio_grafana_port": 9090},
         ["minio_grafana_port", "minio_prometheus_port", "9090 on mon1", "another port"],
@@ -174,7 +174,7 @@ BAD = {
         {"minio_grafana_dashboards_dir": "dashboards"},
         ["minio_grafana_dashboards_dir is 'dashboards'", "absolute path"],
     ),
-    # minio_report, minio_diagnose
+    # Invalid variables of the roles minio_report and minio_diagnose.
     "report over zero hours": (
         {"minio_report_hours": 0},
         ["minio_report_hours is 0", "0.1 or more"],
@@ -191,7 +191,7 @@ BAD = {
         {"minio_diagnose_hours": 0.5},
         ["minio_diagnose_hours is 0.5", "integer", "24"],
     ),
-    # others
+    # Invalid variables of the remaining roles.
     "unknown limit": (
         {"minio_prometheus_limits": {"capacity_percent": 70}},
         ["minio_prometheus_limits", "capacity_percent", "did you mean"],

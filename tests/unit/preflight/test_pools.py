@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The inventory's pools compared with the nodes' volume lists and formatted drives."""
+"""Preflight compares the inventory's pools with the pools in each node's MinIO configuration, and with the formatted drives."""
 
 from __future__ import annotations
 

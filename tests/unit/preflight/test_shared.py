@@ -142,9 +142,9 @@ def test_variables_listed_as_minio_server_only_are_not_read_by_other_hosts_roles
     assert known >= shared.OWN and known >= shared.WARN_ONLY
     assert set(shared.READERS) - known == {"minio_server_manage_hosts_file"}
     nodes = {name for name, groups in shared.READERS.items() if groups == ("minio_server",)}
-    # Load balancers read only the host names from the pools (these come from the inventory groups)
-    # and only the domain from the settings. Their blocking rules cover the releases that the nodes
-    # actually run, in addition to their own minio_release.
+    # Variables that a role may read although they can differ between groups. Load balancers read only the host names
+    # from the pools (these come from the inventory groups) and only the domain from the settings. Their
+    # exploit-blocking rules cover the releases that the nodes actually run, in addition to their own minio_release.
     allowed = {
         "minio_server_hosts",
         "minio_server_pools",

@@ -47,7 +47,7 @@ def pools(*members):
 
 
 BAD = {
-    # inventory and pools
+    # Invalid inventory groups and pools.
     "no nodes": (
         lambda c: c.groups.update(minio_server=[]),
         ["group minio_server", "empty"],
@@ -85,7 +85,7 @@ BAD = {
         on("minio2", pools=[{"hosts": NODES[:2], "drives": ["/mnt/minio/drive1"]}]),
         ["minio_server_pools differs", "group_vars/all"],
     ),
-    # topology
+    # Unsafe or impossible erasure coding layouts.
     "two nodes": (pools(NODES[:2]), ["loss of one node"]),
     "parity zero": (
         everywhere(parity=0),
@@ -107,7 +107,7 @@ BAD = {
         settings(MINIO_ERASURE_SET_DRIVE_COUNT=4),
         ["MINIO_ERASURE_SET_DRIVE_COUNT is 4", "3 drives"],
     ),
-    # names, TLS, ports
+    # Invalid names, TLS settings and ports.
     "cluster name": (
         everywhere(cluster_name="my cluster"),
         ["minio_cluster_name is 'my cluster'", "letters, digits"],
@@ -153,7 +153,7 @@ BAD = {
         on("minio1", release="RELEASE.2025-09-07T16-13-09Z"),
         ["minio_release differs", "group_vars/all"],
     ),
-    # drives
+    # Invalid drive lists.
     "no drives": (
         everywhere(drives=[]),
         ["minio1: minio_server_drives", "not set", "device, uuid or label"],
@@ -223,7 +223,7 @@ BAD = {
         on("minio2", drives=[spec(1), spec(2)]),
         ["minio2: minio_server_drives", "has /mnt/minio/drive2"],
     ),
-    # settings
+    # Invalid server settings.
     "settings empty": (
         secret(settings=None),
         ["minio_server_settings is empty", "MINIO_NAME: value"],
@@ -297,7 +297,7 @@ BAD = {
         secret_on("minio2", settings={"MINIO_DOMAIN": "b"}),
         ["minio_server_settings: MINIO_DOMAIN", "group_vars/all", "(minio1, minio3, lb1 | minio2)"],
     ),
-    # credentials
+    # Missing or invalid credentials.
     "no master secret": (
         secret(master=""),
         ["minio_master_secret is not set", "openssl rand"],
@@ -394,11 +394,11 @@ def test_valid_inventory_variables_cause_no_errors_or_warnings():
 
 
 def test_api_port_443_is_accepted():
-    """The systemd unit grants the capability to bind low ports."""
+    """Port 443 is valid, because MinIO's systemd unit grants the capability to bind ports below 1024."""
     assert check_variables(everywhere(api_port=443))["problems"] == []
 
 
-# Further problems that the same mistake causes.
+# Additional error messages that a test case's mistake is allowed to cause.
 OTHER_PATHS = ["which its pool lists", "which its pool does not list"]
 ALSO = {
     "no drives": ["minio_server_drives is not set"],
@@ -529,7 +529,7 @@ def test_strong_root_passwords_are_accepted(password):
     [(9000, 9090, False), (9500, 9500, True), (9500, 9000, False)],
 )
 def test_minio_and_prometheus_on_one_host_need_different_ports(server, prometheus, conflict):
-    """The node is also the monitoring host."""
+    """minio1 is both a MinIO node and the monitoring host."""
 
     def change(cluster):
         cluster.groups["minio_monitoring"] = ["minio1"]

@@ -17,7 +17,7 @@ TEMPLATE = ROLE / "templates" / "rules.yml.j2"
 
 
 def text(**more: Any) -> str:
-    """The rules file; `more` overrides defaults."""
+    """Render the Prometheus rules file. `more` overrides the role's default variables."""
     header, _, body = TEMPLATE.read_text(encoding="utf-8").partition("\n")
     options = {
         key.strip(): value.strip().strip("'")
@@ -41,5 +41,5 @@ def text(**more: Any) -> str:
 
 
 def rules(**more: Any) -> list[dict[str, Any]]:
-    """Every rule of every group."""
+    """Return all Prometheus rules of the rendered file as one list, across rule groups."""
     return [rule for group in yaml.safe_load(text(**more))["groups"] for rule in group["rules"]]

@@ -64,7 +64,7 @@ def certificate(folder, end: datetime.datetime) -> str:
     return str(path)
 
 
-# Expiry years have two digits until 2049 and four digits after that. The list also has an expired certificate.
+# Expiry dates of the test certificates: one in the past, and some around 2050, when X.509 changes from two-digit to four-digit years.
 ENDS = [
     datetime.datetime(year, 5, 4, 3, 2, 1, tzinfo=datetime.timezone.utc)
     for year in (2021, 2049, 2050, 2120)

@@ -44,12 +44,12 @@ class Case:
     # Seconds that the expression itself needs to see a change, for example the range of a rate.
     window: int = 0
     step: int = 30
-    # Series whose value stays the same in all three periods.
+    # Series whose value stays the same before, during and after the fault.
     steady: dict[str, Any] = field(default_factory=dict)
 
 
 def c(job: str, **labels: str) -> str:
-    """Labels of a series of the cluster `one`."""
+    """Return the label set {job=..., cluster="one", ...} of a test series, in promtool's notation."""
     return (
         "{"
         + ",".join(
@@ -490,7 +490,7 @@ def test_runbook_has_exactly_one_section_per_alert() -> None:
 def test_minio_prometheus_pace_multiplies_the_durations_in_alert_rules() -> None:
     whole, tenth = rendered.text(), rendered.text(minio_prometheus_pace=0.1)
     durations = re.compile(r"\b\d+s\b")
-    # MinioSplitView has a minimum duration, because MinIO caches its metric for a minute at any pace.
+    # Leave out the alert MinioSplitView. Its `for:` stays at least 75 s at any minio_prometheus_pace, because MinIO caches its metric for a minute.
     whole, tenth = (
         whole.replace("MinioSplitView\n        for: 300s", ""),
         tenth.replace("MinioSplitView\n        for: 75s", ""),

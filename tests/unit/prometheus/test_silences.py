@@ -42,7 +42,7 @@ def test_alerts_of_a_stopped_cluster_are_silenced_until_it_starts_or_the_silence
     alert = {"alertname": "MinioWriteQuorumLost", "cluster": "oracle1"}
     assert manager.silent(**alert) and not manager.silent(**{**alert, "cluster": "oracle10"})
     assert not manager.silent(NOW + timedelta(hours=25), **alert)
-    # The silence lasts a few more minutes, so that Prometheus can see the recovery.
+    # After the maintenance ends, the silence lasts a few more minutes, so that Prometheus can see the recovery.
     manager.tell("oracle1", ["minio1", "minio2"], True, 0)
     assert manager.silent(**alert) and not manager.silent(NOW + timedelta(minutes=6), **alert)
 

@@ -94,7 +94,7 @@ def is_coloured(tile: dict[str, Any], colour: str) -> str:
     value = re.sub(r"\$(cluster|node|bucket)", ".*", target["expr"])
     value = value.replace("$__rate_interval", "2m")
     if not target.get("instant"):
-        # The last value of the dashboard's range.
+        # For a range query, a Grafana tile shows the last value within the dashboard's time range.
         value = f"last_over_time(({value})[6h:30s])"
     steps = config["thresholds"]["steps"]
     limits = ["-Inf", *(step["value"] for step in steps[1:]), "+Inf"]

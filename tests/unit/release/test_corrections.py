@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Builds with our own patches."""
+"""Tests for building MinIO with this collection's patches."""
 
 from __future__ import annotations
 
@@ -92,7 +92,7 @@ def test_every_shipped_patch_has_the_required_headers():
     for path in files:
         text = path.read_text()
         assert corrections.read(path).edits
-        # Only patches named after an advisory must have a `closes` header.
+        # A patch named after a security advisory (CVE-* or SN-*) must also have a `closes` header.
         closes = ["closes"] if path.name.startswith(("CVE-", "SN-")) else []
         for word in (*closes, "cause", "remedy", "judged"):
             assert f"\n{word}: " in f"\n{text}", f"{path.name} does not say: {word}"

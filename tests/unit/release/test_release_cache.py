@@ -24,7 +24,7 @@ SHA256 = hashlib.sha256(BODY).hexdigest()
 
 @pytest.fixture
 def given(tmp_path, options):
-    """A binary on the controller, configured as in minio_release_files."""
+    """Create a server binary on the controller, and configure it as a user would in minio_release_files."""
     path = tmp_path / "given"
     path.write_bytes(BODY)
     options.files = {

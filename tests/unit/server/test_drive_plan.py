@@ -59,7 +59,7 @@ ACCEPTED = [
         BLANK,
         {"src": "", "mounted": False, "mount": True, "make": True},
     ),
-    # After a reboot, /dev/sdb is a different drive.
+    # After a reboot, the name /dev/sdb belongs to a different drive.
     (
         {"path": PATH, "device": "/dev/sdb", "format": True},
         {
@@ -139,11 +139,11 @@ def test_drives_count_as_new_only_if_their_whole_pool_is_empty() -> None:
     full, empty = {"format_json": {"this": "x"}}, {"format_json": None}
     first = {"a": [{"path": "/1", **empty}], "b": [{"path": "/1", **empty}]}
     assert new_drives(pools[:1], first, "a") == ["/1"]
-    # A replaced node or drive.
+    # An empty drive is not new if another node of its pool has data: it replaces a node or drive.
     assert new_drives(pools[:1], {**first, "b": [{"path": "/1", **full}]}, "a") == []
-    # A run that has no facts from the other nodes.
+    # An empty drive is not treated as new if the facts of another node are missing, because that node may hold data.
     assert new_drives(pools[:1], {"a": first["a"], "b": []}, "a") == []
-    # A second pool on the same hosts.
+    # If a second pool is added on the same hosts, only the drives of that pool are new.
     grown = {host: [{"path": "/1", **full}, {"path": "/2", **empty}] for host in "ab"}
     assert new_drives(pools, grown, "b") == ["/2"]
     assert new_drives(pools, grown, "c") == []

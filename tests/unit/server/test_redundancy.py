@@ -32,7 +32,7 @@ def new(pending: int = 0, failed: int = 0, initializing: bool = False) -> Answer
 
 @pytest.fixture
 def cluster(monkeypatch):
-    """Build minio1's restart Order from mocked liveness checks. `cluster.heals` records heals."""
+    """Build minio1's restart.Order (the checks around a restart) with mocked health responses. `cluster.heals` records the heal requests."""
     clock = [0.0]
     monkeypatch.setattr(time, "monotonic", lambda: clock[0])
     monkeypatch.setattr(time, "sleep", lambda seconds: clock.__setitem__(0, clock[0] + seconds))

@@ -137,7 +137,7 @@ def test_first_node_restarted_with_new_settings_need_not_serve_before_the_second
     }
     assert by_node(found, "waiting") == {"minio1": [], "minio2": ["minio1"], "minio3": ["minio1"]}
     assert [item["drained"] for item in found] == [["minio1"], ["minio1", "minio2"], ["minio3"]]
-    # The first node cannot serve until the second has restarted.
+    # With the changed setting, the first node cannot serve requests until the second node has restarted too.
     assert [item["resumes"] for item in found] == [False, True, True]
     assert [item["first"] for item in found] == [True, False, False]
 
@@ -220,7 +220,7 @@ def test_node_drained_in_the_inventory_gets_requests_only_if_no_other_is_left():
     ]
 
 
-# -- another list of pools ------------------------------------------------------------------------
+# -- restarts that change the list of pools --------------------------------------------------------
 
 
 def changing(

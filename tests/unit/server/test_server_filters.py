@@ -45,7 +45,7 @@ def test_intact_minio_binary_that_most_nodes_have_is_chosen_for_the_cluster(
         ((EMPTY, EMPTY, EMPTY), [DRIVE], [DRIVE]),
         ((UNMOUNTED, EMPTY, EMPTY), [], [DRIVE]),
         ((EMPTY, FORMATTED, EMPTY), [DRIVE], []),
-        # The run has not read minio3, which may hold data.
+        # The facts of minio3 are missing. It may hold data, so no drive counts as new.
         ((EMPTY, EMPTY, None), [DRIVE], []),
     ],
 )

@@ -126,7 +126,7 @@ def test_later_environment_file_overrides_earlier_files_and_systemd_unit_variabl
 def test_environment_files_of_a_unit_not_installed_by_this_collection_are_ignored(
     tmp_path: Path,
 ) -> None:
-    """Otherwise an adopted cluster would get new root credentials node by node, and split."""
+    """If the old unit's environment were ignored, an adopted cluster would get new root credentials one node at a time, and lose quorum."""
     theirs, ours = tmp_path / "theirs", tmp_path / "ours"
     theirs.write_text("MINIO_ROOT_USER=old\n")
     ours.write_text("MINIO_ROOT_USER=new\n")
@@ -137,7 +137,7 @@ def test_environment_files_of_a_unit_not_installed_by_this_collection_are_ignore
 def test_check_mode_lists_changed_environment_variables_without_writing_the_env_file(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    """Without the names, a new root password would be planned as a rolling restart."""
+    """The restart plan needs the names of the changed variables. Otherwise it would plan a rolling restart for a new root password."""
     file = tmp_path / "minio"
     file.write_text("MINIO_ROOT_PASSWORD=old-word\nMINIO_SITE_NAME=a\n")
     unit = process.Unit(

@@ -40,7 +40,7 @@ class Hosts:
         return self.home / node / "minio" / RELEASE / "minio"
 
     def have(self, node: str, build: str, came_as: str) -> None:
-        """Put the binary `build` on a host, with the stored checksum of `came_as`."""
+        """Put a binary with the content `build` on a host. The checksum stored beside it is that of the content `came_as`."""
         path = self.binary(node)
         path.parent.mkdir(parents=True)
         path.write_text(build)

@@ -22,7 +22,7 @@ def ca(generation: int) -> str:
 
 
 def certificate(generation: int) -> str:
-    """A host's certificate, signed by a generation of the CA."""
+    """Return a host certificate that is signed by the given version (`generation`) of the CA."""
     signer = authority.authority(MASTER, CLUSTER, generation)
     key, issuer = (
         ec.generate_private_key(ec.SECP256R1()),
@@ -58,7 +58,7 @@ def plan(generation: int, hosts: dict[str, Any], phase: str = "keep") -> dict[st
 
 
 def test_same_master_secret_always_derives_the_same_passwords_and_ca() -> None:
-    """A change of these values would invalidate the credentials of every existing cluster."""
+    """If the derived passwords or the CA changed, the credentials of every existing cluster would become invalid."""
     assert derive.secret(MASTER, CLUSTER, "user:ocr") == "eikbgW6ygBLkX7Po3f6y8mP9GexNi5a9GjEmb4r1"
     assert (
         x509.load_pem_x509_certificate(ca(1).encode()).fingerprint(hashes.SHA256()).hex()
@@ -98,15 +98,15 @@ def test_error_for_a_missing_master_secret_names_the_variable() -> None:
         (1, {"a": host((1,), 1), "b": host((1,), 1)}, [1], 1, ""),
         # A new host joins an existing cluster.
         (1, {"a": host((1,), 1), "b": host(())}, [1], 1, "trust issue drop"),
-        # The inventory has a higher generation. Only rotate_ca.yml acts on that, so a new host gets the old CA.
+        # The inventory asks for a newer CA. Only rotate_ca.yml rotates the CA, so a new host gets the old one.
         (2, {"a": host((1,), 1), "b": host(())}, [1], 1, "trust issue drop"),
-        # Interrupted in the trust phase. Servers may not have loaded the new bundle, even if all hosts have it.
+        # A CA rotation was interrupted while distributing the new CA. Servers may not have loaded the new bundle, even if all hosts have it.
         (2, {"a": host((1, 2), 1), "b": host((1,), 1)}, [1, 2], 1, "trust issue drop"),
         (2, {"a": host((1, 2), 1), "b": host((1, 2), 1)}, [1, 2], 1, "trust issue drop"),
-        # Interrupted in the issue phase. Load balancers may not have loaded their new certificates.
+        # A CA rotation was interrupted while issuing certificates. Load balancers may not have loaded their new certificates.
         (2, {"a": host((1, 2), 1), "b": host((1, 2), 2)}, [1, 2], 2, "trust issue drop"),
         (2, {"a": host((1, 2), 2), "b": host((1, 2), 2)}, [1, 2], 2, "issue drop"),
-        # Interrupted in the drop phase.
+        # A CA rotation was interrupted while removing the old CA from the bundles.
         (2, {"a": host((2,), 2), "b": host((1, 2), 2)}, [1, 2], 2, "drop"),
         (2, {"a": host((2,), 2), "b": host((2,), 2)}, [2], 2, ""),
     ],
@@ -149,7 +149,7 @@ def test_host_that_trusts_only_a_ca_from_another_master_secret_is_reported() -> 
         and "CN=oracle1 MinIO CA" in problem
         and "minio_master_secret" in problem
     )
-    # A host may trust a foreign CA in addition to ours.
+    # It is no error if a host's CA bundle also contains a third-party CA.
     assert plan(1, {"a": {"ca": foreign + ca(1), "certificate": certificate(1)}})["problems"] == []
 
 

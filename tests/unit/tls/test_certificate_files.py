@@ -258,7 +258,7 @@ def test_certificate_must_cover_the_names_that_peers_and_the_controller_connect_
         ["192.0.2.10"],
         ["192.0.2.21"],
     )
-    # An endpoint that is not this host, such as a cloud load balancer.
+    # The name of an endpoint that is not this host, such as a cloud load balancer, is not required in the host's certificate.
     assert asked("lb1", "https://s3.example.com") == ([], ["192.0.2.21"])
     assert asked(
         "minio1",
@@ -290,7 +290,7 @@ def test_load_balancer_certificate_must_cover_minio_domain_and_its_wildcard(cove
 
 @pytest.mark.parametrize("playbook", ["preflight", "role"])
 def test_expired_certificate_is_rejected_before_anything_is_installed(playbook, tmp_path):
-    """Both preflight and the role on its own reject it, without connecting to the hosts."""
+    """Both preflight and the role minio_tls on its own reject an expired certificate, without connecting to the hosts."""
     made = Signed("minio1", AUTHORITY, ["minio1"], (-200, -100))
     for name, content in {
         "host.crt": made.pem,

@@ -14,7 +14,7 @@ VARS = defaultdict(dict, old={"ansible_host": "192.0.2.1", "ansible_password": "
 
 
 def server(number: int, drives: int = 1, **more):
-    """Server 1, 2 or 3 of a cluster. Drive IDs are server and drive number; sets are filled host by host."""
+    """Return the facts of server 1, 2 or 3 of an existing cluster. A drive's ID is its server number followed by its drive number."""
     members = [f"{host}{drive}" for drive in range(1, drives + 1) for host in (1, 2, 3)]
     return {
         "pid": number,

@@ -27,7 +27,7 @@ def pool(hosts: int, drives: int, host: str = "minio%d", drive: str = "/mnt/mini
 # hosts, drives per host, requested parity -> set size, sets, parity, read quorum, write quorum, usable %,
 # node failures that keep write quorum, drive failures per set that keep write quorum
 LAYOUTS = [
-    # three nodes, MinIO's default parity
+    # Three nodes, with MinIO's default parity.
     (3, 1, None, 3, 1, 1, 2, 2, 66.7, 1, 1),
     (3, 2, None, 6, 1, 3, 3, 4, 50.0, 1, 2),
     (3, 3, None, 9, 1, 4, 5, 5, 55.6, 1, 4),
@@ -44,7 +44,7 @@ LAYOUTS = [
     (3, 14, None, 6, 7, 3, 3, 4, 50.0, 1, 2),
     (3, 15, None, 15, 3, 4, 11, 11, 73.3, 0, 4),
     (3, 16, None, 12, 4, 4, 8, 8, 66.7, 1, 4),
-    # three nodes, explicit parity
+    # Three nodes, with the parity set explicitly.
     (3, 1, 1, 3, 1, 1, 2, 2, 66.7, 1, 1),
     (3, 1, 0, 3, 1, 0, 3, 3, 100.0, 0, 0),
     (3, 2, 2, 6, 1, 2, 4, 4, 66.7, 1, 2),
@@ -61,7 +61,7 @@ LAYOUTS = [
     (2, 4, None, 8, 1, 4, 4, 5, 50.0, 0, 3),
     (2, 8, None, 16, 1, 4, 12, 12, 75.0, 0, 4),
     (2, 8, 8, 16, 1, 8, 8, 9, 50.0, 0, 7),
-    # four nodes
+    # Layouts with four nodes.
     (4, 1, None, 4, 1, 2, 2, 3, 50.0, 1, 1),
     (4, 1, 1, 4, 1, 1, 3, 3, 75.0, 1, 1),
     (4, 2, None, 8, 1, 4, 4, 5, 50.0, 1, 3),
@@ -72,7 +72,7 @@ LAYOUTS = [
     (4, 5, None, 4, 5, 2, 2, 3, 50.0, 1, 1),
     (4, 8, None, 16, 2, 4, 12, 12, 75.0, 1, 4),
     (4, 16, None, 16, 4, 4, 12, 12, 75.0, 1, 4),
-    # five to eight nodes
+    # Layouts with five to eight nodes.
     (5, 1, None, 5, 1, 2, 3, 3, 60.0, 2, 2),
     (5, 2, None, 10, 1, 4, 6, 6, 60.0, 2, 4),
     (5, 3, None, 15, 1, 4, 11, 11, 73.3, 1, 4),
@@ -87,7 +87,7 @@ LAYOUTS = [
     (8, 1, None, 8, 1, 4, 4, 5, 50.0, 3, 3),
     (8, 2, None, 16, 1, 4, 12, 12, 75.0, 2, 4),
     (8, 4, None, 16, 2, 4, 12, 12, 75.0, 2, 4),
-    # many nodes
+    # Layouts with nine or more nodes.
     (9, 1, None, 9, 1, 4, 5, 5, 55.6, 4, 4),
     (10, 1, None, 10, 1, 4, 6, 6, 60.0, 4, 4),
     (11, 1, None, 11, 1, 4, 7, 7, 63.6, 4, 4),
@@ -101,7 +101,7 @@ LAYOUTS = [
     (20, 1, None, 10, 2, 4, 6, 6, 60.0, 4, 4),
     (24, 2, None, 12, 4, 4, 8, 8, 66.7, 4, 4),
     (32, 4, None, 16, 8, 4, 12, 12, 75.0, 4, 4),
-    # one node
+    # Single-node layouts, which tolerate no node failure.
     (1, 1, None, 1, 1, 0, 1, 1, 100.0, 0, 0),
     (1, 2, None, 2, 1, 1, 1, 2, 50.0, 0, 0),
     (1, 3, None, 3, 1, 1, 2, 2, 66.7, 0, 1),
@@ -187,7 +187,7 @@ def test_error_for_an_invalid_host_or_drive_count_suggests_a_valid_count(hosts, 
         (3, 4, 5, 0, "MINIO_ERASURE_SET_DRIVE_COUNT is 5, but 12 drives allow only 2, 3, 4, 6, 12"),
         (3, 4, 17, 0, "use a number from 2 to 16"),
         (3, 4, "many", 0, "use a number from 2 to 16"),
-        # Four drives per set on three nodes: one node holds two of them.
+        # A set size of 4 on three nodes is rejected, because one node would hold two drives of a set.
         (3, 4, 4, 4, "remove MINIO_ERASURE_SET_DRIVE_COUNT or choose another value"),
     ],
 )

@@ -25,7 +25,7 @@ def mismatches(rows, compute):
 
 def test_computed_erasure_set_size_and_default_parity_match_those_of_minio():
     def compute(row):
-        # Endpoints from a configuration file have no pattern, so MinIO requires no symmetry.
+        # MinIO requires a set size that is symmetric with a {1...n} pattern. Endpoints listed in a configuration file have no such pattern.
         symmetry = {"file": 1, "ellipsis": row["hosts"] if row["hosts"] > 1 else row["drives"]}[
             row["style"]
         ]

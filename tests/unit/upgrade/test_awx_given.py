@@ -34,7 +34,7 @@ def test_secret_is_rejected_if_awx_would_parse_it_as_a_non_string_yaml_value(
     said = awx.problems({name: secret}, "inventories/prod/hosts.yml", "Default", [])
     assert bool(said) is not arrives
     assert all(name in line and str(secret) not in line for line in said)
-    # AWX passes the value to a job as unquoted YAML.
+    # AWX passes a secret to a job as unquoted YAML, so parse it that way to see whether it arrives unchanged.
     read = yaml.safe_load(f"secret: {secret}")["secret"]
     assert (
         read == secret if name == "minio_master_secret" else str(read) == str(secret)

@@ -1,4 +1,4 @@
-"""The watchdog's probes, and its decisions to kill, fence and lift a fence."""
+"""Tests for the watchdog's health checks, and for when it kills a hung MinIO server, blocks traffic to it (a fence), or unblocks it."""
 
 from __future__ import annotations
 
@@ -40,9 +40,9 @@ ILL, G = watchdog.Answer(watchdog.ANSWERS, 503), watchdog.Answer(watchdog.GONE)
 
 
 def after(rounds, own="minio1", fenced=None, killed=float("-inf"), views=None, **settings):
-    """The decision after these rounds of probe results for minio1, minio2 and minio3.
+    """Return the watchdog's (action, server) after a series of health checks. Each item of `rounds` has the results for minio1, minio2 and minio3.
 
-    `views`: the votes of the other nodes. By default none of them can reach the suspect.
+    `views`: the servers that each other node reports as unreachable. By default they all report the unresponsive server.
     """
     watch = watchdog.Watch({**SETTINGS, "own": own, **settings}, fenced=fenced, killed=killed)
     for answers in rounds:
@@ -64,7 +64,7 @@ def after(rounds, own="minio1", fenced=None, killed=float("-inf"), views=None, *
         ([(A, A, R)] * 9, ("", "")),
         ([(S, A, A)] * 2, ("", "")),
         ([(S, A, A)] * 3, ("kill", "minio1")),
-        # No action while a second server does not respond, nor right after it recovers.
+        # The watchdog neither kills nor blocks a server while a second server is unresponsive, or right after that one recovers.
         ([(A, S, S)] * 9, ("", "")),
         ([(A, R, S)] * 9, ("", "")),
         ([(S, A, R)] * 9, ("", "")),
@@ -84,7 +84,7 @@ def test_load_balancer_blocks_traffic_to_a_hung_server_instead_of_killing_it():
 def test_unreachable_host_is_blocked_at_once_even_if_blocking_hung_servers_is_disabled(own):
     assert after([(A, A, S)] * 9, own=own, fence=False) == ("", "")
     assert after([(A, A, G)], own=own, fence=False) == ("fence", "minio3")
-    # No fence if the host is back, a second host is gone, or no majority agrees.
+    # The unreachable host is not blocked if it is back, if a second host is unreachable too, or if no majority of nodes agrees.
     assert after([(A, A, G), (A, A, S)], own=own, fence=False) == ("", "")
     assert after([(A, G, G)] * 9, own=own, fence=False) == ("", "")
     assert after([(A, A, G)], own="minio2", fence=False, views={"minio1": []}) == ("", "")
@@ -111,11 +111,11 @@ def test_hung_server_is_not_killed_again_before_the_minimum_interval_has_passed(
         ([(A, A, A)] * 2, "minio1", ("", "")),
         ([(A, A, A)] * 3, "minio1", ("lift", "minio3")),
         ([(A, A, A)] * 2 + [(A, A, S)], "minio1", ("", "")),
-        # A node lifts the fence of a dead server. A load balancer waits until the server is healthy.
+        # A node unblocks a server as soon as it refuses connections (its process is dead). A load balancer waits until the server is healthy.
         ([(A, A, R)], "minio1", ("lift", "minio3")),
         ([(A, A, R)], None, ("", "")),
         ([(A, A, ILL)] * 9, None, ("", "")),
-        # A second server is never fenced at the same time.
+        # While one server is blocked, a second unresponsive server is not blocked.
         ([(A, S, S)] * 9, "minio1", ("", "")),
         ([(A, S, ILL)] * 9, "minio1", ("", "")),
     ],
@@ -127,14 +127,14 @@ def test_blocked_server_is_unblocked_when_it_responds_again(rounds, own, decisio
 @pytest.mark.parametrize(
     ("views", "decision"),
     [
-        # minio1 cannot reach minio3, so the vote of minio2 decides.
+        # minio1 cannot reach minio3. It blocks minio3 only if minio2 also reports minio3 as unreachable.
         ({"minio2": ["minio3"]}, ("fence", "minio3")),
         ({"minio2": []}, ("", "")),
         ({"minio2": ["minio1"]}, ("", "")),
-        # Without any votes, this node may be the isolated one.
+        # If no other node responds, minio1 blocks nobody, because minio1 itself may be the isolated node.
         ({"minio2": None}, ("", "")),
         ({}, ("", "")),
-        # Votes of the suspect and of unknown hosts are ignored.
+        # Reports from the unresponsive server itself (minio3) and from unknown hosts do not count towards the majority.
         ({"minio2": [], "minio3": ["minio3"]}, ("", "")),
         ({"minio2": [], "minio9": ["minio3"]}, ("", "")),
     ],
@@ -168,7 +168,7 @@ def test_majority_needed_to_block_a_server_is_counted_over_all_nodes_even_unreac
 
 
 def cluster_after(rounds, lost):
-    """The decisions of three nodes when the pairs in `lost` cannot reach each other. Votes are exchanged as in `look`."""
+    """Return the decision of each of three watchdogs after `rounds` health checks, when the node pairs in `lost` cannot reach each other."""
     watches = {own: watchdog.Watch({**SETTINGS, "own": own}) for own in NAMES}
     decisions = {}
     for _round in range(rounds):
@@ -206,7 +206,7 @@ def test_server_is_unblocked_after_three_checks_without_a_majority_for_blocking_
     assert after(silent * 2, fenced="minio3", views={"minio2": None}) == ("", "")
     assert after(silent * 3, fenced="minio3", views={"minio2": None}) == ("lift", "minio3")
     assert after(silent * 3, fenced="minio3", views={"minio2": []}) == ("lift", "minio3")
-    # A load balancer needs no majority, because its fence cannot partition the nodes.
+    # A load balancer keeps a server blocked without a majority of nodes, because its block cannot cut the nodes off from each other.
     assert after(silent * 9, fenced="minio3", own=None, views={}) == ("", "")
 
 
@@ -243,7 +243,7 @@ PAIRS = [
 
 
 def left_out(rounds, drained=(), groups=PAIRS):
-    """The servers that a load balancer avoids after these rounds."""
+    """Return the servers that a load balancer sends no requests to after this series of health check results."""
     watch = watchdog.Watch({**SETTINGS, "own": None})
     for answers in rounds:
         watch.note(dict(zip(NAMES, answers)), drained)
@@ -257,16 +257,16 @@ def left_out(rounds, drained=(), groups=PAIRS):
         ([(A, A, R)], {"minio3"}),
         ([(A, A, R)] + [(A, A, A)] * 4, {"minio3"}),
         ([(A, A, R)] + [(A, A, A)] * 5, set()),
-        # The probes must be consecutive and report write quorum.
+        # A recovered server gets requests again only after five consecutive health checks that report write quorum.
         ([(A, A, R)] + [(A, A, A)] * 4 + [(A, A, ILL)] + [(A, A, A)] * 4, {"minio3"}),
         ([(A, A, R)] + [(A, A, ILL)] * 99, {"minio3"}),
         ([(A, R, R)] + [(A, A, A)] * 4, {"minio2", "minio3"}),
         ([(A, R, R), (A, A, R)] + [(A, A, A)] * 4, {"minio3"}),
-        # If no other server is healthy, as after a power cut, no server is avoided.
+        # If no other server is healthy, as after a power cut, recovering servers get requests at once.
         ([(R, R, R)] + [(A, A, A)] * 4, set()),
         ([(A, R, R)] + [(A, A, A)] * 3 + [(ILL, A, A)], set()),
         ([(A, R, R)] + [(A, A, A)] * 3 + [(S, A, A)], set()),
-        # A long silence counts as an outage, even without a refused connection. A short one does not.
+        # Many health checks without a response count as an outage, even if no connection was refused. Two do not.
         ([(A, A, S)] * 9 + [(A, A, A)], {"minio3"}),
         ([(A, A, S)] * 2 + [(A, A, A)], set()),
     ],
@@ -288,7 +288,7 @@ def test_watchdog_excludes_servers_from_nginx_only_if_an_upstream_group_without_
     gone = [(A, R, R)]
     assert left_out(gone, groups=PAIRS[:4]) in ({"minio2"}, {"minio3"})
     assert left_out(gone, groups=[]) == set()
-    # For a group that nginx is not configured for, it would avoid no server, not even the drained ones.
+    # nginx has no upstream group without both minio1 and minio3. Excluding minio3 would make it use all servers, even the drained minio1.
     assert left_out([(A, A, R)], drained=["minio1"], groups=PAIRS[:5]) == set()
     assert left_out([(A, A, R)], drained=["minio1"]) == {"minio3"}
     assert left_out(gone, drained=["minio1"]) == set()
@@ -302,7 +302,7 @@ def test_watchdog_excludes_servers_from_nginx_only_if_an_upstream_group_without_
         (([], ["minio3"], ["minio2"]), {"minio2", "minio3"}),
         (([], ["minio3"], []), {"minio2"}),
         (([], None, ["minio2"]), {"minio3"}),
-        # No server is fully connected: both others report minio3 as unreachable, even if it is back.
+        # No server is excluded if none reaches all peers: here minio1 and minio2 both report minio3 as unreachable.
         ((["minio3"], ["minio3"], None), set()),
         ((["minio3"], ["minio3"], []), set()),
     ],
@@ -325,7 +325,7 @@ def test_server_that_cannot_reach_a_peer_gets_no_requests_if_another_reaches_all
 @pytest.mark.parametrize(("patched", "rounds"), [(True, watchdog.PATCHED_SETTLE), (False, 17)])
 def test_patched_minio_gets_requests_sooner_after_an_outage_than_unpatched_minio(patched, rounds):
     watch = watchdog.Watch({**SETTINGS, "own": None, "settle": 17})
-    # Before the outage it ran the other release.
+    # The server switches between a patched and an unpatched build during the outage. Only the build after the outage counts.
     for answer in (A._replace(patched=not patched), R, A._replace(patched=patched), ILL):
         watch.note(dict(zip(NAMES, (A, A, answer))))
     for _round in range(rounds):
@@ -347,7 +347,7 @@ def told(*clocks):
         ((-3600, 2, 0), "minio1"),
         ((5000, 5011, 5000), "minio2"),
         ((0, 0, 10), None),
-        # No single server disagrees with two others that agree.
+        # No clock counts as wrong unless it differs from two other clocks that agree with each other.
         ((0, 0, None), None),
         ((0, None, 3600), None),
         ((0, 60, 3600), None),
@@ -363,7 +363,7 @@ def test_server_clock_counts_as_wrong_only_if_all_other_server_clocks_agree(cloc
 def test_server_with_clock_skew_gets_no_requests_until_its_clock_stays_correct(tmp_path, capsys):
     right, wrong = told(100, 101, 100), told(100, 101, 3700)
     assert left_out([right, wrong]) == {"minio3"}
-    # Healthy responses do not outweigh the clock skew.
+    # A server with a wrong clock gets no requests, however long it passes its health checks.
     assert left_out([wrong] * 99) == {"minio3"}
     assert left_out([wrong] + [right] * 4) == {"minio3"}
     assert left_out([wrong] + [right] * 5) == set()
@@ -413,7 +413,7 @@ def test_marker_file_is_written_for_each_server_that_nginx_must_avoid(tmp_path, 
 
 
 def test_watchdog_reloads_changed_settings_without_exiting(tmp_path):
-    """Otherwise systemd would count a restart, and a returning server would get requests too early."""
+    """If the watchdog exited, systemd would count a restart, and a recovering server would get requests too early."""
 
     class Healthy(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
@@ -467,7 +467,7 @@ def test_watchdog_reloads_changed_settings_without_exiting(tmp_path):
             assert until((returning / "minio2").exists)
             settings.write_text(json.dumps({**told, "timeout": 1}))
             assert until(lambda: starts.read_text().count("start") == 2)
-            # Two rounds with the new settings.
+            # Wait for two health check intervals with the new settings.
             time.sleep(2 * watchdog.INTERVAL)
             assert process.poll() is None and (returning / "minio2").exists()
         finally:
@@ -492,7 +492,7 @@ def test_watchdog_ignores_missing_or_incomplete_load_balancer_settings(tmp_path)
 def test_unblocked_server_gets_traffic_from_peers_before_it_gets_client_requests(
     monkeypatch, balancer, away
 ):
-    """The nodes need the server at once, for healing and quorum."""
+    """The other nodes need an unblocked server at once, for healing and quorum. Client requests can wait."""
     monkeypatch.setattr(watchdog, "command", lambda *_given: None)
     watch = watchdog.Watch({**SETTINGS, "balancer": balancer}, fenced="minio3")
     watch.note(dict(zip(NAMES, (A, A, A))))
@@ -535,7 +535,7 @@ def test_watchdog_closes_its_oldest_peer_connections_above_the_connection_limit(
         for _link in range(5)
     ]
     streams = [link.makefile("rb") for link in links]
-    # Every listener gets the first view. Only the newest three get the updates.
+    # Every connected client gets the first status line. Only the three newest connections get the later updates.
     lines = [[stream.readline() for _line in range(9)] for stream in streams]
     assert all(heard[0] for heard in lines) and [bool(heard[-1]) for heard in lines] == [
         False,
@@ -669,7 +669,7 @@ def test_unresponsive_minio_process_is_not_killed_while_it_is_using_cpu(unit, ca
         watchdog.act(watch, "kill", "minio1")
     assert process.poll() is None and watch.killed < 0
     assert capsys.readouterr().out.count("not killed") == 1
-    # A response resets the flag, so that the next incident is logged again.
+    # Once the server responds, the watchdog forgets that it logged "not killed", so that it logs the next incident too.
     watch.note({"minio1": A})
     assert not watch.spared
 
