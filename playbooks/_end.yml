@@ -1,5 +1,5 @@
 ---
-# Imported by playbooks that tolerate an unreachable host: list the work that is still pending for that host.
+# Imported at the end of playbooks that tolerate an unreachable host. Lists the changes that a later run must still make on that host.
 - name: Show pending work for unreachable hosts
   hosts: "{{ '!all' if __minio_is_part is defined else 'minio_server:minio_lb:minio_monitoring' }}"
   strategy: linear

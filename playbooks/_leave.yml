@@ -30,6 +30,6 @@
           tags: [always]
       when:
         - __minio_leaver is not defined
-        # The same tag condition as in prepare.yml, which explains it.
+        # Run with the tag of any service, but not if --tags selects only steps that open no ports, such as preflight. prepare.yml has the details.
         - ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0
       tags: [always]

@@ -19,7 +19,7 @@
       ansible.builtin.import_role:
         name: oracle1.minio.minio_server
         tasks_from: release
-        # The validation task has the tag `always`, and would run in every deployment.
+        # Skip Ansible's argument validation task. It has the tag `always`, so it would run even when this play is not selected.
         rolespec_validate: false
       tags: [release, never]
 
@@ -42,7 +42,7 @@
     - role: oracle1.minio.minio_lb
       tags: [lb]
 
-# Last, because the watchdog must not run during the cluster's first start.
+# The watchdog kills MinIO servers that hang. It is installed last, because it must not run during the cluster's first start.
 - name: Deploy the watchdog
   hosts: minio_server:minio_lb
   strategy: linear

@@ -19,7 +19,7 @@
           -e minio_destroy_confirm={{ __minio_destroy_cluster }} (current value: {{ minio_destroy_confirm | default('') | to_json }}).
       run_once: true
       vars:
-        # Repeats the role default, because this play loads no role.
+        # The cluster's name. The default of minio_cluster_name is repeated here, because this play loads no role and so has no role defaults.
         __minio_destroy_cluster: "{{ minio_cluster_name | default(minio_server_cluster_name) | default('oracle1') }}"
 
 - name: Check connectivity and lock the cluster

@@ -16,12 +16,13 @@
   any_errors_fatal: true
   tasks:
     - name: Prepare the host
-      # The same tag condition as in prepare.yml, which explains it.
+      # Run with the tag of any service, but not if --tags selects only steps that open no ports, such as preflight. prepare.yml has the details.
       when: ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0
-      # Must also run with --skip-tags grafana.
+      # The tag `always` keeps this step running with --skip-tags grafana.
       tags: [always]
       block:
-        # A skipped import of deploy.yml also defines __minio_host_state, so this task never replaces certificates during rotate_ca.yml.
+        # Install certificates only if this run has not imported deploy.yml, which defines __minio_host_state even when it is skipped. So this task never
+        # replaces certificates in the middle of a CA rotation (rotate_ca.yml).
         - name: Open the ports, and install certificates
           ansible.builtin.include_role:
             name: oracle1.minio.minio_tls

@@ -21,7 +21,7 @@
     - role: oracle1.minio.minio_preflight
       tags: [preflight, always]
 
-# Has hosts only with --skip-tags preflight. Otherwise the preflight role has already locked the cluster.
+# This import has an effect only with --skip-tags preflight. Otherwise the role minio_preflight has already locked the cluster.
 - name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:

@@ -10,8 +10,9 @@
   become: true
   any_errors_fatal: true
   vars:
-    # Run with any service's tag, so that a changed port reaches the firewall. If the roles carried the service tags instead, --skip-tags for one
-    # service would skip the certificates of all. Unknown tags also count, because an importing playbook may have added them to all services.
+    # Whether --tags selects a service, such as the load balancer. Firewall and certificates are then updated too, so that a changed port is opened. If the two
+    # roles carried the service tags instead, --skip-tags for one service would skip the certificates of all services. Unknown tags count as service tags,
+    # because an importing playbook may have added them.
     __minio_prepares: "{{ ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0 }}"
   roles:
     - role: oracle1.minio.minio_host

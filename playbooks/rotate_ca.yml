@@ -45,7 +45,7 @@
         tasks_from: served
       when: minio_tls_rotation_until | default('trusted') == 'dropped'
 
-# Runs even if no host has the old CA file: an interrupted run may have removed the file without restarting MinIO.
+# This step runs even if no host has the old CA's file any more: an interrupted run may have deleted the file without restarting MinIO.
 - name: Stop trusting the old CA
   ansible.builtin.import_playbook: deploy.yml
   vars:

@@ -11,6 +11,6 @@
       ansible.builtin.import_role:
         name: oracle1.minio.minio_report
         tasks_from: verify
-        # The entry point has no options, so save the validation task in every run.
+        # Skip Ansible's argument validation task to save time: verify.yml of the role takes no arguments.
         rolespec_validate: false
       tags: [verify]

@@ -14,7 +14,7 @@ minio_monitoring:
   hosts:
     minio3:
 
-# The SSH settings of this group are in group_vars/lab.yml.
+# The group `lab` gives these hosts their SSH settings, from group_vars/lab.yml.
 lab:
   children:
     minio_server:

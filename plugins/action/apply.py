@@ -23,13 +23,13 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as de
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged, read
 from ansible_collections.oracle1.minio.plugins.plugin_utils._progress import Watched
 
-# Manifest keys that contain accounts. Each maps to the option that names an account, and to the
-# account's prefix in the lookup oracle1.minio.secret.
+# The manifest sections that list accounts. Each maps to the option that holds an account's name,
+# and to the prefix of that name in the lookup oracle1.minio.secret, as in "user:ocr".
 ACCOUNTS = {"users": ("name", "user"), "service_accounts": ("access_key", "service_account")}
 
 
 class ActionModule(Watched):
-    """Displays progress only with -v, because most runs finish before the first line."""
+    """Displays progress only with -v, because most runs are too short to need it."""
 
     verbosity = 1
 
@@ -53,13 +53,14 @@ class ActionModule(Watched):
                 secrets = derive.from_variables(told, self._templar, self._loader)
                 update = self._templar.template(task_vars.get("minio_secret_update", False))
                 manifest = with_secrets(manifest, secrets, update=boolean(update))
-            # Pass one JSON string, because Ansible processes every value of a dict several times.
+            # Pass the manifest as one JSON string. That is faster, because Ansible processes every
+            # value of a dict several times.
             return {**given, "manifest": json.dumps(manifest, default=str)}
         except (Problem, TypeError, ValueError) as error:
             raise AnsibleError(str(error)) from None
 
     def _text(self, path: str, task_vars: dict[str, Any]) -> str:
-        """Read a file from the copy module's search path, and decrypt it if it is vaulted."""
+        """Read a controller file, found like `src` of the copy module. Decrypt it if vaulted."""
         file = lookup_loader.get(
             "oracle1.minio.manifest_file", loader=self._loader, templar=self._templar
         )

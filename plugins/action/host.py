@@ -1,7 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs the host module, installs the packages that it reports missing, and runs it again."""
+"""Action plugin of oracle1.minio.host, which adds package installation to the module.
+
+If the module reports missing packages, the plugin installs them and runs the module again.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +27,7 @@ class ActionModule(ActionBase):
             return result
         task = self._task.copy()
         task.args = {"name": result["missing"], "state": "present", **result["apt"]}
-        # The task's own environment overrides the proxy variables.
+        # Install packages through minio_http_proxy, unless the task's `environment` overrides it.
         proxy = self._templar.template((task_vars or {}).get("__minio_proxy", {}))
         task.environment = [proxy, *(self._task.environment or [])]
         package = self._shared_loader_obj.action_loader.get(
@@ -44,7 +47,7 @@ class ActionModule(ActionBase):
             },
             task_vars=task_vars,
         )
-        # Only the package manager knows whether it really installed anything.
+        # Take `changed` from the package module: only it knows whether it installed anything.
         installed = bool(package.get("changed"))
         return {
             **rest,

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs the module redundancy_info until no repair is pending, and shows the progress."""
+"""Runs the module redundancy_info until MinIO has no objects left to heal, and shows progress."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-# Seconds between two runs of the module.
+# Seconds between two runs of the module redundancy_info.
 INTERVAL = 3.0
 
 

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Takes the run lock on a host, and leaves a process on the controller that renews the lease.
+"""Locks the cluster against concurrent playbook runs, with a lock file on a host.
 
-That process releases the lock when ansible-playbook ends, however it ends. If the controller itself
-dies, the lease expires.
+The lock is a lease, which a background process on the controller renews. That process releases the
+lock when ansible-playbook ends, however it ends. If the controller dies, the lease expires.
 """
 
 from __future__ import annotations
@@ -27,8 +27,9 @@ from ansible.utils.display import Display
 
 LEASE, RENEWAL, POLL = 40, 8, 0.25
 BUSY = 75
-# A shell script, because modules cannot run once ansible-playbook has removed its temporary files.
-# The file has three lines: the run's ID, the uptime at which the lease expires, and the owner.
+# The script that takes, renews and releases the lock. It is a shell script, because modules cannot
+# run once ansible-playbook has removed its temporary files. The lock file has three lines: the
+# run's ID, the host's uptime at which the lease expires, and the owner.
 SCRIPT = f"""
 umask 077; mkdir -p "${{1%/*}}" && exec 9<"${{1%/*}}" && flock -w 10 9 || exit 1
 now=$(cut -d. -f1 /proc/uptime); id=; expires=0
@@ -88,7 +89,8 @@ class ActionModule(ActionBase):
             return result
         parent = multiprocessing.parent_process()
         pid = parent.pid if parent and parent.pid else os.getpid()
-        # Ansible's temporary directory has a random name in each run.
+        # The lock file's path and this run's ID. The ID is unique, because Ansible's temporary
+        # directory has a random name in each run.
         lock = [options["path"], f"{socket.gethostname()}:{Path(constants.DEFAULT_LOCAL_TMP).name}"]
         text = owner(task_vars or {})
         try:
@@ -110,7 +112,7 @@ class ActionModule(ActionBase):
         return {**result, "held": True, "waited": answer["waited"]}
 
     def _call(self, lock: list[str], text: str) -> dict[str, Any]:
-        """Take or renew the lock, or release it if `text` is empty."""
+        """Take or renew the lock for the owner described in `text`. An empty `text` releases it."""
         return self._low_level_execute_command(shlex.join(["sh", "-c", SCRIPT, "sh", *lock, text]))
 
     def _take(self, lock: list[str], text: str, timeout: int) -> dict[str, Any]:
@@ -127,7 +129,8 @@ class ActionModule(ActionBase):
     def _keep(self, lock: list[str], text: str, pid: int) -> NoReturn:
         try:
             os.setsid()
-            # Close inherited pipes, or a reader of the playbook's output would never see EOF.
+            # Close the inherited stdout and stderr in this background process. Otherwise a program
+            # that reads the playbook's output would never see EOF.
             nothing = os.open(os.devnull, os.O_RDWR)
             for descriptor in os.listdir("/dev/fd"):
                 os.dup2(nothing, int(descriptor))

@@ -83,7 +83,7 @@ class CallbackModule(Default):
         self._end_task()
         self._summary.check_mode |= bool(play.check_mode)
         if self._brief:
-            # Defer the banner to the first task, so that plays without hosts or tasks print none.
+            # Print the PLAY banner only at the first task, so that an empty play prints none.
             self._play = self._waiting_play = play
         else:
             super().v2_playbook_on_play_start(play)

@@ -56,7 +56,7 @@ from ansible.plugins.callback import CallbackBase
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _drift as drift
 
-# Names of the apply module. Its results belong to the cluster, not to a host.
+# Names of the apply module. Its changes are reported for the cluster, not for a host.
 CLUSTER = ("oracle1.minio.apply", "apply")
 
 
@@ -77,7 +77,8 @@ class CallbackModule(CallbackBase):
 
     def v2_playbook_on_start(self, playbook: Any) -> None:
         self._playbook = Path(playbook._file_name).name
-        # The callback stays enabled in ansible.cfg, so turn it off for all other playbooks.
+        # Turn the callback off for every playbook but drift.yml, since ansible.cfg always enables
+        # it.
         self.disabled = self._playbook != "drift.yml"
 
     def v2_runner_on_ok(self, result: Any) -> None:
@@ -119,7 +120,8 @@ class CallbackModule(CallbackBase):
         directory, text = Path(self.get_option("directory")), drift.markdown(report)
         _save(directory, report, text)
         if self._inventory:
-            # The inventory directory may be read-only for this user.
+            # Ignore a permission error: this user might have no write access to the inventory
+            # directory.
             with contextlib.suppress(PermissionError):
                 _save(Path(self._inventory) / ".reports", report, text)
         metrics = Path(self.get_option("metrics_dir"))

@@ -15,7 +15,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest i
 
 
 def _short_form(key: str, kind: str) -> dict[str, Any]:
-    """Document the short-form permissions option, which exists only in the manifest."""
+    """Document the short form for granting bucket access, which only the manifest has."""
     becomes = (
         f"It becomes the policy C(buckets-{kind}-NAME), which is attached in addition to "
         f"O(manifest.{key}[].policies), and removed together with the {kind}."
@@ -36,7 +36,7 @@ def _short_form(key: str, kind: str) -> dict[str, Any]:
 
 
 def _described(key: str, resource: Resource) -> dict[str, Any]:
-    """Document one object kind by reusing the option docs of its single-object module."""
+    """Document one manifest section, such as buckets, with the option docs of its module."""
     module = importlib.import_module(
         f"ansible_collections.oracle1.minio.plugins.modules.{resource.kind}"
     )
@@ -90,8 +90,8 @@ class ModuleDocFragment:
     Generated from the modules' documentation, so that each option is described only once.
     """
 
-    # The type annotation hides this from ansible-test, which expects every plain assignment here to
-    # be a string literal.
+    # The type annotation makes ansible-test skip this assignment. Without it, ansible-test requires
+    # DOCUMENTATION to be a string literal.
     DOCUMENTATION: str = yaml.safe_dump(
         {
             "options": {

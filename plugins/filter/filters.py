@@ -14,7 +14,8 @@ from typing import Any, Callable
 
 PLUGINS = "ansible_collections.oracle1.minio.plugins."
 
-# The function behind each filter, which explains it. <name>.yml is for ansible-doc.
+# Filter name -> the Python function that implements it. The function's docstring explains the
+# filter; <name>.yml has the text for ansible-doc.
 FILTERS = {
     "adoption": "plugin_utils._adoption.adoption",
     "advisories": "plugin_utils._releases.advisories",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Jobs in AWX read the inventory files of their project instead of AWX's copy."""
+"""Inventory plugin that makes AWX jobs read the inventory from Git instead of AWX's database."""
 
 from __future__ import annotations
 
@@ -58,10 +58,11 @@ class InventoryModule(BaseInventoryPlugin):
         if not source:
             raise AnsibleParserError("The inventory has no group awx_project")
         try:
-            # A job starts in the root of its project.
+            # The inventory path is relative to the Git project's root, where an AWX job starts.
             self._read(Path.cwd() / source, Path(path).parent)
         except (AnsibleError, OSError) as error:
-            # After any other exception Ansible would try the next plugin, which accepts the copy.
+            # Raise SystemExit. After any other exception Ansible would try the next inventory
+            # plugin, and the job would run with AWX's own copy of the inventory.
             raise SystemExit(
                 f"Cannot read the inventory {source} (minio_awx_inventory): {error}. "
                 "Push the inventory, or run awx.yml again if it has moved."
@@ -84,7 +85,8 @@ class InventoryModule(BaseInventoryPlugin):
         for entity in (*files.groups.values(), *files.hosts.values()):
             for name, value in entity.vars.items():
                 self.inventory.set_variable(entity.name, name, value)
-        # Ansible looks for these folders next to the script. Symlinks preserve variable precedence.
+        # Ansible looks for group_vars and host_vars next to AWX's inventory script. Symlink the
+        # project's folders there, which preserves variable precedence.
         for name in ("group_vars", "host_vars"):
             folder = (source if source.is_dir() else source.parent) / name
             if folder.is_dir() and not (script_dir / name).is_symlink():

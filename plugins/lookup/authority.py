@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lookup oracle1.minio.authority."""
+"""The lookup oracle1.minio.authority, which derives the private CA from the master secret."""
 
 from __future__ import annotations
 

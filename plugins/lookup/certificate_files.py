@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lookup oracle1.minio.certificate_files."""
+"""The lookup oracle1.minio.certificate_files, which validates the user's own TLS files."""
 
 from __future__ import annotations
 
@@ -90,7 +90,8 @@ class LookupModule(LookupBase):
             )
         )
         if shown and not shown.startswith(directory):
-            # This load balancer shows clients a separate certificate.
+            # This load balancer serves clients a separate certificate, so the host's certificate
+            # need not cover the names that clients use.
             endpoints, domain = [], ""
         names, others = _certificates.asked(
             given["inventory_hostname"],

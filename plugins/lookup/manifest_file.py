@@ -46,12 +46,12 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest_file impor
 )
 
 _VAULT = b"$ANSIBLE_VAULT"
-# ansible-vault encodes in hex twice, and breaks the lines.
+# Factor by which ansible-vault enlarges a file: it hex-encodes twice and adds line breaks.
 _VAULT_GROWTH = 4.1
 
 
 class LookupModule(LookupBase):
-    """Read with Ansible's loader."""
+    """Read the manifest file with Ansible's loader, which decrypts vault files."""
 
     def run(
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any

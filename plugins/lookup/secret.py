@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lookup oracle1.minio.secret."""
+"""The lookup oracle1.minio.secret, which derives credentials from the master secret."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as de
 
 
 class LookupModule(LookupBase):
-    """Derive secrets."""
+    """Derive one secret for each name, such as "root" or "user:ocr"."""
 
     def run(
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any

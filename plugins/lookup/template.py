@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lookup oracle1.minio.template."""
+"""The lookup oracle1.minio.template, a faster wrapper around ansible.builtin.template."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ class _Variables(dict[str, Any]):
 
 
 class LookupModule(LookupBase):
-    """Render with Ansible's own lookup."""
+    """Render a template with the lookup ansible.builtin.template."""
 
     def run(
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any

@@ -414,7 +414,7 @@ CONFIGURATION = "/etc/minio/config.yml"
 APPLICATION = "oracle1-minio"
 UNIT = "/etc/systemd/system/minio.service"
 BINARY = "/usr/local/bin/minio"
-# Marker file written by stop.yml.
+# Marker file that playbooks/stop.yml writes on a node that it has stopped.
 STOPPED = "/opt/minio/stopped"
 CLIENT = "/usr/local/bin/mc"
 ARGUMENTS = {

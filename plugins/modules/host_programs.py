@@ -72,7 +72,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._facts import owners
 
 
 def main() -> None:
-    # The Grafana role handles its own backup.
+    # Leave out Grafana: the role minio_grafana backs up an existing configuration itself.
     names = [name for name in ownership.PROGRAMS if name != "grafana-server"]
     module = AnsibleModule(
         argument_spec={
@@ -87,7 +87,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    # The backups may contain passwords.
+    # Create files with mode 0600, because backed-up configuration files can contain passwords.
     os.umask(0o077)
     keeps = module.params["state"] == "kept"
     due = (ownership.foreign if keeps else ownership.kept)(module.params["names"])

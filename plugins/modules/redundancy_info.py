@@ -88,7 +88,8 @@ def main() -> None:
         argument_spec={
             "endpoint": {"type": "str", "required": True},
             "ca_path": {"type": "path"},
-            # The action plugin waits, because a module cannot show progress.
+            # Only the action plugin uses this option. It does the waiting, because a module cannot
+            # show progress.
             "wait_timeout": {"type": "int", "default": 0},
         },
         supports_check_mode=True,

@@ -45,7 +45,7 @@ def host_addresses(
     answers: Iterable[Mapping[str, Any]],
     written: Container[str] = (),
 ) -> dict[str, list[str]]:
-    """The source addresses of each host. The list is empty if they are unknown.
+    """Each host's source IP addresses, for firewall rules. An empty list means unknown.
 
     `answers`: one host's DNS results, as in `peers` of the module host_facts.
     `written`: hosts whose default address is in /etc/hosts, or is added later in this run.
@@ -68,7 +68,7 @@ def host_addresses(
 def vpn_hosts(
     hosts: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]], secrets: Iterable[str]
 ) -> list[dict[str, str]]:
-    """The input of the filter `wireguard`: each host with its addresses and its secret.
+    """Each host with its addresses and its key secret, as input for the filter `wireguard`.
 
     An endpoint must be an IP address, because node names resolve to VPN addresses. Raises
     ValueError if a host's IP address is unknown.

@@ -22,7 +22,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.topology i
 
 Server = Mapping[str, Any]
 
-# MinIO environment variables that the role sets itself.
+# MinIO environment variables that are not copied, because the role minio_server sets them.
 _WRITTEN = frozenset(
     "MINIO_" + name
     for name in (
@@ -30,7 +30,7 @@ _WRITTEN = frozenset(
         "UPDATE_MINISIGN_PUBKEY STORAGE_CLASS_STANDARD STORAGE_CLASS_INLINE_BLOCK"
     ).split()
 )
-# Variables that would be wrong in the new deployment, each with the reason.
+# MinIO environment variables that would be wrong in the new deployment, each with the reason.
 _LEFT_OUT = {
     "MINIO_SERVER_URL": "it points to the old address",
     "MINIO_BROWSER_REDIRECT_URL": "it points to the old address",
@@ -150,7 +150,7 @@ def adoption(
 
 
 def literal(value: Any) -> str:
-    """The value as one line of YAML that Ansible loads unchanged, and never runs as a template."""
+    """Format a value as one line of YAML that Ansible loads unchanged and never templates."""
     if isinstance(value, Mapping):
         pairs = (f"{literal(key)}: {literal(item)}" for key, item in value.items())
         return "{" + ", ".join(pairs) + "}"
@@ -162,12 +162,13 @@ def literal(value: Any) -> str:
     if re.fullmatch(r"[A-Za-z/][\w./-]*", text, re.ASCII) and yaml.safe_load(text) == text:
         return text
     quoted = yaml.safe_dump(text, default_style='"', width=float("inf")).strip()
-    # Only where needed: Ansible reads !unsafe "123" as a number.
+    # Add !unsafe only if the text has Jinja syntax, because Ansible reads !unsafe "123" as a
+    # number.
     return quoted if escaped(text) == text else f"!unsafe {quoted}"
 
 
 def _vault_names(settings: Sequence[str]) -> dict[str, str]:
-    """A distinct Ansible variable for each setting, whose name may have any characters."""
+    """A unique, valid Ansible variable name for each secret MinIO setting, for vault.yml."""
     names: dict[str, str] = {}
     for setting in settings:
         name = "vault_" + re.sub("[^a-z0-9]", "_", setting.lower())
@@ -178,7 +179,7 @@ def _vault_names(settings: Sequence[str]) -> dict[str, str]:
 
 
 def _source(server: Server, paths: Sequence[str]) -> dict[str, Any]:
-    """The value of minio_move_from: the old host, service and directories to copy a node from."""
+    """The value of minio_move_from: the source host, service and directories of a node's data."""
     return {
         "host": server["machine"],
         "deployment": server["drives"][0]["format_json"]["deployment_id"],
@@ -265,7 +266,7 @@ def _check_cluster(found: Mapping[str, Sequence[Server]], servers: Sequence[Serv
 
 
 def _check_new_hosts(servers: Sequence[Server], hosts: Sequence[str]) -> list[str]:
-    """Check that there is exactly one new host for each old server."""
+    """Check that there is exactly one new host for each server of the existing cluster."""
     if len(hosts) == len(servers):
         return []
     return [

@@ -35,7 +35,8 @@ P384_ORDER = int(
     "C7634D81F4372DDF581A0DB248B0A77AECEC196ACCC52973",
     16,
 )
-# Fixed dates, so that every controller derives a byte-identical certificate at any time.
+# The validity period of the CA certificate. The dates are fixed, so that every controller derives a
+# byte-identical certificate at any time.
 SINCE, UNTIL = dt.datetime(2026, 1, 1), dt.datetime(2049, 12, 31)
 PHASES = ("keep", "trust", "issue", "drop")
 
@@ -78,7 +79,7 @@ def key_pair(master: str, cluster: str, purpose: str, name: str, generation: int
 
 
 def authority(master: str, cluster: str, generation: int) -> KeyPair:
-    """One generation of the cluster's CA.
+    """Derive the cluster's CA in the given generation (key version).
 
     Each generation has its own subject, because some clients confuse two CAs with the same name.
     """
@@ -92,7 +93,7 @@ def authority(master: str, cluster: str, generation: int) -> KeyPair:
 
 
 def kept(certificate: str, key: str, passphrase: str) -> KeyPair | None:
-    """The CA that release 0.1.0 stored on the controller, if any."""
+    """Load the CA that version 0.1.0 of this collection stored on the controller, if any."""
     certificates = _certificates(certificate)
     if not certificates:
         return None
@@ -147,7 +148,7 @@ def _plain(private: Any) -> str:
 
 @dataclass(frozen=True)
 class Host:
-    """The CA generations that a host trusts, and the one that issued its certificate.
+    """The CA versions that a host trusts, and the version that issued its certificate.
 
     `foreign`: the names of the other CAs that it trusts.
     """
@@ -160,7 +161,7 @@ class Host:
 def host_certificates(
     hosts: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]]
 ) -> dict[str, Any]:
-    """The certificates that this run last read from each host. Unread hosts are left out."""
+    """The installed certificates of each host, from this run's facts. Skips hosts without facts."""
     found = {}
     for host in hosts:
         variables = hostvars[host]
@@ -188,14 +189,15 @@ def plan(
         return former if former and number == 0 else authority(master, cluster, number)
 
     seen = {name: _host(files, make, generation) for name, files in (hosts or {}).items()}
-    # A caller that passes no hosts is a client. It trusts the previous generation too, in case a
-    # rotation is in progress.
+    # The CA versions to trust. A call without hosts builds the CA bundle for clients, which also
+    # has the previous version in case a rotation is in progress.
     trusted = set().union(*(host.trusted for host in seen.values())) or {
         generation,
         generation if hosts else 0 if former and generation < 3 else max(generation - 1, 1),
     }
     issuers = {host.issuer for host in seen.values() if host.issuer is not None}
-    # Sign with the newest CA that has issued a certificate. All hosts trusted it before it did so.
+    # Sign with the newest CA that has already issued a host's certificate. That is safe, because a
+    # CA issues certificates only after all hosts trust it.
     signs = max(issuers or ({generation} if generation in trusted else trusted))
     problems = _problems(seen, cluster, generation, phase)
     if phase == "trust":
@@ -214,9 +216,10 @@ def plan(
         "bundle": "".join(make(number).certificate for number in sorted(trusted)),
         "trusted": sorted(trusted),
         "signs": signs,
-        # An interrupted run may have installed files that the services have not loaded. So a phase
-        # is repeated until the next one has started on some host. Otherwise servers might reject
-        # each other's certificates, or load balancers might still present old ones.
+        # The rotation phases that must still run. An interrupted run may have installed files that
+        # the services have not loaded, so a phase is repeated until the next one has started on
+        # some host. Otherwise servers might reject each other's certificates, or load balancers
+        # might still present old ones.
         "due": {
             "trust": late or any(generation not in host.trusted for host in seen.values()),
             "issue": late or (bool(seen) and not started),
@@ -283,7 +286,7 @@ def _host(files: Mapping[str, str], make: Callable[[int], KeyPair], newest: int)
 
 
 def _generation(certificate: Any, make: Callable[[int], KeyPair]) -> int | None:
-    """The generation of this CA certificate, or None if it is not ours."""
+    """The generation (key version) of a CA certificate, or None if another CA issued it."""
     if make(0).certificate == _pem(certificate):
         return 0
     names = certificate.subject.get_attributes_for_oid(x509.NameOID.COMMON_NAME)

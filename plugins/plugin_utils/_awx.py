@@ -17,7 +17,7 @@ from ._derive import MASTER
 # AWX returns this placeholder instead of a secret. Sending it back keeps the stored secret.
 ENCRYPTED = "$encrypted$"
 INVENTORY_PLUGIN = "oracle1.minio.awx_project"
-# The fix for a failed sync, by a phrase in its error lines. The first match wins.
+# Phrase in the log of a failed AWX project or inventory sync -> the fix. The first match wins.
 _SYNC_FIXES = {
     "galaxy": (
         "AWX installs requirements.yml from Ansible Galaxy whenever it fetches the project. If it "
@@ -157,7 +157,7 @@ def missing(
     image: bool,
     notification: bool,
 ) -> list[str]:
-    """The objects that others refer to and that AWX does not have yet.
+    """The AWX objects that do not exist yet, although other AWX objects refer to them.
 
     `found`: the objects in AWX, by kind. `name`: the name of this cluster's objects in AWX.
     `credentials`: full names. `templates`: names without the cluster's prefix.
@@ -205,13 +205,15 @@ def _check_other_cluster(
     found: Mapping[str, Any], name: str, given: Mapping[str, Any]
 ) -> list[str]:
     """Report a problem if the AWX objects with this name belong to another cluster."""
-    # Without hosts, no inventory sync has succeeded yet, so a wrong path may still be corrected.
+    # Skip the check if the AWX inventory has no hosts. No sync has succeeded yet then, and the user
+    # must be able to correct a wrong inventory path.
     if not (found["sources"] and found["projects"] and found["hosts"]):
         return []
     path, url = found["sources"][0]["source_path"], found["projects"][0]["scm_url"]
     old, new = PurePosixPath(path), PurePosixPath(given["inventory"])
     same_path = old in (new, new.parent) or old.parent == new
-    # A changed repository URL is still the same cluster if a host has kept its address.
+    # If the repository URL has changed, treat it as the same cluster as long as one host in AWX
+    # still has its ansible_host.
     same_repository = url == given["project_url"] or any(
         (yaml.safe_load(str(host["variables"])) or {}).get("ansible_host", "")
         == given["hosts"][host["name"]]
@@ -229,7 +231,10 @@ def _check_other_cluster(
 
 
 def _survives_yaml(name: str, secret: str) -> bool:
-    """Whether a secret survives AWX's YAML parsing. Digits do, except in the master secret."""
+    """Whether AWX's YAML parsing leaves a secret usable.
+
+    A secret that consists of digits is usable, unless it is the master secret.
+    """
     tag = yaml.SafeLoader("").resolve(yaml.ScalarNode, secret, (True, False))
     digits = secret.isdecimal() and not secret.startswith("0")
     return tag == "tag:yaml.org,2002:str" or (digits and name != MASTER)

@@ -33,7 +33,7 @@ _BLOCK = re.compile(
 
 
 class UnusableFile(ValueError):
-    """A file is unusable. The message has the reason and the fix."""
+    """A certificate, key or CA file is unusable. The message has the reason and the fix."""
 
 
 def validate(
@@ -88,7 +88,7 @@ def asked(
     floating: str = "",
     domain: str = "",
 ) -> tuple[dict[str, str], dict[str, str]]:
-    """The names that the host's certificate must cover and should cover, each with the reason.
+    """The names required and recommended in a host's certificate, each with the reason.
 
     `shared`, `endpoints`, `floating` and `domain` are minio_tls_shared_name, minio_api_endpoint,
     minio_lb_address and minio_domain.

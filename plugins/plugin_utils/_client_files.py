@@ -21,11 +21,13 @@ ALIAS = "minio"
 # The first line of the file env. A later run recognizes the folder by this marker.
 MARK = "# Written by credentials.yml of oracle1.minio."
 _ENDPOINT = re.compile(r"https?://(?:[A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(?::\d{1,5})?/?")
-# INI files have no escaping, and their parsers strip or expand these sequences differently.
+# Matches text that cannot be written to an INI file. INI has no escaping, and parsers strip or
+# expand these sequences differently.
 _NOT_INI = re.compile(r"""[\x00-\x1f\x7f]|^[\s"'`#;]|\s$|\s[#;]|%\(""")
 _NOT_INI_WORDS = "a control character, a space at an end, a quote, # or ; before a word, or %("
-# Stale values of these would override the account. Clients that use the AWS SDK for Go v1
-# (rclone, the registry) also fail with any AWS_CA_BUNDLE, so the profile names the CA instead.
+# Environment variables that the generated shell file unsets, because stale values would override
+# the account. Clients that use the AWS SDK for Go v1 (rclone, the Docker registry) also fail with
+# any AWS_CA_BUNDLE, so the AWS profile names the CA instead.
 _UNSET = "AWS_CA_BUNDLE AWS_ENDPOINT_URL_S3 AWS_PROFILE AWS_DEFAULT_PROFILE AWS_SESSION_TOKEN"
 _ABSENT = {"state": "absent"}
 _CA_VARIABLES = ("SSL_CERT_FILE", "NODE_EXTRA_CA_CERTS", "RCLONE_CA_CERT", "RESTIC_CACERT")
@@ -43,7 +45,7 @@ class Connection:
     home: str
 
     def variables(self) -> dict[str, str]:
-        """The environment of the AWS SDKs, without paths."""
+        """The AWS SDK environment variables of the connection, without those for file paths."""
         return {
             "AWS_ACCESS_KEY_ID": self.access_key,
             "AWS_SECRET_ACCESS_KEY": self.secret_key,
@@ -57,7 +59,7 @@ class Connection:
 def folder(
     credential: Any, name: str, path: Any, endpoint: Any, region: str, ca: str, install_dir: Any
 ) -> dict[str, Any]:
-    """Return `problems`, and if there are none the `files` for the module host.
+    """Return the client configuration `files` for oracle1.minio.host, or else `problems`.
 
     Messages never contain a secret.
     credential: the credential that credentials.yml shows for `name`.
@@ -188,7 +190,7 @@ def _rclone(connection: Connection) -> str:
         "secret_access_key": connection.secret_key,
         "endpoint": connection.endpoint,
         "region": connection.region,
-        # Otherwise rclone first tries to create the bucket.
+        # Without no_check_bucket, rclone tries to create the bucket before each upload.
         "no_check_bucket": "true",
     }
     return _ini(ALIAS, values)
@@ -206,7 +208,7 @@ def _mc(connection: Connection) -> str:
 
 
 def _kubernetes(connection: Connection) -> str:
-    # The name of the Secret must be a valid DNS label.
+    # The name of a Kubernetes Secret must be a valid DNS label.
     name = re.sub("[^a-z0-9]+", "-", f"{ALIAS}-{connection.access_key}".lower())[:63].rstrip("-")
     secret = {
         "apiVersion": "v1",

@@ -17,7 +17,7 @@ from typing import Any
 from ._former import Files
 
 ALPHABET = string.ascii_letters + string.digits
-# MinIO accepts 8 to 40 characters for the secret key of a service account.
+# Length of a derived secret: the most that MinIO accepts for a service account's secret key.
 LENGTH = 40
 MASTER, CLUSTER, GENERATIONS = (
     "minio_master_secret",
@@ -87,6 +87,7 @@ def from_variables(variables: Mapping[str, Any], templar: Any, loader: Any) -> S
     master, cluster, generations = (
         templar.template(variables.get(name)) for name in (MASTER, CLUSTER, GENERATIONS)
     )
-    # Outside the roles, role defaults are undefined, so the default cluster name is repeated below.
+    # This lookup also runs outside the roles, where role defaults are undefined. So the default of
+    # minio_cluster_name is repeated below.
     former = Files(variables, templar, loader)
     return Secrets(master, cluster or "oracle1", generations, former)

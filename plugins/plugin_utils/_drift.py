@@ -12,7 +12,8 @@ from typing import Any
 
 # Task arguments and result keys that identify the changed object, in order of preference.
 NAMES = ("path", "dest", "name", "unit")
-# Modules whose diffs never contain secrets, each with the object name for a diff without header.
+# Modules whose diffs can be shown in the report, because they never contain secrets. The value is
+# the object name to show if a diff has no header.
 OWN = {
     "oracle1.minio.host": "host",
     "oracle1.minio.lb_drain": "load balancer",
@@ -37,7 +38,7 @@ class Findings:
 
     @property
     def status(self) -> int:
-        """The exit code.
+        """The exit code of drift.yml: 0 for no drift, 2 for drift, 1 for an error.
 
         An error takes precedence over drift, because objects that were not checked may differ too.
         """
@@ -78,7 +79,7 @@ class Findings:
                     "differences": _differences(diff),
                 }
             )
-        # Omit the diffs of other modules, because they could contain secrets.
+        # Show diffs only for the modules in OWN. Other modules' diffs could contain secrets.
         own = _own_differences(module, result) if module in OWN else {}
         for name in [] if manifest else own or _names(arguments, result) or [task]:
             self.drift.append(
@@ -91,7 +92,7 @@ class Findings:
 
 
 def _names(arguments: Mapping[str, Any], result: Mapping[str, Any]) -> list[str]:
-    """The names of the changed objects: every path for the module host, otherwise at most one."""
+    """The names of the changed objects: every path for oracle1.minio.host, else at most one."""
     if result.get("paths"):
         return list(result["paths"])
     if "censored" in result:

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read the secrets and keys that release 0.1.0 stored beside the inventory.
+"""Read the secrets and keys that version 0.1.0 of this collection stored beside the inventory.
 
-That release generated random secrets and saved them in files on the controller. A cluster that it
+That version generated random secrets and saved them in files on the controller. A cluster that it
 installed keeps using them.
 """
 
@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from typing import Any
 from urllib.parse import quote
 
-# Current secret name -> file name in release 0.1.0.
+# Secret name -> the file in which version 0.1.0 of this collection stored that secret.
 NAMES = {
     "prometheus": "prometheus-password",
     "prometheus-salt": "prometheus-password.salt",
@@ -23,7 +23,7 @@ NAMES = {
 
 
 class Files:
-    """The files of release 0.1.0. A missing file reads as an empty string."""
+    """The secret files of collection version 0.1.0. A missing file reads as an empty string."""
 
     def __init__(self, variables: Mapping[str, Any], templar: Any, loader: Any) -> None:
         self._variables, self._templar, self._loader = variables, templar, loader

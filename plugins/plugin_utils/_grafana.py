@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decisions of the role minio_grafana."""
+"""Filters for the role minio_grafana: which steps can run, URLs, and dashboard files."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def prometheus_url(
     Prometheus serves below the path of its external URL.
     """
     if tls_source == "files":
-        # Only certificates from the private CA include 127.0.0.1.
+        # Use the host's address, because a user-supplied certificate might not cover 127.0.0.1.
         address = peer_address(host)
     else:
         address = _local(str(listen_address or "").strip("[]"))

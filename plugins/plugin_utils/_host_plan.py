@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decisions of the role minio_host. Pure functions, no I/O."""
+"""Filters for the role minio_host: services, ports, firewall rules and tasks to run. No I/O."""
 
 from __future__ import annotations
 
@@ -90,7 +90,7 @@ def firewall(
 def facts_query(
     hosts: Iterable[str], hostvars: Mapping[str, Data], preflight: Data
 ) -> dict[str, Any]:
-    """The options `peers` and `known` of the module `host_facts`.
+    """The options `peers` (names to resolve) and `known` (facts to reuse) of host_facts.
 
     The facts from `preflight` are reused if they cover every host name that must be resolved.
     """
@@ -115,7 +115,7 @@ def due_tasks(current: Data, desired: Data) -> list[str]:
             desired["bundle"] and desired["os_family"] == "Debian" and not desired["check_mode"]
         ),
         "firewalld": current["firewalld"],
-        # None: ufw is not installed.
+        # The fact `ufw` is None if ufw is not installed.
         "ufw": current["ufw"] is not None and list(current["ufw"]) != list(wanted["ufw_ports"]),
         "vpn": desired["vpn"],
         "firewall": current["firewall"]["loaded"] != desired["firewall"],

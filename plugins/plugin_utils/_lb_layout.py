@@ -21,7 +21,7 @@ def layout(
     Returns `addresses` by node (IPv6 in brackets) and the upstream `groups`. Each group has its
     `drained` nodes and the `suffix` of its name in nginx.conf. The first group drains no node.
 
-    `servers`: in the order of the volume list.
+    `servers`: the nodes, in the order of MinIO's volume arguments.
     `drained`: an additional set of nodes that needs a group.
     """
     sets = groups(servers)
@@ -76,7 +76,7 @@ def up_to(limit: int) -> str:
 def node_status(
     nodes: Sequence[str], down: Container[str], hostvars: Mapping[str, Mapping[str, Any]]
 ) -> dict[str, list[str]]:
-    """The nodes whose release decides which request filters nginx needs.
+    """The nodes whose MinIO release decides which exploit-blocking rules nginx needs.
 
     up: the nodes that are not down, or all nodes if all are down. A node that is down does not
     count, because it can only rejoin with the release of the others.

@@ -21,12 +21,12 @@ UNPATCHED = (
 
 
 def split_names(values: Iterable[Any]) -> list[str]:
-    """Split each value at commas and whitespace. Surveys and -e pass a list as one string."""
+    """Split each value at commas and whitespace. AWX surveys and -e pass a list as one string."""
     return [name for value in values for name in re.findall(r"[^\s,]+", str(value))]
 
 
 def same_mount(tables: Iterable[Result], path: str) -> bool:
-    """Whether all mount tables, as slurp read them, have the same device at a path."""
+    """Whether all mountinfo files (base64, from slurp) show one device mounted at the path."""
     devices = set()
     for table in tables:
         text = base64.b64decode(table["content"]).decode(errors="replace")
@@ -38,7 +38,7 @@ def same_mount(tables: Iterable[Result], path: str) -> bool:
 
 
 def unpatched_nodes(hosts: Sequence[str], hostvars: HostVars) -> list[str]:
-    """The reachable nodes, or an empty list if one of them runs the patched build.
+    """The reachable nodes if all of them run MinIO without our patches, else an empty list.
 
     Only the patched server tracks pending repairs itself, which redundancy_info reports as the
     source `server`.
@@ -76,7 +76,7 @@ def heal_report(
 
 
 def _hidden_objects(nodes: Sequence[str], hostvars: HostVars) -> list[str]:
-    """The nested keys on the nodes' drives, sorted and deduplicated without regard to case."""
+    """The keys that another object hides, as x hides x/y. Sorted and deduplicated ignoring case."""
     names: dict[str, str] = {}
     for node in nodes:
         # A node with a missing drive has no content.
@@ -89,7 +89,7 @@ def _hidden_objects(nodes: Sequence[str], hostvars: HostVars) -> list[str]:
 def fixed_faults(
     entries: Sequence[Result], release: str, hosts: Sequence[str], hostvars: HostVars
 ) -> list[str]:
-    """The integrity faults that `release` fixes, or an empty list unless every node runs it."""
+    """IDs of the data integrity bugs that `release` fixes. Empty unless every node runs it."""
     running = {
         hostvars[host].get("__minio_topology_server", {}).get("running_release", "")
         for host in hosts

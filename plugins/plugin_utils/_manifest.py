@@ -31,7 +31,10 @@ def plain(value: Any) -> Any:
 
 
 def read(parts: Mapping[str, Any]) -> dict[str, Any]:
-    """Parse the manifest parts. A string part is file content, and its key is the file's path."""
+    """Parse the parts of a manifest, given by name.
+
+    A part is a variable's value, or the text of a manifest file with its path as the name.
+    """
     return {
         name: parse(part, name) if isinstance(part, str) else part
         for name, part in plain(parts).items()

@@ -23,7 +23,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest i
     TOO_MANY,
 )
 
-# Limits for one file. Size and values are counted with aliases expanded, and keys count as values.
+# Limits for one manifest file. Bytes and values are counted with YAML aliases expanded, and keys
+# count as values.
 MAX_BYTES = 20 * 2**20
 MAX_VALUES = 2_000_000
 MAX_ALIASED = 1_000_000
@@ -44,7 +45,7 @@ class Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[mis
         self._checked: set[int] = set()
 
     def flatten_mapping(self, node: yaml.MappingNode) -> None:
-        """Resolve merge keys. Check for duplicates only on the first visit, before the merge."""
+        """Resolve YAML merge keys (<<). Check for duplicate keys only once, before the merge."""
         if id(node) not in self._checked:
             self._checked.add(id(node))
             keys = [key for key, _value in node.value if isinstance(key, yaml.ScalarNode)]
@@ -83,7 +84,7 @@ def _line(text: str, position: int) -> int:
 
 
 def _excess(text: str) -> str | None:
-    """Return an error for the first limit that the YAML exceeds, without expanding aliases."""
+    """Return an error if the YAML exceeds a size limit. Works without expanding aliases."""
     values = size = aliased = objects = 0
     # anchors: the value count and size of each anchor.
     # opened: the anchor of each open collection, and the totals at its start.
@@ -97,7 +98,7 @@ def _excess(text: str) -> str | None:
             if event.anchor:
                 anchors[event.anchor] = 1, len(event.value)
         elif isinstance(event, yaml.CollectionStartEvent):
-            # Manifest objects are the entries of the top-level lists.
+            # Count manifest objects (buckets, users and so on): the entries of the top-level lists.
             objects += len(opened) == 2
             opened.append((event.anchor, values, size))
             values += 1

@@ -19,8 +19,8 @@ from ._addresses import peer_address
 Facts = Mapping[str, Any]
 
 GROUPS = ("minio_server", "minio_lb", "minio_monitoring")
-# Component -> (description, systemd units), in the order of removal: the VIP first. `host` stands
-# for the certificate and the firewall.
+# The components that a host can run: name -> (description, systemd units). They are in the order of
+# removal, with the VIP first. `host` stands for the certificate and the firewall.
 PARTS = {
     "load_balancer": (
         "nginx and the VIP",
@@ -32,7 +32,7 @@ PARTS = {
     "server": ("MinIO", "minio minio-healer"),
     "host": ("the firewall", "minio-firewall"),
 }
-# Errors of a host that is up but rejects the SSH login or sudo.
+# Matches Ansible's errors for a host that is up but rejects the SSH login or sudo.
 _REFUSED = re.compile("privilege escalation|Permission denied|Host key|password", re.IGNORECASE)
 _SUDO = (
     "sudo did not show the password prompt that Ansible expects. Ubuntu 25.10 and later use "
@@ -78,12 +78,14 @@ def survey(
         name: {"address": peer_address(hostvars[name], True), "parts": _parts(name, groups)}
         for name in sorted({name for group in GROUPS for name in groups.get(group) or []})
     }
-    # Remove nothing from a host of another cluster. The host checks report it.
+    # Ignore hosts that belong to another cluster, so that nothing is uninstalled from them.
+    # Preflight reports those hosts.
     ours = {
         name: one for name, one in seen.items() if one["record"].get("cluster", cluster) == cluster
     }
     listed = [one["nodes"] for one in ours.values() if one["nodes"]]
-    # While a pool is added or removed the lists differ, and the longest has all nodes.
+    # The cluster's node order. While a pool is added or removed, the nodes are configured with
+    # different node lists; take the longest, which has all nodes.
     order: list[str] = max(listed, key=lambda names: (len(names), listed.count(names)), default=[])
     renamed = _renamed(ours, members)
     today = {old: new for new, old in renamed.items()}
@@ -154,7 +156,7 @@ def _parts(name: str, groups: Mapping[str, Sequence[str]]) -> list[str]:
 
 
 def _renamed(seen: Mapping[str, Facts], members: Collection[str]) -> dict[str, str]:
-    """New name -> old name, from each host's record. Old names still in use are ignored."""
+    """Map renamed hosts from new name to old name, unless the old name is still in use."""
     found = {}
     for name, one in seen.items():
         record = one["record"]
@@ -169,7 +171,8 @@ def _surplus(
 ) -> dict[str, dict[str, Any]]:
     """Find components that hosts run although the inventory no longer assigns them.
 
-    A reachable host reports its own components. For other hosts, the newest node record is used.
+    A reachable host reports its own components. For other hosts, the newest member list stored on a
+    node is used.
     """
     # A host that was cloned or moved from another cluster still lists that cluster's members.
     trusted = [
@@ -187,7 +190,7 @@ def _surplus(
         stays = name in members
         wanted = [*members[name]["parts"], "server"] if stays else []
         parts = [part for part in PARTS if part in has["parts"] and part not in wanted]
-        # A host at a current member's address was only renamed.
+        # A host that has a current member's address was renamed, not removed: uninstall nothing.
         if parts and name not in ignored and (stays or has["address"] not in addresses):
             found[name] = {"address": has["address"], "parts": parts}
     return found
@@ -196,9 +199,9 @@ def _surplus(
 def _spare_nodes(
     surplus: Mapping[str, Facts], listed: Collection[str]
 ) -> tuple[dict[str, Facts], dict[str, Facts]]:
-    """Split surplus components into those to remove now and those to keep for now.
+    """Split the components that hosts should no longer run into two: remove now, and keep.
 
-    A host that is still in a volume list keeps all except its load balancer and monitoring.
+    A node that is still in MinIO's volume arguments loses only its load balancer and monitoring.
     """
     leaving: dict[str, Facts] = {}
     spared: dict[str, Facts] = {}
@@ -237,7 +240,7 @@ def ordered(pools: Any, order: Sequence[str]) -> Any:
 
 
 def record(run: Facts, hostvars: Mapping[str, Facts], host: str, cluster: str) -> dict[str, Any]:
-    """The membership record to store on a host. It includes components that await removal."""
+    """The member list to store on a host. It includes components that await removal."""
     members = {name: dict(member) for name, member in run["members"].items()}
     for name, left in [*run["spared"].items(), *_pending(run, hostvars).items()]:
         parts = {*members.get(name, left)["parts"], *left["parts"]}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decisions of the role minio_prometheus for one host. Pure functions, no I/O."""
+"""Filters for the role minio_prometheus: scrape targets, packages and units of a host. No I/O."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def plan(
     parts = ("monitor", "host") if is_monitor else ("host",)
     packaged = facts["os_family"] in packages
     by_part = packages[facts["os_family"]] if packaged else {}
-    # A new archive changes the versions file, which restarts the services.
+    # Restart the services when the versions file changes, which means new binaries were unpacked.
     binaries = [] if packaged else [paths["versions"]]
 
     def unit(name: str, *reloaded_for: str) -> dict[str, Any]:
@@ -127,7 +127,7 @@ def removal(programs: Data, os_family: str, packages: Data, paths: Sequence[str]
     """
     kept = {name for name in SERVICES if programs.get(name, {}).get("before")}
     by_part = packages.get(os_family, {})
-    # Packages stop their own services when they are removed.
+    # Stop the services explicitly only if they came from archives. Removing a package stops them.
     services = [] if os_family in packages else [f"{name}.service" for name in SERVICES]
     unit_files = [f"{UNITS_DIR}/{name}.service{end}" for name in SERVICES for end in (".d", "")]
     removed = [*([] if kept else [DATA_DIR]), *paths, *unit_files]

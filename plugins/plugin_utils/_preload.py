@@ -22,7 +22,7 @@ from ._tables import table
 
 T = TypeVar("T")
 
-# Plugins and code that several tasks of site.yml use.
+# The lookups and Python modules to preload, because several tasks of site.yml use them.
 LOOKUPS = (
     "ansible.builtin.file",
     "ansible.builtin.template",

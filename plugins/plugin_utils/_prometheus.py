@@ -18,13 +18,14 @@ from ._addresses import bracketed
 
 Data = Mapping[str, Any]
 
-# Both the node and the cluster endpoint export these metrics. They are kept from the node endpoint
-# only, so that sums do not count a request twice.
+# Matches the metrics that both MinIO's node endpoint and its cluster endpoint export. They are kept
+# from the node endpoint only, so that sums do not count a request twice.
 NODE_SCOPE = "minio_(s3|inter_node|software|notify|node_iam|node_tier)_.*"
-# Per-bucket histograms are dropped. They make up most of the series, and no query uses them.
+# Matches the per-bucket histograms, which are dropped: they make up most of the series, and no
+# query uses them.
 DISTRIBUTIONS = "minio_(cluster_usage_buckets_object|bucket_objects)_.*distribution"
-# Cluster-wide metrics have a `server` label with the node that happened to respond. Dropping the
-# label gives one continuous series instead of an intermittent series per node.
+# Matches the cluster-wide metrics whose `server` label is dropped. The label names the node that
+# happened to respond, and would split one continuous series into one broken series per node.
 WHOLE = (
     "minio_(usage|cluster_(bucket|capacity|drive|health|ilm|nodes|objects|replication|usage|write)"
     "|bucket_(quota|replication|usage))_.*"
@@ -54,7 +55,8 @@ SECRETS = {
     "slack": {"url": "api_url_file"},
     "pagerduty": {"routing_key": "routing_key_file"},
 }
-# Alertmanager 0.23 (Ubuntu 22.04) lacks these options. Without "_file" they take the secret inline.
+# Options that Alertmanager before 0.25 (as on Ubuntu 22.04) lacks. For those versions the secret
+# goes inline, into the option of that name without "_file".
 SINCE_0_25 = ("auth_password_file", "routing_key_file")
 
 # Boolean options, which an inventory may give as strings.
@@ -79,7 +81,7 @@ def bcrypt_hash(password: str, salt: str) -> str:
 
 
 def seconds(base: float | str, pace: float | str, least: int = 1) -> str:
-    """A duration scaled by `pace`, for example "15s"."""
+    """A Prometheus duration such as "15s", multiplied by `pace` (below 1 only in tests)."""
     return f"{max(least, round(float(base) * float(pace)))}s"
 
 
@@ -148,7 +150,8 @@ def config(inputs: Data) -> dict[str, Any]:
         if len(inputs["cluster_hosts"]) > 1:
             rules.append({"target_label": "instance", "replacement": cluster})
         if len(servers) == 1:
-            # A single node reports itself as 127.0.0.1. Replace that with its name.
+            # In a single-node cluster, MinIO labels itself 127.0.0.1. Replace that with the node's
+            # name.
             rules.append(
                 {
                     "source_labels": ["server"],
@@ -173,7 +176,7 @@ def config(inputs: Data) -> dict[str, Any]:
             **node,
             "static_configs": each(inputs["servers"], "minio"),
         },
-        # Every node reports the drives of all nodes.
+        # The job for MinIO's resource metrics, in which every node reports the drives of all nodes.
         "minio-resource": resource,
         "node": {"static_configs": each(inputs["addresses"], "node")},
         "prometheus": {**web, "static_configs": each(inputs["monitors"], "prometheus")},

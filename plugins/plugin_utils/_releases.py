@@ -23,12 +23,12 @@ from ansible_collections.oracle1.minio.plugins.module_utils._resources.strict im
     read_more_strictly,
 )
 
-# Has one directory of patch files for each patched release.
+# The directory with our MinIO patches. It has one subdirectory for each patched release.
 CORRECTIONS = Path(__file__).parents[2] / "roles/minio_cluster/files/corrections"
 
 
 def _sets(release: str) -> dict[str, list[str]]:
-    """The names of the patches that earlier versions of the collection had, by version."""
+    """Collection version -> the names of the patches that it shipped for this MinIO release."""
     return {
         path.stem: [
             line
@@ -42,7 +42,7 @@ def _sets(release: str) -> dict[str, list[str]]:
 def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> list[Path]:
     """The chosen patch files, plus their transitive dependencies among the collection's patches."""
     found = list(dict.fromkeys(chosen))
-    # The loop also visits what it appends.
+    # Patches appended to `found` are visited too, which resolves transitive dependencies.
     for path in found:
         for name in corrections.read(path).needs:
             if any(other.stem == name for other in found):
@@ -57,7 +57,7 @@ def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> list[Path]:
 
 
 def _chosen(release: str, wanted: Iterable[str]) -> list[Path]:
-    """Patch files for `all`, a version of the collection, a patch's name, or the user's paths."""
+    """Resolve each choice to patch files: `all`, a collection version, a patch name or a path."""
     own = {path.stem: path for path in sorted((CORRECTIONS / release).glob("*.txt"))}
     sets = {"all": list(own), **_sets(release)}
     found: list[Path] = []
@@ -85,7 +85,8 @@ def _corrected(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any
     return {
         **entry,
         "release": entry["release"] + mark,
-        # A running server reports this commit, which identifies its build.
+        # The upstream commit plus a suffix for the patch set. A running server reports this value,
+        # which identifies its build.
         "commit": entry["commit"] + mark,
         "build": {**entry["build"], "corrections": [str(path) for path in files]},
         "downloads": [],
@@ -114,8 +115,8 @@ def builds(
     for name, entry in servers.items():
         if not entry.get("build"):
             continue
-        # Include the builds of earlier collection versions, so that an upgrade from them knows
-        # their faults.
+        # Also list the patched builds of earlier collection versions, so that an upgrade from one
+        # of them knows which bugs it has.
         shipped = [_chosen(name, [version]) for version in ("all", *_sets(name))]
         here = _chosen(name, wanted) if name == release else []
         for paths in filter(None, (*shipped, here)):
@@ -146,8 +147,8 @@ def rules(
     entries, releases = parse(catalogue), {release}
     links = {answer["__minio_lb_node"]: answer.get("stdout_lines") for answer in asked}
     for node in nodes:
-        # Only minio_server registers this result, and it finishes only when the node runs that
-        # release.
+        # The role minio_server registers this result. If it exists, that role has finished, so the
+        # node already runs the release in it.
         state = hosts[node].get("__minio_server_state") or {}
         facts = (hosts[node].get("__minio_preflight_host") or {}).get("facts") or {}
         if state.get("release"):
@@ -192,11 +193,11 @@ def integrity_faults(
     described: Sequence[Mapping[str, Any]],
     accepted: Sequence[str] = (),
 ) -> dict[str, Any]:
-    """Like `advisories`, but for data integrity faults. Also returns `warnings` for preflight."""
+    """List a release's data integrity bugs, as `advisories` does, plus `warnings` for preflight."""
     entry = resolve(parse(catalogue), "server", release)
     names = [item["id"] for item in described if entry.is_affected(item["id"])]
     found = describe(names, described, accepted)
-    # Mitigations outside the server are never complete, so mitigated faults are listed too.
+    # Warn about mitigated data integrity bugs too: only a server patch removes a bug completely.
     warning = (
         f"{release} has no known fix for the data integrity faults "
         f"{', '.join(item['id'] for item in found)}: it can lose acknowledged writes or return "
@@ -211,7 +212,7 @@ def _changes(
     described: Sequence[Mapping[str, Any]],
     faults: Sequence[Mapping[str, Any]],
 ) -> list[str]:
-    """One line for each advisory and integrity fault that affects either release."""
+    """One line for each advisory and data integrity bug of the current or the target release."""
     names = [*sorted({*before.advisories, *after.advisories}), *(item["id"] for item in faults)]
     states = {"fixed": (True, False), "new": (False, True), "still open": (True, True)}
     return [

@@ -27,8 +27,9 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node.process import
 
 States = Mapping[str, Mapping[str, Any]]
 
-# Nodes cannot form a cluster if one of the variables below differs. A change in LISTS can still be
-# made without downtime by `_by_sides`, and one in NOT_BRIDGED cannot.
+# Environment variables that must be equal on all nodes, each with the reason to print. LISTS
+# describe the pools, and can change without downtime (`_by_sides`). A change in NOT_BRIDGED needs a
+# restart of all nodes at once.
 LISTS = {
     "MINIO_VOLUMES": "the volume list changes",
     "MINIO_ARGS": "the volume list changes",
@@ -148,7 +149,7 @@ def plan(
 
 
 def blocking(reasons: Iterable[str], joining: bool = False) -> list[str]:
-    """The changed variables that cannot be deferred, because other hosts depend on them.
+    """The changed variables whose restart cannot be postponed, as other hosts depend on them.
 
     With `joining`, return instead the changed variables that would keep a new node from joining.
     """
@@ -162,7 +163,7 @@ def variables(reasons: Iterable[str]) -> set[str]:
 
 
 def compared(reasons: Collection[str]) -> bool:
-    """Whether MinIO's startup check rejects peers that differ in this change."""
+    """Whether a change affects a setting that MinIO compares with its peers at startup."""
     return "binary" in reasons or any(
         name.startswith("MINIO_") and name not in NOT_COMPARED for name in variables(reasons)
     )
@@ -200,8 +201,8 @@ def _in_turn(
 ) -> list[Round]:
     """Plan a rolling restart. Stopped nodes start first, all at once."""
     reasons = [reason for node in due for reason in states[node]["reasons"]]
-    # A node becomes ready when half of the others have its settings (verifyServerSystemConfig in
-    # the server).
+    # The number of peers that a node needs with its own settings before it becomes ready: half of
+    # the other nodes (verifyServerSystemConfig in MinIO).
     needed = (count - 1) // 2 if compared(reasons) else 0
     waiting = [node for node in here if states[node]["active_state"] == "activating"]
     alike = sum(states[node]["running"] and not states[node]["restart_due"] for node in here)
@@ -212,7 +213,7 @@ def _in_turn(
     )
     if not ready:
         waiting += [node for node in down if node not in waiting]
-    # Once enough nodes have the new settings, the waiting nodes serve too.
+    # Keep restarted nodes drained while they wait for enough peers with the new settings.
     drained = list(waiting) if not (down and ready) else []
     for place, node in enumerate(due):
         ready = alike >= needed
@@ -253,11 +254,12 @@ def _by_sides(
     waiting = [] if _have_quorum(old_pools, changed) else list(changed)
     switched = len(changed) > 0 and len(changed) >= len(old) // 2 and alike > needed and not waiting
     told = False
-    # New nodes cannot serve until old nodes know their pool, so only wait until they have joined.
+    # The nodes of a new pool cannot serve requests until the existing nodes know that pool. So wait
+    # only until they have joined the cluster.
     rounds = _start([node for node in nodes if node in added and node in down], "joined", nodes)
     for place, node in enumerate(due):
-        # The new nodes become ready once they reach a quorum of each old pool. Only then can an old
-        # node with the new pool list serve.
+        # The nodes of a new pool become ready once they reach a quorum of each existing pool. Only
+        # then can an existing node that restarted with the new pool list serve requests.
         ready = alike >= needed and _have_quorum(old_pools, [*changed, node])
         rounds.append(
             Round(
@@ -292,7 +294,7 @@ def pool_switch(
     assume_due: bool = False,
     plan: Mapping[str, Any] | None = None,
 ) -> dict[str, Any]:
-    """The deprecated filter; plugins/filter/pool_switch.yml explains it."""
+    """The deprecated filter oracle1.minio.pool_switch. See plugins/filter/pool_switch.yml."""
     running = [node for node in nodes if (states.get(node) or {}).get("running")]
     down = [node for node in nodes if node not in running]
     due = [
@@ -312,7 +314,7 @@ def pool_switch(
 
 
 def _stopped(nodes: Sequence[str]) -> list[str]:
-    """The error for a pool change while these nodes are down."""
+    """The error message that a pool cannot be added or removed while the given nodes are down."""
     text = f"{', '.join(nodes)} {'does' if len(nodes) == 1 else 'do'} not run"
     return [f"{text}; bring the servers up before the pools change"] if nodes else []
 

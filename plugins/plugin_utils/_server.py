@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decisions of the role minio_server, made from the results that its tasks have registered."""
+"""Filters for the role minio_server: which binary to install, empty drives, and restart checks."""
 
 from __future__ import annotations
 
@@ -47,7 +47,8 @@ def empty_drives(
     """
     empty = [drive for drive in drives if not drive["format_json"]]
     if not empty:
-        # The usual case. It avoids reading the variables of all other nodes.
+        # No empty drive is the usual case. Returning early avoids reading all other nodes'
+        # variables.
         return {"mounted": [], "new": []}
     seen = {
         node: hostvars[node].get("__minio_server_seen", {}).get("facts", {}).get("drives", [])
@@ -93,12 +94,13 @@ def restart_checks(step: Mapping[str, Any], action: str, repeated: bool) -> dict
     `settle`: wait until every node uses all drives.
     `heal`: wait until missed writes are healed.
 
-    `step`: a round of the restart plan, or the part of one that a caller has set.
-    `repeated`: whether the action `spared` has already run for this node.
+    `step`: a step of the restart plan, possibly with only some keys. `repeated`: whether the
+    safe-to-stop check (action `spared`) has already run for this node.
     """
     kind = step.get("kind", "alone")
     first_check = action == "spared" and not repeated
-    # Earlier outages are healed before the first restart. Later restarts directly follow a heal.
+    # The safe-to-stop check (action `spared`) waits for healing only before the first restart of a
+    # run. Each later restart directly follows the heal of the previous node.
     settle = action != "spared" or (first_check and step.get("first", True))
     return {
         "guard": step.get("guard", kind != "together"),
@@ -111,7 +113,7 @@ def restart_checks(step: Mapping[str, Any], action: str, repeated: bool) -> dict
 def routing_is_current(
     balancers: Iterable[str], down: Collection[str], hostvars: HostVars, drained: Sequence[str]
 ) -> bool:
-    """Whether preflight saw every load balancer drain exactly `drained` and hold no requests."""
+    """Whether every load balancer already drains exactly `drained` and pauses no requests."""
     found = [
         hostvars[host].get("__minio_preflight_host", {}).get("facts", {}).get("load_balancer")
         for host in balancers
@@ -121,7 +123,7 @@ def routing_is_current(
 
 
 def healer_files(sources: Iterable[str], package: str) -> list[dict[str, str]]:
-    """Entries for the module host that copy files of plugins/module_utils into `package`."""
+    """File entries for oracle1.minio.host that install the Python sources of minio-healer."""
     return [
         {"path": f"{package}/{name}", "content": (MODULE_UTILS / name).read_text(encoding="utf-8")}
         for name in sources

@@ -20,7 +20,7 @@ FOLLOWING = (
     "MinioQuorumMarginGone",
     "MinioSplitView",
 )
-# Silences last this long after a start, so that Prometheus can see the nodes recover.
+# How long a silence continues after a node starts, so that Prometheus sees the node recover.
 LINGER = timedelta(minutes=5)
 
 

@@ -11,10 +11,10 @@ from typing import Any
 
 from ._drift import Findings
 
-# Role messages with this prefix are repeated in the summary.
+# Prefix that marks a role's message as work left for a later run. The summary repeats those.
 PENDING = "Pending: "
 MOST = 6
-# Modules whose changes last only for the duration of a restart.
+# Modules that the summary does not count as changes, because they only act during a restart.
 PASSING = ("oracle1.minio.lb_drain",)
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decisions of the role minio_tls: the names in a host's certificate, and when to issue it."""
+"""Filters for the role minio_tls: the names in a host's certificate, and when to issue it."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def subject_alt_names(
     names += [shared_name] if is_server else []
     names += [vip] if is_balancer and vip else []
     names += [domain, f"*.{domain}"] if domain and (is_server or is_balancer) else []
-    # Names are case-insensitive. The first spelling stays.
+    # Remove duplicate names, ignoring case. Keep the first spelling.
     unique: dict[str, str] = {}
     for name in map(str, [*names, *extra]):
         unique.setdefault(name.lower(), name)

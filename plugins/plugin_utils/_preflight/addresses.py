@@ -21,7 +21,7 @@ OWN, FLOATING, REACHED, PROXY = (
     "minio_api_proxy_command",
 )
 _NAME = re.compile(r"(?![\d.]+$)[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?")
-# ansible_host may also be a Host alias from the SSH configuration.
+# Matches a Host alias from the SSH configuration, which is also a valid ansible_host.
 _ALIAS = re.compile(r"[^\[\]/]+")
 
 Values = Mapping[str, Any]

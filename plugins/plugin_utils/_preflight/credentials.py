@@ -25,8 +25,8 @@ FIX = "generate one, for example with `openssl rand -base64 30`, and keep it in 
 DEFAULT_USERS = frozenset(
     "admin administrator minio minioadmin minio-admin root user test accesskey".split()
 )
-# Default passwords from container images, tutorials and the setup that this collection replaces.
-# The comparison ignores case and trailing digits.
+# Passwords to reject: defaults from container images, tutorials and older setups. The comparison
+# ignores case and trailing digits.
 DEFAULT_PASSWORDS = frozenset(
     (
         "admin administrator minio minioadmin minio-secret-key minio-root-password password "

@@ -17,8 +17,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._common.basics impor
 
 VARIABLE, SETTINGS, SETTING = "minio_domain", "minio_server_settings", "MINIO_DOMAIN"
 _LABEL = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-# Require two labels, because clients reject a wildcard certificate for a single label. A numeric
-# last label would be an IP address.
+# Matches a valid domain. It needs two labels, because clients reject a wildcard certificate for a
+# single label. The last label must not be numeric, as in an IP address.
 _DOMAIN = re.compile(rf"(?=.{{,253}}\Z)({_LABEL}\.)+(?!\d+\Z){_LABEL}")
 _URL_HOST = re.compile(r"//(?:[^/@]*@)?([\w.-]+)")
 
@@ -43,7 +43,7 @@ def check(
     domain = str(values.get(VARIABLE) or "")
     others = [name for name in str(_settings(values).get(SETTING) or "").split(",") if name]
     if not is_valid(domain):
-        # The rules in options.py report it.
+        # options.py reports an invalid minio_domain, so do not report it twice.
         return [], []
     names = [name for host in hosts for name in _s3_names(host, configured.get(host, {}))]
     problems = _shadowed(f"{VARIABLE} is {domain!r}", domain, names) if domain else []
@@ -67,7 +67,7 @@ def _settings(values: Values) -> Values:
 
 
 def _s3_names(host: str, values: Values) -> list[str]:
-    """The host names to which the playbooks, mc, the healer and the console send S3 requests."""
+    """The host names to which the playbooks, mc, minio-healer and the console send S3 requests."""
     urls = f"{values.get('minio_api_endpoint')} {_settings(values).get('MINIO_SERVER_URL')}"
     return [host, str(values.get("minio_address") or ""), *_URL_HOST.findall(urls)]
 

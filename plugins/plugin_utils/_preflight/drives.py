@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Host checks of the drives: mounts, devices, sizes, and format.json against the plan."""
+"""Preflight checks of the drives: mounts, devices, sizes, and MinIO's format.json."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ CONTAINERS = frozenset(
 )
 UNFIT = frozenset("tmpfs ramfs overlay nfs nfs4 cifs smb3 fuse.sshfs 9p vfat squashfs".split())
 
-# Host name and mount point.
+# Identifies a drive: (host name, mount point).
 Place = tuple[str, str]
 
 
@@ -37,7 +37,7 @@ def _device_size(drive: Facts) -> int:
 
 
 def state(drive: Facts, may_format: bool) -> str:
-    """The drive's state, or the planned action, for the printed plan."""
+    """The drive's state, or what the run will do with it, for the table that preflight prints."""
     if drive["mounted"]:
         return "in use" if drive["format_json"] else "empty"
     if not drive["device"]["block"]:
@@ -72,7 +72,7 @@ def by_place(cluster: Cluster) -> dict[Place, Facts]:
 
 
 def without_replaced(host: str, facts: Facts, replaced: Sequence[str]) -> Facts:
-    """The node's facts without the faults of drives being replaced (`replaced`: host:path).
+    """The node's facts, with no errors for the drives being replaced (`replaced`: host:path).
 
     replace_drive.yml checks the old drive itself.
     """
@@ -296,11 +296,12 @@ def check_sizes(cluster: Cluster, found: Findings) -> None:
 
 
 def check_pools(cluster: Cluster, found: Findings) -> None:
-    """Compare the planned pools with the drives' format.json, then with the nodes' volume lists."""
+    """Compare the inventory's pools with the drives' format.json and MinIO's volume arguments."""
     options = cluster.options
     problems, warnings = compare_format(cluster.plan["pools"], by_place(cluster))
     found.warnings.extend(warnings)
-    # A change inside a pool shows in both comparisons, and the first describes it in more detail.
+    # Report format.json problems if there are any, else those of the volume arguments. A change
+    # inside a pool shows in both, and the format.json message has more detail.
     found.problems.extend(
         problems
         or pool_list.compare(
@@ -316,7 +317,7 @@ def check_pools(cluster: Cluster, found: Findings) -> None:
 def compare_format(
     pools: Sequence[Facts], drives: Mapping[Place, Facts]
 ) -> tuple[list[str], list[str]]:
-    """Compare the plan with each drive's format.json. Return problems and warnings.
+    """Compare the inventory's pools with each drive's format.json. Return problems and warnings.
 
     MinIO does not allow the number or the order of a pool's drives to change.
     """

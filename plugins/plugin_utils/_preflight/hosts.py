@@ -19,7 +19,7 @@ from . import drives, encryption, installation, neighbours, network, system
 from .model import Check, Cluster, Facts, Findings
 from .options import role_settings
 
-# In the order of their messages.
+# All host checks, in the order in which their messages are printed.
 CHECKS: tuple[Check, ...] = (
     *installation.CHECKS,
     *system.CHECKS,
@@ -28,7 +28,7 @@ CHECKS: tuple[Check, ...] = (
     *encryption.CHECKS,
     *drives.CHECKS,
 )
-# The keys of __minio_preflight_options, with their values if omitted.
+# Default values for the keys of __minio_preflight_options.
 RUN_OPTIONS: dict[str, Any] = {
     # Percent by which the drives of a pool may differ in size.
     "drive_size_tolerance": 5,

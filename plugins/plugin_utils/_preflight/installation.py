@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Host checks that compare an existing installation with the inventory."""
+"""Preflight checks that compare an existing installation with the inventory."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ OLD_DEFAULTS = {
     "minio_server_console_port": (9001, "minio_server"),
     "minio_lb_console_port": (9001, "minio_lb"),
     "minio_grafana_port": (3000, "minio_monitoring"),
-    # 0.1.0 had no firewall.
+    # Collection version 0.1.0 had no firewall. The mode `record` blocks nothing either.
     "minio_firewall": ("record", "minio_server"),
 }
 
@@ -46,7 +46,7 @@ def check_cluster_name(cluster: Cluster, found: Findings) -> None:
 
 
 def check_changed_defaults(cluster: Cluster, found: Findings) -> None:
-    """Require explicit values where a new default would break clients of a 0.1.0 cluster."""
+    """Require explicit values where a new default would break a cluster from collection 0.1.0."""
     given = cluster.options["inventory_variables"]
     if given is None or not any(facts["former"] for facts in cluster.nodes.values()):
         return

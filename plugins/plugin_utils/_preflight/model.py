@@ -18,14 +18,15 @@ class Cluster:
 
     # Facts from oracle1.minio.host_facts, by host name.
     hosts: Mapping[str, Facts]
-    # The same for the MinIO nodes only. A drive that is being replaced counts as unmounted.
+    # The facts of the MinIO nodes only, by name. A drive being replaced counts as unmounted.
     nodes: Mapping[str, Facts]
     # Each host's __minio_preflight_inputs, such as its `cluster_name` and `drives`.
     inputs: Mapping[str, Facts]
     groups: Mapping[str, Sequence[str]]
-    # Result of oracle1.minio.topology.
+    # The erasure coding layout, from the filter oracle1.minio.topology.
     plan: Facts
-    # The role's variables without the prefix minio_preflight_, and the keys of hosts.RUN_OPTIONS.
+    # The variables of the role minio_preflight without the prefix minio_preflight_, plus the keys
+    # of RUN_OPTIONS in hosts.py.
     options: Facts
 
 

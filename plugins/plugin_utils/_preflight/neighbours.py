@@ -50,7 +50,7 @@ REMEDIES = {
 
 
 def check_foreign_services(cluster: Cluster, found: Findings) -> None:
-    """Reject a host on which a service that the roles would manage is already in other use."""
+    """Reject a host whose nginx, Prometheus or similar service was set up for another purpose."""
     allowed = {
         "minio": cluster.options["adopted"],
         "grafana-server": not any(to_bool(one) for one in cluster.options["grafana_install"]),
@@ -67,7 +67,8 @@ def check_ports_in_use(cluster: Cluster, found: Findings) -> None:
     variables = {int(port): variable for variable, port in cluster.options["ports"].items()}
     for name, facts in cluster.hosts.items():
         units = _units(cluster, name)
-        # A unit with one of our names is ours, or check_foreign_services has reported it.
+        # The ports that other programs listen on. Skip units that the roles manage: if such a unit
+        # was installed by someone else, check_foreign_services reports it.
         foreign = {one["port"]: one for one in facts["ports"] if one["unit"] not in units}
         for port, listener in foreign.items():
             variable = variables.get(port)

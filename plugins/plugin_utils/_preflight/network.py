@@ -116,7 +116,7 @@ def check_peer_addresses(cluster: Cluster, found: Findings) -> None:
 
 
 def check_blocked_ports(cluster: Cluster, found: Findings) -> None:
-    """Report node ports that time out. The roles open firewalld and ufw, so those are exempt."""
+    """Report node ports that time out, except behind firewalld or ufw: the roles open those."""
     blocked: dict[str, dict[str, set[str]]] = {}
     for name, facts in cluster.hosts.items():
         for probe in facts["silent"]:
@@ -155,7 +155,7 @@ def check_vip(cluster: Cluster, found: Findings) -> None:
 
 
 def _bad_resolution(cluster: Cluster, found: Findings, text: str) -> None:
-    """Add a problem, or only a warning if the role will fix it in /etc/hosts."""
+    """Report a name that resolves wrongly. Only warn if the run will correct it in /etc/hosts."""
     if cluster.options["manage_hosts_file"]:
         found.warnings.append(f"{text}; the role will write /etc/hosts")
     else:

@@ -34,16 +34,17 @@ from . import domain
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 ADDRESS = "ansible_host"
-# The filter manifest_problems validates variables with this prefix.
+# Prefix of the manifest variables. The filter manifest_problems validates them, not this file.
 MANIFEST = "minio_configure_manifest"
-# Only awx.yml reads these variables. They refer to secrets that AWX jobs do not receive.
+# Prefix of the variables that only awx.yml reads. They refer to secrets that AWX jobs do not
+# receive, so preflight cannot evaluate them.
 AWX = "minio_awx_"
-# variables.py validates these variables together with the topology plan.
+# Matches the variables that variables.py validates, together with the erasure coding layout.
 ELSEWHERE = re.compile(
     r"minio_(cluster_name|master_secret|server_(hosts|drives|pools|parity|settings|root_user|root_password|api_port|console_port)"
     r"|tls_source|lb_port|lb_console_port|release)"
 )
-# Each key of this dictionary is validated like a separate variable.
+# The variable with the alert thresholds. Each of its keys is validated like a separate variable.
 LIMITS = "minio_prometheus_limits"
 # The role that defines the variables shared by all other roles.
 SHARED = "minio_cluster"
@@ -269,7 +270,7 @@ TEXTS = (
         "use the path of a file, not of a directory",
     ),
 )
-# (lower variable, higher variable, whether they may be equal)
+# Pairs of variables where one must be lower than the other: (lower, higher, equal is allowed).
 ORDERED = (
     (
         "minio_prometheus_limits.capacity_warning_percent",
@@ -285,7 +286,7 @@ ORDERED = (
     ("minio_prometheus_group_interval", "minio_prometheus_repeat_interval", True),
     ("minio_tls_renew_before_days", "minio_tls_validity_days", False),
 )
-# String variables that roles pass to the `length` filter, which fails on null.
+# String variables that must not be null, because roles pass them to the `length` filter.
 LENGTHS = frozenset(
     (
         "minio_adopt_endpoint minio_adopt_into minio_awx_image minio_awx_project_url "
@@ -297,7 +298,7 @@ LENGTHS = frozenset(
 )
 TOGETHER = (("minio_tls_cert_file", "minio_tls_key_file"),)
 HOSTS = ("minio_lb_drained", "minio_backup_host")
-# Lists of CIDRs. minio_lb_exceptions has one list per load balancer rule.
+# Variables that hold lists of CIDRs. minio_lb_exceptions has one list per load balancer rule.
 NETWORKS = (
     "minio_admin_networks",
     "minio_server_networks",
@@ -338,7 +339,8 @@ def specs() -> dict[str, dict[str, Data]]:
             name: option
             for point in reversed(points.values())
             for name, option in (point.get("options") or {}).items()
-            # Entry points also declare private variables, which no inventory sets.
+            # Skip private variables (__*): the argument specs declare some, but no inventory sets
+            # them.
             if not name.startswith("__")
         }
     return found
@@ -366,7 +368,7 @@ def defaults() -> Data:
 
 
 def former() -> Data:
-    """The table of variables that were renamed or removed since earlier releases."""
+    """The table of variables that were renamed or removed since earlier collection versions."""
     return tables.table("former.yml")
 
 
@@ -379,7 +381,7 @@ def former_names() -> frozenset[str]:
 
 @functools.cache
 def known() -> dict[str, Data]:
-    """The argument spec of every variable, by name. The keys of LIMITS appear as LIMITS.key."""
+    """The argument spec of every variable, by name. Alert thresholds appear as VARIABLE.key."""
     found = {name: option for options in specs().values() for name, option in options.items()}
     return {
         **found,
@@ -450,7 +452,8 @@ def check(
         limits = found["values"].get(LIMITS)
         values = {
             **found["values"],
-            # Each limit had a variable of its own in release 0.1.0.
+            # Collection version 0.1.0 had one variable per alert threshold. Validate those as keys
+            # of minio_prometheus_limits.
             **{
                 f"{LIMITS}.{name.removeprefix('minio_prometheus_')}": value
                 for name, value in found["former"].items()
@@ -696,7 +699,7 @@ def _check_names(found: Data, problems: list[str], warnings: list[str]) -> None:
 
 
 def refused_variables(names: Sequence[str]) -> str:
-    """The error about removed 0.1.0 variables, or "". For playbooks that skip preflight."""
+    """The error about variables removed since collection 0.1.0, or "". Used without preflight."""
     given = set(names)
     return " ".join(
         f"{name} has no effect since release 1.0.0; remove it: {entry['fix']}."
@@ -707,7 +710,7 @@ def refused_variables(names: Sequence[str]) -> str:
 
 
 def _check_former(given: Data, problems: list[str], warnings: list[str]) -> None:
-    """Report variables of release 0.1.0 that were renamed or removed."""
+    """Report variables of collection version 0.1.0 that were renamed or removed."""
     table = former()
     ignored = [name for name in given if name in table["fixed"]]
     if ignored:
@@ -750,7 +753,8 @@ def _check_ports(
         if not here or not _is("int", value) or int(value) == 0:
             continue
         other = used.setdefault(int(value), name)
-        # variables.py reports conflicts among the MinIO and load balancer ports.
+        # Report only conflicts of monitoring ports. variables.py reports conflicts among the MinIO
+        # and load balancer ports.
         if other != name and re.match(r"minio_(prometheus|grafana)", name):
             problems.append(
                 f"{name} and {other} are both {value} on {host}; give one of them another port"

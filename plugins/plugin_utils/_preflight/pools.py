@@ -108,7 +108,7 @@ def _formatted(plan: Facts, servers: Mapping[str, Facts]) -> dict[int, bool]:
             for drive in (servers.get(host) or {}).get("drives") or []
         ]
         if seen:
-            # Count an unreadable drive as formatted, because it may be.
+            # Count a drive whose format.json is unreadable as formatted, to be on the safe side.
             found[number] = any(drive["format_json"] or drive["format_error"] for drive in seen)
     return found
 

@@ -18,7 +18,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._facts import encryp
 
 VARIABLE = "minio_server_settings"
 
-# Environment variables that the role sets, with the role variable to use instead.
+# MinIO environment variables that users must not set, each with the role variable to use instead.
 OWNED = {
     "MINIO_ROOT_USER": "minio_server_root_user",
     "MINIO_ROOT_PASSWORD": "minio_server_root_password",
@@ -103,7 +103,7 @@ MINIO_STS_DURATION MINIO_SYNC_BOOT MINIO_UPDATE MINIO_UPDATE_MINISIGN_PUBKEY
 MINIO_VSPHERE_PLUGIN_VERSION MINIO_COMPRESS
 """.split()
 )
-# Prefixes of variables that end in a user-chosen target name, or are too many to list.
+# Prefixes of valid MINIO_* variables that end in a user-chosen name, or are too many to list.
 KNOWN_PREFIXES = (
     "MINIO_AUDIT_",
     "MINIO_BATCH_",
@@ -155,7 +155,7 @@ def check(settings: Any, parity: int | None = None, nodes: int = 1) -> tuple[lis
 
 
 def removed(name: str) -> str:
-    """Why MinIO does not read this variable, and the fix. Empty if it is not listed as removed."""
+    """For a MINIO_* variable that MinIO no longer reads: the reason and the fix. Otherwise ""."""
     for prefix, why in REMOVED_PREFIXES.items():
         if name.startswith(prefix):
             return why

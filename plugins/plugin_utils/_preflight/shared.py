@@ -18,7 +18,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._common.basics impor
 
 from . import options
 
-# May differ per host: each value applies only to the host that has it.
+# Variables that are allowed to differ between hosts, because each host uses only its own value.
 OWN = frozenset(
     (
         "minio_address minio_server_drives minio_firewall minio_admin_networks "
@@ -59,8 +59,8 @@ READERS: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(("minio_lb_console_port", "minio_lb_health_path"), (_BALANCERS,)),
     **dict.fromkeys(("minio_prometheus_alertmanager_port", "minio_grafana_port"), (_MONITORS,)),
 }
-# Different values only cause a warning. The cluster still works, but a report may lack metrics, or
-# a client may know only one load balancer.
+# Variables for which different values on the hosts cause only a warning. The cluster still works,
+# but a report might lack metrics, or a client might know only one load balancer.
 WARN_ONLY = frozenset(
     (
         "minio_lb_address minio_prometheus_port minio_prometheus_web_user "
@@ -135,7 +135,8 @@ def _check_settings(
     for name in sorted({str(name) for values in settings.values() for name in values}):
         readers = (_NODES, _BALANCERS) if name == DOMAIN else (_NODES,)
         values = {host: settings[host].get(name) for host in _readers(settings, groups, readers)}
-        # Any setting may be a secret.
+        # Hide the values in the message, because any key of minio_server_settings can hold a
+        # secret.
         text = _difference(f"{SETTINGS}: {name}", values, secret=True)
         if text:
             problems.append(text)

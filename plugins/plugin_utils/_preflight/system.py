@@ -14,9 +14,9 @@ from .network import is_link_local
 ARCHITECTURES = ("amd64", "arm64")
 MIB = 2**20
 GIB = 2**30
-# Firmware and the kernel reserve part of the installed memory.
+# Share of the minimum memory that a node must report. Firmware and the kernel reserve the rest.
 MEMORY_SHARE = 0.9
-# Free space on the system disk, for the MinIO binary and Ansible's temporary files.
+# MiB that must be free on the system disk, for the MinIO binary and Ansible's temporary files.
 NEEDED_MIB = 300
 ADVISED_MIB = 2048
 
@@ -66,7 +66,7 @@ def check_resources(cluster: Cluster, found: Findings) -> None:
                 f"{facts['memory'] / GIB:.1f} GiB of memory (needs {options['min_memory']})"
             )
         sizes = [drives.size(drive) for drive in facts["drives"]]
-        # The drive checks report a drive of unknown size.
+        # Skip the capacity check if a drive's size is unknown. drives.py reports such a drive.
         if all(sizes) and sum(sizes) < options["min_capacity"] * 1e9:
             short.append(f"{drives.gb(sum(sizes))} of storage (needs {options['min_capacity']} GB)")
         if not short:
@@ -96,7 +96,7 @@ def check_clock_skew(cluster: Cluster, found: Findings) -> None:
     worst = (0.0, "", "")
     for one, (low, _high) in bounds.items():
         for other, (_low, high) in bounds.items():
-            # The part of the skew that network latency cannot explain.
+            # Count only the clock skew that network latency cannot explain.
             worst = max(worst, (low - high, one, other))
     if worst[0] > limit:
         found.problems.append(

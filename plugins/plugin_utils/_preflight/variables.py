@@ -26,7 +26,7 @@ PORTS = {
     "lb_port": "minio_lb_port",
     "lb_console_port": "minio_lb_console_port",
 }
-# Key in an input entry -> the variable that supplies its value.
+# Short key that the checks use for a host's value -> the inventory variable that supplies it.
 VARIABLES = {
     **PORTS,
     "cluster_name": "minio_cluster_name",
@@ -125,7 +125,7 @@ def check_all(
 
 
 def _entry(entry: Input) -> Input:
-    """The entry, with the keys of VARIABLES filled in from the host's variables."""
+    """A host's inputs, with each key of VARIABLES filled in from its inventory variable."""
     values = (entry.get("options") or {}).get("values", {})
     return {**{key: values[name] for key, name in VARIABLES.items() if name in values}, **entry}
 
@@ -374,8 +374,8 @@ def _check_credentials(servers: Sequence[Input], problems: list[str]) -> None:
     for entry in servers:
         if not _unresolved(entry, credentials.MASTER):
             problems.extend(credentials.check_master(entry.get("master")))
-        # The default password is derived from the master secret. If both are missing, the message
-        # above is enough.
+        # Skip the root credential check if both the master secret and the root password are
+        # missing. The default password is derived from the master secret, so one error is enough.
         if (entry.get("master") or entry.get("password")) and not (
             _unresolved(entry, credentials.USER) or _unresolved(entry, credentials.PASSWORD)
         ):

@@ -12,7 +12,7 @@ from typing import Any
 from ansible.module_utils.parsing.convert_bool import boolean
 
 Facts = Mapping[str, Any]
-# Without nofail, a failed drive prevents the host from booting.
+# Mount options of a data drive. Without nofail, a failed drive prevents the host from booting.
 OPTIONS = "defaults,noatime,nofail"
 
 

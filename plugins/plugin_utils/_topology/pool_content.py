@@ -15,7 +15,8 @@ from typing import Any
 Facts = Mapping[str, Any]
 # Maximum number of object names in a message.
 SHOWN = 5
-# With either of these bugs, moving the object a deletes the object a/b or leaves it behind.
+# IDs of the MinIO bugs (see releases.yml) with which moving the object `a` to another pool deletes
+# the object `a/b` or leaves it behind.
 NESTED_FAULTS = frozenset({"DATA-7", "DATA-8"})
 
 
@@ -144,7 +145,7 @@ def _names(contents: Mapping[str, Facts], key: str) -> list[str]:
 
 
 def _count(contents: Mapping[str, Facts], key: str) -> int:
-    """A lower bound of the object count. Nodes hold parts of the same objects, so do not add up."""
+    """A lower bound of the object count. Not a sum, because all nodes hold parts of each object."""
     return max(
         [len(_names(contents, key)), *(content[key]["count"] for content in contents.values())]
     )

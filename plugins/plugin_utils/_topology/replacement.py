@@ -116,7 +116,7 @@ def check_content(drive: Facts, name: str, expected: Any, deployment: Any) -> li
 
 
 def drive_identity(plan: Facts, hosts: Mapping[str, Facts], name: str) -> dict[str, str]:
-    """The deprecated filter; plugins/filter/drive_identity.yml explains it."""
+    """The deprecated filter drive_identity. See plugins/filter/drive_identity.yml."""
     return dict(zip(("deployment", "drive"), _identity(plan, hosts, name)))
 
 

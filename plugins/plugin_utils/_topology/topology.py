@@ -380,7 +380,8 @@ def _arguments(pools: list[Pool], scheme: str, port: int, override: int) -> dict
         args = [_url(pool, host, drive, scheme, port) for host, drive in pool.endpoints]
         entry: dict[str, Any] = {"args": [argument] if argument is not None else args}
         if pool.set_size > 1:
-            # Set it explicitly, because without a pattern MinIO ignores the symmetry of hosts.
+            # Set the erasure set size explicitly. Without a {1...n} pattern, MinIO would choose a
+            # size without regard to spreading each set evenly over the hosts.
             entry["set-drive-count"] = override or pool.set_size
         config_pools.append(entry)
     return {
@@ -459,7 +460,7 @@ def _parity_fix(pools: list[Pool], broken: Pool, override: bool) -> str:
 
 
 def _count_fix(pool: Pool, override: bool) -> str:
-    """Suggest the nearest number of hosts or drives that works, when no parity fixes the pool."""
+    """Suggest the nearest host or drive count for a pool that no parity makes fault-tolerant."""
     if override:
         return "remove MINIO_ERASURE_SET_DRIVE_COUNT or choose another value"
     hosts, drives = len(pool.hosts), len(pool.drives)

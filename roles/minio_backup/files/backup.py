@@ -36,8 +36,8 @@ from urllib.parse import urlsplit
 import signature
 
 FORMAT = 1
-# File name in the archive, and the admin API call that exports it. MinIO encrypts the configuration with the caller's
-# secret key. That key is in iam.zip, so the archive is self-contained.
+# The cluster exports in a backup: file name in the archive -> the admin API call that produces it. MinIO encrypts config.enc with the caller's secret key. That
+# key is in iam.zip, so the archive is self-contained.
 CLUSTER = {"iam.zip": "export-iam", "buckets.zip": "export-bucket-metadata", "config.enc": "config"}
 ADMIN = "/minio/admin/v3/"
 TIMEOUT = 120
@@ -196,7 +196,7 @@ def write(path: str, content: bytes, mode: int = 0o600) -> None:
 
 
 def said(path: str) -> dict[str, t.Any]:
-    """Read a backup's metadata file. Returns {} for any other file."""
+    """Read a backup's metadata file (NAME.json). Returns {} if the file is not one."""
     try:
         with open(path, encoding="utf-8") as stream:
             about = json.load(stream)

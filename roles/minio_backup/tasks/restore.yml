@@ -17,7 +17,7 @@
     dest: "{{ __minio_backup_fetched }}"
     flat: true
   changed_when: false
-  # Check mode also needs the file, to show its contents.
+  # Fetch the backup in check mode too, because check mode lists its contents.
   check_mode: false
   become: true
   when:

@@ -1,6 +1,6 @@
 ---
-# Variables that all roles share. Every other role depends on this one, which installs nothing.
-# Some defaults read a variable of release 0.1.0 first, so that old inventories keep working (files/former.yml).
+# Variables that all roles share. Every other role depends on this one, which installs nothing. Some defaults first read the variable's name from collection
+# version 0.1.0, so that old inventories keep working (files/former.yml).
 
 # Name of the cluster. It is used in certificates and generated credentials, as the mc alias, and to confirm destroy.yml.
 minio_cluster_name: "{{ minio_server_cluster_name | default('oracle1') }}"
@@ -66,7 +66,7 @@ minio_prometheus_alertmanager_port: 9093
 minio_grafana_port: 3001
 minio_prometheus_node_port: 9100
 
-# Port on which each watchdog reports unreachable servers to the other watchdogs. Do not expose it outside the cluster.
+# Port on which each node's watchdog (role minio_watchdog) tells the others which servers it cannot reach. Do not expose it outside the cluster.
 minio_watchdog_vote_port: 9146
 
 # Virtual IP (VIP): an unused address that fails over between the load balancers. If empty, clients use the load balancers' own addresses.
@@ -76,7 +76,7 @@ minio_lb_address: ""
 # (docs/tls.md).
 minio_domain: ""
 
-# URL path of the load balancer's health check. It hides the listing of a bucket with the same name.
+# URL path of the load balancer's health check. A bucket with that name (here `health`) cannot be listed through the load balancer.
 minio_lb_health_path: /health
 
 # --- Firewall (docs/firewall.md) ---------------------------------------------------------------------------------------
@@ -84,10 +84,10 @@ minio_lb_health_path: /health
 # `enforce` blocks untrusted clients from the cluster's ports. `record` only records them, as a dry run. `none` installs no rules.
 minio_firewall: enforce
 
-# CIDRs that may use the consoles, the admin API, Prometheus, Alertmanager and Grafana. The cluster's own hosts always may.
+# CIDRs that are allowed to use the consoles, the admin API, Prometheus, Alertmanager and Grafana. The cluster's own hosts are always allowed.
 minio_admin_networks: "{{ minio_lb_admin_networks | default(ansible_facts | oracle1.minio.own_networks) }}"
 
-# CIDRs that may connect directly to the nodes, bypassing the load balancers. The cluster's own hosts always may.
+# CIDRs that are allowed to connect directly to the nodes, bypassing the load balancers. The cluster's own hosts are always allowed.
 minio_server_networks: []
 
 # Whether traffic between the hosts goes through a WireGuard VPN. Use it at sites without a private network.
@@ -150,7 +150,8 @@ minio_api_proxy_command: ""
 minio_lock: true
 minio_lock_timeout: 60
 
-# Removed hosts that will never be reachable again. Run site.yml once with their names here to stop the reminders about them.
+# Hosts that were removed from the inventory and will never be reachable again. Run site.yml once with their names here, so that later runs stop trying to
+# uninstall services from them.
 minio_forget_hosts: []
 
 # --- Monitoring --------------------------------------------------------------------------------------------------------

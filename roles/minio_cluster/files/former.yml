@@ -1,5 +1,5 @@
 ---
-# Variables of release 0.1.0 that were renamed or removed. Preflight checks the inventory against this file, and so do playbooks without preflight.
+# Variables that were renamed or removed since version 0.1.0 of this collection. Playbooks check the inventory against this file.
 
 # Old name: new name. If an inventory sets only the old variable, its value becomes the default of the new one.
 renamed:
@@ -35,7 +35,7 @@ renamed:
   minio_prometheus_backup_hours: minio_prometheus_limits
   minio_prometheus_drift_hours: minio_prometheus_limits
 
-# Still supported. They locate the private CA, the secrets and the backup key of a cluster that 0.1.0 installed.
+# Old variables that still work. They locate the private CA, the secrets and the backup key of a cluster that collection version 0.1.0 installed.
 kept:
   - minio_configure_secrets_dir
   - minio_tls_ca_dir
@@ -44,7 +44,7 @@ kept:
   - minio_backup_recipient_key_file
   - minio_backup_recipient_passphrase
 
-# No longer supported. Playbooks fail on these variables and print `fix`.
+# Old variables that are no longer supported. Playbooks fail if one is set, and print its `fix`.
 refused:
   - names: [minio_care_endpoint, minio_backup_admin_endpoint, minio_backup_endpoint, minio_client_url, minio_diagnose_endpoint, minio_prometheus_endpoint,
             minio_report_endpoint, minio_topology_endpoint, minio_upgrade_endpoint, minio_verify_endpoint]
@@ -85,7 +85,7 @@ refused:
   - names: [minio_upgrade_release, minio_client_release]
     fix: use minio_release and minio_release_client
 
-# Ignored. These settings are no longer configurable.
+# Old variables that are ignored, because their settings are no longer configurable.
 fixed:
   - minio_backup_access_key
   - minio_backup_controller_dir

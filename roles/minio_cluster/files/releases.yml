@@ -17,7 +17,7 @@ catalogue:
       module: github.com/minio/minio
       version: v0.0.0-20260212201848-7aac2a2c5b7c
       go: "1.26.12"
-      # Dependencies upgraded to fix the vulnerabilities known in December 2026. docs/releases.md explains how to scan for new ones.
+      # Go modules that the build upgrades, to fix the vulnerabilities known in December 2026. docs/releases.md explains how to scan for new ones.
       libraries: &libraries
         filippo.io/edwards25519: v1.1.1
         github.com/Azure/go-ntlmssp: v0.1.1

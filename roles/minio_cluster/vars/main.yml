@@ -12,7 +12,7 @@ __minio_servers: "{{ groups['minio_server'] | default([]) | sort }}"
 __minio_balancers: "{{ groups['minio_lb'] | default([]) | sort }}"
 __minio_monitors: "{{ groups['minio_monitoring'] | default([]) | sort }}"
 __minio_hosts: "{{ (__minio_servers + __minio_balancers + __minio_monitors) | unique }}"
-# minio_preflight/tasks/members.yml sets __minio_run.
+# The pools, with their hosts in the existing cluster's order. minio_preflight/tasks/members.yml reads that order into __minio_run.
 __minio_pools: "{{ minio_server_pools | oracle1.minio.ordered_pools(__minio_run.order | default([])) }}"
 __minio_down: "{{ __minio_run.down | default([]) }}"
 # True while a node is down. MinIO's configuration is then left unchanged on all nodes.
@@ -36,13 +36,13 @@ __minio_tls_group: minio-tls
 __minio_scheme: "{{ 'https' if __minio_tls else 'http' }}"
 # CA bundle on each host for verifying the cluster's certificates.
 __minio_ca_file: "{{ minio_tls_dir }}/CAs/ca.crt"
-# Content of that CA bundle, which the controller also uses. Empty means the system trust store.
+# The PEM text of the cluster's CA bundle, for the hosts and the controller. Empty means the system trust store.
 __minio_ca: >-
   {{ __minio_tls_authority.bundle if minio_tls_source == 'private_ca'
   else lookup('ansible.builtin.file', minio_tls_ca_file | expanduser | realpath, rstrip=false) if __minio_tls and minio_tls_ca_file else '' }}
 # The certificates that this run has read from each host. They show which CA versions are trusted, and which one signs.
 __minio_tls_hosts: "{{ __minio_hosts | oracle1.minio.host_certificates(hostvars) }}"
-# rotate_ca.yml sets the phase.
+# The private CA: its key, its certificate and the bundle to trust. During a CA rotation, rotate_ca.yml sets __minio_tls_phase to the current step.
 __minio_tls_authority: "{{ lookup('oracle1.minio.authority', hosts=__minio_tls_hosts, phase=__minio_tls_phase | default('keep')) }}"
 
 # Connection options for all modules that call the S3 or admin API.
@@ -51,16 +51,16 @@ __minio_api:
   endpoint: "{{ undef(hint=__minio_refused) if __minio_refused else minio_api_endpoint }}"
   access_key: "{{ minio_api_access_key }}"
   secret_key: "{{ minio_api_secret_key }}"
-  # Include the extra CAs, because some modules also connect to replication peers.
+  # The CA bundle for API calls. It includes minio_tls_extra_authorities, because some modules also connect to replication peers.
   ca_content: "{{ __minio_ca and __minio_ca ~ '\n' ~ minio_tls_extra_authorities | default('') }}"
   proxy_command: "{{ minio_api_proxy_command }}"
-# Error message about variables of release 0.1.0 that are no longer supported. Empty if the inventory has none.
+# Error message about variables of collection version 0.1.0 that are no longer supported. Empty if the inventory has none.
 __minio_refused: "{{ query('ansible.builtin.varnames', '^minio_') | oracle1.minio.refused_variables }}"
 # Admin credentials for modules that run on the nodes. Empty for root: those modules read root's password from the running process.
 __minio_administrator: >-
   {{ {} if minio_api_access_key == minio_server_root_user else {'access_key': minio_api_access_key, 'secret_key': minio_api_secret_key} }}
 
-# The optional manifest file, as {path: content}.
+# The content of minio_configure_manifest_file as {path: content}. Empty if that variable is not set.
 __minio_manifest_file: >-
   {{ {minio_configure_manifest_file: lookup('oracle1.minio.manifest_file', minio_configure_manifest_file)}
   if minio_configure_manifest_file | default('') else {} }}
@@ -72,12 +72,12 @@ __minio_entries: >-
   else __minio_entry_hosts | map('extract', hostvars) | map('oracle1.minio.peer_address', true) | list if minio_api_proxy_command
   else __minio_entry_hosts | map('extract', hostvars) | map('oracle1.minio.entry_address') | list }}
 __minio_entry_port: "{{ minio_lb_port if __minio_balancers else minio_server_api_port }}"
-# Seconds that a client may pause within an upload or a download.
+# Seconds that a client can be idle during an upload or a download before its connection is closed.
 __minio_client_timeout: 120
-# Loopback port on which nginx exposes its counters to the metrics collector. Load balancers with a VIP also use this port number, over UDP, to share
-# client information.
+# Loopback port on which nginx exposes its counters to the metrics collector. Load balancers with a VIP also use this port number, over UDP, to tell each other
+# their client connections, which are reset after a failover.
 __minio_lb_status_port: 9145
-# Loopback port on which nginx holds requests during maintenance.
+# Loopback port of the helper service that makes nginx pause client requests while all nodes restart at once.
 __minio_lb_hold_port: 9147
 
 # Ports of this host that other hosts connect to.
@@ -123,9 +123,9 @@ __minio_proxy: >-
 __minio_architecture: >-
   {{ {'x86_64': 'amd64', 'aarch64': 'arm64'}[ansible_facts.architecture] | default(ansible_facts.architecture) }}
 
-# Each release has its own directory here on the nodes, which allows a rollback.
+# Directory of the MinIO binaries on the nodes. Each release has its own subdirectory, which allows a rollback.
 __minio_server_install_dir: /opt/minio
-# Where minio-healer keeps its state, and the collector reads its status.
+# Directory in which the service minio-healer keeps its state. The metrics collector reads the healer's status from it.
 __minio_healer_state_dir: /var/lib/minio-healer
 
 # The release catalogue, from files/releases.yml.

@@ -2,7 +2,7 @@
 - name: reconcile | Reconcile the manifest
   oracle1.minio.apply:
     derive_secrets: true
-    # Applies only in check mode: bare hosts have no cluster yet, so all objects are reported as new.
+    # In check mode on hosts without MinIO, report all objects as new instead of failing. A real run ignores this option.
     assume_empty_if_unreachable: true
     prune: "{{ minio_configure_prune }}"
     # Never prune the monitoring and backup accounts or their policies. Other roles manage them.

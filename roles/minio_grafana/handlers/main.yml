@@ -5,7 +5,7 @@
     state: restarted
   listen: minio_grafana restart
 
-# With an unreadable or invalid file, Grafana exits shortly after systemd reports it as started.
+# This check is needed because, with an unreadable or invalid configuration file, Grafana exits shortly after systemd reports it as started.
 - name: Check that Grafana keeps running
   oracle1.minio.host:
     units: "{{ __minio_grafana_units }}"

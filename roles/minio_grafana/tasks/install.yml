@@ -14,13 +14,13 @@
     apply:
       environment: "{{ __minio_proxy }}"
   vars:
-    # Becomes the first line of grafana.ini. If it contained a date, every run would restart Grafana.
+    # The header line of grafana.ini. It must be constant: with a date in it, every run would restart Grafana.
     ansible_managed: "{{ __minio_managed }}"
-    # Pass the fully merged settings, because this variable takes precedence over the upstream role's own merge with its defaults.
+    # Merge our settings with the defaults of grafana.grafana.grafana here, because setting grafana_ini overrides that role's own merge.
     grafana_ini: "{{ grafana_ini_default | combine(__minio_grafana_ini, minio_grafana_settings, recursive=true) }}"
-    # The upstream role needs an existing dashboard directory on the controller. This one has no dashboards; provision.yml installs ours.
+    # grafana.grafana.grafana needs an existing dashboard directory on the controller. Give it one without dashboards: provision.yml installs ours.
     grafana_dashboards_dir: "{{ role_path }}/tasks"
-    # The upstream defaults are empty strings, which ansible-core 2.19 and later reject as conditions.
+    # grafana.grafana.grafana defaults the two RHSM variables to "" and uses them as conditions, which ansible-core 2.19 and later rejects.
     grafana_rhsm_subscription: "{{ hostvars[inventory_hostname].grafana_rhsm_subscription | default(false) }}"
     grafana_rhsm_repo: "{{ hostvars[inventory_hostname].grafana_rhsm_repo | default(false) }}"
 

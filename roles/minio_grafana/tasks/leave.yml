@@ -1,5 +1,5 @@
 ---
-# The package and the database stay, because users may have created their own dashboards.
+# When a host leaves the group minio_monitoring, Grafana's package and database stay, because users may have created their own dashboards.
 - name: leave | Check whether this role installed Grafana
   ansible.builtin.stat:
     path: "{{ __minio_grafana_password_file }}"

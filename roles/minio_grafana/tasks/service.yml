@@ -1,5 +1,5 @@
 ---
-# Compares the files with the running process, not with this run's changes. So a restart that an interrupted run missed happens now.
+# Grafana needs a restart if its configuration files are newer than its process. This also catches a restart that an interrupted run missed.
 - name: service | Start Grafana, and check whether it needs a restart
   oracle1.minio.host:
     units: "{{ __minio_grafana_units }}"

@@ -4,7 +4,8 @@ __minio_grafana_repository_key:
   Debian: "{{ grafana_apt_key | default('https://apt.grafana.com/gpg.key') }}"
   RedHat: "{{ grafana_yum_key | default('https://rpm.grafana.com/gpg.key') }}"
 __minio_grafana_binary: /usr/sbin/grafana
-# Which steps can run on this host (plugins/plugin_utils/_grafana.py). tasks/find.yml registers the two results.
+# Which steps of this role can run on this host (plugins/plugin_utils/_grafana.py): it depends on whether Grafana is installed and its package repository is
+# reachable.
 __minio_grafana_state: >-
   {{ minio_grafana_install | bool
   | oracle1.minio.grafana_state(__minio_grafana_found | default({}), __minio_grafana_repository | default({}), ansible_check_mode) }}
@@ -25,7 +26,7 @@ __minio_grafana_password_file: /etc/grafana/minio_admin_password
 __minio_grafana_sources: "{{ minio_grafana_provisioning_dir }}/datasources/minio.yml"
 __minio_grafana_provider: "{{ minio_grafana_provisioning_dir }}/dashboards/minio.yml"
 
-# The modes match those that the package sets below /etc/grafana on every install or upgrade.
+# The files that this role writes for Grafana. Their modes match those that the package sets below /etc/grafana on every install or upgrade.
 __minio_grafana_own_files:
   - {path: "{{ __minio_grafana_sources | dirname }}", state: directory}
   - {path: "{{ __minio_grafana_provider | dirname }}", state: directory}
@@ -41,26 +42,26 @@ __minio_grafana_account:
   group: "{{ minio_grafana_group }}"
   groups: ["{{ __minio_tls_group }}"]
   home: /usr/share/grafana
-# Grafana reads these files only at startup, so a change needs a restart.
+# Grafana's systemd unit, and the files whose change restarts it. Grafana reads them only at startup.
 __minio_grafana_units:
   - name: "{{ minio_grafana_service }}"
     reads:
       - files: "{{ [__minio_grafana_sources, __minio_grafana_provider] + ([minio_tls_dir ~ '/public.crt'] if __minio_tls else [])
           + (['/etc/grafana/grafana.ini'] if minio_grafana_install | bool else []) }}"
 
-# Default of minio_grafana_prometheus_url.
+# URL of the Prometheus on this host. It is the default of minio_grafana_prometheus_url.
 __minio_grafana_own_prometheus: >-
   {{ hostvars[inventory_hostname] | oracle1.minio.grafana_prometheus_url(minio_tls_source, minio_prometheus_listen_address | default(''),
   minio_prometheus_port, minio_prometheus_external_url | default('')) }}
 
-# minio_grafana_settings may override the address, port and protocol.
+# URL of Grafana's API on this host. It respects an address, port or protocol set in minio_grafana_settings.
 __minio_grafana_api: "{{ __minio_grafana_ini.server | combine(minio_grafana_settings.server | default({})) | oracle1.minio.grafana_api_url }}"
 # HTTP statuses that mean the admin login no longer works: password changed in Grafana, SSO only, or a redirect to another domain.
 __minio_grafana_no_login: [301, 302, 401, 403]
 # Health check attempts, two seconds apart. After a start, Prometheus replays its write-ahead log before it responds.
 __minio_grafana_source_retries: 60
 
-# Grafana expands $__file{} itself, so the admin password never passes through the tasks of grafana.grafana.grafana.
+# Our settings for grafana.ini. Grafana expands $__file{} itself, so the admin password never passes through the tasks of grafana.grafana.grafana.
 __minio_grafana_ini:
   server:
     http_addr: "{{ minio_grafana_listen_address }}"

@@ -8,7 +8,7 @@
       - path: /etc/firewalld/services/{{ __minio_firewalld_service }}.xml
         content: "{{ lookup('oracle1.minio.template', 'firewalld.xml.j2') }}"
 
-# Checks firewalld's state, not this run's changes. So a reload that an interrupted run missed happens now.
+# Decide on a reload from the ports that firewalld has loaded, not from this run's changes. This also catches a reload that an interrupted run missed.
 - name: firewalld | Read the ports of the loaded firewalld service
   ansible.builtin.command:
     argv: [firewall-cmd, "--info-service={{ __minio_firewalld_service }}"]

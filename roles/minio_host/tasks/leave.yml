@@ -1,5 +1,5 @@
 ---
-# __minio_leaves lists the parts to remove from this host (plugins/plugin_utils/_members.py). Objects, metrics and backups stay.
+# Uninstalls the components in __minio_leaves (load balancer, monitoring and so on) from a host that left an inventory group. Objects, metrics and backups stay.
 - name: leave | Read the member record to confirm the host's identity
   oracle1.minio.member_info:
   register: __minio_leaver

@@ -24,7 +24,7 @@
     loop_var: __minio_ufw_version
     label: before{{ __minio_ufw_version }}.rules
 
-# `allow` comes last, because the next run checks its result to decide whether this file must run again.
+# `ufw allow` comes last, because later runs skip this task file once that rule exists. An interrupted run is then repeated in full.
 - name: ufw | Open the ports
   ansible.builtin.command:
     argv: "{{ ['ufw'] + __minio_ufw_command | split }}"

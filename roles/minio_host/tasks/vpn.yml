@@ -20,7 +20,7 @@
 # wg syncconf applies pending configuration changes, also those of an interrupted run, without dropping connections.
 - name: vpn | Wait for a WireGuard handshake with each host, on UDP port {{ minio_vpn_port }}
   ansible.builtin.shell:
-    # Only hosts in this play are checked, because others may be down. Columns 4 and 5 are the peer's address and its last handshake.
+    # Check only peers in this play, because others may be down. Columns 4 and 5 of wg's output are the peer's address and its last handshake.
     cmd: >-
       set -o pipefail && wg syncconf {{ __minio_vpn_name }} <(wg-quick strip {{ __minio_vpn_name }}) && wg show {{ __minio_vpn_name }} dump
       | awk '$4 ~ /^({{ ansible_play_hosts | map('extract', hostvars) | map('oracle1.minio.peer_address') | join('|') }})[/]/ && $5 == 0 { silent = 1 }

@@ -39,7 +39,7 @@ __minio_firewall_unit: minio-firewall.service
 __minio_firewall_drop_in: /etc/systemd/system/nftables.service.d/minio.conf
 __minio_firewall_files:
   - path: "{{ __minio_firewall_file }}"
-    # The name of the empty chain contains a checksum, which shows which rule set is loaded.
+    # The rule set, plus an empty chain whose name contains a checksum of the rules. That name shows later runs which rules the kernel has loaded.
     content: "{{ __minio_firewall_text }}table inet oracle1_minio { chain {{ __minio_firewall_name }} { }; }\n"
     validate: nft --check --file %s
   - path: /etc/systemd/system/{{ __minio_firewall_unit }}
@@ -53,7 +53,7 @@ __minio_firewall_files:
       ExecReload=-/usr/bin/systemctl --no-block try-reload-or-restart {{ __minio_firewall_unit }}
       ExecStopPost=-/usr/bin/systemctl --no-block try-reload-or-restart {{ __minio_firewall_unit }}
 
-# The WireGuard VPN between the hosts.
+# Name of the network interface of the WireGuard VPN between the hosts.
 __minio_vpn_name: minio
 __minio_vpn_secrets: "{{ query('oracle1.minio.secret', *__minio_hosts | map('regex_replace', '^', 'vpn:')) }}"
 __minio_vpn_hosts: "{{ __minio_hosts | oracle1.minio.vpn_hosts(hostvars, __minio_vpn_secrets) }}"
@@ -65,12 +65,12 @@ __minio_packages_source: /etc/apt/sources.list.d/oracle1-minio.list
 # Options of oracle1.minio.host_facts: the host names to resolve, and the facts that preflight has already read.
 __minio_host_query: "{{ __minio_hosts | oracle1.minio.host_facts_query(hostvars, __minio_preflight_host.facts | default({})) }}"
 
-# Every host stores the member list, so that a later run can find hosts that were removed from the inventory.
+# File in which every host stores the list of the cluster's hosts, so that a later run can find hosts that were removed from the inventory.
 __minio_host_record_file: /etc/oracle1-minio-members.json
 __minio_host_record: "{{ __minio_run | oracle1.minio.members_record(hostvars, inventory_hostname, minio_cluster_name) }}"
-# The parts to remove. None if the host is unreachable, or if another machine has its address by now.
+# The components to uninstall from this host. Empty if the host is unreachable, or if another machine now has its address.
 __minio_host_leaves: "{{ __minio_leaves if __minio_leaver | oracle1.minio.host_is_member(inventory_hostname, minio_cluster_name, __minio_hosts) else [] }}"
-# The entry points that remove each part, in this order.
+# The role and task file that uninstall each component, in the order in which they run.
 __minio_host_steps:
   - {part: load_balancer, role: minio_lb, tasks: remove}
   - {part: watchdog, role: minio_watchdog, tasks: remove}
@@ -81,7 +81,7 @@ __minio_host_steps:
   - {part: server, role: minio_server, tasks: leave}
   - {part: host, role: minio_tls, tasks: remove}
 
-# The filter host_due_tasks compares this with the host's facts, and returns the task files to run.
+# The desired state of this host. The filter host_due_tasks compares it with the host's facts, and returns the task files to run.
 __minio_host_desired:
   services: "{{ __minio_host_services }}"
   record_outdated: "{{ __minio_member.member is defined and __minio_member.member.record != __minio_host_record }}"

@@ -7,8 +7,8 @@ minio_lb_certificate: "{{ minio_tls_dir }}/public.crt"
 minio_lb_certificate_key: "{{ minio_tls_dir }}/private.key"
 minio_lb_tls_profile: intermediate
 
-# The load balancer blocks requests that exploit known vulnerabilities of the MinIO release; patched builds need no blocking. This maps a rule name
-# from files/rules.yml to the CIDRs that are exempt from it, for example `{replication: [198.51.100.0/24]}` for a site that replicates to this one.
+# Networks that are exempt from the nginx rules that block exploits of known MinIO vulnerabilities (patched builds need no such rules). Maps a rule name from
+# files/rules.yml to CIDRs, for example `{replication: [198.51.100.0/24]}` for a site that replicates to this one.
 minio_lb_exceptions: {}
 
 # CIDRs of trusted reverse proxies. The client IP for rate limits, rules and logs is taken from their X-Forwarded-For header. The header is ignored

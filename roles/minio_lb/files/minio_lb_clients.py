@@ -24,9 +24,9 @@ from collections.abc import Collection, Iterable, Iterator
 from typing import NamedTuple
 
 INTERVAL = 0.5
-# Seconds that a connection is remembered after it was last reported.
+# Seconds for which a client connection is remembered after another load balancer last reported it.
 FRESH = 5.0
-# Number of times the ACKs are sent. At first the network may still route the VIP to the old host.
+# How often the ACKs that trigger the resets are sent. Just after a failover, the network may still route the VIP to the failed load balancer.
 TIMES = 4
 ESTABLISHED = "01"
 # Connections per datagram, few enough to avoid IP fragmentation.
@@ -101,7 +101,7 @@ def hear(link: socket.socket, others: Collection[str]) -> Iterator[Connection]:
 
 
 def segment(address: str, connection: Connection) -> bytes:
-    """A TCP ACK with sequence numbers outside of the client's window."""
+    """Build a TCP ACK with a sequence number outside the client's window. The client's reply makes the local kernel reset the connection."""
     header = struct.pack("!HHLLBBHHH", connection.own, connection.port, 0, 0, 5 << 4, 0x10, 0, 0, 0)
     covered = (
         b"".join(ipaddress.ip_address(end).packed for end in (address, connection.client)) + header

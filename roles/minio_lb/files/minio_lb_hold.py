@@ -23,7 +23,7 @@ YES = b"HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n"
 
 
 def ready() -> None:
-    """Tell systemd that requests are held from now on."""
+    """Tell systemd that the service is ready, so that nginx pauses new requests from now on."""
     address = os.environ.get("NOTIFY_SOCKET", "")
     if address:
         with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as stream:
@@ -49,7 +49,7 @@ async def hold(switch: str, port: int, seconds: float) -> None:
         ready()
     with contextlib.suppress(asyncio.TimeoutError):
         await asyncio.wait_for(over.wait(), seconds)
-    # New requests are no longer held. Keep listening briefly for requests that have already seen the switch file.
+    # Delete the switch file, so that nginx stops pausing new requests. Keep listening briefly for requests that have already seen the file.
     os.unlink(switch)
     over.set()
     await asyncio.sleep(0.2)

@@ -77,7 +77,7 @@
   expressions:
     - "(?i)[?&](sourceip|username|userid|principaltype|securetransport|currenttime|epochtime|useragent|referer)(=|&|$)"
     - "(?i)[?&](signatureversion|authtype|signatureage|groups(?!=true(&|$))|locationconstraint|(existing|request)objecttag[^=&]*)(=|&|$)"
-    # Legitimate clients send these parameters once, and with exactly this capitalization.
+    # Block unusual spellings of the query parameters below. Legitimate clients send each one once, and with exactly this capitalization.
     - "[?&](?!(prefix|delimiter|max-keys|versionId)(=|&|$))(?i:prefix|delimiter|max-keys|versionid)(=|&|$)"
     - "[?&]prefix=.*&prefix="
     # A percent-encoded parameter name, such as %41 for A, would bypass the expressions above.
@@ -93,7 +93,7 @@
 - name: chosen_version
   closes: [SN-2026-016]
   refuses: Uploads that set their own version ID, and so could overwrite a locked version. A replication exception also lifts this rule.
-  # Replication must set the version ID, because a replica keeps the ID of its source.
+  # Networks exempt from the rule `replication` are exempt from this rule too, because a replica must keep the version ID of its source.
   lifted_with: replication
   looks_at: "$request_method?$args"
   expressions:

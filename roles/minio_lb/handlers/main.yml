@@ -12,7 +12,7 @@
     name: nginx
     state: reloaded
   listen: [minio_lb reload, minio_tls certificate]
-  # These handlers are also loaded in plays that only drain nodes, on hosts that may have no nginx.
+  # Run only after this role has configured nginx. Plays that only drain nodes also load these handlers, on hosts that may have no nginx.
   when: __minio_lb_kept is defined
   register: __minio_lb_reloaded
   failed_when:

@@ -1,5 +1,6 @@
 ---
-# Preflight skips nodes outside of --limit. A node with an unknown release needs all request filters, which also block some legitimate requests.
+# With --limit, preflight has not read the release of every node. For an unknown release nginx would need all exploit-blocking rules, and those also block some
+# legitimate requests.
 - name: configure | Read the MinIO release of nodes that preflight skipped
   # Prints the paths of the installed binary and the running binary. Exit status 1 means that one of them is missing.
   ansible.builtin.command:
@@ -16,7 +17,7 @@
   any_errors_fatal: false
   check_mode: false
 
-# Compares the files with the running processes, not with this run's changes. So a reload that an interrupted run missed happens now.
+# A service is reloaded if its files changed after it last loaded them, even in an earlier run. This catches a reload that an interrupted run missed.
 - name: configure | Install the load balancer's packages, files and units
   oracle1.minio.host:
     packages: "{{ __minio_lb_packages[ansible_facts.os_family] + (__minio_lb_address_packages if minio_lb_address else []) }}"

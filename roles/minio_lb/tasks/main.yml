@@ -9,7 +9,8 @@
 - name: Configure nginx, and keepalived if there is a VIP
   ansible.builtin.import_tasks: configure.yml
 
-# Not in configure.yml, which also runs before a rolling restart. After an interrupted restart, nodes that are not ready must stay drained.
+# This task is not in configure.yml, because that file also runs before a rolling restart. It would then resume nodes that an interrupted restart left drained
+# and that are not ready.
 - name: Drain the nodes in minio_lb_drained and resume all others
   oracle1.minio.lb_drain:
     nodes: "{{ minio_lb_drained }}"

@@ -18,10 +18,10 @@ __minio_lb_tries: 3
 __minio_lb_connect_timeout: 2
 __minio_lb_fail_timeout: 1
 
-# Seconds that running transfers may continue after an nginx reload.
+# Seconds that running transfers get to finish after an nginx reload.
 __minio_lb_shutdown_timeout: 3600
 
-# Seconds that a client may keep sending the body of a request that was already rejected.
+# Seconds for which nginx keeps reading and discarding the body of a rejected request, so that the client receives the error.
 __minio_lb_lingering_time: 3600
 
 # Maximum seconds that requests are held while all nodes restart at once. Must stay below the client timeout, which is 60 s in most SDKs.
@@ -32,8 +32,8 @@ __minio_lb_buffer_kib: 64
 __minio_lb_body_buffer_kib: 64
 __minio_lb_ssl_buffer_kib: 16
 
-# Replaces minio_lb_repeat_kib while a node is drained, because a starting node can make other nodes' writes fail. nginx buffers bodies above
-# minio_lb_repeat_kib on disk. Most clients use multipart parts of 5 to 16 MiB.
+# Largest PUT body, in KiB, that nginx buffers for a retry while a node is drained. It is higher than minio_lb_repeat_kib, because a starting node can make
+# other nodes' writes fail. Bodies above minio_lb_repeat_kib go to disk. Most clients use multipart parts of 5 to 16 MiB.
 __minio_lb_repeat_drained_kib: 16384
 
 # Whether nginx buffers responses for slow clients, in memory only.
@@ -53,12 +53,13 @@ __minio_lb_socket_keepalive: true
 
 __minio_lb_layout: >-
   {{ __minio_nodes | oracle1.minio.lb_layout(hostvars, minio_lb_drained) }}
-# The request filters from files/rules.yml that the nodes' current release or their target release needs.
+# The exploit-blocking rules from files/rules.yml that the nodes' current release or their target release needs.
 __minio_lb_rules: >-
   {{ lookup('ansible.builtin.file', role_path ~ '/files/rules.yml') | from_yaml
   | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_node_status.up, hostvars,
   __minio_lb_asked.results | default([])) }}
-# Whether nginx completes a request after its client disconnects. On releases without the fix for DATA-1, a cancelled write can destroy the object.
+# Whether nginx completes a request after its client disconnects. Needed for releases with the bug DATA-1, in which a cancelled write can destroy the object
+# that it overwrites.
 __minio_lb_ignore_client_abort: >-
   {{ [{'closes': ['DATA-1']}]
   | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_node_status.up, hostvars,
@@ -66,12 +67,12 @@ __minio_lb_ignore_client_abort: >-
 __minio_lb_node_status: "{{ __minio_nodes | oracle1.minio.lb_node_status(__minio_down, hostvars) }}"
 # Base domains of virtual-host style requests.
 __minio_lb_domains: "{{ (minio_server_settings.MINIO_DOMAIN | default('') or minio_domain or '') | split(',') | select }}"
-# Always includes 127.0.0.1, which the roles use for their own requests to the load balancer.
+# The addresses that nginx listens on. They always include 127.0.0.1, which the roles use for their own requests to the load balancer.
 __minio_lb_addresses: >-
   {{ minio_lb_listen_addresses + ([] if ['0.0.0.0', '127.0.0.1'] | intersect(minio_lb_listen_addresses) else ['127.0.0.1']) }}
-# Has one file per drained node. It is in /etc/nginx so that SELinux lets nginx read it, and so that it survives a reboot.
+# Directory with one marker file per drained node. It is in /etc/nginx so that SELinux lets nginx read it, and so that it survives a reboot.
 __minio_lb_drained_dir: /etc/nginx/minio_lb_drained
-# The watchdog lists rejoining nodes here. SELinux lets nginx read paths that begin with /run/nginx.
+# Directory in which the watchdog marks nodes that are back but not ready for requests yet. SELinux lets nginx read paths that begin with /run/nginx.
 __minio_lb_returning_dir: /run/nginx_minio_returning
 __minio_lb_settings_file: /etc/nginx/minio_lb.json
 # Settings that the module oracle1.minio.lb_drain and minio_lb_disk.py read on the load balancer.
@@ -86,31 +87,31 @@ __minio_lb_settings:
   log_mib: "{{ minio_lb_log_mib | int }}"
   disk_full: "{{ __minio_lb_disk_full_mark }}"
 
-# A timer that rotates oversized logs, and tells nginx when its disk is nearly full.
+# The script that a timer runs to rotate oversized logs, and to tell nginx when its disk is nearly full.
 __minio_lb_disk_program: /usr/local/lib/minio_lb_disk.py
 __minio_lb_disk_unit: /etc/systemd/system/minio-lb-disk
 __minio_lb_disk_timer: {name: minio-lb-disk.timer}
 __minio_lb_disk_full_mark: /run/nginx_minio_disk_full
 
-# While this file exists, nginx responds with 503 and a Retry-After header of this many seconds.
+# Marker file for a stopped cluster. While it exists, nginx responds with 503 and a Retry-After header of __minio_lb_retry_after seconds.
 __minio_lb_stopped_mark: /etc/nginx/minio_lb_stopped
 __minio_lb_retry_after: 60
 
-# While this service runs, new requests wait. nginx sees the switch file and sends a blocking subrequest to the service.
+# The service that pauses new client requests while all nodes restart at once. While it runs, nginx sends it a blocking subrequest for each request.
 __minio_lb_hold_unit: minio-lb-hold.service
 __minio_lb_hold_program: /usr/local/lib/minio_lb_hold.py
 __minio_lb_hold_switch: /run/nginx_minio_hold/on
 
 # The socket unit keeps the listening ports open while nginx restarts.
 __minio_lb_socket_unit: minio-lb.socket
-# Touched when the ports are opened. If a unit file is newer, the socket is restarted.
+# Timestamp file, touched when the socket unit opens the ports. If a unit file is newer, the socket unit is restarted.
 __minio_lb_listening_stamp: /run/minio_lb.listening
 
 __minio_lb_drop_in: /etc/systemd/system/nginx.service.d/minio_lb.conf
-# Touched when nginx starts or reloads. If a configuration file is newer, nginx is reloaded.
+# Timestamp file, touched when nginx starts or reloads. If a configuration file is newer, nginx is reloaded.
 __minio_lb_stamp: /run/minio_lb.loaded
 
-# The virtual IP (VIP). keepalived gets its own configuration file and unit, so that another keepalived on this host is not affected.
+# The keepalived unit for the virtual IP (VIP). It has its own name and configuration file, so that another keepalived on this host is not affected.
 __minio_lb_address_unit: minio-lb-address.service
 __minio_lb_address_config: /etc/keepalived/minio_lb.conf
 __minio_lb_address_stamp: /run/minio_lb_address.loaded

@@ -48,7 +48,7 @@
       + __minio_awx_found | oracle1.minio.awx_job_problems(__minio_awx_name, __minio_awx_given) }}
 
 - name: awx | Report missing objects in check mode
-  # The modules fail on a reference to an object that does not exist yet.
+  # In check mode, only list the missing objects. The awx.awx modules would fail on a reference to an object that does not exist yet.
   ansible.builtin.debug:
     msg: "Missing in AWX: {{ __minio_awx_missing | join(', ') }}. A run without --check creates them and the objects that depend on them."
   changed_when: true

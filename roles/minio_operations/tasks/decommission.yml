@@ -21,7 +21,8 @@
 
 - name: decommission | Find objects that MinIO would damage
   ansible.builtin.include_tasks: pools/refuse_damage.yml
-  # Skip a decommission in progress: some objects have moved already. Only check mode gets here without minio_topology_writes_stopped.
+  # Skip this check if the decommission is already running, because some objects have moved. Also skip it while clients still write, which only check mode
+  # allows.
   when:
     - minio_topology_writes_stopped | bool
     - not minio_topology_stop | bool

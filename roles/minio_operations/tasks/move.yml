@@ -11,7 +11,7 @@
     __minio_move_drives: "{{ minio_server_drives | map(attribute='path') | map('regex_replace', '/$', '') | list }}"
 
 - name: move | Reject drives of another cluster
-  # If site.yml ran first, the drives belong to a new, empty cluster, and the cutover would send clients to that cluster.
+  # The new nodes' drives must not belong to another cluster. If site.yml ran first, they hold a new, empty cluster, and the cutover would send clients there.
   ansible.builtin.assert:
     that: __minio_move_foreign | length == 0
     quiet: true

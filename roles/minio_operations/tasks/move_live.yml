@@ -60,7 +60,7 @@
     loop_var: __minio_move_site
     label: "{{ __minio_move_site }}"
   register: __minio_move_ended
-  # Tolerate an unreachable old cluster: it may be shut down already. If not, the next task closes its replication port.
+  # Tolerate an unreachable source cluster: it may be shut down already. If it still runs, the next task closes the port that it replicates to.
   failed_when:
     - __minio_move_ended is failed
     - __minio_move_site == 'new' or 'no answer from' not in __minio_move_ended.msg

@@ -27,7 +27,7 @@
   vars:
     __minio_topology_motion: rebalance
     __minio_topology_leaving: "{{ __minio_nodes }}"
-  # Concurrent writes would invalidate the comparison. Only check mode gets here without minio_topology_writes_stopped.
+  # Skip the comparison of the pools' objects while clients still write, which only check mode allows. Writes would invalidate the result.
   when:
     - minio_topology_writes_stopped | bool
     - __minio_topology_uneven.pool.uneven | default(false)

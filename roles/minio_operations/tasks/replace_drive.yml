@@ -33,7 +33,7 @@
     tasks_from: node
   vars:
     __minio_server_action: spared
-    # The node keeps running.
+    # guard: false skips the check that the cluster keeps quorum without this node, because the node keeps running during a drive replacement.
     __minio_server_round: {nodes: ["{{ minio_topology_host }}"], guard: false}
   when:
     - minio_topology_healthy | bool

@@ -30,7 +30,7 @@
     tasks_from: node
   vars:
     __minio_server_action: serving
-    # With --limit, other nodes may still be stopped.
+    # Tolerate stopped nodes if --limit leaves some nodes out of this run.
     minio_server_allow_down: "{{ __minio_nodes | difference(ansible_play_hosts) | length > 0 }}"
 
 - name: start | Resume client traffic

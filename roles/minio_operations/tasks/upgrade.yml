@@ -67,7 +67,7 @@
         tasks_from: switch
       vars:
         __minio_server_release_dir: "{{ __minio_server_install_dir }}/{{ __minio_upgrade_plan.previous }}"
-        # A failure on one node fails all hosts, and ansible_play_hosts then lists only the first. Roll back all of them.
+        # Roll back all hosts of the play. ansible_play_hosts cannot be used: a failure on one node fails all hosts, and it then lists only the first.
         __minio_server_present: "{{ ansible_play_hosts_all }}"
       when: __minio_upgrade_plan.previous | length > 0
 

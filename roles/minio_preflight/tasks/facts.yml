@@ -11,7 +11,7 @@
     peers: "{{ __minio_nodes if __minio_is_server else [] }}"
     unwritten: "{{ __minio_nodes if __minio_is_server and not __minio_names_are_written else [] }}"
     certs_dir: "{{ minio_tls_dir }}"
-    # Only on hosts whose admin API the controller calls directly.
+    # Check that the controller's address is allowed to use the admin API, but only on hosts whose API the controller calls directly.
     admin_networks: "{{ __minio_admin_addresses if inventory_hostname in __minio_entry_hosts and not minio_api_proxy_command else [] }}"
     reached: "{{ __minio_preflight_peers.probes }}"
     shared_address: "{{ __minio_preflight_address if __minio_is_balancer else '' }}"

@@ -12,7 +12,7 @@
   changed_when: false
 
 - name: leavers | Add hosts that were removed from the inventory to minio_leaving
-  # The inventory no longer has their SSH settings, so use those of the current host.
+  # The inventory no longer has the SSH settings of the removed hosts, so they get those of the current host.
   ansible.builtin.add_host:
     name: "{{ __minio_preflight_leaver.key }}"
     groups: minio_leaving

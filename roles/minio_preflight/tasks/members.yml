@@ -1,5 +1,5 @@
 ---
-# The run's first connection to the hosts. A playbook that makes changes sets __minio_needs to the hosts that it requires.
+# This is the run's first connection to the hosts. A playbook that makes changes sets __minio_needs to say which hosts must be up, such as `all` or `quorum`.
 - name: members | Find the reachable hosts and lock the cluster
   when:
     - __minio_preflight_is_due

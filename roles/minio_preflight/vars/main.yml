@@ -1,17 +1,17 @@
 ---
-# The hosts that the playbook needs (see meta/argument_specs.yml). Read-only playbooks leave __minio_needs unset.
+# Which hosts must be reachable: all, quorum, any or api (see meta/argument_specs.yml). Read-only playbooks leave __minio_needs unset.
 __minio_preflight_needs: "{{ __minio_needs | default('all') }}"
-# Query the hosts once per run, and again only if an earlier playbook of the run needed just the API or was read-only.
+# Whether to check which hosts are reachable. That happens once per run, and again if the earlier check was for a read-only or API-only playbook.
 __minio_preflight_is_due: >-
   {{ __minio_run is not defined or (__minio_needs is defined and __minio_run.needs not in ['all', 'quorum', 'any', __minio_needs]) }}
-# Whether this run may change hosts, and so needs the run lock.
+# Whether this run can change hosts, and so must lock the cluster against concurrent runs.
 __minio_preflight_changes: >-
   {{ __minio_needs is defined and not ansible_check_mode and ansible_run_tags | difference(['preflight', 'release', 'verify']) | length > 0 }}
 # The VIP to check for conflicts. Empty while a load balancer is being removed, because it may still hold the VIP.
 __minio_preflight_address: >-
   {{ '' if 'load_balancer' in __minio_run.leaving.values() | map(attribute='parts') | flatten else minio_lb_address }}
 
-# Release names in the catalogue, and the open advisories and data integrity faults of the chosen release.
+# The release names in the catalogue. The next variables hold the unpatched vulnerabilities and data integrity bugs of the chosen release.
 __minio_preflight_known:
   server: "{{ __minio_release_builds.entries | selectattr('component', 'eq', 'server') | map(attribute='release') }}"
   client: "{{ __minio_release_entries | selectattr('component', 'eq', 'client') | map(attribute='release') }}"
@@ -42,7 +42,7 @@ __minio_preflight_compared: >-
   {{ __minio_preflight_all_hosts | oracle1.minio.preflight(__minio_preflight_all_inputs, groups,
   __minio_preflight_variables.plan if __minio_pools == minio_server_pools else __minio_topology,
   __minio_preflight_options, lookup('oracle1.minio.preflight_options', role='minio_preflight')) }}
-# Conflicts between the private CA and the certificates on the hosts. rotate_ca.yml sets the phase.
+# Conflicts between the private CA and the certificates on the hosts. During a CA rotation, rotate_ca.yml sets __minio_tls_phase to the current step.
 __minio_preflight_ca_problems: >-
   {{ lookup('oracle1.minio.authority', hosts=dict(ansible_play_hosts | zip(__minio_preflight_all_hosts | map(attribute='facts.certificates'))),
   phase=__minio_tls_phase | default('keep')).problems if minio_tls_source == 'private_ca' else [] }}
@@ -77,7 +77,7 @@ __minio_preflight_options:
   # hostvars excludes role defaults, so these are the names that the user has set.
   inventory_variables: "{{ hostvars[groups['minio_server'][0]] | list }}"
   grafana_install: "{{ __minio_monitors | map('extract', hostvars) | map(attribute='minio_grafana_install', default=true) }}"
-  # To name the variable when a port is in use.
+  # Each port by its variable, so that the error about a port in use can name the variable to change.
   ports:
     minio_server_api_port: "{{ minio_server_api_port }}"
     minio_server_console_port: "{{ minio_server_console_port }}"

@@ -28,13 +28,13 @@ import urllib.request
 from urllib.parse import urlsplit
 
 TIMEOUT = 3
-# Seconds after which minio-healer counts as stopped, as in module_utils/_node/redundancy.py.
+# Age in seconds of minio-healer's status after which the healer counts as stopped. Keep equal to module_utils/_node/redundancy.py.
 STALE = 300
 # Validity of an X.509 certificate: a sequence of two times, each UTCTime (0x17) or GeneralizedTime (0x18).
 VALIDITY = re.compile(
     rb"\x30[\x1e-\x22](?:\x17\x0d\d{12}Z|\x18\x0f\d{14}Z)(?:\x17\x0d(\d{12}Z)|\x18\x0f(\d{14}Z))"
 )
-# Secrets are left out of the checksum, because a weak secret could be brute-forced from it.
+# Matches the MINIO_* variables that the checksum of the environment leaves out, because a weak secret could be brute-forced from it.
 SECRET = re.compile(r"PASS|SECRET|KEY|TOKEN|ROOT_USER|MINIO_OPTS")
 HELP = {
     "oracle1_minio_certificate_expiry_timestamp_seconds": "Expiry of the certificate, as a Unix timestamp.",
@@ -158,7 +158,7 @@ def repairs(config: dict) -> list[tuple[str, dict, float]]:
     except (OSError, ValueError):
         healer = {}
     if healer and not found:
-        # A stopped healer may have missed an outage, so report a pending repair.
+        # If minio-healer has stopped, report a pending repair: the healer may have missed an outage.
         since = healer["since"] or (
             healer["checked"] if time.time() - healer["checked"] > STALE else 0
         )

@@ -58,7 +58,7 @@
         include: "{{ [__minio_prometheus_archive.folder] | product(__minio_prometheus_archive.programs) | map('join', '/') | list }}"
         owner: root
         group: root
-        # SELinux allows systemd to execute files of this type.
+        # The SELinux type bin_t allows systemd to execute the binary.
         setype: bin_t
       loop: "{{ __minio_prometheus_needed }}"
       loop_control: *archive

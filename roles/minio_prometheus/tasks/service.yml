@@ -1,5 +1,5 @@
 ---
-# Compares the files with the running processes, not with this run's changes. So a reload that an interrupted run missed happens now.
+# A service is reloaded if its files changed after it last loaded them, even in an earlier run. This catches a reload that an interrupted run missed.
 - name: service | Install packages, files and units, and check which services need a reload
   oracle1.minio.host:
     packages: "{{ __minio_prometheus_plan.packages }}"

@@ -1,5 +1,5 @@
 ---
-# OS families that are not listed here have no such packages, and get the upstream release archives.
+# Package names by OS family. Families that are not listed have no Prometheus packages, and get the upstream release archives.
 __minio_prometheus_packages:
   Debian:
     monitor: [prometheus, prometheus-alertmanager]
@@ -37,9 +37,9 @@ __minio_prometheus_paths:
   versions: "{{ __minio_prometheus_versions }}"
 __minio_prometheus_needed: "{{ __minio_prometheus_plan.archives }}"
 __minio_prometheus_cache: "{{ minio_release_cache_dir | default('~/.cache/oracle1.minio') }}"
-# Lists the installed archives. A change to this file restarts the services.
+# File that lists the versions installed from release archives. A change to it restarts the monitoring services.
 __minio_prometheus_versions: /etc/oracle1-minio-monitoring
-# Directories and units that packages would create, for hosts that get archives.
+# The directories and units that distribution packages would create, for hosts that install from upstream release archives.
 __minio_prometheus_unpackaged:
   host:
     - {path: "{{ __minio_prometheus_lib }}", state: directory}
@@ -72,7 +72,7 @@ __minio_prometheus_stamps: /run/oracle1-monitoring
 # The MinIO user that Prometheus scrapes as. It may only read metrics.
 __minio_prometheus_account: prometheus
 __minio_prometheus_account_secret: "{{ lookup('oracle1.minio.secret', 'user:' ~ __minio_prometheus_account) }}"
-# A bcrypt salt has 22 characters. Only some characters, such as O, are valid in the last position.
+# The bcrypt hash of the web password. The salt has 22 characters and ends in O, because bcrypt accepts only a few characters in the last position.
 __minio_prometheus_web_hash: >-
   {{ minio_prometheus_web_password | oracle1.minio.bcrypt(lookup('oracle1.minio.secret', 'prometheus-salt', length=21) ~ 'O') }}
 
@@ -127,7 +127,7 @@ __minio_prometheus_alertmanager_inputs:
   group_interval: "{{ minio_prometheus_group_interval }}"
   repeat_interval: "{{ minio_prometheus_repeat_interval }}"
 
-# Alertmanager 0.23 (Ubuntu 22.04) needs some secrets inline. The whole file is then treated as a secret.
+# The file entry for alertmanager.yml. Alertmanager 0.23 (Ubuntu 22.04) needs some secrets inline; the whole file is then hidden from diffs.
 __minio_prometheus_alertmanager_file: >-
   {{ {'path': __minio_prometheus_dir ~ '/alertmanager.yml', 'group': 'prometheus', 'mode': '0640',
   'validate': __minio_prometheus_bin ~ '/amtool check-config %s',
@@ -190,12 +190,12 @@ __minio_prometheus_exporter_service:
   arguments:
     - --web.listen-address=:{{ minio_prometheus_node_port }}
     - --collector.textfile.directory={{ __minio_prometheus_textfiles }}
-    # Debian's package enables this collector. It takes most of the scrape time, and no rule or dashboard uses it.
+    # Turn off the systemd collector, which Debian's package enables. It takes most of the scrape time, and no rule or dashboard uses it.
     - --no-collector.systemd
-  # Empty turns off ProtectSystem=. With it, node_exporter would report every file system as read-only.
+  # An empty `writes` turns off systemd's ProtectSystem=, under which node_exporter would report every file system as read-only.
   writes: ""
 __minio_prometheus_collector_units: [/etc/systemd/system/oracle1-minio-collect.service, /etc/systemd/system/oracle1-minio-collect.timer]
-# Files on every host.
+# The files that this role installs on every host of the cluster.
 __minio_prometheus_host_files:
   - path: "{{ __minio_prometheus_lib }}"
     state: directory
@@ -211,7 +211,7 @@ __minio_prometheus_host_files:
   - {path: /etc/systemd/system/prometheus-node-exporter.service.d, state: directory}
   - path: /etc/systemd/system/prometheus-node-exporter.service.d/oracle1_minio.conf
     content: "{{ lookup('oracle1.minio.template', 'drop-in.conf.j2', template_vars={'service': __minio_prometheus_exporter_service}) }}"
-# Secrets on monitoring hosts.
+# The files with secrets that this role installs on the monitoring hosts.
 __minio_prometheus_secret_files:
   - {path: "{{ __minio_prometheus_secrets_dir }}", state: directory, mode: "0750"}
   - "{{ __minio_prometheus_secret_contents | oracle1.minio.files_in(__minio_prometheus_secrets_dir, 'secret', '0640') }}"
@@ -249,7 +249,7 @@ __minio_prometheus_removal: >-
 
 # Alert thresholds: the defaults below, overridden by minio_prometheus_limits. Each name states its unit.
 __minio_prometheus_limits: "{{ __minio_prometheus_usual_limits | combine(__minio_prometheus_former_limits, minio_prometheus_limits) }}"
-# Release 0.1.0 had one variable per threshold, such as minio_prometheus_heal_hours. These variables still work.
+# Thresholds set in the style of collection version 0.1.0, with one variable each, such as minio_prometheus_heal_hours. These variables still work.
 __minio_prometheus_former_limits: >-
   {%- set variables = __minio_prometheus_usual_limits | map('regex_replace', '^', 'minio_prometheus_') -%}
   {{ dict(__minio_prometheus_usual_limits | zip(query('ansible.builtin.vars', *variables, default='')) | rejectattr('1', 'eq', '')) }}

@@ -15,6 +15,6 @@
     owner: root
     group: root
     mode: "0600"
-  # The diagnostic archive is large and differs on every run.
+  # Show no diff, because the diagnostic archive is large and differs on every run.
   diff: false
   when: not __minio_report_seen.unreachable | default(false)

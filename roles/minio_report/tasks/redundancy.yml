@@ -6,7 +6,7 @@
     wait_timeout: "{{ __minio_report_repair_timeout | default(0) }}"
   register: __minio_report_redundancy
   become: true
-  # The other nodes track the writes that an unreachable node has missed.
+  # Ignore an unreachable node: the other nodes report the writes that it has missed.
   ignore_unreachable: true
   any_errors_fatal: false
   when: __minio_is_server

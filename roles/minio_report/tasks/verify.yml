@@ -15,7 +15,7 @@
 - name: verify | Wait for pending repairs
   ansible.builtin.import_tasks: redundancy.yml
   vars:
-    # Repairs cannot finish while a node is down.
+    # Do not wait for healing while a node is down, because it cannot finish.
     __minio_report_repair_timeout: "{{ minio_verify_repair_timeout if __minio_report_all_serve else 0 }}"
   when: not ansible_check_mode
 

@@ -16,8 +16,8 @@ minio_server_group: minio-user
 # Address that MinIO listens on. Empty means all addresses.
 minio_server_listen_address: ""
 
-# Whether small objects are stored inline in their metadata file, which is faster. null enables this only on servers with the patch for DATA-5,
-# because healing on other servers can leave stale inline data (docs/releases.md).
+# Whether small objects are stored inline in their metadata file, which is faster. null enables this only on patched servers: on others, healing can keep stale
+# inline data and return wrong bytes (bug DATA-5 in docs/releases.md).
 minio_server_inline_objects: null
 
 # --- Binaries (docs/releases.md) ---------------------------------------------------------------------------------------

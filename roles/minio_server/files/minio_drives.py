@@ -25,7 +25,7 @@ import subprocess
 import sys
 
 NEW = os.path.join(os.path.dirname(os.path.abspath(__file__)), "new-drives")
-# This file exists while playbooks/move.yml copies another cluster's data to this node.
+# Marker file that exists while playbooks/move.yml copies another cluster's data to this node.
 MOVING = os.path.join(os.path.dirname(NEW), "moving")
 FORMAT = ".minio.sys/format.json"
 HEALING = ".minio.sys/buckets/.healing.bin"
@@ -57,10 +57,10 @@ def has_settings(tracker: bytes) -> bool:
     """
     healed = tracker.partition(b"HealedBuckets")[2].partition(b"HealID")[0]
     return (
-        # Unknown format.
+        # No list of healed buckets was found, so the file's format is unknown. Do not block the drive.
         not healed
         or b"Finished\xc3" in tracker
-        # A retry means that everything has been healed once.
+        # A retry count above 0 means that MinIO has already gone through the whole drive once.
         or b"RetryAttempts\x00" not in tracker
         or (b".minio.sys/config" in healed and b".minio.sys/buckets" in healed)
     )
@@ -76,13 +76,13 @@ def is_healing(path: str) -> bool:
 
 
 def give(path: str, user: str, group: str) -> None:
-    """Let the server use the drive."""
+    """Hand the drive to the MinIO user, so that the server can use it."""
     shutil.chown(path, user, group)
     os.chmod(path, 0o750)
 
 
 def withhold(path: str) -> None:
-    """Let the server see that there is a drive, but not use it."""
+    """Make root the drive's owner, so that the server sees the drive but cannot use it."""
     os.chown(path, 0, 0)
     os.chmod(path, 0o700)
 
@@ -125,7 +125,7 @@ def before(path: str, number: str | None, user: str, group: str) -> str:
 
 
 def after(path: str, number: str | None, user: str, group: str) -> str:
-    """Hand a withheld drive to the running server, and return a log message or ""."""
+    """Give the running server a drive that was kept from it during startup. Return a log message or ""."""
     if number is None or os.stat(path).st_uid:
         return ""
     give(path, user, group)

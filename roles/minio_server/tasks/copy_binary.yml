@@ -21,7 +21,7 @@
       when: __minio_server_majority.holders | length > 0
 
     - name: copy_binary | Show which binary would be copied
-      # In check mode the source file and the target directory may not exist yet.
+      # Only report the copy in check mode, because the source file and the target directory might not exist yet.
       ansible.builtin.debug:
         msg: "{{ __minio_server_release_binary }} would be copied"
       changed_when: true
@@ -43,7 +43,7 @@
         owner: root
         group: root
         mode: "0755"
-        # SELinux lets systemd execute files of this type.
+        # The SELinux type bin_t allows systemd to execute the binary.
         setype: bin_t
       when: not ansible_check_mode
 

@@ -1,5 +1,6 @@
 ---
-# Runs in preflight while a node is down. Restarts are deferred then, but some changes cannot be, because other roles would apply them at once.
+# Runs in preflight while a node is down. Restarts are then postponed to a later run. This file rejects changes that cannot wait for a restart, because other
+# roles would apply them at once.
 - name: degraded | Compare the running server with the inventory
   ansible.builtin.import_tasks: compare.yml
 

@@ -1,5 +1,5 @@
 ---
-# Replaces prepare.yml while a node is down. It only reports changes, because a server that restarted with new files could not rejoin the cluster.
+# Runs instead of prepare.yml while a node is down. It only reports changes, because a server that restarted with new files could not rejoin the cluster.
 - name: foresee | Read mounts, devices, CA certificates and installed releases
   ansible.builtin.import_tasks: facts.yml
   vars:

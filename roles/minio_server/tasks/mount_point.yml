@@ -14,8 +14,8 @@
     mode: "0000"
 
 - name: mount_point | Make the directory immutable if the file system allows it
-  # The file module would fail where the file system or a container does not support this. Mode 0000 alone already keeps MinIO out.
-  # Exit status 2 means that chattr is not installed, as on a minimal Debian 13.
+  # Use chattr, because the file module fails where the immutable flag is unsupported, as in some containers. Mode 0000 alone already keeps MinIO out. Exit
+  # status 2 means that chattr is not installed, as on a minimal Debian 13.
   ansible.builtin.command:
     argv: [chattr, +i, "{{ __minio_server_drive.path }}"]
   environment:

@@ -12,7 +12,7 @@
   ansible.builtin.import_tasks: stop.yml
 
 - name: remove | Delete everything on the mounted drives
-  # No module empties a directory without removing it. Paths with no mounted drive are skipped.
+  # Use find, because no Ansible module empties a directory without removing it. Paths with no mounted drive are skipped.
   ansible.builtin.command:
     argv: [find, "{{ __minio_server_drive.path }}", -mindepth, "1", -maxdepth, "1", -print, -exec, rm, -rf, --one-file-system, "{}", +]
   loop: "{{ __minio_server_drive_plan.drives | selectattr('mounted') if minio_server_destroy_data | bool else [] }}"

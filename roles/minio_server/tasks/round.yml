@@ -22,7 +22,7 @@
     __minio_server_action: spared
   when: __minio_server_round.kind != 'start'
 
-# If all nodes restart at once, hold requests. A write in progress could otherwise be lost, along with the object that it overwrites.
+# If all nodes restart at once, the load balancers pause requests. A write in progress could otherwise be lost, along with the object that it overwrites.
 - name: round | Drain the node on the load balancers
   ansible.builtin.include_role:
     name: oracle1.minio.minio_lb
@@ -35,7 +35,7 @@
     - inventory_hostname == __minio_server_round.nodes[0]
 
 - name: round | Create missing buckets in the new pool
-  # Buckets that clients created through nodes with the old pool list are missing in the new pool. This heals only buckets, not objects.
+  # After a pool is added, create the buckets that it lacks: those that clients made through nodes that did not know the pool yet. Objects are not healed.
   oracle1.minio.heal:
     recursive: false
   module_defaults:
@@ -68,7 +68,7 @@
   ansible.builtin.reboot:
     # The module's default command schedules a shutdown, which Debian's SELinux policy forbids.
     reboot_command: systemctl reboot
-    # Large servers can spend ten minutes in firmware.
+    # Allow a long reboot: large servers can spend ten minutes in firmware.
     reboot_timeout: "{{ [minio_server_serve_timeout | int, 900] | max }}"
   when:
     - __minio_server_round.kind == 'alone'

@@ -5,7 +5,7 @@
     state: unmounted
 
 - name: unmount | Remove the immutable flag from the mount point
-  # The file module would fail where the file system or a container does not support this. Exit status 2 means that chattr is not installed.
+  # Use chattr, because the file module fails where the immutable flag is unsupported. Exit status 2 means that chattr is not installed.
   ansible.builtin.command:
     argv: [chattr, -i, "{{ __minio_server_drive.path }}"]
   environment:

@@ -31,9 +31,10 @@ __minio_server_artifact: "{{ (__minio_artifacts.server | default({}))[__minio_ar
 __minio_server_release_dir: "{{ __minio_server_install_dir }}/{{ __minio_server_artifact.release | default('', true) or __minio_release }}"
 __minio_server_release_binary: "{{ __minio_server_release_dir }}/minio"
 
-# The build that most nodes have. Its `checksum` and `holders` are empty if no node has the release.
+# The MinIO binary that most nodes have: its `checksum`, and those nodes as `holders`. Both are empty if no node has the release.
 __minio_server_majority: "{{ ansible_play_hosts | oracle1.minio.server_binary(hostvars) }}"
-# A line of sha256sum: that of the majority, else that of the controller's binary, which may not exist yet in check mode.
+# The expected checksum of the MinIO binary, as a line of sha256sum. It is that of the binary on most nodes, else that of the controller's binary, which might
+# not exist yet in check mode.
 __minio_server_checksum: >-
   {{ __minio_server_majority.checksum or (__minio_server_artifact.sha256 | default('', true)) ~ '  ' ~ __minio_server_release_binary }}
 __minio_server_lacks_binary: "{{ __minio_server_found.results[0].stdout | default('') != __minio_server_checksum }}"
@@ -45,7 +46,7 @@ __minio_server_drives_program: "{{ __minio_server_install_dir }}/minio_drives.py
 __minio_server_empty_drives: >-
   {{ __minio_server_seen.facts.drives | oracle1.minio.server_empty_drives(minio_server_pools, inventory_hostname, hostvars) }}
 
-# MinIO exits if it finds certificates while its endpoints use http, so without TLS it gets an empty directory.
+# The directory for MinIO's --certs-dir. Without TLS it is an empty one, because MinIO exits if it finds certificates while its endpoints use http.
 __minio_server_served_certs_dir: "{{ minio_tls_dir if __minio_tls else '/run/minio/certs' }}"
 
 __minio_server_config:
@@ -58,13 +59,13 @@ __minio_server_trusted: >-
   {{ (__minio_server_seen.facts.certificates.authorities
   or ([__minio_ca | hash('sha1')] if ansible_check_mode and __minio_ca else [])) if __minio_tls else [] }}
 
-# The built-in encryption key is used unless minio_server_settings configures another key or a KMS.
+# File with the key for encryption at rest. It is used unless minio_server_settings configures another key or a KMS.
 __minio_server_key_file: /etc/minio/encryption.key
 __minio_server_has_key: >-
   {{ minio_server_encryption != 'none'
   and minio_server_settings.keys() | select('match', 'MINIO_KMS_(SECRET_KEY|SECRET_KEY_FILE|KES_ENDPOINT|SERVER)$') | length == 0 }}
 
-# Only MINIO_OPTS may differ between nodes. MinIO compares all other settings with its peers at startup.
+# MinIO's command line options (MINIO_OPTS). Only these are allowed to differ between nodes: MinIO compares all other settings with its peers at startup.
 __minio_server_opts:
   - --address {{ minio_server_listen_address }}:{{ minio_server_api_port }}
   - --console-address {{ minio_server_listen_address }}:{{ minio_server_console_port }}
@@ -80,7 +81,8 @@ __minio_server_own:
   # Always set the parity here, because the environment overrides `mc admin config set storage_class`.
   MINIO_STORAGE_CLASS_STANDARD: "{{ 'EC:' ~ __minio_topology.parity if __minio_topology.drives > 1 else none }}"
   MINIO_STORAGE_CLASS_INLINE_BLOCK: "{{ none if minio_server_inline_objects is not none and minio_server_inline_objects | bool else '0' }}"
-  # Only builds with the DATA-5 patch read this variable, and they then ignore the 0 above. So a rollback disables inline data automatically.
+  # Only builds with our patch for stale inline data (DATA-5) read this variable. They then ignore MINIO_STORAGE_CLASS_INLINE_BLOCK=0, which keeps inline
+  # objects off after a rollback to an unpatched build.
   ORACLE1_INLINE_OBJECTS: "{{ 'on' if minio_server_inline_objects is none or minio_server_inline_objects | bool else 'off' }}"
   MINIO_KMS_SECRET_KEY_FILE: "{{ __minio_server_key_file if __minio_server_has_key else none }}"
   MINIO_KMS_AUTO_ENCRYPTION: >-
@@ -94,7 +96,7 @@ __minio_server_own:
   # MinIO ignores this variable. It records which CA certificates were loaded, which happens only at startup.
   ORACLE1_CA_REVISION: "{{ __minio_server_trusted | join | hash('sha256') if __minio_server_trusted else none }}"
 
-# Files that check mode would have changed. They count as changed, so that check mode shows the same restart plan as a real run.
+# The files that would change, in check mode. They count as changed, so that check mode shows the restarts that a real run would make.
 __minio_server_foreseen: "{{ (__minio_server_kept | default({})).paths | default([]) if ansible_check_mode else [] }}"
 __minio_server_pending: >-
   {{ (['binary'] if __minio_server_binary in __minio_server_foreseen or __minio_server_copy | default({}) is changed else [])
@@ -115,7 +117,7 @@ __minio_server_checks: >-
   {{ __minio_server_round | default({}) | oracle1.minio.server_checks(__minio_server_action, repeated=__minio_server_again is defined) }}
 __minio_server_drained: "{{ hostvars[(__minio_balancers + __minio_nodes)[0]].minio_lb_drained | default([]) }}"
 
-# Only settings that still help on kernel 5.10 and later. docs/hosts.md explains which of MinIO's recommendations are left out.
+# Kernel settings for the nodes: only those that still help on kernel 5.10 and later. docs/hosts.md explains which of MinIO's recommendations are left out.
 __minio_server_sysctl:
   vm.swappiness: 1
   vm.vfs_cache_pressure: 50
@@ -155,7 +157,7 @@ __minio_server_files:
     validate: >-
       sh -c 'd=$(mktemp -d) && cp %s $d/{{ __minio_server_unit }} && systemd-analyze verify $d/{{ __minio_server_unit }};
       r=$?; rm -r $d; exit $r'
-# MinIO must own this file, because it opens it with O_NOATIME. It still cannot change it: the unit makes /etc read-only.
+# MinIO's configuration file. MinIO must own it, because it opens it with O_NOATIME. It still cannot change it: the unit makes /etc read-only.
 __minio_server_config_files:
   - {path: "{{ __minio_server_config_file | dirname }}", state: directory}
   - path: "{{ __minio_server_config_file }}"
@@ -188,7 +190,7 @@ __minio_server_removed:
   - {path: "{{ __minio_server_environment_file }}", state: absent}
   - {path: "{{ __minio_server_config_file | dirname }}", state: absent}
   - {path: "{{ __minio_server_binary }}", state: absent}
-  # Keep the directory if it existed before our installation.
+  # Keep the installation directory if MinIO was on this host before the collection managed it.
   - {path: "{{ __minio_server_install_dir }}", state: "{{ 'directory' if __minio_server_seen.facts.programs.minio.before else 'absent' }}"}
   - {path: /var/lib/minio-queue, state: absent}
   - {path: "{{ __minio_server_unit_file }}", state: absent}
@@ -196,7 +198,7 @@ __minio_server_removed:
 __minio_server_drive_files:
   - {path: "{{ __minio_server_install_dir }}", state: directory}
   - {path: "{{ __minio_server_drives_program }}", content: "{{ lookup('ansible.builtin.file', 'minio_drives.py', rstrip=false) }}"}
-  # The marker of stop.yml is still there if the server was started by hand afterwards.
+  # Remove the marker file of stop.yml. It is left over if the server was started by hand instead of by start.yml.
   - {path: "{{ __minio_server_install_dir }}/stopped", state: absent}
   - >-
     {{ __minio_server_empty_drives | oracle1.minio.server_drive_files(__minio_server_install_dir ~ '/new-drives',
@@ -208,7 +210,7 @@ __minio_healer_unit: minio-healer.service
 __minio_healer_unit_file: /etc/systemd/system/{{ __minio_healer_unit }}
 __minio_healer_program_dir: /usr/local/lib/minio_healer
 __minio_healer_settings_file: /etc/minio/healer.json
-# A single drive has no redundancy to heal from.
+# Whether to install the service minio-healer. Never with a single drive, which has no redundancy to heal from.
 __minio_healer_wanted: "{{ __minio_topology.drives > 1 and (minio_server_auto_heal | bool or __minio_healer_scrub_days | int > 0) }}"
 __minio_healer_scrub_days: "{{ minio_server_scrub_days if inventory_hostname == __minio_nodes[0] else 0 }}"
 __minio_healer_settings:
@@ -233,7 +235,7 @@ __minio_healer_sources:
   - _node/redundancy.py
   - _node/xl_meta.py
 __minio_healer_package: "{{ __minio_healer_program_dir }}/module_utils"
-# Tasks flatten the list.
+# The files of the service minio-healer. The list is nested; the tasks flatten it.
 __minio_healer_files:
   - {path: "{{ __minio_healer_package }}/_api", state: directory}
   - {path: "{{ __minio_healer_package }}/_node", state: directory}
@@ -252,14 +254,14 @@ __minio_healer_removed:
 
 # --- The client mc -----------------------------------------------------------------------------------------------------
 
-# Each release of mc has its own directory, and a symlink selects the active one. Only root can read the configuration.
+# Directory of the mc binaries. Each release has its own subdirectory, and a symlink selects the active one. Only root can read mc's configuration.
 __minio_client_install_dir: /opt/minio/client
 __minio_client_link: /usr/local/bin/mc
 __minio_client_config_dir: /root/.mc
 __minio_client_binary: "{{ ((__minio_artifacts.client | default({}))[__minio_architecture] | default({})).path | default('', true) }}"
 __minio_client_release_dir: "{{ __minio_client_install_dir }}/{{ minio_release_client }}"
 
-# mc connects to the first that exists of: the VIP, the load balancer on this node, another load balancer, the node itself.
+# The address that mc connects to. In order of preference: the VIP, the load balancer on this node, another load balancer, the node itself.
 __minio_client_host: >-
   {{ inventory_hostname if __minio_is_balancer or not __minio_balancers else __minio_balancers | first }}
 __minio_client_url: >-
@@ -274,7 +276,7 @@ __minio_client_alias:
   path: auto
 
 __minio_client_ca_file: "{{ __minio_client_config_dir }}/certs/CAs/{{ minio_cluster_name }}.crt"
-# Tasks flatten the list.
+# The files of the client mc. The list is nested; the tasks flatten it.
 __minio_client_files:
   - {path: "{{ __minio_client_link }}", state: link, target: "{{ __minio_client_release_dir }}/mc"}
   - {path: "{{ __minio_client_ca_file | dirname }}", state: directory, mode: "0700"}

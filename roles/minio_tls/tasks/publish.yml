@@ -8,7 +8,7 @@
       - path: "{{ minio_tls_dir }}/CAs/extra.crt"
         state: "{{ 'file' if minio_tls_extra_authorities else 'absent' }}"
         content: "{{ minio_tls_extra_authorities }}"
-      # MinIO polls symlinks every 10 seconds. With regular files it would miss a replacement by rename.
+      # Use symlinks, because MinIO checks them for a new certificate every 10 seconds. It would miss a regular file that is replaced by a rename.
       - {path: "{{ minio_tls_dir }}/public.crt", state: link, target: node.crt}
       - {path: "{{ minio_tls_dir }}/private.key", state: link, target: node.key}
   notify: minio_tls certificate

@@ -11,7 +11,7 @@ __minio_tls_needed: >-
   shared_name=minio_tls_shared_name, vip=minio_lb_address, domain=minio_domain, extra=minio_tls_extra_names) }}
 
 __minio_tls_current: "{{ __minio_host_state.facts.certificates }}"
-# Only for the private CA. Unless `up_to_date` is true, the modules of community.crypto decide what changes.
+# Compares this host's TLS files with what the private CA would install. If `up_to_date` is true, the slow community.crypto tasks are skipped.
 __minio_tls_status: >-
   {{ __minio_tls_current | oracle1.minio.tls_status(
   __minio_tls_current.certificate | community.crypto.x509_certificate_info if __minio_tls_current.certificate else {},

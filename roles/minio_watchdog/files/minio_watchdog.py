@@ -66,35 +66,33 @@ from email.utils import parsedate_to_datetime
 from typing import Any, NamedTuple
 
 INTERVAL = 1.0
-# REST: minimum seconds between two kills. GRACE: seconds that a server must have been ready before it may be killed,
-# because a new process may be busy starting and has no stale writes.
+# REST: minimum seconds between two kills of the local server. GRACE: seconds after a server became ready in which it is not killed, because a new process can
+# be busy starting and has no stale writes.
 REST = 60.0
 GRACE = 20.0
-# Consecutive rounds in which a server must miss a peer before it gets no requests. Other nodes may be slower to notice
-# a lost host.
+# Consecutive probe cycles in which a server must fail to reach a peer before nginx stops using it. Other nodes can be slower to notice a lost host.
 PARTED = 3
-# The patched server needs at most this many consecutive good probes. This header of its liveness response identifies
-# it.
+# PATCHED_SETTLE: consecutive good probes after which a patched MinIO gets requests again. PATCHED: the response header that identifies a patched MinIO.
 PATCHED_SETTLE, PATCHED = 5, b"\nx-minio-repair-pending:"
 # Probes per connection. A TLS handshake costs forty times as much as a probe, but the number must be small, to detect a
 # server that accepts no new connections.
 QUESTIONS = 10
-# Number of rounds without a pause after a host has gone.
+# Number of probe cycles that run without a pause once a host stops accepting TCP connections.
 URGENT = 5
-# Seconds between two view updates to the other watchdogs. Also the interval and timeout for reconnecting to one.
+# Seconds between two reports of unreachable servers to the other watchdogs. Also the interval and timeout for reconnecting to a watchdog.
 PULSE = 0.2
-# Maximum number of connected listeners. It must be below the limit on open files.
+# Maximum number of clients on the port on which this watchdog reports to the others. It must be below the limit on open files.
 LISTENERS = 500
-# Seconds for which a node's view is valid (two rounds). A node that was frozen first sends its stale view.
+# Seconds (two probe cycles) for which a node's report of unreachable servers is valid. It expires because a node that was frozen first sends a stale one.
 FRESH = 7.0
 LIVE, CLUSTER = "/minio/health/live", "/minio/health/cluster"
 TABLE = "inet minio_watchdog"
-# Packet mark that lets the watchdog's own probes through the fence.
+# Packet mark (SO_MARK) of the watchdog's own probes. The nftables rules that block a hung server let these packets through.
 MARK = 0x6D696E
 # An open connection, and the number of probes sent on it.
 Link = tuple[socket.socket, int]
 ANSWERS, REFUSES, SILENT, GONE, UNKNOWN = "answers", "refuses", "silent", "gone", "unknown"
-# Errors that mean that the host is gone.
+# Socket errors that mean that the whole host is unreachable, not only its MinIO server.
 UNREACHABLE = (errno.EHOSTUNREACH, errno.ENETUNREACH, errno.EHOSTDOWN, errno.ETIMEDOUT)
 
 
@@ -114,7 +112,7 @@ class Answer(NamedTuple):
 
 @dataclass
 class Track:
-    """A server's last probe result, and counters of consecutive rounds.
+    """A server's last probe result, and for how many consecutive probe cycles each condition has held.
 
     `silent`, `gone`: it was silent, or its host was gone.
     `alone`: it was silent while all others responded.
@@ -128,7 +126,7 @@ class Track:
     alone: int = 0
     good: int = 0
     parted: int = 0
-    # None until the current server process has answered a liveness probe.
+    # Whether the server runs a patched MinIO build. None until its current process has answered a liveness probe.
     patched: bool | None = None
 
     def has_answered(self, times: int) -> bool:
@@ -161,7 +159,7 @@ class Watch:
     links: dict[str, list[Link]] = field(default_factory=lambda: defaultdict(list))
 
     def note(self, answers: Mapping[str, Answer], drained: Collection[str] = ()) -> None:
-        """Record one round of probes. Drained servers never count as away: the playbook that drained them waits for them."""
+        """Record the results of one probe cycle. A drained server is never marked as unhealthy: the playbook that drained it waits for its recovery."""
         quiet = [name for name, answer in answers.items() if answer.kind != ANSWERS]
         self.spared = self.spared and self.settings["own"] in quiet
         self.astray = astray(answers, self.settings["clock"])
@@ -172,10 +170,10 @@ class Watch:
                 track.patched = answer.patched
             track.silent = track.silent + 1 if answer.kind in (SILENT, GONE) else 0
             track.gone = track.gone + 1 if answer.kind == GONE else 0
-            # Count only while all others respond. Otherwise this host may be the isolated one.
+            # Count a timeout only while all other servers respond. Otherwise this host could be the isolated one.
             track.alone = track.alone + 1 if track.silent and quiet == [name] else 0
             track.good = track.good + 1 if answer.status == 200 and name != self.astray else 0
-            # A host without power is silent, and may be back before any probe was refused.
+            # Repeated timeouts also count as down: a host without power refuses no connection, and can be back before any probe is refused.
             down = answer.kind == REFUSES or track.silent >= self.settings["kill_after"]
             if (down or name == self.astray) and name not in drained:
                 self.away.add(name)
@@ -196,18 +194,18 @@ class Watch:
 
     @property
     def urgent(self) -> bool:
-        """Whether a host has just gone. All clients may be stalled until a majority has noticed."""
+        """Whether a host has just stopped accepting connections. Probes then run without a pause, because clients can stall until the host is fenced."""
         return any(0 < track.gone < URGENT for track in self.tracks.values())
 
     def ripe(self, track: Track) -> bool:
-        """Whether a server has been the only silent one for long enough to be fenced."""
+        """Whether a server has been the only unresponsive one for long enough to block connections to it."""
         return bool(track.gone and track.alone) or (
             self.settings["fence"] and track.alone >= self.settings["fence_after"]
         )
 
     @property
     def suspect(self) -> str | None:
-        """The server that this node fences or wants to fence, which needs a majority vote."""
+        """The server that this node blocks (fences) or wants to block. Blocking needs a majority of the nodes."""
         if not self.settings["own"]:
             return None
         return self.fenced or next(
@@ -220,14 +218,14 @@ class Watch:
         )
 
     def hear(self, views: Mapping[str, Collection[str] | None]) -> None:
-        """Record the other nodes' votes on the suspect."""
+        """Record whether a majority of the nodes also cannot reach the server that this node wants to block."""
         self.agreed = majority(self.suspect or "", self.settings["own"], self.tracks, views)
         self.doubted = 0 if self.agreed else self.doubted + 1
 
     def compare(
         self, views: Mapping[str, Collection[str] | None], drained: Collection[str] = ()
     ) -> None:
-        """Mark servers that cannot reach a peer as away, provided that one server is fully connected."""
+        """Mark servers that cannot reach a peer for nginx to avoid, provided that another server reaches all peers."""
         missed = {name for view in views.values() for name in view or ()}
         whole = any(
             view is not None and not view and name not in missed for name, view in views.items()
@@ -239,7 +237,7 @@ class Watch:
                 track.good = 0
 
     def returning(self, drained: Collection[str], groups: Collection[Collection[str]]) -> set[str]:
-        """The servers in `away` that nginx should avoid: the largest group that it is configured for, or none if no other server is healthy."""
+        """The unhealthy servers that nginx should avoid: the largest set for which it has an upstream group. Empty if no other server is healthy."""
         kept = set(drained)
         if not any(
             track.good for name, track in self.tracks.items() if name not in self.away | kept
@@ -295,7 +293,7 @@ def astray(answers: Mapping[str, Answer], limit: float) -> str | None:
 def majority(
     suspect: str, own: str, servers: Collection[str], views: Mapping[str, Collection[str] | None]
 ) -> bool:
-    """Whether more than half of all nodes, including this one, cannot reach the suspect.
+    """Whether more than half of all nodes, including this one, cannot reach the server `suspect`.
 
     `views`: the unreachable servers that each node reports, or None if it reports nothing. The suspect has no vote.
     """
@@ -355,14 +353,14 @@ def ask(
 
 
 def connect(server: Mapping[str, Any], deadline: float, tls: bool) -> socket.socket:
-    """Open a connection to the server that bypasses the fence."""
+    """Open a probe connection to the server. Its packet mark lets it through the nftables rules that block a hung server."""
     family, kind, protocol, _name, address = socket.getaddrinfo(
         server["address"], server["port"], type=socket.SOCK_STREAM
     )[0]
     link = socket.socket(family, kind, protocol)
     try:
         with contextlib.suppress(OSError):
-            # A kernel without SO_MARK (an emulated host) cannot fence either. This must not count as a failed probe.
+            # Ignore a kernel without SO_MARK (an emulated host), so that the probe does not fail. Such a kernel cannot block servers either.
             link.setsockopt(socket.SOL_SOCKET, socket.SO_MARK, MARK)
         link.settimeout(left(deadline))
         link.connect(address)
@@ -407,7 +405,7 @@ class Peer(threading.Thread):
         return self.missed >= self.gone_after
 
     def says(self, about: str) -> list[str] | None:
-        """The peer's list `unreachable` or `fenced`, or None if its view is missing or stale."""
+        """The servers that the other node reports as `unreachable` or `fenced`, or None if its report is missing or stale."""
         view = self.view.get(about) if time.monotonic() - self.since <= FRESH else None
         return [str(name) for name in view] if isinstance(view, list) else None
 
@@ -418,7 +416,7 @@ class Peer(threading.Thread):
             time.sleep(max(0.0, PULSE - (time.monotonic() - begin)))
 
     def look(self) -> None:
-        """Connect to the peer, and read its views until it stops sending."""
+        """Connect to the other node's watchdog, and read its reports until it stops sending."""
         try:
             link = socket.create_connection(self.address, timeout=PULSE)
         except OSError as error:
@@ -439,7 +437,7 @@ class Peer(threading.Thread):
 
 
 class Voice(threading.Thread):
-    """A thread that publishes this node's view as JSON lines: on connect, and then at every pulse.
+    """A thread that sends the other watchdogs this node's unreachable servers as JSON lines: on connect, and then every PULSE seconds.
 
     It reads no input, so clients cannot send it anything harmful.
     """
@@ -447,8 +445,7 @@ class Voice(threading.Thread):
     def __init__(self, port: int) -> None:
         super().__init__(daemon=True)
         both = socket.has_dualstack_ipv6()
-        # With a large backlog the kernel keeps accepting connections while all processes are frozen, so the host does
-        # not look gone.
+        # Keep the listen backlog small. With a large one the kernel accepts connections while all processes are frozen, and the host still looks alive.
         self.socket = socket.create_server(
             ("", port),
             family=socket.AF_INET6 if both else socket.AF_INET,
@@ -479,7 +476,7 @@ class Voice(threading.Thread):
                 json.dumps({**self.view, "age": min(1e6, time.monotonic() - self.since)}).encode()
                 + b"\n"
             )
-            # A dropped listener reconnects.
+            # Keep only the newest LISTENERS connections. A watchdog that is dropped reconnects.
             listeners = (listeners + [link for link in told if heard(link, line)])[-LISTENERS:]
 
 
@@ -492,7 +489,7 @@ def heard(link: socket.socket, line: bytes) -> bool:
 
 
 def rules(addresses: list[str], port: int, own: int | None) -> str:
-    """Build the nftables rules of a fence.
+    """Build the nftables rules that fence a server, that is, cut this host's connections with it.
 
     They reset connections to the fenced server, except probes, and its connections to the local port `own`. A server
     that resumes must not write to other nodes' drives before its own node has killed it.
@@ -654,15 +651,14 @@ def versions() -> list[float]:
 
 
 def speak(settings: Mapping[str, Any]) -> Voice | None:
-    """Start publishing this node's view. Returns None on a host that is only a load balancer."""
+    """Start reporting this node's unreachable servers to the other watchdogs. Returns None on a host that is only a load balancer."""
     if not settings["own"]:
         return None
     port = settings["servers"][settings["own"]]["vote_port"]
     try:
         voice = Voice(port)
     except OSError as error:
-        # Keep running, so that a hung server is still killed. Without this node's vote the others only fence less
-        # often.
+        # Keep running without the port, so that a hung local server is still killed. The other nodes only lose this node's vote on blocking a server.
         say(
             f"cannot publish this node's view on port {port}: {error}. Free the port or set minio_watchdog_vote_port"
         )
@@ -681,7 +677,7 @@ def look(
     drained = os.listdir(balancer["directory"]) if balancer else []
 
     def question(name: str) -> Answer:
-        # A load balancer checks write quorum instead of liveness for a server that is fenced or away.
+        # For a server that it blocks or avoids, a load balancer probes write quorum instead of liveness, to know when the server can serve again.
         useful = not own if name == watch.fenced else balancer and name in watch.away
         known = watch.tracks.get(name, Track()).patched is not None
         timeout = PULSE if name in peers and peers[name].gone else settings["timeout"]
@@ -695,7 +691,7 @@ def look(
 
     asked = {name: pool.submit(question, name) for name in servers}
     watch.note({name: answered(future, peers.get(name)) for name, future in asked.items()}, drained)
-    # Publish the view before deciding, because the other nodes may be about to vote.
+    # Report the unreachable servers before acting, because the other nodes may be about to vote on blocking one.
     tell(watch.unreachable, watch.fenced)
     views = {name: peer.says("unreachable") for name, peer in peers.items()}
     if balancer:
@@ -705,7 +701,7 @@ def look(
             drained,
         )
     leave_out(watch, watch.returning(drained, balancer["groups"]) if balancer else set())
-    # A peer that fences this node also refuses its probes.
+    # Kill the local server if another node has fenced it, since its pending writes are stale. Such a node also refuses our probes.
     if own and any(
         own in (peer.says("fenced") or [])
         for name, peer in peers.items()
@@ -728,7 +724,7 @@ def look(
 
 
 def answered(question: Future[Answer], peer: Peer | None) -> Answer:
-    """Wait for a probe's result, but stop waiting if the host is gone. A response always counts."""
+    """Wait for a probe's result, but give up once the server's host stops accepting TCP connections. A response that has arrived is always used."""
     while not wait([question], PULSE).done:
         if peer and peer.gone:
             return Answer(GONE)
@@ -766,7 +762,7 @@ def leave_out(watch: Watch, wanted: set[str]) -> None:
 
 
 def act(watch: Watch, verb: str, name: str) -> None:
-    """Carry out a kill, fence or lift."""
+    """Carry out one action: kill the local server, fence a server (block connections to it), or lift the fence."""
     if verb.startswith("kill") and kill(
         watch.settings["unit"], watch, fenced=verb == "kill fenced"
     ):
@@ -782,8 +778,7 @@ def act(watch: Watch, verb: str, name: str) -> None:
         watch.fenced = None
         lift()
         if watch.settings["balancer"]:
-            # The local server needs its peer at once. Clients must wait until it is healthy, as for any returning
-            # server.
+            # Unblock the server at once for the local MinIO, but keep client requests away from it until it is healthy.
             watch.away.add(name)
         say(
             f"lifted the fence: {name} "

@@ -11,14 +11,14 @@ __minio_watchdog_packages: [nftables, "{{ {'RedHat': 'iproute'}[ansible_facts.os
 __minio_watchdog_limits:
   # Timeout of a liveness probe in seconds. Each server is probed once a second, and again at once after a timeout.
   timeout: 1.5
-  # Consecutive failed TCP connections to a host, at five a second, before the other hosts fence its server.
+  # Consecutive failed TCP connections to a host, at five a second, before the other hosts fence its server (block connections to it).
   gone_after: 5
   # Consecutive probe timeouts before the server's own node kills it.
   kill_after: 3
   # Consecutive probe timeouts before the other hosts fence the server, with minio_watchdog_fence.
   fence_after: 4
-  # Consecutive successful probes before a node lifts a fence. Higher than kill_after, so that the kill comes first.
-  # Hosts that are only load balancers use `settle` instead.
+  # Consecutive successful probes before a node unblocks a fenced server. Higher than kill_after, so that the server is killed first. Hosts that are only load
+  # balancers use `settle` instead.
   lift_after: 5
   # Consecutive probes, one a second, in which a returning server must report write quorum before load balancers use it again.
   # For the patched server 5 are enough.

@@ -10,16 +10,16 @@ minio_server_drives:
     device: /dev/vdb
     format: true  # only a blank device (no file system or partition signature) is formatted
 
-# There is no DNS on the demo's hosts.
+# Add the node names to /etc/hosts, because the demo's network has no DNS.
 minio_server_manage_hosts_file: true
 
-# Three hosts share one machine, with 4 GiB drives and shared CPU cores: below the recommended minimum.
+# Only warn about low resources: the three demo hosts share one machine's CPU cores and have 4 GiB drives, which is below the minimum.
 minio_preflight_resources: warn
 
-# The controller's address on the lab network. It may connect to the nodes directly.
+# Let the controller (198.18.1.1 on the demo's network) connect directly to the nodes, bypassing the load balancers.
 minio_server_networks: [198.18.1.1]
 
-# The virtual IP (VIP): an unused address on the lab network.
+# The virtual IP (VIP): an unused address on the demo's network.
 minio_lb_address: 198.18.1.10
 
 # If Grafana's package repository is unreachable, warn and continue without Grafana.

@@ -10,7 +10,7 @@ minio_cluster_name: oracle1
 ansible_user: ansible
 # Seconds to wait for SSH and sudo on a busy host. Set here so that it also applies without the repository's ansible.cfg.
 ansible_ssh_timeout: 60
-# Keep SSH control sockets separate per cluster, because hosts of different clusters may have the same addresses.
+# One directory of SSH control sockets per cluster. Hosts of two clusters may have equal addresses, and must not share an SSH connection.
 ansible_control_path_dir: ~/.ansible/cp/{{ minio_cluster_name }}
 
 # The data drives (disks): the same mount points on every node, one file system per drive, never the OS drive.

@@ -21,7 +21,7 @@ minio_configure_manifest:
       #     transition_days: 30
       #     transition_tier: GLACIER
 
-    # Models (models/) and knowledge graphs (knowledge/).
+    # Bucket for machine learning models (prefix models/) and knowledge graphs (prefix knowledge/).
     - name: oracle1-models
       access: private
       tags: {service: models, visibility: private}
@@ -44,7 +44,7 @@ minio_configure_manifest:
         - id: time-to-live
           expire_days: 7
 
-    # Overwritten and deleted versions are kept for 90 days. The 3 newest noncurrent versions are kept beyond that.
+    # Bucket for backups. Overwritten and deleted versions are kept for 90 days. The 3 newest noncurrent versions of an object do not expire.
     - name: oracle1-backups
       access: private
       versioning: enabled
@@ -70,15 +70,15 @@ minio_configure_manifest:
     - name: document-analyzer
       buckets: {oracle1-documents: read-only, oracle1-cache: read-write}
       policies_authoritative: true
-    # Stores knowledge graphs in the models bucket.
+    # Sample user of a service that stores knowledge graphs in the models bucket.
     - name: knowledge
       buckets: {oracle1-models/knowledge: read-write}
       policies_authoritative: true
-    # Stores optimised models.
+    # Sample user of a service that stores optimised models in the models bucket.
     - name: genetic
       buckets: {oracle1-models/models: read-write}
       policies_authoritative: true
-    # Has read-only access to the models.
+    # Sample user for edge devices, with read-only access to the models.
     - name: edge
       buckets: {oracle1-models/models: read-only}
       policies_authoritative: true

@@ -1,5 +1,5 @@
 ---
-# Service account rotation by rotate_credentials.yml.
+# Settings of rotate_credentials.yml for rotating service accounts.
 
 # Service accounts to rotate, as [{access_key: OLD, successor: NEW}], and whether to remove the old accounts now (the second step).
 minio_accounts: "{{ minio_care_accounts | default([]) }}"

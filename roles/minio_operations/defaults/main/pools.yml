@@ -13,5 +13,6 @@ minio_topology_stop: false
 # Confirm that no client writes. Writes can be lost while MinIO moves objects (docs/topology.md). Reads can continue.
 minio_topology_writes_stopped: false
 
-# Move outdated copies of objects that are newer in another pool to .minio.sys/superseded on their drives. Otherwise MinIO would restore them.
+# Whether to move an outdated copy of an object to .minio.sys/superseded on its drive if another pool has a newer copy. Otherwise MinIO would bring the outdated
+# copy back when it moves the pool's objects.
 minio_topology_set_aside: false

@@ -9,7 +9,7 @@ minio_adopt_ca_file: ""
 minio_adopt_hosts: []
 minio_adopt_into: ""
 
-# Per node: the old host and the directories to copy from. adopt.yml writes this variable.
+# Per node: the host of the existing cluster, and its directories, from which move.yml copies the data. adopt.yml writes this variable.
 minio_move_from: {}
 
 # Whether to cut over: stop the old cluster and start the new one. If false, move.yml only copies data.

@@ -1,6 +1,6 @@
 ---
 - name: awx | credentials | Create a credential type for each secret
-  # One type per secret, because AWX does not allow changing the fields of a credential type that is in use.
+  # One credential type per secret, because AWX does not allow changing the fields of a credential type that is in use.
   awx.awx.credential_type:
     name: MinIO variable {{ __minio_awx_secret }}
     kind: cloud

@@ -1,6 +1,6 @@
 ---
 - name: awx | jobs | Create an instance group that serializes jobs that change the cluster
-  # Copies the pod settings of the default group. If that is not a container group, one AWX instance runs the jobs.
+  # The new instance group copies the pod settings of AWX's default group. If the default is not a container group, one AWX instance runs the jobs.
   awx.awx.instance_group:
     name: "{{ __minio_awx_name }}"
     max_concurrent_jobs: 1
@@ -8,7 +8,7 @@
     pod_spec_override: "{{ __minio_awx_pods.pod_spec_override | default(omit, true) }}"
     credential: "{{ __minio_awx_pods.credential | default(omit, true) }}"
     policy_instance_minimum: "{{ omit if __minio_awx_pods else 1 }}"
-  # Create it only once, so that limits changed in AWX are kept.
+  # Create the instance group only if it is missing, so that limits changed in AWX are kept.
   when: __minio_awx_name not in __minio_awx_found.groups | map(attribute='name')
 
 - name: awx | jobs | Create the job templates
@@ -24,7 +24,7 @@
     ask_limit_on_launch: "{{ __minio_awx_template.limit | default(false) }}"
     diff_mode: "{{ __minio_awx_template.type | default('run') == 'check' }}"
     credentials: "{{ __minio_awx_credentials + [minio_awx_vault_credential] | select }}"
-    # Concurrent jobs would conflict on the cluster, and a job slice would see only some of the nodes.
+    # Jobs that change the cluster use an instance group that runs one job at a time. They are not sliced: a slice would see only some of the nodes.
     instance_groups: "{{ [__minio_awx_name] if __minio_awx_template.name in __minio_awx_serialized else omit }}"
     prevent_instance_group_fallback: "{{ __minio_awx_template.name in __minio_awx_serialized }}"
     allow_simultaneous: false

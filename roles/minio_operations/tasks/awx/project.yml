@@ -33,7 +33,7 @@
         kind: ""
 
     - name: awx | project | Point jobs at the inventory's files
-      # The inventory plugin awx_project reads this group. Inventory syncs do not delete it.
+      # This AWX group passes the inventory's path to the inventory plugin awx_project. Inventory syncs do not delete it.
       awx.awx.group:
         name: awx_project
         description: Jobs read hosts and variables from this path in the project, not from this inventory.

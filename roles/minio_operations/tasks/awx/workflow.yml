@@ -25,7 +25,7 @@
     label: "{{ __minio_awx_step.name }}"
 
 - name: awx | workflow | Link the workflow nodes
-  # A separate task, because the module looks up the successors of an approval node in the wrong place.
+  # The links between workflow nodes are a separate task, because the module looks up the successors of an approval node in the wrong place.
   awx.awx.workflow_job_template_node:
     identifier: "{{ __minio_awx_step.name }}"
     workflow_job_template: "{{ __minio_awx_name }} - Upgrade with approval"

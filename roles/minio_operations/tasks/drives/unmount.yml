@@ -11,7 +11,7 @@
     - __minio_topology_unmounted.msg is not search('busy')
 
 - name: drives | unmount | Unmount lazily if MinIO still has open files on the drive
-  # The module cannot unmount lazily.
+  # Use the umount command, because ansible.posix.mount cannot unmount lazily.
   ansible.builtin.command:
     argv: [umount, --lazy, "{{ minio_topology_drive }}"]
   changed_when: true

@@ -1,5 +1,5 @@
 ---
-# A write that selected this pool before the decommission began still lands in it, however long the request takes.
+# Moves objects that arrived in the pool during its decommission. An upload that began before the decommission still lands in the pool.
 - name: pools | move_rest | Find objects that MinIO would damage
   ansible.builtin.include_tasks: pools/refuse_damage.yml
 

@@ -21,7 +21,7 @@
     minio_lb_drained: "{{ __minio_power_drained | union([] if __minio_power_whole else ansible_play_hosts[:__minio_power_index] + __minio_power_round) }}"
     __minio_lb_stopped: "{{ __minio_power_whole }}"
 
-# Draining may have taken a minute.
+# Repeat the quorum check, because draining can take a minute and another node may have failed since.
 - name: power | stop | Check again that the node is safe to stop
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server

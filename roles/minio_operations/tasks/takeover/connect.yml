@@ -1,5 +1,5 @@
 ---
-# Each node gets its own SSH key. The key can only read files on the old host, and is removed at the end of the run.
+# Each new node gets its own SSH key for its source host in the existing cluster. The key can only read files, and is removed at the end of the run.
 - name: takeover | connect | Install rsync
   oracle1.minio.host:
     packages: [rsync]
@@ -8,7 +8,7 @@
   oracle1.minio.host:
     packages: [rsync]
   delegate_to: "{{ minio_move_from.host }}"
-  # Several nodes may share one old host, so install one at a time.
+  # Install on one source host at a time, because several new nodes may copy from the same machine.
   throttle: 1
 
 - name: takeover | connect | Create a folder for the SSH key
@@ -50,7 +50,7 @@
     __minio_move_permission: >-
       restrict,command="case \"$SSH_ORIGINAL_COMMAND\" in 'rsync --server --sender '*) exec
       {{ '' if __minio_move_machine.stdout_lines[0] == 'root' else 'sudo -n ' }}$SSH_ORIGINAL_COMMAND;; esac"
-  # Several nodes may edit the same authorized_keys file.
+  # One host at a time, because several new nodes may edit the same authorized_keys file on a source host.
   throttle: 1
 
 - name: takeover | connect | Trust the old host's SSH host keys

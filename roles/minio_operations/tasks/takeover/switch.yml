@@ -8,7 +8,7 @@
     - inventory_hostname == ansible_play_hosts[0]
 
 - name: takeover | switch | Wait for in-flight requests to finish
-  # A MinIO server whose peers have stopped reports existing objects as missing.
+  # Let running requests finish before any server stops. A MinIO server whose peers have stopped reports existing objects as missing.
   ansible.builtin.pause:
     seconds: 10
 

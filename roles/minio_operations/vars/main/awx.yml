@@ -72,8 +72,8 @@ __minio_awx_schedules:
   - {name: Drift every night, template: Drift, rrule: "DTSTART:20260101T030000Z RRULE:FREQ=DAILY;INTERVAL=1"}
   - {name: Verify every morning, template: Verify, rrule: "DTSTART:20260101T050000Z RRULE:FREQ=DAILY;INTERVAL=1"}
 
-# The workflow "Upgrade with approval". Its first step is a dry run, which rejects an unsafe release before approval is requested.
-# Diagnose always fails in a workflow, so that the workflow is marked as failed.
+# The steps of the AWX workflow "Upgrade with approval". The first is a dry run, which rejects an unsafe release before approval is requested. The job Diagnose
+# runs after a failed step and always fails itself, so that AWX marks the workflow as failed.
 __minio_awx_steps:
   - {name: preflight, template: Upgrade, type: check, success: [backup], failure: [diagnose]}
   - {name: backup, template: Backup, success: [approve], failure: [diagnose]}

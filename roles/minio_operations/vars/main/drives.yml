@@ -1,6 +1,6 @@
 ---
 __minio_topology_name: "{{ minio_topology_host }}:{{ minio_topology_drive }}"
-# The mount points of the node.
+# The mount points of the node whose drives are being replaced (minio_topology_host).
 __minio_topology_paths: >-
   {{ (hostvars[minio_topology_host] | default({})).minio_server_drives | default([]) | map(attribute='path') | map('regex_replace', '/$', '') | list }}
 # The node's drives as host:path, and the fault tolerance of their erasure sets without them.

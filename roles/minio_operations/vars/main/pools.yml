@@ -4,13 +4,14 @@ __minio_topology_change: "{{ __minio_topology | oracle1.minio.pool_change(__mini
 __minio_topology_room: >-
   {{ __minio_topology_cluster.info | oracle1.minio.pool_room(minio_topology_pool | int, minio_topology_fill_limit | float) }}
 
-# The nodes of the source pools, and the content of the drives. All pools are listed, because their copies of the settings are compared.
+# Inputs for the check that objects can safely move: the operation, the nodes of the source pool, and the content of the drives. The drives of all pools are
+# read, because each pool's copy of the cluster's settings is compared.
 __minio_topology_motion: decommission
 __minio_topology_leaving: "{{ minio_server_pools[minio_topology_pool | int - 1].hosts }}"
 __minio_topology_pool_drives: "{{ (minio_server_pools | selectattr('hosts', 'contains', inventory_hostname) | first).drives }}"
 __minio_topology_contents: >-
   {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__minio_topology_content', 'content']))) }}
-# Integrity faults that are fixed in the inventory's release. They count only if every node runs that release.
+# IDs of the data integrity bugs that the inventory's MinIO release has fixed. Empty unless every node runs that release.
 __minio_topology_fixed: "{{ __minio_release_builds.entries | oracle1.minio.fixed_faults(__minio_release, ansible_play_hosts, hostvars) }}"
 __minio_topology_moving: >-
   {{ __minio_topology_contents

@@ -1,9 +1,9 @@
 ---
-# Marks a node that stop.yml stopped. Preflight rejects a node that has this file and no running server.
+# Marker file that stop.yml writes on each node that it stops. Preflight rejects a node that has this file and no running server.
 __minio_power_mark: "{{ __minio_server_install_dir }}/stopped"
 # Whether the whole cluster stops: all nodes are selected, or minio_server_allow_outage is set.
 __minio_power_whole: >-
   {{ __minio_nodes | difference(ansible_play_hosts_all) | length == 0 or minio_server_allow_outage | default(false) | bool }}
 __minio_power_drained: "{{ hostvars[inventory_hostname].minio_lb_drained | default([]) }}"
-# A server that is down already is safe to stop.
+# The nodes that need a quorum check before they stop. Empty if the whole cluster stops, or if the server is already down.
 __minio_power_guarded: "{{ [] if __minio_power_whole or not hostvars[__minio_power_round[0]].__minio_power_state.running else __minio_power_round }}"

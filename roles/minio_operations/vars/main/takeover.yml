@@ -4,7 +4,7 @@ __minio_adopted: >-
   {{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['__minio_adopt_found', 'servers'])))
   | oracle1.minio.adoption(__minio_adopt_hosts, hostvars) }}
 
-# While this file exists, the node's systemd unit does not start MinIO (roles/minio_server/files/minio_drives.py).
+# Marker file for a node that move.yml is still copying data to. While it exists, MinIO does not start (roles/minio_server/files/minio_drives.py).
 __minio_move_waiting: "{{ __minio_server_install_dir }}/moving"
 __minio_move_folder: /root/.oracle1-move
 __minio_move_comment: oracle1-move-{{ inventory_hostname }}
@@ -21,7 +21,7 @@ __minio_move_rsync:
   - "{{ __minio_move_machine.stdout_lines[0] }}@{{ hostvars[minio_move_from.host] | oracle1.minio.peer_address(true) }}:{{ __minio_move_drive.value }}/"
   - "{{ __minio_move_drive.key }}/"
 __minio_move_again: "{{ __minio_move_copied.results | selectattr('rc', 'eq', 30) | length > 0 }}"
-# The port on which the old cluster replicates to the new one. The default SELinux policy allows nginx to bind to it.
+# The port on which the existing cluster replicates to the new one in move_live.yml. The default SELinux policy allows nginx to bind to it.
 __minio_move_port: 8008
 __minio_move_config: /etc/nginx/minio_move.conf
 __minio_move_unit: minio-move.service
