@@ -50,18 +50,18 @@ BALANCER, MONITOR = (
 )
 RESULTS = ROOT / f"build/reports/molecule-{SCENARIO}.log"
 PLAN = json.loads((ROOT / "molecule" / SCENARIO / "lab.json").read_text())
-# Multiplier for timeouts. It is above 1 on an emulated architecture.
+# Multiplier for the tests' timeouts. It is above 1 on slow, emulated hosts.
 PATIENCE = PLAN.get("patience", 1)
 NODES = GROUPS.get("minio_server", [])
-# Ports of each node. The load balancers use 9000 and 9010.
+# MinIO's S3 and console ports on each node. The load balancers listen on 9000 and 9010.
 API, CONSOLE = 9001, 9011
-# Reuse one SSH connection per host, because connecting takes longer than most commands.
+# SSH options that reuse one connection per host, because connecting takes longer than most commands.
 SHARED = f"-o ControlMaster=auto -o ControlPath={tempfile.gettempdir()}/oracle1-%C -o ServerAliveInterval=5"
 DOMAIN = "s3.oracle1.test"
 VARIABLES = (ROOT / "molecule" / SCENARIO / "vars.yml").read_text()
-# Whether each shared test file applies to this scenario. Unlisted files always apply.
+# For each file in molecule/shared/tests, whether it runs in the current scenario. Unlisted files always run.
 APPLIES = {
-    # Only `default` installs by the README's steps, with an unpatched build. Molecule converges the other scenarios.
+    # Only the scenario `default` installs by following the README. In the others, Molecule's converge step installs.
     "test_01_first_steps.py": SCENARIO == "default",
     "test_04_rules.py": SCENARIO == "default",
     "test_37_awx.py": SCENARIO == "default",
@@ -75,7 +75,7 @@ APPLIES = {
     "test_70_monitoring.py": bool(MONITOR),
     "test_71_grafana.py": bool(MONITOR),
 }
-# Emulated hosts are slow, so they run only the tests that the architecture could break. Native hosts run all tests.
+# The only test files that run on slow, emulated hosts: those that the CPU architecture could break.
 EMULATED = {"test_10_hosts.py", "test_20_s3.py", "test_40_faults.py"}
 NATIVE = {"arm64": "aarch64", "amd64": "x86_64"}.get(PLAN.get("arch")) in (None, platform.machine())
 collect_ignore = [
@@ -253,7 +253,7 @@ def healthy(node: str) -> bool:
 def whole() -> bool:
     """Return whether every node is healthy and uses all drives.
 
-    The health check alone passes too early: see docs/contributing/internals.md.
+    MinIO's health check alone is not enough: it passes before a node has reconnected to its peers' drives.
     """
     return all(healthy(node) and settled(node) for node in NODES)
 
@@ -350,7 +350,7 @@ def play(
 
 
 def interrupt(playbook: str, due: Callable[[list[str]], bool], *arguments: str) -> None:
-    """Run a playbook and kill its process group as soon as `due(task titles so far)` is true."""
+    """Run a playbook, and kill it as soon as the callback `due` returns true for the task titles printed so far."""
     process = subprocess.Popen(
         command(playbook, *arguments),
         cwd=ROOT,
@@ -407,7 +407,7 @@ def bucket(cluster, request):
 
 @pytest.fixture(scope="session")
 def hosts():
-    """testinfra hosts by name."""
+    """The scenario's hosts as testinfra objects, by host name."""
     return {
         name: testinfra.get_host(
             f"ssh://root@{spec['ansible_host']}",

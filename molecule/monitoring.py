@@ -14,7 +14,7 @@ from conftest import BALANCER, LAB, MONITOR, ROOT, authority_file, secret
 sys.path.insert(0, str(ROOT / "docs"))
 import dashboards  # noqa: E402
 
-# Alerts that earlier tests may leave firing: a drive still heals, or notifications failed before the webhook started.
+# Alerts that are ignored because earlier tests can leave them firing: a drive still heals, or the webhook was not yet listening.
 QUIET = {"", "MinioDriveHealing", "AlertmanagerNotDelivering"}
 
 

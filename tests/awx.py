@@ -31,7 +31,7 @@ TOKEN = "a-token-of-awx"
 ENCRYPTED = "$encrypted$"
 # Environment variables that AWX sets for a job.
 JOB = {"JOB_ID": "7", "INVENTORY_ID": "2"}
-# List endpoints that combine several collections. Approvals are in none, and are reachable only from their node.
+# AWX's API endpoints that list several object types together. Approvals are in none: only their workflow node links to them.
 UNIFIED = {
     "unified_job_templates": (
         "projects",
@@ -41,7 +41,7 @@ UNIFIED = {
     ),
     "unified_jobs": ("project_updates", "inventory_updates"),
 }
-# Unique keys of the collections. The default is the name within an organization.
+# The fields that make an object unique, by object type. Unlisted types are unique by name within an organization.
 UNIQUE = {
     "credential_types": ("name", "kind"),
     "organizations": ("name",),
@@ -53,7 +53,7 @@ UNIQUE = {
     "workflow_job_template_nodes": ("identifier", "workflow_job_template"),
 }
 NOTICES = {f"notification_templates_{event}" for event in ("started", "success", "error")}
-# The related endpoints of each collection. All others return 404.
+# The sub-endpoints that each AWX object type has, such as a job template's credentials. All others return 404.
 LINKS = {
     "job_templates": {"credentials", "labels", "instance_groups", *NOTICES},
     "workflow_job_templates": {"labels", "notification_templates_approvals", *NOTICES},
@@ -75,7 +75,7 @@ LINKS = {
     "inventory_sources": NOTICES,
     "inventories": {"instance_groups"},
 }
-# By notification type: the required fields, the defaults, and the secret field.
+# For each type of AWX notification: its required fields, its defaults, and its secret field.
 NOTIFICATIONS = {
     "webhook": (
         ("url", "headers"),
@@ -134,7 +134,7 @@ class Awx(http.server.ThreadingHTTPServer):
         self.playbooks: dict[int, set[str]] = {}
         self.imported: dict[int, dict[str, Any]] = {}
         self.settings: dict[str, Any] = {"DEFAULT_EXECUTION_ENVIRONMENT": None}
-        # Ansible Automation Platform 2.5 uses /api/controller/v2/ instead.
+        # The API's path prefix. Tests of Ansible Automation Platform 2.5 set it to /api/controller/v2/.
         self.api = "/api/v2/"
         self.requests: list[tuple[str, str]] = []
         self.updates: list[str] = []
@@ -344,7 +344,7 @@ class Awx(http.server.ThreadingHTTPServer):
                 raise Refused(400, "rrule")
 
     def change(self, collection: str, item: dict[str, Any], data: dict[str, Any]) -> None:
-        """Replace whole fields. A secret that is sent as $encrypted$ keeps its value."""
+        """Update an object by replacing whole fields. As in AWX, a secret that is sent as $encrypted$ keeps its value."""
         for field in (
             {"inputs", "notification_configuration"} & set(data)
             if collection in ("credentials", "notification_templates")
@@ -443,7 +443,7 @@ class Awx(http.server.ThreadingHTTPServer):
         if done.returncode:
             return done.stderr
         listed, inventory = json.loads(done.stdout), source["inventory"]
-        # AWX merges the variables of the group `all`, even with overwrite_vars.
+        # As in AWX, an import keeps the old variables of the group `all`, even with overwrite_vars.
         before = self.imported.get(inventory, {}).get("all", {}).get("vars", {})
         listed["all"]["vars"] = {**before, **listed["all"].get("vars", {})}
         hosts = {
@@ -453,7 +453,7 @@ class Awx(http.server.ThreadingHTTPServer):
         }
         for group in listed.values():
             if "hosts" in group:
-                # AWX loses the host order: the import sorts the hosts, and reads them back without ORDER BY.
+                # Reorder the hosts, because a real AWX does not preserve the inventory's host order either.
                 *first, last = sorted(group["hosts"])
                 group["hosts"] = [last, *first]
         self.imported[inventory] = {**listed, "_meta": {"hostvars": hosts}}

@@ -35,7 +35,7 @@ CACHE = Path.home() / ".cache/oracle1.minio/artifacts/server"
 ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()]
 WORK = ROOT / "build/certify"
 LAB = "certify"
-# These tests do not use a MinIO server.
+# pytest arguments that skip the test files which use no MinIO server, and so say nothing about the release.
 OTHERS = [f"--ignore=tests/integration/test_{name}.py" for name in ("awx", "dashboards")]
 
 
@@ -142,7 +142,7 @@ def main() -> int:
             file=sys.stderr,
         )
         return 2
-    # Upgrade from another release of the same MinIO distribution.
+    # Choose the release to upgrade from: another one of the same product (MinIO or a fork).
     previous = next(
         (
             name

@@ -1,4 +1,4 @@
 ---
-# Read by ansible-test: the oldest Python a node may have.
+# Tells ansible-test the oldest Python version that the modules must support on managed hosts.
 modules:
   python_requires: ">=3.9"

@@ -22,7 +22,7 @@ CLUSTER, USER = "oracle1", "oracle1-root"
 
 
 def secret(name: str, generation: int = 1) -> str:
-    """A credential such as "root" or "user:ocr"."""
+    """Return the derived secret of an account, such as "root" or "user:ocr"."""
     return _derive.secret(MASTER, CLUSTER, name, generation)
 
 

@@ -26,7 +26,7 @@ STATEMENT = {
 }
 POLICY = {"Version": "2012-10-17", "Statement": [STATEMENT]}
 SECRET = "a-secret-nobody-may-see"
-# OBJECTS are really applied to a server. SETTINGS are used only in check mode.
+# The part of the test manifest that is really applied to a server. SETTINGS is used only in check mode.
 OBJECTS = {
     "buckets": [
         {
@@ -89,7 +89,8 @@ OBJECTS = {
         }
     ],
 }
-# Nothing listens at these addresses, so they are harmless wherever the fuzzer moves them.
+# The server settings of the test manifest. Nothing listens at their addresses, so they are harmless
+# wherever the fuzzer moves them.
 SETTINGS = {
     "config": [
         {"name": "api", "settings": {"requests_max": 5}},
@@ -203,7 +204,7 @@ TODAY = datetime.date.today().toordinal()
 
 
 def manifests(count: int, seed: int, sound: dict[str, Any]) -> Iterator[tuple[int, dict[str, Any]]]:
-    """Yield `count` numbered cases. The first is the valid manifest itself."""
+    """Yield `count` numbered manifests. The first is unmodified, and the others are randomly mutated."""
     yield 0, copy.deepcopy(sound)
     for number in range(1, count):
         yield number, changed(random.Random(f"{seed} {number}"), sound)

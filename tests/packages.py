@@ -24,7 +24,7 @@ def program(package: str, name: str, *libraries: str) -> str:
     places = f"{target}/usr/bin:{target}/usr/sbin"
     CACHE.mkdir(parents=True, exist_ok=True)
     with open(CACHE / f"{package}.lock", "w") as lock:
-        # Parallel tests may need the same package.
+        # Lock the cache, because parallel tests may unpack the same package.
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not shutil.which(name) and not shutil.which(name, path=places):
             _unpack(target, name, [package, *libraries])

@@ -24,10 +24,10 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 REPORTS = ROOT / "build" / "reports"
 PYTEST = ["pytest", "-q", "--durations=5", "-p", "no:cacheprovider", "--rootdir", str(ROOT)]
-# Distribute by file, so that the tests of one file share their fixtures.
+# The pytest command for parallel runs. It distributes by file, so that the tests of one file share their fixtures.
 PARALLEL = [*PYTEST, "-n", "auto", "--dist", "loadfile"]
 
-# Exclude the two `collections` folders, which hold symlinks to this checkout for Ansible.
+# Arguments for ruff. They exclude the `collections` folders, which hold symlinks back to this checkout.
 RUFF = ["--config", ".config/ruff.toml", "--exclude", "collections", "."]
 
 # Prose for proselint: the guides, and the YAML files with task names and messages.
@@ -43,7 +43,7 @@ PROSE = [
     ),
 ]
 
-# Suite -> commands. A pytest command is counted by its tests.
+# The commands of each test suite. In the totals, a pytest command counts as its number of tests.
 SUITES: dict[str, list[list[str]]] = {
     "lint": [
         ["ansible-lint", "--offline", "-c", ".config/ansible-lint.yml"],
@@ -58,8 +58,8 @@ SUITES: dict[str, list[list[str]]] = {
         "sphinx-build --quiet --fail-on-warning --jobs auto --conf-dir docs . build/site".split()
     ],
     "sanity": [["python", "tests/sanity/run.py"]],
-    # `import` and `pylint` take most of the time. `lint` covers the other two, except for the YAML style of plugin
-    # documentation.
+    # Sanity tests without the slow `import` and `pylint`, and without `changelog` and `yamllint`. The suite `lint`
+    # covers those two, except for the YAML style of plugin documentation.
     "sanity-short": [
         [
             "python",
@@ -67,7 +67,7 @@ SUITES: dict[str, list[list[str]]] = {
             *(f"--skip-test={test}" for test in ("import", "pylint", "changelog", "yamllint")),
         ]
     ],
-    # Also fails if coverage is below the limit in .config/coverage.ini. `make test` does not measure coverage.
+    # The unit suite also fails if coverage is below the limit in .config/coverage.ini. `make test` does not measure coverage.
     "unit": [[*PARALLEL, "tests/unit", "--cov", "--cov-config=.config/coverage.ini"]],
     "meta": [[*PARALLEL, "tests/meta"]],
     # Build the patched and the unpatched server in sequence. In parallel, they would compile everything twice.

@@ -1,5 +1,6 @@
 ---
-# The tests upgrade to the patched build later (molecule/shared/tests/test_05_resilience.py).
+# Install the unpatched MinIO build first, so that molecule/shared/tests/test_05_resilience.py can test the upgrade to
+# the patched build.
 - name: Converge without security patches
   ansible.builtin.import_playbook: ../../site.yml
   vars:

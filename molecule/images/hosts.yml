@@ -8,7 +8,8 @@ all:
     minio_server_drives: [{path: /mnt/minio/drive1}]
     minio_preflight_resources: warn
     minio_lb_address: 198.18.20.10
-    # A machine that can pull a public image can also reach Grafana's package repository.
+    # Require Grafana only with a public image (MOLECULE_IMAGE): that implies internet access, which Grafana's package
+    # repository needs.
     minio_grafana_required: "{{ lookup('ansible.builtin.env', 'MOLECULE_IMAGE') | length > 0 }}"
   children:
     minio_server:

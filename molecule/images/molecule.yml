@@ -36,7 +36,7 @@ ansible:
       ansible_playbook:
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/hosts.yml
   playbooks:
-    # These files do not exist, so the docker driver uses its built-in playbooks.
+    # create.yml and destroy.yml deliberately do not exist, so the docker driver uses its built-in playbooks.
     create: create.yml
     destroy: destroy.yml
 scenario:

@@ -1,5 +1,5 @@
 ---
-# The monitoring host serves the repository itself, so the lab needs no internet access.
+# The monitoring host serves its own apt repository with a mock Grafana, so the tests need no internet access.
 - name: Serve stand-in Grafana packages
   hosts: minio_monitoring
   gather_facts: false
@@ -38,6 +38,6 @@
           - no:cacheprovider
           - --junitxml={{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/reports/molecule-{{ lookup('env', 'MOLECULE_SCENARIO_NAME') }}-bare.xml
           - "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/shared/tests/bare.py"
-      # `make test` skips this step, like the tests that are marked `nightly`.
+      # Run this check-mode test only in nightly runs. `make test` passes "not nightly" to pytest.
       when: "'not nightly' not in lookup('ansible.builtin.env', 'PYTEST_ADDOPTS')"
       changed_when: false

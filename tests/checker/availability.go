@@ -10,7 +10,8 @@ import (
 	"time"
 )
 
-// checkFinalReads requires a response to each final read of a key that has an acknowledged write.
+// checkFinalReads reports a violation if a key with an acknowledged write cannot be read at the end
+// of the run.
 func checkFinalReads(_ *History, r *Register) *Violation {
 	if !slices.ContainsFunc(r.Ops, func(op Op) bool { return op.writes() && op.Outcome == Done }) {
 		return nil
@@ -23,10 +24,10 @@ func checkFinalReads(_ *History, r *Register) *Violation {
 	return nil
 }
 
-// checkAvailable requires a response to each request while a single node is down.
+// checkAvailable reports a violation if a request to a running node fails while only one node is down.
 func checkAvailable(h *History, r *Register) *Violation {
 	for _, outage := range h.Outages {
-		// The node may have been committing this key when it died.
+		// Exempt the key if the node died during a write to it, because that write may be incomplete.
 		interrupted := slices.ContainsFunc(r.Ops, func(op Op) bool {
 			return op.indeterminate() && op.Call < outage.From && op.Return > outage.Stopping-time.Second
 		})
@@ -34,8 +35,8 @@ func checkAvailable(h *History, r *Register) *Violation {
 			if interrupted || !outage.contains(op.Call) || op.Node == outage.Node || op.HangUp != 0 {
 				continue
 			}
-			// A dead node's locks last for minutes, so only a key created during the outage is surely
-			// unlocked. Buckets, settings and users share their locks.
+			// Count timeouts only for objects created during the outage. Older objects, buckets, settings
+			// and users may wait for a lock of the dead node, which lasts for minutes.
 			unlocked := r.Class == "object" && r.Created >= outage.From
 			failed := op.Outcome == Failed || op.Outcome == NotSent
 			if failed && (unlocked || op.Return <= outage.To) || op.Outcome == TimedOut && unlocked {

@@ -27,8 +27,8 @@ var dataBuckets = []*dataBucket{
 	{name: "retained", weight: 5, versioning: "Enabled", locked: true, Semantics: Semantics{Versioned: true, DefaultRetention: true}},
 }
 
-// createBucket also registers the bucket's settings. They share one file on the drives, so a bad
-// write of one setting can destroy the others.
+// createBucket creates a bucket and adds its settings to the checked keys. MinIO stores them in one
+// file, so a bad write of one setting can destroy the others.
 func (l *load) createBucket(b *dataBucket) {
 	r := request{method: "PUT", path: "/" + b.name, header: map[string]string{"x-amz-bucket-object-lock-enabled": fmt.Sprint(b.locked)}}
 	if answer := l.cluster.client.send(l.cluster.nodes[0], r); !answer.ok() {
@@ -44,7 +44,8 @@ func (l *load) createBucket(b *dataBucket) {
 	}
 }
 
-// An emptyBucket is created and deleted. It has the value 1 while it exists.
+// An emptyBucket is a bucket that the clients only create and delete. The history records it as the
+// value 1 while it exists.
 type emptyBucket struct{}
 
 func (l *load) newBucket(*rand.Rand) *key {

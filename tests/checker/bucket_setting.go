@@ -10,13 +10,13 @@ import (
 	"math/rand/v2"
 )
 
-// A bucketSetting is a bucket sub-resource.
+// A bucketSetting is one sub-resource of a bucket, such as its tags, that the clients write and read.
 type bucketSetting struct {
 	bucket, parameter string
 	absent            string // the error code while it is not set
 	document          func(value int) string
-	// Objects depend on some settings. Those always keep the value 1, whose document contains this
-	// text.
+	// constant is set for a setting that must not change, because objects depend on it. It is text
+	// that the setting's document must always contain.
 	constant string
 }
 
@@ -63,7 +63,8 @@ func (s bucketSetting) choose(k *key, random *rand.Rand) Op {
 }
 
 func chooseForDocument(k *key, random *rand.Rand) Op {
-	// Indeterminate deletes all have the same value, so Porcupine must try each of them.
+	// Stop sending deletes once too many writes have an unknown outcome: Porcupine, the
+	// linearizability checker, must try each such delete in every order.
 	deletes := 1
 	if k.indeterminate >= maxIndeterminate {
 		deletes = 0

@@ -14,7 +14,7 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// The rules that a run can violate.
+// The kinds of violation that the checker reports.
 const (
 	lostWrite    = "an acknowledged write is lost"
 	wrongRead    = "a read returned a wrong or stale answer"
@@ -77,7 +77,7 @@ func checkLinearizable(h *History, r *Register) *Violation {
 	case porcupine.Unknown:
 		return violation(undecided, "too many concurrent or indeterminate writes", r, ops[len(ops)-1])
 	}
-	// Find the first response that no order of the operations explains.
+	// Find the first response that is not linearizable: no order of the operations can produce it.
 	first := sort.Search(len(ops)-1, func(i int) bool { return check(ops, i+1) == porcupine.Illegal })
 	return explain(r, ops[first], func(other Op) bool {
 		changed := slices.Clone(ops)
@@ -86,8 +86,8 @@ func checkLinearizable(h *History, r *Register) *Violation {
 	})
 }
 
-// operations returns the history as it was known after the given number of responses. ops is sorted
-// by return time.
+// operations converts ops to Porcupine's input, as if only the first `answers` responses had
+// arrived. ops must be sorted by return time.
 func operations(h *History, r *Register, ops []Op, answers int) (history []porcupine.Operation) {
 	for i, op := range ops {
 		if i >= answers {
@@ -110,8 +110,8 @@ func operations(h *History, r *Register, ops []Op, answers int) (history []porcu
 	return history
 }
 
-// unobserved is true for an indeterminate Put that no response can depend on. Such Puts are dropped,
-// because each one doubles Porcupine's search and a setting collects hundreds of them.
+// unobserved is true for a Put with an unknown outcome that cannot have affected any response. Such
+// Puts are dropped, because each one doubles the linearizability search.
 func unobserved(r *Register, put Op, ops []Op) bool {
 	return put.Verb == Put && !r.Versioned && !slices.ContainsFunc(ops, func(op Op) bool {
 		plain := op.If == 0 && (op.Verb == Put || op.Verb == Delete || op.Verb == Get || op.Verb == List)
@@ -119,9 +119,9 @@ func unobserved(r *Register, put Op, ops []Op) bool {
 	})
 }
 
-// allowCachedReads returns the earliest time whose state a read from a node's cache may show. A
-// write reaches the caches one by one, and reaches a node late if a fault has cut it off. Final
-// reads follow a restart, so they come from the drives.
+// allowCachedReads returns the earliest time whose state a read is allowed to show. Nodes serve
+// some keys from a cache, which a write updates node by node, and late after a fault. The reads at
+// the end of the run follow a restart, so they must not be stale.
 func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 	earliest := read.Call
 	if read.NodeDown != 0 {
@@ -134,12 +134,12 @@ func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 	}
 	since := earliest
 	for _, write := range r.Ops {
-		// An interrupted write may be in only some of the caches until the next write.
+		// An interrupted write can leave the nodes' caches different until a later write replaces it.
 		replaced := func(next Op) bool {
 			return next.Verb == write.Verb && next.Outcome == Done && next.Call > write.Return && next.Return < since
 		}
-		// If a node fails while it announces a write, its peers see the write only when they reload their
-		// caches.
+		// Allow a stale read if the writing node failed before it notified its peers. They see the write
+		// only when they reload their caches.
 		unannounced := read.Call <= write.Return+cacheGrace && slices.ContainsFunc(h.Faults, func(fault Fault) bool {
 			return slices.Contains(fault.Nodes, write.Node) && write.Call <= fault.From && fault.From <= write.Return
 		})

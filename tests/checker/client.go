@@ -29,7 +29,7 @@ import (
 
 const requestTimeout = 20 * time.Second
 
-// The client signs requests itself, because an SDK would add retries and extra requests.
+// client is a minimal S3 client. An SDK is not used, because it would add retries and extra requests.
 type client struct{ http *http.Client }
 
 type request struct {
@@ -53,7 +53,7 @@ func newClient(trust *tls.Config) *client {
 	}}}
 }
 
-// query takes alternating names and values.
+// query builds URL query parameters from alternating names and values.
 func query(pairs ...string) url.Values {
 	values := url.Values{}
 	for pair := range slices.Chunk(pairs, 2) {

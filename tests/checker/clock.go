@@ -14,12 +14,12 @@ import (
 	"time"
 )
 
-// Go ignores libfaketime, and time namespaces leave the wall clock alone. But time.Now adds a
-// constant to the kernel's seconds: the distance from 1885 to 1970. Changing it in the running
-// server, as a debugger would, steps that server's wall clock. Monotonic time is not affected.
+// wallEpoch is the constant that Go's time.Now adds to the kernel's time: the seconds from 1885 to
+// 1970. Overwriting it in a running server shifts that server's wall clock, but not its monotonic
+// clock. libfaketime and time namespaces cannot do this for a Go binary.
 const wallEpoch = 2682288000
 
-// clockAddress finds the constant in the amd64 code of time.Now.
+// clockAddress returns the address of the constant wallEpoch in the server's amd64 code for time.Now.
 func clockAddress(path string) int64 {
 	file, err := elf.Open(path)
 	must(err)

@@ -22,7 +22,7 @@ const (
 	stopTimeout            = time.Minute
 )
 
-// In a layout, drives is the number of drives per node and pool. Each pool is one erasure set.
+// A layout is the shape of the cluster. drives counts per node and pool. Each pool is one erasure set.
 type layout struct{ nodes, drives, pools, parity int }
 
 var layouts = map[string]layout{
@@ -174,7 +174,7 @@ func (c *cluster) stop(signal syscall.Signal, nodes ...*node) {
 }
 
 func (c *cluster) cutPower(nodes ...*node) {
-	// Freeze the servers first, so that none of them sees its drive fail.
+	// Freeze the servers first, so that none can react to its drive's shutdown, as in a real power loss.
 	c.signal(syscall.SIGSTOP, nodes...)
 	for _, n := range nodes {
 		for _, d := range n.drives {

@@ -12,7 +12,8 @@ import (
 
 const (
 	driveBytes = 16 << 30 // The image is sparse.
-	// XFS_IOC_GOINGDOWN and XFS_FSOP_GOING_FLAGS_NOLOGFLUSH of xfs_fs.h.
+	// The ioctl that shuts XFS down, and its flag to skip flushing the log (XFS_IOC_GOINGDOWN and
+	// XFS_FSOP_GOING_FLAGS_NOLOGFLUSH in xfs_fs.h).
 	xfsShutdown, xfsNoLogFlush = 0x8004587d, 2
 )
 

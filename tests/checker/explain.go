@@ -16,7 +16,7 @@ var verbNames = [...]string{
 	GetHold: "get legal hold", GetRetention: "get retention", Upload: "multipart upload",
 }
 
-// name is the kind of request, for the summary.
+// name returns the kind of request, by which the run's summary groups its counts.
 func (op Op) name() string {
 	if op.If != 0 {
 		return "conditional " + verbNames[op.Verb]
@@ -76,7 +76,8 @@ func number(value int) string {
 	return fmt.Sprintf("#%d", value)
 }
 
-// explain describes what a correct server would have returned. legal tests an alternative response.
+// explain builds the violation for a wrong response, and says what a correct server would have
+// returned. legal reports whether another response would have been correct.
 func explain(r *Register, culprit Op, legal func(Op) bool) *Violation {
 	if culprit.writes() {
 		why := fmt.Sprintf("%q was answered %q, which no order of the earlier operations allows", culprit.request(), culprit.answer())
@@ -120,7 +121,7 @@ func recent(r *Register, culprit Op, count int) (ops []Op) {
 		if op.Version != 0 && culprit.Version != 0 && op.Version != culprit.Version {
 			continue
 		}
-		// Later versions do not affect an earlier one.
+		// If the failing request names a version, omit deletes and the writes of other versions.
 		if culprit.Version != 0 && (op.Verb == Delete || op.Verb == Put && op.Value != culprit.Version) {
 			continue
 		}
@@ -138,7 +139,8 @@ func violation(rule, why string, r *Register, culprit Op) *Violation {
 	ops := append(recent(r, culprit, 6), culprit)
 	span := Span{min(ops[0].Call, culprit.Call), culprit.Return}
 	if culprit.NodeDown != 0 {
-		// Many faults precede a final read. Show only the faults around the writes.
+		// The failing read was made at the end of the run, after all faults. Show only the faults around
+		// the writes.
 		span.To = span.From
 		for _, op := range ops {
 			if op.writes() {

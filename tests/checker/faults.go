@@ -13,7 +13,8 @@ import (
 	"time"
 )
 
-// Only the faults single-outage, empty-drive, lost-host and update wait for full redundancy first.
+// The faults that can be injected, by name. Only single-outage, empty-drive, lost-host and update
+// first wait until no repair is pending.
 var faultsByName = map[string]func(*nemesis){
 	"none":           func(m *nemesis) { m.pause(1, 1) },
 	"disconnect":     (*nemesis).disconnect,
@@ -48,8 +49,8 @@ func (m *nemesis) disconnect() {
 	m.pause(3, 5)
 }
 
-// clockSkew shifts a node's clock until the next fault ends. It stays below 10 s, where the watchdog
-// would stop the node.
+// clockSkew shifts a node's clock until the next fault ends. The shift stays below 10 s, because in
+// production the watchdog stops a node with more skew.
 func (m *nemesis) clockSkew() {
 	n, skew := m.anyNode(), time.Duration(pick(m.random, []int{-8, -5, -2, 3, 8}))*time.Second
 	if n.skew == 0 {
@@ -85,8 +86,8 @@ func (m *nemesis) outages() {
 	}
 }
 
-// singleOutage stops one node of a fully redundant cluster. The others must keep serving: see
-// checkAvailable.
+// singleOutage stops one node while no repair is pending. The other nodes must keep serving, which
+// checkAvailable verifies.
 func (m *nemesis) singleOutage() {
 	if !m.awaitRedundancy() {
 		return
@@ -141,8 +142,8 @@ func (m *nemesis) freeze() {
 }
 
 func (m *nemesis) powerLoss(nodes ...*node) {
-	// Sometimes pause the load first: under load, later syncs also flush earlier writes and so hide a
-	// missing sync.
+	// Sometimes pause the clients before the power loss. Under load, later fsyncs also flush earlier
+	// writes, which would hide a missing fsync.
 	if m.coin() {
 		m.load.route()
 		m.load.drain(time.Second)

@@ -12,15 +12,14 @@ import (
 
 const (
 	finalReaders = 8
-	// Limits a round of final reads if the servers hang. Reads that time out are violations.
+	// Time limit for reading back all keys with one node down. Reads that time out are violations.
 	finalTimeout = 10 * time.Minute
 )
 
 // readWithEachNodeDown stops each node in turn and reads back every write.
 //
-// Each round starts from stopped servers. Responses therefore come from the drives and not from
-// caches, and no stale lock remains. No read sees all nodes, because such a read would repair the
-// object.
+// All servers restart before each pass, so responses come from the drives and no stale lock
+// remains. One node is always down, because a read with all nodes up would repair the object.
 func readWithEachNodeDown(c *cluster, l *load) {
 	c.awaitRedundancy(c.nodes...)
 	c.stop(syscall.SIGKILL, c.nodes...)

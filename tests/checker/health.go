@@ -10,15 +10,16 @@ import (
 )
 
 const (
-	// Longer than the two minutes for which the locks of a killed node can last.
+	// Time limit for the cluster to become healthy. It exceeds the two minutes for which a killed
+	// node's locks can last.
 	healthTimeout = 4 * time.Minute
-	// Fixed wait for a server that has no repair headers to report redundancy. It reconnects drives
-	// every 15 s.
+	// Time to wait for redundancy if the server build does not report pending repairs. Such a server
+	// reconnects its drives every 15 s.
 	blindWait = 17 * time.Second
 	logEvery  = 30 * time.Second
 )
 
-// await polls until complaint returns "" for every node. A timeout is a violation.
+// await polls until the callback complaint returns "" for every node. On timeout it records a violation.
 func (c *cluster) await(rule, what string, nodes []*node, complaint func(*node) string) bool {
 	deadline, nextLog := now()+healthTimeout, now()+logEvery
 	for {
@@ -60,7 +61,8 @@ func (c *cluster) awaitServing(nodes ...*node) {
 	})
 }
 
-// awaitRedundancy waits until these nodes report that any node is safe to stop. It reads no object.
+// awaitRedundancy waits until these nodes report that any node is safe to stop. It reads no object,
+// because a read could repair it.
 func (c *cluster) awaitRedundancy(nodes ...*node) bool {
 	if c.degraded {
 		return false
@@ -79,8 +81,8 @@ func (c *cluster) awaitRedundancy(nodes ...*node) bool {
 		if count := live.header.Get("X-Minio-Repair-Failed"); count != "" && count != "0" {
 			failed = fmt.Sprintf("node %d cannot repair %s objects", n.id, count)
 		}
-		// Skip the maintenance check: it counts a node's drives as offline while that node waits for its
-		// peers' update.
+		// Skip MinIO's maintenance health check during a rolling update: it counts an updated node's
+		// drives as offline until its peers are updated too.
 		if len(nodes) < len(c.nodes) {
 			return ""
 		}

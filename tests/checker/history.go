@@ -48,8 +48,8 @@ const (
 // IfAbsent is the condition If-None-Match: *.
 const IfAbsent = -1
 
-// An Op is one request on one key. Values are numbers: 0 means "none", and a version is identified
-// by the value of its Put.
+// An Op is one request on one key. Written contents are recorded as numbers, where 0 means "none".
+// An object version is identified by the number that its Put wrote.
 type Op struct {
 	Verb         Verb
 	Value        int // the value written or read
@@ -70,7 +70,7 @@ func (op Op) answered() bool { return op.Outcome <= Missing }
 // indeterminate is true for a write that may or may not have taken effect.
 func (op Op) indeterminate() bool { return op.writes() && !op.answered() && op.Outcome != NotSent }
 
-// Semantics selects the variant of the model for a key.
+// Semantics describes how a key must behave, for example whether it is versioned or cached.
 type Semantics struct {
 	Versioned        bool
 	DefaultRetention bool // new versions get the retention 1

@@ -12,7 +12,8 @@ import (
 
 const adminAPI = "/minio/admin/v3/"
 
-// A user is created once, with the value 1. Its tag is the number of the attached policy.
+// A user is an IAM user under test. The history records its existence as the value 1, and its
+// attached policy as the tag: an index into attachable.
 type user struct{}
 
 var attachable = []string{"", "readonly", "writeonly", "readwrite", "diagnostics"}
@@ -56,8 +57,8 @@ func (user) perform(l *load, k *key, n *node, op Op) {
 	l.finish(k, op)
 }
 
-// expectAbsent records a "does not exist" response as a read, because it came from the node's cache
-// and nothing was written.
+// expectAbsent handles a "does not exist" response. A write that gets it is recorded as a read,
+// because the node answered from its cache and wrote nothing.
 func (op *Op) expectAbsent(answer response, code string) {
 	op.expect(answer, Missing, code)
 	if op.Outcome == Missing && op.writes() {

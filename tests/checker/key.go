@@ -13,7 +13,8 @@ import (
 	"time"
 )
 
-// A resource translates operations into the requests of one API.
+// A resource turns the checker's abstract operations into requests for one kind of key, such as an
+// object or a user.
 type resource interface {
 	// choose picks the next operation. The caller holds the key's lock.
 	choose(k *key, random *rand.Rand) Op
@@ -24,7 +25,8 @@ type resource interface {
 	finalReads(k *key) []Op
 }
 
-// A key is a Register plus the clients' bookkeeping for it.
+// A key is one object, bucket, setting, user or policy under test: its history (Register) plus the
+// clients' state for it.
 type key struct {
 	Register
 	resource
@@ -84,7 +86,7 @@ func weighted(random *rand.Rand, weights ...int) int {
 
 func pick[T any](random *rand.Rand, choices []T) T { return choices[random.IntN(len(choices))] }
 
-// Values are embedded in documents as, for example, "value-7-".
+// marked matches the number that the checker embeds in each document it writes, as in "value-7-".
 var marked = regexp.MustCompile(`value-(\d+)-`)
 
 func mark(value int) string { return "value-" + strconv.Itoa(value) + "-" }

@@ -45,7 +45,7 @@ func (f *folder) list(l *load, n *node, op Op) {
 	}
 }
 
-// observe returns what a listing says about one key.
+// observe turns a listing's entries for one key into a read operation on that key.
 func observe(op Op, name string, entries []listedVersion) Op {
 	if op.Outcome != Done {
 		return op

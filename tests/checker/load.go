@@ -16,18 +16,19 @@ import (
 )
 
 const (
-	// A client stops waiting for a slow request after this time, so that locked keys do not stall the
-	// load.
+	// Time after which a client sends its next request without waiting for a slow one, so that locked
+	// keys do not stall the load.
 	patience = 500 * time.Millisecond
-	// Maximum of open requests per client. More would only slow down a busy cluster.
+	// Maximum number of in-flight requests per client. More would only slow down a busy cluster.
 	maxOpen   = 6
 	thinkTime = 25 * time.Millisecond
-	// Porcupine's search is exponential in the indeterminate writes of a key.
+	// Limit of writes with an unknown outcome per key. The linearizability check takes time
+	// exponential in their number.
 	maxIndeterminate = 4
 	maxOpsPerKey     = 120
 )
 
-// A slot holds a key that all clients use for some operations. Then a new key takes its place.
+// A slot holds a key that all clients share. After a number of operations, a new key replaces it.
 type slot struct {
 	create func(random *rand.Rand) *key
 	weight int
@@ -179,8 +180,8 @@ func (l *load) nextKey(random *rand.Rand) (k *key, permanent bool) {
 	return s.key, false
 }
 
-// races is true if a request on this key could overlap with another that changes the same file. The
-// key is locked.
+// races is true if a request on this key could overlap with another request that changes the same
+// file on the drives. The caller holds the key's mutex.
 func (l *load) races(k *key) bool {
 	return k.running > 0 || slices.Contains(l.permanent, k) &&
 		slices.ContainsFunc(l.permanent, func(other *key) bool { return other != k && other.busy() })
@@ -199,7 +200,7 @@ func (l *load) route(nodes ...*node) {
 	l.targets = nodes
 }
 
-// drain waits for in-flight requests, until the timeout for requests that are stuck on a lock.
+// drain waits until the in-flight requests finish, or until the timeout, because some may be stuck on a lock.
 func (l *load) drain(timeout time.Duration) {
 	l.awaitKeys(timeout, func(*key) bool { return true })
 }
@@ -222,8 +223,8 @@ func (l *load) awaitKeys(timeout time.Duration, selected func(*key) bool) {
 	}
 }
 
-// send times a request and sets the outcomes that all APIs have in common. Other errors become
-// Invalid, which the caller overrides for the errors that it expects.
+// send sends a request, and records its times and outcome in op. An API-specific error gets the
+// outcome Invalid, which the caller overrides if it expects that error.
 func (l *load) send(n *node, op *Op, r request) response {
 	r.hangUp = op.HangUp
 	op.Node, op.Call = n.id, now()
@@ -259,7 +260,7 @@ func (op *Op) expect(answer response, outcome Outcome, codes ...string) {
 	}
 }
 
-// finish counts a request and records it.
+// finish adds a completed request to the statistics and to the key's history.
 func (l *load) finish(k *key, op Op) {
 	if op.Outcome != NotSent {
 		if k.Class == "object" {

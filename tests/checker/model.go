@@ -10,10 +10,10 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// A version with the value 0 is a delete marker.
+// A version is one version of an object in the model. The value 0 stands for a delete marker.
 type version struct{ value, tag, hold, retention int }
 
-// The versions of a key, oldest first. Without versioning there is at most one.
+// A state is the model's list of a key's versions, oldest first. Without versioning there is at most one.
 type state []version
 
 func (s Semantics) model() porcupine.Model {
@@ -26,7 +26,7 @@ func (s Semantics) model() porcupine.Model {
 				return before.(state).explains(op), before
 			}
 			outcome, after := s.write(before.(state), op)
-			// S3 does not define the response to a conditional DELETE of an absent key.
+			// Accept any response to a conditional DELETE of an absent key, because S3 does not define one.
 			either := op.Verb == Delete && op.If != 0 && before.(state).find(0) < 0
 			return outcome == op.Outcome || op.indeterminate() || either, after
 		},

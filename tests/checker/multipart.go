@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// S3's minimum for each part but the last.
+// S3's minimum size for each part of a multipart upload except the last.
 const partSize = 5 << 20
 
 var uploadID = regexp.MustCompile(`<UploadId>(.*?)</UploadId>`)
@@ -51,7 +51,8 @@ func prepareMultipart(l *load, k *key, op *Op, completion *request, size int, ra
 	for index, part := range parts {
 		upload := request{method: "PUT", query: query("uploadId", id, "partNumber", strconv.Itoa(index+1))}
 		if random.IntN(3) == 0 && len(part) < partSize {
-			// Upload a part that is then replaced, possibly after a node has stopped or returned.
+			// First upload wrong content for this part, to test that the later upload replaces it even if a
+			// node stops or returns in between.
 			upload.body = content("replaced", len(part))
 			if _, ok := step(upload); !ok {
 				return false

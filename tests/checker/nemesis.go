@@ -13,7 +13,7 @@ import (
 
 const loadDuringWait = 30 * time.Second
 
-// The nemesis injects faults while the load runs.
+// A nemesis is the fault injector (Jepsen's term). It runs while the clients send requests.
 type nemesis struct {
 	options
 	cluster *cluster
@@ -94,8 +94,8 @@ func (m *nemesis) pause(minSeconds, maxSeconds float64) {
 func (m *nemesis) anyNode() *node { return pick(m.random, m.cluster.nodes) }
 func (m *nemesis) coin() bool     { return m.random.IntN(2) == 0 }
 
-// awaitRedundancy pauses the clients if the wait is long: on a busy machine they write as fast as a
-// new drive heals.
+// awaitRedundancy waits until no repair is pending. It pauses the clients if that takes long,
+// because on a busy machine they write as fast as a new drive heals.
 func (m *nemesis) awaitRedundancy() bool {
 	back := make(chan bool)
 	go func() { back <- m.cluster.awaitRedundancy(m.cluster.nodes...) }()

@@ -20,7 +20,7 @@ type host struct {
 
 func createBridge() {
 	run("ip", "link", "add", "name", bridge, "type", "bridge")
-	// Fix the bridge's MAC address, which would otherwise change with each new port.
+	// Give the bridge a fixed MAC address, which would otherwise change whenever a host is attached.
 	run("ip", "link", "set", bridge, "address", "02:00:00:00:00:01", "up")
 	run("ip", "address", "add", "192.0.2.254/24", "dev", bridge)
 }
@@ -28,7 +28,8 @@ func createBridge() {
 func newHost(id int) *host {
 	h := &host{address: fmt.Sprintf("192.0.2.%d", id), calls: make(chan func())}
 	go func() {
-		// A namespace belongs to a thread, and to the processes that this thread starts.
+		// Pin the goroutine to its thread, because a network namespace applies only to one thread and the
+		// processes that it starts.
 		runtime.LockOSThread()
 		must(syscall.Unshare(syscall.CLONE_NEWNET))
 		for call := range h.calls {

@@ -15,11 +15,12 @@ import (
 	"time"
 )
 
-// A value is encoded in the last three digits of an object's size, so listings show it even with
-// encryption.
+// Upper bound of the number that identifies a write. The number is the last three digits of the
+// object's size, so listings reveal it even with encryption.
 const valueLimit = 1000
 
-// The retention 1 is the bucket's default. Other retentions are years after this one.
+// Base year for retention dates: the retention value N stands for the year retentionEpoch+N. The
+// value 1 is the bucket's default retention instead.
 const retentionEpoch = 3000
 
 var retainedUntil = regexp.MustCompile(`<RetainUntilDate>(\d+)-`)
@@ -41,7 +42,8 @@ func (l *load) objectsIn(b *dataBucket) func(*rand.Rand) *key {
 			l.folders = append(l.folders, f)
 		}
 		o := &object{bucket: b, folder: f, name: f.prefix + l.newName("key"), etags: map[int]string{}, versionIDs: map[int]string{}}
-		// Sometimes nest a key under another key. Not with an old build, which hides such keys.
+		// Sometimes nest a key under another key ("a" and "a/b"). Skip this if the run includes an old
+		// server build, which hides such keys.
 		if len(f.keys) > 0 && random.IntN(16) == 0 && l.oldBinary == "" {
 			o.name = pick(random, f.keys).resource.(*object).name + "/" + l.newName("child")
 		}
@@ -101,7 +103,8 @@ func (o *object) choose(k *key, random *rand.Rand) Op {
 	return op
 }
 
-// finalReads omits listings, which the folder performs.
+// finalReads returns the reads that verify the object at the end of the run. Listings are left to
+// the object's folder.
 func (o *object) finalReads(k *key) []Op {
 	reads := []Op{{Verb: Get}}
 	versions := []int{0}
@@ -132,7 +135,7 @@ func (o *object) perform(l *load, k *key, n *node, op Op) {
 	}
 	r := o.request(k, op)
 	if op.Verb == Put {
-		// Derive the upload's other random choices from the seed, too.
+		// Seed the upload's random choices from the run's seed, so that the seed reproduces them.
 		random := rand.New(rand.NewChaCha8(sha256.Sum256(fmt.Append(nil, l.seed, k.Name, op.Value))))
 		size := []int{valueLimit, 300 * valueLimit}[weighted(random, 9, 1)] + op.Value
 		if random.IntN(10) != 0 {
@@ -224,7 +227,7 @@ func (o *object) interpret(k *key, op *Op, answer response) {
 	}
 }
 
-// remember keeps the ETag and the version ID of a value for later requests.
+// remember stores the ETag and version ID of a write, for later conditional and versioned requests.
 func (o *object) remember(k *key, op *Op, answer response) {
 	k.mutex.Lock()
 	defer k.mutex.Unlock()

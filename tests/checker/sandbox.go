@@ -11,7 +11,8 @@ import (
 	"syscall"
 )
 
-// The main thread stays in the clients' network namespace, and outlives the sandbox that it starts.
+// Pin main to the main thread, so that it stays in the clients' network namespace and outlives the
+// sandboxed child process.
 func init() { runtime.LockOSThread() }
 
 // enterSandbox runs this binary again as process 1 of new PID, mount and network namespaces. No

@@ -16,14 +16,15 @@ import (
 	"golang.org/x/crypto/argon2"
 )
 
-// The admin API encrypts secrets with the caller's password: salt, algorithm, nonce, ciphertext.
+// Format of the admin API's encrypted bodies: salt, algorithm ID, nonce, ciphertext. The key is
+// derived from the caller's secret key.
 const (
 	saltSize, headerSize = 32, 41
 
 	argon2ChaCha, pbkdf2AES = 1, 2
 )
 
-// seal uses the cheapest algorithm that the server accepts.
+// seal encrypts a request body for the admin API, with the fastest algorithm that the server accepts.
 func seal(text string) []byte {
 	header := make([]byte, headerSize)
 	rand.Read(header)

@@ -13,7 +13,7 @@ import (
 // A serverSetting is a dynamic key of `mc admin config` that does not affect the load.
 type serverSetting struct{ subsystem, name, unit string }
 
-// Values are offset by this base, which is larger than every default.
+// Added to each value written to a server setting, so that no written value can equal a MinIO default.
 const settingBase = 1_000_000
 
 func (l *load) addServerSettings() {

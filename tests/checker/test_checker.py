@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The default build keeps all acknowledged writes under injected faults. The build of 1.1.0 does not."""
+"""The default MinIO build keeps all acknowledged writes under injected faults. The build of collection 1.1.0 does not."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ import pytest
 
 REPORTS = Path(__file__).resolve().parents[2] / "build/reports"
 NO_VIOLATION, VIOLATIONS = 0, 1
-# Violations in which the server returns 503 with one node down. No data is lost and no response is wrong.
+# Matches the harmless violations: a 503 while one node is down, with no lost data and no wrong response.
 REFUSAL = re.compile(r"^VIOLATION: .*one node.* down\n.*: 503\b", re.MULTILINE)
 
 
@@ -59,7 +59,8 @@ def test_consistency_checker_passes_its_own_go_unit_tests(go: Callable[..., None
 def test_default_minio_build_loses_no_write_in_two_minutes_of_fault_injection(
     check, server: Path
 ) -> None:
-    # The nightly tests use random seeds and allow no 503. docs/resilience.md lists the known cases.
+    # Use a fixed seed and tolerate two 503 responses (known cases, see docs/resilience.md). The
+    # nightly tests use random seeds and tolerate none.
     check(server, "-duration=2m", "-seed=807009", refusals=2)
 
 

@@ -41,8 +41,8 @@ func (m *nemesis) roll(binary, direction string) {
 		n.binary = binary
 		m.cluster.start(n)
 		m.cluster.awaitListening(n)
-		// A node's drives are available immediately, but it serves only once half of its peers run the
-		// same binary.
+		// Send requests to all nodes only once enough are restarted: a node serves only when half of its
+		// peers run the same binary as it does.
 		if index >= (len(nodes)-1)/2 {
 			serving = nodes
 		}

@@ -34,9 +34,10 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils import _authority, _
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged  # noqa: E402
 
 MASTER = "a master secret of the client tests alone"
-# No client uses this region by default, so each must read it from the credential folder or the server.
+# The cluster's region. No client defaults to it, so each must get it from its generated config or
+# from the server.
 REGION = "eu-central-1"
-# Imitate a CA rotation: the bundle has two CAs, and the second one signs.
+# The key version of the CA. Version 2 imitates a CA rotation: the bundle has two CAs, and the second signs.
 CA_GENERATION = 2
 GUIDE = (integration.ROOT / "docs/applications.md").read_text()
 

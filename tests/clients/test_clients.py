@@ -35,7 +35,7 @@ from tests.clients.conftest import Shell, example, output
 HERE = Path(__file__).resolve().parent
 REPORT = "app/files/report.pdf"
 PYPI = ("awscli==1.46.3", "deltalake==1.7.0", "pyarrow==27.0.0")
-# The last release for Debian 12's Node.js 18.
+# The AWS SDK for JavaScript, pinned to its last release that supports Debian 12's Node.js 18.
 NPM = "@aws-sdk/client-s3@3.967.0"
 nightly = pytest.mark.nightly
 
@@ -146,7 +146,7 @@ def test_restic_backs_up_and_restores_but_cannot_delete_a_snapshot(site, report,
     stored = site.listing("backups")
     assert any(key.startswith("snapshots/") for key in stored)
     assert not any(key.startswith("locks/") for key in stored)
-    # Use mc here, because restic retries a denied delete for a minute.
+    # Test the denied delete with mc, because restic would retry it for a minute.
     said = shell.run("! mc rm -r --force minio/backups 2>&1", binary("MC_BINARY", "mc"))
     assert "Access Denied" in said and site.listing("backups") == stored
 
@@ -265,7 +265,7 @@ def test_pgbackrest_backs_up_and_restores_a_postgresql_database(site, tmp_path):
     if not any(Path("/usr/lib/postgresql").glob("*/bin/initdb")):
         installed("initdb", "postgresql")
     initdb = max(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
-    # PostgreSQL does not run as root.
+    # Use the account nobody if the tests run as root, because PostgreSQL does not run as root.
     account = pwd.getpwnam("nobody") if os.geteuid() == 0 else pwd.getpwuid(os.geteuid())
     with tempfile.TemporaryDirectory() as name:
         shell = Shell(Path(name, "s3"), Path(name))

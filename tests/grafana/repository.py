@@ -38,7 +38,8 @@ UMask=0027
 [Install]
 WantedBy=multi-user.target
 """
-# Like the real package, this does not start the service, and resets the owners and modes under /etc/grafana.
+# The package's postinst script. Like Grafana's own, it does not start the service, and resets
+# owners and modes under /etc/grafana.
 POSTINST = """\
 #!/bin/sh
 set -e

@@ -31,7 +31,8 @@ from typing import Any
 import yaml
 
 CONFIG, PROVISIONING = Path("/etc/grafana/grafana.ini"), Path("/etc/grafana/provisioning")
-# Grafana stores the password in its database, where it overrides later changes in grafana.ini. This file does the same.
+# The file that stores the admin password. Like Grafana's database, it overrides later changes to
+# the password in grafana.ini.
 PASSWORD = Path("/var/lib/grafana/password")
 
 
@@ -91,7 +92,8 @@ def ask(source: dict[str, Any]) -> dict[str, str]:
         {"Authorization": f"Basic {given}"},
     )
     context = ssl.create_default_context(cadata=secrets.get("tlsCACert"))
-    # Python 3.13 verifies certificates more strictly than Go, which Grafana uses.
+    # Relax Python 3.13's strict certificate checks, to match those of the real Grafana, which is
+    # written in Go.
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     try:
         with urllib.request.urlopen(request, timeout=10, context=context) as answer:

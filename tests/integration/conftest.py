@@ -47,7 +47,7 @@ KMS_KEY, NOTIFICATION_TARGET = "the-only-key", "arn:minio:sqs::PRIMARY:webhook"
 PORTS = itertools.count(
     20000 + 1000 * int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
 )
-# This admin API request is a POST, but only reads.
+# The path of an admin API request that uses POST but only reads, so it does not count as a write.
 READ_ONLY_POST = b"/minio/admin/v3/background-heal/status"
 
 
@@ -100,8 +100,8 @@ class Wire:
 
     def __init__(self, target: int) -> None:
         self.requests: list[tuple[bytes, bytes]] = []
-        # Set this to an empty set to drop the first response to every write request. The set then
-        # holds the requests that the client has not retried yet.
+        # Simulates lost responses: set it to an empty set, and the proxy drops the first response
+        # to each write. The set then holds the requests that were not retried yet.
         self.lost: set[tuple[bytes, bytes]] | None = None
         self._cut: set[socket.socket] = set()
         self._target = target
@@ -245,7 +245,7 @@ class Server:
         """Restart the server and wait until it accepts writes again."""
         log = self.directory / "log"
         before = log.read_text().count("API: ")
-        # The process may exit before it responds.
+        # Ignore mc's exit status, because the server may exit before it responds.
         self.mc("admin", "service", "restart", "s3", check=False)
         for _attempt in range(300):
             if log.read_text().count("API: ") > before:
@@ -349,7 +349,7 @@ def takes_writes(url: str) -> bool:
 def running(directory: Path, drives: int = 4, **options: Any) -> Iterator[Server]:
     """Run a dedicated server with `drives` drives per pool. `options` are passed to start()."""
     process, port = start(directory, drives, **options)
-    # A test may replace the process, so the cleanup kills started.process.
+    # A test may restart the server, so the cleanup kills whichever process `started` then holds.
     started = Server(
         port,
         Wire(port),
@@ -401,7 +401,7 @@ def cluster(
                     str(certs or directory / "none"),
                     *volumes,
                 ],
-                # Without this variable, MinIO in a container waits for a non-loopback address.
+                # Tell MinIO its own address. In a container it would otherwise wait for a non-loopback one.
                 env={**environment, "_MINIO_SERVER_LOCAL": address},
                 stdin=subprocess.DEVNULL,
                 stdout=started.enter_context(open(directory / address, "wb")),
@@ -517,8 +517,8 @@ def execute(
     with pytest.MonkeyPatch.context() as patch:
         for variable, value in (environment or {}).items():
             patch.setenv(variable, value)
-        # An earlier test may have imported Ansible's controller code. Warnings would then go to the
-        # controller's display instead of the module's result.
+        # Make module warnings go to the result. If an earlier test imported Ansible's controller
+        # code, they would go to the controller's display instead.
         patch.setattr("ansible.module_utils._internal.is_controller", False)
         with (
             patch_module_args({**params, "_ansible_check_mode": check, "_ansible_diff": True}),
@@ -547,7 +547,7 @@ def pairs(states: Sequence[Any], *before: Any) -> list[Any]:
 
 @pytest.fixture(autouse=True)
 def alone(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Skip the modules' wait for concurrent writers: a test is the only client of its server."""
+    """Disable the delay in which modules watch for concurrent writers, because each test is its server's only client."""
     from ansible_collections.oracle1.minio.plugins.module_utils._engine import write
 
     monkeypatch.setattr(write, "MOMENT", 0)
@@ -609,7 +609,7 @@ def without_requests(result: dict[str, Any]) -> dict[str, Any]:
 
 
 def refusing(words: str) -> tuple[bool, ...]:
-    """Return the values of `check` for which a run fails with this error.
+    """Return the modes (check mode or real run) in which a module must fail with this error.
 
     Check mode tolerates a missing or still attached object, because an earlier task may fix that.
     """

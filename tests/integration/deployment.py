@@ -17,7 +17,7 @@ from test_playbooks import play
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.envfile import parse_systemd
 
-# The variables of the role's environment file that do not depend on hosts or drives.
+# The variables to copy from the role's MinIO environment file: those that do not depend on hosts or drives.
 TAKEN = ("MINIO_DOMAIN", "MINIO_IDLE_TIMEOUT")
 
 

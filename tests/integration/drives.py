@@ -19,7 +19,7 @@ from pathlib import Path
 
 from nodes import Nodes
 
-# MessagePack's binary types, and the width of their length field in bytes.
+# Maps the type byte of each MessagePack binary format to the size of its length field, in bytes.
 WIDTHS = {0xC4: 1, 0xC5: 2, 0xC6: 4}
 
 
@@ -61,7 +61,7 @@ def differing(nodes: Nodes, path: str) -> list[str]:
 
 @contextlib.contextmanager
 def missed(nodes: Nodes, path: str, *absent: int) -> Iterator[None]:
-    """Make the `absent` nodes miss the writes to `path`, by restoring their files afterwards.
+    """Simulate that the `absent` nodes missed the writes to `path`, by restoring their old files afterwards.
 
     Unlike a real outage, this queues no repair that could hide the bug under test.
     """

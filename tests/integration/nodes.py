@@ -43,7 +43,8 @@ DEFAULT_RETENTION = (
     b"<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
     b"<Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>"
 )
-# Too large to be inlined in the metadata, so a write uses both kinds of internode connection.
+# The body of a test write. It is too large to be inlined in xl.meta, so the write uses both of
+# MinIO's internode transports.
 PROBE = bytes(300_000)
 ENVIRONMENT = {
     "MINIO_ROOT_USER": ACCESS_KEY,
@@ -51,7 +52,7 @@ ENVIRONMENT = {
     "MINIO_CI_CD": "1",
     "MINIO_UPDATE": "off",
     "MINIO_BROWSER": "off",
-    # The same values as in the collection's environment file.
+    # Use the MinIO settings that the role minio_server writes to its environment file.
     "MINIO_STORAGE_CLASS_INLINE_BLOCK": "0",
     "ORACLE1_INLINE_OBJECTS": "on",
     "AWS_EC2_METADATA_DISABLED": "true",
@@ -100,7 +101,7 @@ def must(response: Response, *statuses: int) -> Response:
 
 
 def until(what: str, look: Callable[[], Any], seconds: float = 90) -> None:
-    """Wait for a precondition."""
+    """Wait until a precondition of the test holds. Raise SetupError on timeout."""
     if not eventually(look, seconds):
         raise SetupError(f"timed out waiting for {what}")
 
@@ -211,7 +212,8 @@ class Nodes:
                     env={
                         "PATH": os.environ["PATH"],
                         "HOME": str(self.directory),
-                        # Without this, MinIO in a container waits for a non-loopback address.
+                        # Tell MinIO its own address. In a container it would otherwise wait for a
+                        # non-loopback one.
                         "_MINIO_SERVER_LOCAL": self.address(node),
                         **{k: v for k, v in self.environment.items() if v is not None},
                     },

@@ -206,7 +206,7 @@ def test_apply_removes_accounts_and_policies_that_depend_on_each_other_in_one_ru
 
 
 def test_apply_removes_resources_although_the_first_response_to_each_write_is_lost(run, server):
-    """The client retries, and the server responds that the object does not exist."""
+    """The client retries each delete, so the module must accept "does not exist" as success."""
     manifest = small(server)
     manifest["groups"] = [{"name": server.new("group"), "members": [manifest["users"][0]["name"]]}]
     hook = {
@@ -234,7 +234,7 @@ def test_apply_removes_resources_although_the_first_response_to_each_write_is_lo
 
 
 def test_apply_creates_resources_although_the_first_response_is_lost(run, server):
-    """The client retries, and the server responds that the object already exists."""
+    """The client retries each create, so the module must accept "already exists" as success."""
     manifest = small(server)
     server.wire.lost = set()
     try:
@@ -310,7 +310,7 @@ def test_wrong_credentials_are_not_treated_as_an_unreachable_cluster(run, server
 
 
 def test_sample_manifest_grants_only_the_intended_permissions(converge, run, server):
-    """The manifest in inventories/prod is the starting point for users."""
+    """Tests the manifest in inventories/prod, because users copy it as their starting point."""
     from minio.error import S3Error
 
     variables = yaml.safe_load((ROOT / "inventories/prod/group_vars/all/manifest.yml").read_text())

@@ -79,7 +79,7 @@ def statement(condition):
     )
 
 
-# The last statement duplicates the first, with a different Sid.
+# Generates policies whose last statement duplicates the first, with a different Sid.
 POLICIES = some.fixed_dictionaries(
     {
         "Statement": some.tuples(*map(statement, CONDITIONS)).map(
@@ -160,7 +160,7 @@ def placed(document, bucket, **more):
 
 
 def spelling(count):
-    """Return the property test, limited to `count` examples."""
+    """Return a Hypothesis test that applies `count` random notations of policies, rules and tags."""
 
     @settings(
         max_examples=count,

@@ -159,7 +159,7 @@ def test_repeating_the_awx_setup_keeps_credential_values_entered_in_awx(awx):
         assert not releases.upgrade(
             {"staging1": upgrade["default"]}, release, catalogue, [], allow_downgrade=True
         )["problems"]
-    # Each failed step triggers the diagnosis, and preflight rejects a release before the approval.
+    # In the upgrade workflow, the failure of any step must trigger the diagnose job.
     assert {
         step: awx.linked("workflow_job_template_nodes", step, "failure_nodes")
         for step in ("preflight", "backup", "upgrade", "verify")
@@ -232,7 +232,7 @@ def test_error_explains_the_fix_when_awx_cannot_reach_ansible_galaxy(awx):
         and "remove the credential Ansible Galaxy from the organisation"
         in " ".join(done.stdout.split())
     )
-    # At this point only the project exists in AWX.
+    # Run check mode while AWX has only the project and none of the other objects yet.
     checked = run(awx, "--check")
     assert checked.returncode == 0 and "Missing in AWX: the inventory" in checked.stdout, (
         checked.stdout
@@ -265,7 +265,9 @@ def test_awx_setup_rejects_a_second_cluster_with_the_same_name(awx):
 
 @pytest.mark.nightly
 def test_automation_platform_job_sees_the_same_inventory_as_the_command_line(awx):
-    """AWX's copy of the inventory keeps deleted variables, reorders hosts, and lacks its files."""
+    """AWX's imported copy of the inventory keeps deleted variables, reorders hosts and lacks files, so jobs must not
+    rely on it.
+    """
     awx.api = "/api/controller/v2/"
     prefix = "CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX"
     assert f"{prefix}=/api/controller/" in run(awx).stdout
@@ -288,7 +290,7 @@ def test_automation_platform_job_sees_the_same_inventory_as_the_command_line(awx
     (awx.repository / "probe.yml").write_text(PROBE)
     job = awx.launch(f"{NAME} - Site", "probe.yml")
     assert job.returncode == 0 and "ok=1" in job.stdout, job
-    # Control: with AWX's own copy of the inventory, all three assertions of the probe fail.
+    # Control: if the job uses AWX's imported copy of the inventory, all three assertions in probe.yml fail.
     awx.items["groups"].clear()
     assert awx.launch(f"{NAME} - Site", "probe.yml").stdout.count("failed: [staging1]") == 3
 

@@ -235,8 +235,8 @@ def test_restore_into_an_empty_cluster_recreates_the_original(
         # A second restore fails, because the cluster is no longer empty.
         again = run("restore", wish)
         assert again["failed"] and "it has 3 buckets, 3 users, 2 groups" in again["msg"]
-        # Without the patch SN-2026-025, the IAM import enables disabled accounts. If a restore is
-        # interrupted right after the import, the next run disables them again.
+        # An unpatched server enables disabled accounts when it imports IAM data. Interrupt the
+        # restore right after that import: the next run must disable them again.
         with monkeypatch.context() as patch:
             patch.setattr(restore, "_statuses", interrupted)
             assert run("restore", {**wish, "overwrite": True})["failed"]

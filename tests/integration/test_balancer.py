@@ -50,7 +50,7 @@ from drives import missed
 from nodes import Nodes, must
 
 ROLE = ROOT / "roles/minio_lb"
-# The limit of concurrent requests per node.
+# The maximum number of concurrent requests that each MinIO node accepts in these tests.
 PLACES = 3
 # Source addresses of a trusted reverse proxy, and of a client behind it.
 PROXY, CLIENT = "127.0.0.8", "127.0.0.7"
@@ -234,7 +234,7 @@ def ask(balancer: Server) -> Any:
 
 
 def test_free_request_slots_metric_is_zero_on_a_node_at_its_request_limit(balancer, nodes, ask):
-    """The alert MinioRequestsWaiting uses these metrics."""
+    """The alert MinioRequestsWaiting depends on MinIO's request slot metrics."""
     collect = runpy.run_path(str(ROOT / "roles/minio_prometheus/files/collect.py"))
 
     def places():
@@ -272,7 +272,7 @@ def test_request_rejected_by_a_saturated_node_is_retried_on_another_node(
 
 
 def test_request_that_no_node_accepts_gets_503_slowdown(balancer, nodes, ask):
-    """S3 SDKs back off and retry. nginx never resends a POST that a node may have started."""
+    """SlowDown makes S3 SDKs back off and retry. nginx itself never resends a POST that a node may have started."""
     with full(balancer, nodes):
         found = {
             ask("put_object", "PUT", b"x" * (2 << 20), Key="large"),
@@ -375,7 +375,7 @@ def test_only_login_attempts_are_rate_limited(lenient, path, headers, limited):
 
 
 def test_load_balancer_has_no_exploit_filters_if_the_nodes_are_patched(lenient):
-    """In front of unpatched nodes, nginx would block these requests."""
+    """Sends requests that nginx blocks as possible exploits when the nodes are unpatched."""
     s3, place = lenient.boto3(), {"Bucket": "judged", "Key": "table"}
     s3.create_bucket(Bucket="judged", ObjectLockEnabledForBucket=True)
     s3.put_object(**place, Body=b"1,2\n", Tagging="a=b")
@@ -395,7 +395,7 @@ def test_load_balancer_has_no_exploit_filters_if_the_nodes_are_patched(lenient):
 
 
 def test_stopped_cluster_responds_with_503_and_retry_after(balancer, ask):
-    """The console does too. The module lb_drain switches this maintenance mode on and off."""
+    """The console responds with 503 too. The module lb_drain switches this maintenance mode on and off."""
     directory, pool = balancer.directory, urllib3.PoolManager()
     told = {"directory": str(directory / "drained"), "port": 1, "addresses": {}, "groups": []}
     (directory / "lb.json").write_text(json.dumps({**told, "stopped": f"{directory}/stopped"}))
@@ -456,7 +456,7 @@ def test_x_forwarded_for_is_accepted_only_from_a_trusted_proxy(balancer, ask, tm
 def test_503_for_one_object_does_not_make_the_load_balancer_fail_requests_for_others(tmp_path):
     with Nodes(tmp_path / "nodes") as three:
         bucket, port = three.bucket(), free_port()
-        # Drives 2 and 3 disagree about one key, and node 1, which would break the tie, is down.
+        # Make drives 2 and 3 disagree about one key. Node 1, which would break the tie, is then stopped.
         with missed(three, bucket, 3):
             must(three.put(1, f"{bucket}/bad", b"x"))
             three.kill(1)
@@ -579,7 +579,7 @@ def test_load_balancer_finishes_a_write_to_an_unpatched_node_if_the_client_disco
 def test_request_paused_by_the_load_balancer_is_dropped_if_its_client_disconnects(
     patient: Server,
 ) -> None:
-    """Otherwise it could overwrite newer data that the client has written since."""
+    """If nginx forwarded the abandoned request later, it could overwrite newer data from that client."""
     switch = patient.directory / "hold"
     switch.touch()
     try:
@@ -596,7 +596,7 @@ def test_request_paused_by_the_load_balancer_is_dropped_if_its_client_disconnect
 def test_load_balancer_closes_a_streaming_request_soon_after_its_client_disconnects(
     balancer: Server, ask: Any, path: str
 ) -> None:
-    """It must end long before the read timeout. nginx logs it on closing the upstream connection."""
+    """The stream must end long before nginx's read timeout. Its entry in the access log shows that it has ended."""
     request = AWSRequest("GET", balancer.direct + path)
     S3SigV4Auth(Credentials(ACCESS_KEY, SECRET_KEY), "s3", balancer.region).add_auth(request)
     with contextlib.closing(http.client.HTTPConnection("127.0.0.1", balancer.port)) as client:

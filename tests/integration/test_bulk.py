@@ -69,7 +69,7 @@ def all_of(kind: str, name: str) -> Wanted:
 def test_bulk_export_of_bucket_settings_matches_reading_each_bucket_separately(
     run, server, client, facet, number
 ):
-    """For each state, a fresh snapshot has the same value in every field as single reads return."""
+    """For each bucket state, MinIO's metadata export must give the same values as the individual GET requests."""
     wish = named(STATES[facet][number], server.new())
     assert not run("bucket", wish).get("failed")
     wanted = all_of("bucket", wish["name"])
@@ -174,7 +174,7 @@ def test_apply_gives_the_same_result_with_bulk_exports_as_with_individual_reques
 def test_applying_an_unchanged_manifest_sends_only_three_requests(run, server):
     manifest = wide(server, 20)
     run("apply", {"manifest": manifest})
-    # One anonymous reachability check, and one request for each of the two export archives.
+    # Expect three reads: an anonymous reachability check, the IAM export and the bucket metadata export.
     assert run("apply", {"manifest": manifest})["requests"] == {"reads": 3, "writes": 0}
 
 
@@ -274,7 +274,8 @@ def test_client_fails_over_to_the_next_endpoint(server):
         {**server.connection, "name": name, "endpoint": [dead, server.direct]},
         check=False,
     )
-    # One failed read, then two reads and the write: the client stays with the working endpoint.
+    # Expect one failed read on the dead endpoint. The client then stays with the working one for
+    # two reads and the write.
     assert result["changed"] is True and result["requests"] == {"reads": 3, "writes": 1}
     none = execute(
         "bucket",

@@ -46,7 +46,7 @@ def test_minio_source_code_with_a_wrong_checksum_is_not_built(tmp_path, monkeypa
         packed.writestr(
             f"{module}@{version}/main.go", 'package main\n\nfunc main() {\n\tprintln("evil")\n}\n'
         )
-    # The second proxy forwards queries to the checksum database.
+    # List the real Go proxy after the fake one, so that Go can still reach the checksum database.
     monkeypatch.setenv("GOPROXY", f"file://{tmp_path}/proxy,{go.settings['GOPROXY']}")
     monkeypatch.setenv("GOMODCACHE", str(tmp_path / "mod"))
     monkeypatch.setenv("GONOSUMDB", "github.com/*")

@@ -95,7 +95,7 @@ def test_modules_can_reach_the_server_through_a_proxy_command(secure):
     }
     assert ask(endpoint, "bucket", validate_certs=False, name="through-a-command")["changed"]
     assert ask(**inside, gather=["buckets"])["info"]["buckets"]
-    # The round trip uses the minio library, which must also go through the proxy command.
+    # The S3 upload and download use the minio library, which must also connect through the proxy command.
     client = Client(
         Connection(
             [inside["endpoint"]],
@@ -111,7 +111,8 @@ def test_modules_can_reach_the_server_through_a_proxy_command(secure):
 def test_server_region_is_detected_automatically(tmp_path):
     """The server names its region in the error response, and the client uses it from then on."""
     with running(tmp_path, MINIO_SITE_REGION="eu-central-1") as server:
-        # heal starts with a HEAD request, whose error response has no body.
+        # Test the module heal too: its first request is a HEAD, whose error response has no body
+        # that could name the region.
         assert "bucket none does not exist" in ask(server.direct, "heal", bucket="none")["msg"]
         assert ask(server.direct, "bucket", name="elsewhere", versioning="enabled")["changed"]
         assert not ask(server.direct, "bucket", name="elsewhere", versioning="enabled")["changed"]
@@ -119,13 +120,13 @@ def test_server_region_is_detected_automatically(tmp_path):
             Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY)), "made-by-verify"
         )["ok"]
         server.boto3().put_object(Bucket="elsewhere", Key="kept")
-        # decommission.yml and rebalance.yml use this client on a node.
+        # Test the separate client that decommission.yml and rebalance.yml use on a node.
         node = pool_content.Server(Node(server.direct), ACCESS_KEY, SECRET_KEY)
         assert [version.key for version in node.versions("elsewhere")] == ["kept"]
 
 
 def test_verify_playbook_accepts_a_single_node_that_reports_another_host_name(server):
-    """A single node reports the address of the request as its name."""
+    """A single-node MinIO reports the address that the request was sent to, not its host name."""
     info = (
         Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY))
         .admin("GET", "info", attempt="look")

@@ -285,7 +285,7 @@ def upstream(tmp_path_factory: pytest.TempPathFactory, directory: Directory) -> 
     site.process.kill()
 
 
-# An exploit returns whether it succeeded. A legitimate request raises an exception if it fails.
+# The exploits by name. Each function returns whether its attack succeeded.
 EXPLOITS: dict[str, Callable[[Site], bool]] = {}
 LEGITIMATE: dict[str, Callable[[Site], None]] = {}
 
@@ -1345,7 +1345,7 @@ def _(site: Site) -> None:
 
 
 def checked(site: Site, size: int) -> bytes:
-    """Ask a node over the internode API to verify an object with the given block size, and return the response."""
+    """Ask a node over the internode API to verify an object with the given block size, and return the raw response."""
     with as_a_node(site) as (drive, ask, client):
         client.create_bucket(Bucket="bucket")
         # Each node is its own pool, so write enough objects that one lands on the first node.
@@ -1364,7 +1364,7 @@ def _(site: Site) -> bool:
 
 @legitimate("CVE-2026-42600 the internode API verifies an object")
 def _(site: Site) -> None:
-    # The response has no error and one intact part.
+    # The expected bytes are MessagePack for "no error, and one intact part".
     assert checked(site, 2**20) == b"\x00\x81\xa1r\x91\x01"
 
 
@@ -1406,7 +1406,7 @@ def test_patched_server_blocks_the_exploit(corrected: Site, name: str) -> None:
 
 @pytest.mark.parametrize("name", EXPLOITS)
 def test_exploit_works_on_the_upstream_server(upstream: Site, name: str) -> None:
-    """Otherwise the previous test would prove nothing."""
+    """Control: an exploit that also failed on the unpatched server would prove nothing about its patch."""
     assert EXPLOITS[name](upstream)
 
 
@@ -1417,6 +1417,6 @@ def test_legitimate_request_succeeds_on_the_patched_server(corrected: Site, name
 
 def test_every_security_patch_has_an_exploit_test() -> None:
     names = {path.stem for path in (ROOT / "roles/minio_cluster/files/corrections").glob("*/*.txt")}
-    # tests/meta/test_patches.py covers the patches that close no vulnerability.
+    # Keep only the security patches, named CVE-... or SN-.... tests/meta/test_patches.py covers the others.
     names = {name for name in names if name.startswith(("CVE-", "SN-"))}
     assert names <= {word for name in EXPLOITS for word in name.split()[:1]}

@@ -167,7 +167,7 @@ def test_rotated_service_account_keeps_working_beside_its_replacement_until_it_i
 
     early = replace(minio_accounts_retire=True)
     assert early.returncode != 0 and "gate-1 cannot be removed" in early.stdout + early.stderr
-    # An AWX survey passes booleans as strings.
+    # Pass the boolean as a string, as an AWX survey (a job's input form) does.
     made = replace(minio_accounts_retire="false")
     assert made.returncode == 0, made.stdout + made.stderr
     new = derive.secret(MASTER, "oracle1", "service_account:gate-2")

@@ -199,7 +199,7 @@ def test_each_drive_has_one_series_labelled_with_its_node(prometheus: str) -> No
 def test_per_bucket_scrape_gives_the_same_dashboard_values_as_the_scrape_of_all_buckets(
     prometheus: str, title: str
 ) -> None:
-    """The per-bucket scrape gives the same values as the job that covers the first 100 buckets."""
+    """Compares the scrape job for one named bucket with the default job, which covers the first 100 buckets."""
     (panel,) = [panel for board in panels.BOARDS for panel in board.panels if panel.title == title]
 
     def differs() -> Iterator[str]:
@@ -388,7 +388,7 @@ def test_optional_grafana_is_skipped_if_its_repository_is_unreachable(tmp_path: 
     assert not (tmp_path / "provisioning").exists()
 
 
-# Starts the Grafana mock, with its files in the given directory.
+# A script that starts the Grafana mock, with its files in the given directory.
 GRAFANA = """
 import pathlib, server, sys
 folder = pathlib.Path(sys.argv[1])

@@ -76,8 +76,8 @@ def test_plugins_playbooks_and_modules_cause_no_deprecation_warning(version, ser
         (0, ["python", "-c", IMPORT_ALL]),
         (0, ["ansible-playbook", "--diff", str(tmp_path / "play.json")]),
         (0, [*playbook, "--syntax-check", *playbooks]),
-        # Preflight evaluates every variable, then fails on the sample inventory's placeholders
-        # before it connects to a host.
+        # Expect exit status 2: preflight.yml evaluates every variable, then fails on the sample
+        # inventory's placeholders before it connects to a host.
         (2, [*playbook, "playbooks/preflight.yml", "-e", "ansible_ssh_executable=false"]),
     ):
         done = subprocess.run(

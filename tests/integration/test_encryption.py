@@ -92,7 +92,8 @@ def test_encryption_at_rest_key_can_be_recovered_from_the_master_secret(tmp_path
         write(server, "all")
     assert not readable(tmp_path, "all")
 
-    # Reinstall the host from another controller, now with encryption per bucket.
+    # Simulate a reinstalled host: delete its key file, which is then written again with per-bucket
+    # encryption.
     key.unlink()
     for server in serve(tmp_path, **told(tmp_path, "buckets")):
         assert read(server, "before") == read(server, "all") == TEXT * 10_000

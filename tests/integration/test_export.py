@@ -181,7 +181,7 @@ def test_applying_an_export_to_an_empty_cluster_clones_the_original(
         entry for entry in manifest["buckets"] if "transition_tier" not in json.dumps(entry)
     ]
     manifest["tiers"] = []
-    # The export also lacks the accounts' secret keys.
+    # The exported manifest has no secret keys, so add them for the accounts.
     wish = {
         **manifest,
         **{

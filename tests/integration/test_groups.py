@@ -170,7 +170,7 @@ def test_group_members_get_the_groups_permissions(run, server, people):
 
 
 def test_groups_and_their_policy_attachments_can_be_listed(run, server, people):
-    """The export relies on these lists. They must cover disabled groups and those without policies."""
+    """manifest_info exports from these lists, so they must include disabled groups and groups without policies."""
     from ansible_collections.oracle1.minio.plugins.module_utils._api.client import (
         Client,
         Connection,

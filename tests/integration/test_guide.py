@@ -15,8 +15,8 @@ from test_playbooks import MASTER, play
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged
 
-# Skip `mc admin trace`, which never exits, and `mc cp`: copying an object onto itself works only on
-# a server with encryption.
+# The mc commands from the guides. Omits `mc admin trace`, which never exits, and `mc cp`, whose
+# example needs a server with encryption.
 MC = sorted(
     {
         command

@@ -123,7 +123,7 @@ def test_cluster_wide_heal_restores_a_bucket_that_is_missing_on_one_drive(run, s
 
 @pytest.mark.parametrize("dry_run", [True, False])
 def test_heal_removes_an_object_that_has_lost_read_quorum(run, server, bucket, dry_run):
-    """MinIO removes it even in a dry run, as the module's documentation warns."""
+    """MinIO removes such an object even in a dry run, as the documentation of the module heal warns."""
     for number in (1, 2, 3):
         shutil.rmtree(on_drive(server, number, bucket, "b"))
     result = run("heal", {"bucket": bucket, "dry_run": dry_run})
@@ -213,7 +213,7 @@ def test_heal_fails_if_the_server_scans_nothing_under_the_prefix(run, server, bu
 
 
 def test_healing_accepts_bucket_names_as_a_comma_separated_string(server, tmp_path):
-    """An AWX survey passes the list as one string."""
+    """An AWX survey (a job's input form) passes a list as one string."""
     names = [server.new(), server.new()]
     for name in names:
         server.boto3().create_bucket(Bucket=name)
@@ -305,7 +305,7 @@ def listed(s3):
 
 @pytest.mark.nightly
 def test_unpatched_server_reports_no_such_bucket_if_a_new_drive_lacks_its_directory(tmp_path):
-    """An unpatched server lists three drives, and trusts one drive's "no such bucket".
+    """An unpatched server lists from three drives, and fails if even one reports "no such bucket".
 
     That is why replace_drive.yml and replace_node.yml create the bucket directories on a new drive.
     """

@@ -132,7 +132,7 @@ def test_writes_that_a_node_missed_are_healed_even_if_the_healing_services_were_
     assert [answer.body if answer.status == 200 else answer.status for answer in found] == (
         [b"overwritten"] * 100 + [404] * 100 + [b"new"] * 100
     )
-    # After a restart, node 2 must read the bucket settings from the drives of nodes 2 and 3.
+    # Restart node 2 to clear its cache, so that it must read the bucket settings from the drives.
     nodes.kill(2)
     nodes.start(2)
     for node in (2, 3):
@@ -156,7 +156,8 @@ def test_healing_rewrites_bucket_settings_only_if_a_drive_has_an_outdated_copy(n
         **dict(zip(("access_key", "secret_key"), ROOT_USER)),
     }
     results = [execute("heal_bucket_settings", params, check) for check in (True, False, False)]
-    # Ignore "probe": it is created while the nodes connect, so a drive may lack its settings.
+    # Ignore the test setup's bucket "probe". It is created while the nodes connect, so it may need
+    # a repair too.
     repaired = [[name for name in result["repaired"] if name != "probe"] for result in results]
     assert repaired == [[changed[1:]], [changed[1:]], []] and not results[-1]["repaired"]
     assert [result["problems"] for result in results] == [[]] * 3
@@ -171,7 +172,7 @@ def test_check_for_outdated_bucket_settings_finds_nothing_on_a_cluster_without_b
 
 @pytest.fixture
 def scrubber(healers, monkeypatch) -> healer.Healer:
-    """An in-process healer whose scrub is due."""
+    """Return a minio-healer that runs in the test process, and whose periodic bitrot scan is due."""
     monkeypatch.setattr(healer, "INTERVAL", 0.2)
     monkeypatch.setattr(healer, "SOON", 0.0)
     made = healer.Healer(healer.Settings(**healers.settings(1, repair=False, scrub_days=30)))

@@ -90,7 +90,7 @@ def unpatched_server(tmp_path):
 
 
 def test_added_deny_statement_stops_a_bulk_delete_from_reaching_another_bucket(unpatched_server):
-    """SN-2026-020: without the guard's Deny, a key with ../ deletes an object in another bucket."""
+    """On an unpatched server, a key with ../ deletes an object in another bucket, unless the module adds its Deny statement."""
     server, run = unpatched_server, runner(unpatched_server)
     mine, other = server.new("bucket"), server.new("bucket")
     run("bucket", {"name": mine, "versioning": "enabled"})
@@ -143,7 +143,7 @@ def test_added_deny_statement_stops_a_bulk_delete_from_reaching_another_bucket(u
     assert f"user:{user}" not in check_accounts(admin)["detail"]
 
 
-# The Deny statement that collection 1.0.0 added to every policy.
+# The Deny statement that collection 1.0.0 added to every policy, to block an exploit.
 OLD_GUARD = {
     "Effect": "Deny",
     "Action": ["s3:*"],
@@ -188,7 +188,7 @@ def test_deny_statement_added_by_release_1_0_0_is_replaced_only_by_a_stricter_on
     assert converge("service_account", {**account, "description": "new"})["changed"]
     for module, who in (("policy", {"name": name}), ("service_account", account)):
         assert converge(module, {**who, "policy": policy})["changed"] is changed
-        # A policy that already contains the guard's statements counts as the same policy.
+        # Passing a policy that already contains the Deny statements that the module adds is not a change.
         assert not run(module, {**who, "policy": old["policy"]})["changed"]
         assert converge(module, {**who, "policy": policy, "guard": False})["changed"]
 
@@ -205,7 +205,7 @@ def test_policy_module_creates_and_removes_a_policy(converge, run, server):
 
 
 def test_iam_policy_with_a_principal_is_rejected(run, server):
-    """tests/unit/engine/test_refusals.py covers the other invalid policies."""
+    """Tests one invalid policy against a real server. tests/unit/engine/test_refusals.py covers the others."""
     name = server.new("policy")
     for check in (True, False):
         result = run(

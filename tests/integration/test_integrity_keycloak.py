@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""MinIO deletes the access keys of removed users of a mock Keycloak. See integrity.py.
+"""MinIO deletes the access keys of users who were removed from a mock Keycloak.
 
-tests/sso tests the same cleanup against a real Keycloak.
+tests/sso tests this against a real Keycloak. integrity.py explains @fixed_by.
 """
 
 from __future__ import annotations
@@ -126,7 +126,8 @@ def test_minio_deletes_only_the_access_keys_of_users_removed_from_keycloak(
     def status(node: int, name: str) -> int:
         return nodes.request(node, "GET", "/probe", keys=(name, SECRET)).status
 
-    # An unpatched server ignores this variable and deletes the keys 5 to 15 minutes after startup.
+    # Make the key cleanup run every 2 s. An unpatched server ignores this variable, and cleans up 5
+    # to 15 minutes after startup.
     restart(nodes, _MINIO_IAM_REFRESH_INTERVAL="2s")
     assert eventually(lambda: all(status(node, "key-of-left") != 200 for node in nodes.all), 1000)
     kept = ("local", "key-of-local", "key-of-stays", "key-of-guest")

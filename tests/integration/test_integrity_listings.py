@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Listings, nested keys (both "a" and "a/b"), and bucket existence. See integrity.py."""
+"""Tests of listings, nested keys (both "a" and "a/b") and bucket existence. integrity.py explains @fixed_by."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from nodes import PROBE, Nodes, Response, must, receive, until
 
 FAST_SCANNER = {"MINIO_SCANNER_SPEED": "fastest"}
 NO_SCANNER = {"_MINIO_SCANNER": "off"}
-# The root user may backdate an object with this header, as replication does.
+# A header that backdates an object. MinIO accepts it from root, because replication uses it.
 LONG_AGO = {"x_minio_source_mtime": "2020-01-01T00:00:00Z"}
 FORCE = {"x-minio-force-delete": "true"}
 EXPIRE_TAGGED = (
@@ -304,7 +304,7 @@ def test_lifecycle_expiry_of_an_object_keeps_objects_that_have_its_key_as_prefix
     must(nodes.set(1, bucket, "lifecycle", EXPIRE_TAGGED))
 
     def versions() -> list[str]:
-        """Listing triggers lifecycle rules, so the test need not wait for the scanner."""
+        """List the object versions. Listing also applies lifecycle rules, so tests need not wait for MinIO's scanner."""
         return must(nodes.get(1, bucket, versions="")).all("Key")
 
     until("the expiry", lambda: "report" not in versions())

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Objects stay consistent during and after single-node outages. See integrity.py."""
+"""Objects stay consistent during and after single-node outages. integrity.py explains @fixed_by."""
 
 from __future__ import annotations
 
@@ -168,7 +168,8 @@ def test_version_is_not_deleted_while_two_drives_disagree_on_its_legal_hold(node
     for query in ({"versionId": version}, {}):
         hold = nodes.get(1, key, **{"legal-hold": ""}, **query)
         assert hold.status == 503 or hold.one("Status") == "ON", hold
-    # Setting tags must not copy the metadata that lacks the legal hold to the other drive.
+    # Node 1 missed the legal hold. Setting tags through it must not overwrite node 2's metadata,
+    # which has the hold.
     nodes.set(1, key, "tagging", TAGS % b"later", versionId=version)
     assert nodes.delete(1, key, versionId=version).status != 204
     nodes.start(3)
@@ -253,7 +254,7 @@ def test_write_lock_held_by_a_killed_node_is_released_within_30_seconds(
 ) -> None:
     """Unpatched MinIO keeps the lock for one to two minutes."""
     key = f"{nodes.bucket()}/key"
-    # A conditional PUT holds the lock while its body arrives.
+    # Take the object's write lock: a conditional PUT holds it until its body has arrived.
     with nodes.send(1, "PUT", key, None, {"If-None-Match": "*"}, b"never whole", only=1):
         nodes.await_lock(key)
         nodes.kill(1)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Acknowledged writes survive a power loss on all hosts. Needs root. See integrity.py.
+"""Acknowledged writes survive a power loss on all hosts. Needs root. integrity.py explains @fixed_by.
 
 Each drive is an XFS image file. To simulate power loss, XFS is shut down without flushing its log.
 """
@@ -136,7 +136,8 @@ def test_bucket_deleted_during_a_drive_failure_is_removed_from_that_drive_after_
         nodes.await_repairs()
         subprocess.run([program("xfsprogs", "xfs_io"), "-x", "-c", "shutdown", drive], check=True)
         must(nodes.delete(1, bucket))
-        # Give a faulty repair the time to run and to mistake the drive's I/O errors for success.
+        # Wait for a repair attempt: a buggy server would mistake the failed drive's I/O errors for
+        # a successful delete.
         time.sleep(3)
         nodes.kill(3)
         subprocess.run(["umount", drive], check=True)

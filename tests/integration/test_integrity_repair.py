@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""MinIO restores redundancy by itself after an outage, and heals correctly. See integrity.py."""
+"""MinIO restores redundancy by itself after an outage, and heals correctly. integrity.py explains @fixed_by."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Conditional requests, version order and chunked uploads on a healthy cluster. See integrity.py."""
+"""Conditional requests, version order and chunked uploads on a healthy cluster. integrity.py explains @fixed_by."""
 
 from __future__ import annotations
 
@@ -145,7 +145,7 @@ def test_put_that_waited_for_a_concurrent_put_becomes_the_latest_version(nodes: 
 
     waiter = nodes.send(2, "PUT", key, body=b"third", only=1)
     until("the plain PUT to begin", staged)
-    # A conditional PUT holds the lock while its body arrives.
+    # Take the object's write lock: a conditional PUT holds it until its body has arrived.
     holder = nodes.send(1, "PUT", key, None, {"If-Match": etag}, b"second", only=1)
     nodes.await_lock(key)
     waiter.sendall(b"hird")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bucket settings, server settings and users survive races and outages. See integrity.py."""
+"""Bucket settings, server settings and users survive races and outages. integrity.py explains @fixed_by."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def test_heal_repairs_a_stale_copy_of_bucket_settings(nodes: Nodes) -> None:
 @pytest.mark.nightly
 @fixed_by("silent-drive-no-guess")
 def test_node_that_was_down_during_a_bucket_change_still_enforces_object_lock(nodes: Nodes) -> None:
-    """The bug needs a node that starts with only one peer. That depends on its name, so try all."""
+    """The bug appears only if a node starts while it sees just one peer. That depends on the node's name, so test every node."""
     for away in nodes.all:
         bucket, other = compliance_bucket(nodes), away % 3 + 1
         nodes.stop(away)
@@ -208,7 +208,7 @@ def test_starting_node_never_returns_defaults_instead_of_the_stored_server_setti
 
     default = len(must(read(1)).body)
     nodes.mc(1, "admin", "config", "set", "s3", "scanner", "alert_excess_folders=123456789")
-    # The response is encrypted. Only its length shows whether it has the default value.
+    # The response is encrypted, so compare its length with that of the default value's response.
     assert len(must(read(1)).body) != default
 
     def first_response(node: int) -> int:

@@ -30,7 +30,8 @@ def policy(size, **more):
     return written("x" * (size - least))
 
 
-# The Deny statements that the option guard adds to a policy that allows s3:*.
+# The Deny statements that the module adds to a policy that allows s3:*. They count towards the
+# policy's size limit.
 GUARD = (
     ',{"Effect":"Deny","Action":["s3:*"],"Resource":["arn:aws:s3:::*/..","arn:aws:s3:::*/../*"]}'
     ',{"Effect":"Deny","Action":["s3:ReplicateObject"],"Resource":["arn:aws:s3:::*"]}'
@@ -45,7 +46,8 @@ def tags(number):
     return {f"tag{n}": "x" for n in range(number)}
 
 
-# Each entry: the module, a function from a size to its options, and the maximum or (min, max).
+# The limits to test. Each has the module, a function that builds its options for a size, and the
+# maximum or (min, max).
 LIMITS = {
     "a policy": ("policy", lambda size: {"policy": policy(size), "guard": False}, 20480),
     "a policy and its guard": ("policy", guarded, 20480),

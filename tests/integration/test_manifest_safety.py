@@ -87,7 +87,7 @@ def test_prune_keeps_a_user_whose_name_has_a_trailing_space_in_the_manifest(run,
 def test_notification_rule_waits_for_a_restart_but_other_bucket_settings_apply_at_once(
     run, converge, server
 ):
-    """The first pass adds a target, and the second replaces it with another."""
+    """The test applies a notification target, and then replaces it with another. Each needs a restart."""
     webhook, gone = Receiver(), []
     for target in ("first", "second"):
         arn = f"arn:minio:sqs::{target}:webhook"

@@ -560,7 +560,7 @@ def test_modules_show_and_revert_changes_made_with_the_mc_client(converge, run, 
 
 
 def test_unmanaged_lifecycle_rules_are_preserved_when_a_rule_is_added(run, server):
-    """This includes a rule in the legacy format, with Prefix outside Filter."""
+    """The rules that must be preserved include one in the legacy format, with Prefix outside Filter."""
     name, s3 = server.new(), server.boto3()
     s3.create_bucket(Bucket=name)
     theirs = [

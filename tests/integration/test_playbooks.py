@@ -142,9 +142,7 @@ def test_connection_options_are_read_from_environment_variables(server, tmp_path
 
 
 def test_tasks_written_for_release_0_1_0_still_run(server, tmp_path):
-    """They use the old module and option names, and a secret file that 0.1.0 left on the
-    controller.
-    """
+    """Such tasks use the old module and option names, and a secret file that release 0.1.0 left on the controller."""
     name, secrets = server.new("former"), tmp_path / "secrets"
     secrets.mkdir()
     (secrets / f"user-{name}").write_text("a-secret-of-release-0-1-0\n")

@@ -116,7 +116,7 @@ def test_running_decommission_can_be_cancelled(many):
     assert left > 0
     for number in range(20):
         many.boto3().put_object(Bucket="many", Key=f"later{number}", Body=b"x")
-    # As documented, the pool accepts no new objects even after the cancellation.
+    # A pool accepts no new objects even after its decommission was cancelled, as the documentation says.
     assert objects_in(many, "d") == left
 
 

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Data that a decommission would damage is detected and protected before.
+"""Before a pool is decommissioned, data that MinIO would damage is detected and protected.
 
-These tests use the unpatched build, which has all of these bugs, with two pools of four drives.
-test_integrity_listings.py covers a decommission on the default build.
+These tests use the unpatched build, which has these decommission bugs, with two pools of four
+drives. test_integrity_listings.py covers a decommission on the default build.
 """
 
 from __future__ import annotations
@@ -26,7 +26,8 @@ pytestmark = pytest.mark.nightly
 KEYS = [f"key {number}+é" for number in range(40)] + [
     f"directory {number}/" for number in range(10)
 ]
-# Nested keys (a and a/b) are damaged only if both are in the leaving pool: one pair in four.
+# How many items of each kind to create. Nested keys (a and a/b) need many, because only one pair in
+# four has both keys in the decommissioned pool.
 NESTED, HIDDEN, POLICIES, BUCKETS = range(40), range(24), range(8), range(8)
 LEAVING = "d"
 
@@ -169,7 +170,7 @@ def test_pool_decommission_damages_no_data_once_the_reported_risks_are_fixed(ser
     before = moving(server)
     assert len(before["problems"]) == 4 and before["settings"] and before["due"]
     assert survey(server)["uploads"] + survey(server, "e")["uploads"] == 1
-    # A key's outdated copy is in only one of the pools.
+    # Both pools (d and e) must hold outdated copies of overwritten keys, but never of the same key.
     kinds = {name: set(survey(server, name)["superseded"]["names"]) for name in "de"}
     assert kinds["d"] and kinds["e"] and not kinds["d"] & kinds["e"]
 
@@ -229,8 +230,8 @@ def test_upload_that_lands_in_the_decommissioned_pool_is_detected_and_moved(serv
         "no upload went to the decommissioned pool (by chance in 1 of 4,096 runs)"
     )
 
-    # Restart, which is needed only because one node has both pools. Its drives disagree on whether
-    # the server's directories exist, so it cannot recreate them.
+    # Restart before the second decommission. Only this one-node setup needs it: the drives of its
+    # two pools disagree on whether MinIO's system directories exist.
     server.restart()
     decommission(server, again=True)
     assert not pool_content.left({LEAVING: survey(server)}, [LEAVING])["left"]

@@ -41,7 +41,7 @@ def to(bucket, host="127.0.0.1", **attributes):
     }
 
 
-# Every ordered pair of states is tested. The buckets "one" and "two" are on the second server.
+# The replication setups to test, in every ordered pair. The buckets "one" and "two" are on the second server.
 STATES = [
     state(replication_authoritative=True),
     state({**RULE, "target": to("one")}, replication_authoritative=True),
@@ -152,7 +152,7 @@ def test_check_mode_predicts_each_change_of_bucket_replication_rules(
 def test_passing_returned_replication_rules_back_as_options_changes_nothing(
     run, server, located, number
 ):
-    """The result has no secret key, and an existing target needs none, so an export can be applied."""
+    """The returned rules lack the target's secret key. An existing target needs none, so exported rules can be applied."""
     wish = {"name": server.new("replicated"), **located(STATES[number])}
     run("bucket", wish)
     there = run("bucket", wish, check=True)["bucket"]
@@ -304,7 +304,7 @@ def test_replication_rule_in_the_legacy_format_is_converted(converge, run, serve
             "Rules": [{**rule, "Destination": {"Bucket": "arn:aws:s3:::one"}}],
         },
     )
-    # boto3 cannot express MinIO's DeleteReplication element.
+    # Set `deletes` to False, because boto3 cannot send MinIO's DeleteReplication element.
     older = {**RULE, "deletes": False, "target": to("one")}
     assert run("bucket", located({"name": name, "replication": [older]}))["changed"] is False
     converge(

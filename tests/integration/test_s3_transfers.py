@@ -58,7 +58,7 @@ def test_overwrites_of_any_size_leave_no_orphaned_data_directories(nodes: Nodes)
 def test_object_with_many_small_versions_stored_in_its_metadata_file_is_readable(
     nodes: Nodes,
 ) -> None:
-    """Its xl.meta is too large for the multiplexed connection between the nodes."""
+    """The object's xl.meta is too large for MinIO's multiplexed internode connection."""
     key = f"{nodes.bucket(versioned=True)}/key"
     for _version in range(12):
         must(nodes.put(1, key, content := os.urandom(30_000)))

@@ -15,7 +15,7 @@ from integrity import fixed_by
 from nodes import TAGS, Nodes, Response, must
 
 CONTENT = b"abc"
-# The XXHASH values were computed with xxhsum.
+# The expected checksums by algorithm. The XXHASH values were computed with xxhsum.
 CHECKSUMS = {
     "sha512": hashlib.sha512(CONTENT).digest(),
     "md5": hashlib.md5(CONTENT).digest(),

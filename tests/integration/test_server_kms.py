@@ -24,8 +24,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release import go a
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import GO_VERSION
 from ansible_collections.oracle1.minio.plugins.modules import kms_key
 
-# The newest tagged KES version in both the Go module proxy and the checksum database. In
-# development mode, KES keeps its keys in memory.
+# The version of KES, MinIO's key server: the newest tag in both the Go module proxy and the
+# checksum database.
 KES = "v0.23.0"
 CACHE = Path("~/.cache/oracle1.minio").expanduser()
 

@@ -140,7 +140,7 @@ def test_unwritable_path_and_invalid_token_options_are_reported(tmp_path):
     assert result["failed"] and result["msg"].startswith(
         f"prometheus_token {ACCESS_KEY}: cannot store the token in {tmp_path}/absent/token: No such file"
     )
-    # A token signed with an empty secret key would replace a working token.
+    # An empty secret key must be rejected, or a useless token would overwrite the working one.
     assert "account_secret_key is empty" in token(ACCESS_KEY, "", path=str(tmp_path / "token"))[
         "msg"
     ] and not list(tmp_path.iterdir())

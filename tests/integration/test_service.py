@@ -73,7 +73,7 @@ def test_unfreeze_resumes_s3_requests_even_if_the_server_was_frozen_twice(own):
     assert not answers(own)
     again = run("service", {"action": "freeze", **quick})
     assert again["changed"] is False and again["requests"]["writes"] == 0
-    # The server counts freezes, so this second one needs a second unfreeze request.
+    # Freeze a second time with mc. MinIO counts freezes, so the module must now send two unfreeze requests.
     own.mc("admin", "service", "freeze", "s3")
     assert run("service", {"action": "unfreeze", **quick}, check=True)[
         "changed"

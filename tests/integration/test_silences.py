@@ -19,8 +19,8 @@ from conftest import eventually, free_port
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _silences as silences
 
-# The package is only unpacked. A private mount namespace puts its templates under /usr/share, where
-# Alertmanager expects them.
+# A shell script that starts Alertmanager from its unpacked package. It copies the templates to
+# /usr/share in a private mount namespace, because Alertmanager expects them there.
 START = 'mount -t tmpfs none /usr/share; cp -r "$0" /usr/share/; exec "$@"'
 
 
@@ -85,7 +85,7 @@ def test_alertmanager_silences_only_the_alerts_of_a_stopped_node(ask: Callable[.
 
     assert eventually(lambda: len(ask("alerts")) == 2 and sent() == ["minio1"])
 
-    # The node is back, so the same silences are shortened to a few minutes.
+    # Simulate the node's return: its existing silences must be shortened to a few minutes, not replaced.
     tell(0)
     ends = {one["id"]: datetime.fromisoformat(one["endsAt"]) for one in ask("silences")}
     assert ends.keys() == kept.keys()

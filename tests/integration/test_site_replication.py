@@ -350,7 +350,7 @@ def test_removing_site_replication_also_removes_its_bucket_replication_rules(
     monkeypatch.setattr(site_replication, "_send", healed)
     ended = berlin("site_replication", {"name": "berlin", "state": "absent"})
     assert "end it there too" in ended["msg"] if answer else ended["changed"]
-    # The other site also has leftover rules, although its site replication has ended.
+    # Give the site paris leftover bucket replication rules too, although its site replication has ended.
     put_back("paris", "berlin")
     for run, name, changed in (
         (berlin, "berlin", False),

@@ -18,7 +18,8 @@ from test_balancer import signed
 
 pytestmark = pytest.mark.nightly
 PAUSE = 45
-# Larger than all buffers between a drive and the client together.
+# The object's size. It exceeds all buffers between a drive and the client, so a paused client
+# stalls the transfer.
 SIZE = 96 << 20
 
 

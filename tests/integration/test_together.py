@@ -58,7 +58,9 @@ def together(
 
 @pytest.fixture(autouse=True)
 def alone():
-    """Override conftest's fixture: these tests need the modules' wait for concurrent writers."""
+    """Override the fixture in conftest.py that disables the modules' delay for concurrent writers. These tests need
+    that delay.
+    """
 
 
 @pytest.fixture(params=["one controller", "machines of their own"])
@@ -74,8 +76,8 @@ def rule(host: str) -> dict[str, Any]:
     return {"id": host, "prefix": f"{host}/", "expire_days": 7}
 
 
-# Each entry: the module, a host's addition, the options that read it back, and a function that
-# extracts the added names.
+# The cases in which several hosts add to one object. Each has the module, one host's addition, the
+# options that read the object, and a function that extracts the added names.
 ADDED = {
     "rules of a lifecycle": (
         "bucket",
@@ -180,7 +182,7 @@ def test_concurrent_changes_to_different_bucket_settings_are_all_kept(run, serve
 
 
 def test_same_manifest_applied_by_all_hosts_concurrently_succeeds_for_all(run, server, places):
-    """This happens when a playbook lacks run_once. Both creation and removal must converge."""
+    """Every host applies the manifest when a playbook lacks run_once. Both creation and removal must succeed."""
     bucket, user, group = server.new(), server.new("user"), server.new("group")
     manifest = {
         "buckets": [{"name": bucket, "tags": {"a": "b"}}],

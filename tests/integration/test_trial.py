@@ -1,4 +1,4 @@
-"""The smoke test of new settings that server_restart runs with a real server before a restart."""
+"""The module server_restart tries new settings on a temporary MinIO server before it restarts the real one."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ REFUSED = [
     ({"MINIO_KMS_AUTO_ENCRYPTION": "on"}, "requires a valid KMS configuration"),
     ({"MINIO_ROOT_PASSWORD": "short"}, "FATAL"),
     ({"MINIO_IDLE_TIMEOUT": "soon"}, "exits with status 1"),
-    # The server would only log these errors and start without the setting.
+    # Invalid settings that MinIO itself would only log, before it starts without them.
     ({"MINIO_SITE_NAME": "x"}, "site name 'x' is invalid"),
     ({"MINIO_API_REQUESTS_MAX": "many"}, "Invalid api configuration"),
     ({"MINIO_SCANNER_SPEED": "ludicrous"}, "unknown 'ludicrous' value"),

@@ -72,7 +72,8 @@ def test_bucket_policy_with_a_user_as_principal_is_rejected_because_minio_ignore
     s3.put_bucket_policy(Bucket=name, Policy=json.dumps({"Version": "2012-10-17", **policy}))
     with pytest.raises(ClientError, match="Access Denied"):
         server.boto3(f"{name}-alice", SECRET).get_object(Bucket=name, Key="a")
-    # Such a policy is accepted if the bucket already has it, so that exports can be applied.
+    # A bucket policy that names a user is accepted if the bucket already has it, so that exported
+    # manifests can be applied.
     assert run("bucket", {"name": name, "policy": policy})["changed"] is False
 
 
@@ -137,7 +138,7 @@ MISTAKES = {
 def test_values_are_validated_alike_in_module_options_variables_and_manifest_files(
     server, tmp_path
 ):
-    """One playbook passes the valid manifest and each mistake through every input path."""
+    """One playbook passes a correct manifest (SOUND) and each entry of MISTAKES in all three ways."""
     judged = "oracle1.minio.manifest_problems"
     (tmp_path / "sound.yml").write_text(SOUND)
     (tmp_path / "variables.yml").write_text("sound:" + SOUND.replace("\n", "\n  "))

@@ -120,7 +120,7 @@ def test_load_balancer_filter_blocks_deleting_object_tags_but_not_bucket_tags(
 def test_virtual_hosted_request_cannot_bypass_the_admin_network_restriction(
     balancer: Server, path: str
 ) -> None:
-    """MinIO serves these paths under every host name."""
+    """MinIO serves its admin, metrics and internode paths under bucket host names too, so nginx must restrict them there."""
     answer = ask(balancer, "GET", BUCKET, path)
     assert answer.status == 403 and b"from your network" in answer.data
 
@@ -152,7 +152,8 @@ def test_request_for_an_object_named_health_is_not_mistaken_for_a_health_check(
     try:
         s3.put_object(Bucket="photos", Key="health", Body=b"held")
         assert s3.get_object(Bucket="photos", Key="health")["Body"].read() == b"held"
-        # nginx asked the hold service. None is listening, so nginx logs an error and continues.
+        # nginx tried to reach the service that pauses requests during a restart. It is not running,
+        # so nginx logs an error and continues.
         assert "/hold" in (balancer.directory / "errors").read_text()
         stopped.touch()
         assert b"stopped for maintenance" in ask(balancer, "GET", BUCKET, "/health").data

@@ -104,7 +104,7 @@ def main() -> int:
                 try:
                     result = run(cluster, row, retries=mode == "retries")
                 except (RuntimeError, TimeoutError) as error:
-                    # Continue with the other rows. --resume repeats this one.
+                    # Continue with the other faults. A later run with --resume measures this one again.
                     print(f"  NOT MEASURED: {error}", flush=True)
                     bad += 1
                     continue

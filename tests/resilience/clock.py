@@ -27,7 +27,8 @@ from tests.releases import ROOT, builds
 # File on the host with the clock offset in seconds, which may be negative. The server reads it every 0.1 s.
 MOVED = "/run/clock_moved"
 READ = "	sec, nsec, mono := runtimeNow()\n"
-# Use raw system calls only, because timers call time.Now on the Go scheduler's small stack.
+# Go source that is added to the package time. It uses only raw system calls, because timers call time.Now on the
+# scheduler's small stack.
 GO = """package time
 
 import (

@@ -27,7 +27,7 @@ from tests.resilience.settings import Settings
 
 ROOT = Path(__file__).resolve().parents[2]
 DRIVE = "/mnt/minio/drive1"
-# Seconds after readiness until a node serves all requests: unpatched and patched (docs/contributing/internals.md).
+# Seconds from a node's readiness until it serves all requests, for unpatched and patched builds (docs/contributing/internals.md).
 SETTLE, PATCHED_SETTLE = 17, 2
 HEALER = "/var/lib/minio-healer"
 
@@ -166,7 +166,7 @@ class Cluster:
         ) / 1e6 >= (SETTLE if self.journal(node) is None else PATCHED_SETTLE)
 
     def fenced(self, host: str) -> bool:
-        """Whether the host's watchdog has fenced a node."""
+        """Whether the watchdog on this host has fenced a node, that is, cut the connections to it."""
         return "minio_watchdog" in self.on(host, "nft", "list", "tables", ok=False)
 
     def left_out(self) -> bool:
@@ -212,7 +212,7 @@ class Cluster:
 
     @contextlib.contextmanager
     def fencing(self) -> Iterator[None]:
-        """Enable fencing temporarily. Each watchdog restarts by itself when its settings change."""
+        """Temporarily let the watchdogs fence (cut off) unresponsive nodes. Each watchdog restarts when its settings change."""
 
         def write(fence: str) -> None:
             for host in {*self.nodes, *self.balancers}:
@@ -322,7 +322,7 @@ class Cluster:
             self.wait_whole()
 
     def make_scrub_due(self) -> None:
-        """Make a scrub due now, by dating minio-healer's last scrub to 1970."""
+        """Make minio-healer's periodic bitrot scan due now, by dating its last scan to 1970."""
         edit = f"""sed -i 's/"scrub_began": [0-9.]*/"scrub_began": 0/' {HEALER}/state.json"""
         script = f"systemctl stop minio-healer && {edit} && systemctl start minio-healer"
         self.on(self.nodes[0], "sh", "-c", script)

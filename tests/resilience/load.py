@@ -40,13 +40,13 @@ READING = {"GET": 70, "HEAD": 25, "LIST": 5}
 PART = 5 * 1024 * KIB  # S3's minimum size for every part but the last
 LIVE = 150  # a worker with this many objects deletes instead of writing
 KEPT = 10  # objects that a worker writes before the measurement, and never overwrites or deletes
-# Sizes that cover both inline data in xl.meta and separate part files.
+# Sizes of the objects that are never overwritten. They cover both inline data in xl.meta and separate part files.
 KEPT_SIZES = [KIB, 40 * KIB, 600 * KIB]
-# botocore raises urllib3's HTTPError if a TLS stream breaks in the middle of a response.
+# The exceptions that count as a failed request. botocore raises urllib3's HTTPError if a TLS stream breaks midway.
 ERRORS = (BotoCoreError, ClientError, HTTPError)
 ATTEMPTS = 3  # with retries enabled; the SDK's default
 ABSENT = ""  # the digest that means "no object"
-# A listing omits an object that the next listing has. This is a known server bug: see docs/resilience.md.
+# The kind of failure in which a listing omits an object that the next listing has. It is a known MinIO bug (docs/resilience.md).
 OMITTED = "missing once"
 
 
@@ -88,9 +88,9 @@ class Report:
         return sum(self.failed.values())
 
     def problems(self, failed: int | None = 0, gap: float | None = None) -> list[str]:
-        """Describe each way in which the run missed its aim. A limit of None means no limit.
+        """Describe each way in which the results exceed the given limits. A limit of None means no limit.
 
-        Lost objects and wrong responses always count, except for OMITTED.
+        Lost objects and wrong responses always count, except for an object that only one listing omits.
         """
         found = []
         if self.lost:
@@ -145,7 +145,7 @@ class Worker:
         return [key for key, may in self.may.items() if may != {ABSENT}]
 
     def open(self) -> list[str]:
-        """Keys that may be written and deleted."""
+        """Return the keys that this worker is still allowed to overwrite or delete."""
         return [key for key in self.live() if key not in self.doubtful and key not in self.kept]
 
     def new_key(self) -> str:
@@ -237,8 +237,8 @@ class Load:
                 s3={"addressing_style": "path"},
                 connect_timeout=self.read_timeout,
                 read_timeout=self.read_timeout,
-                # The load checks the content itself, and botocore cannot parse an error that carries the object's
-                # checksum.
+                # Skip botocore's checksum validation: the load generator checks the content itself, and botocore cannot
+                # parse an error response that carries the object's checksum.
                 response_checksum_validation="when_required",
                 max_pool_connections=self.connections,
             ),
@@ -273,7 +273,7 @@ class Load:
         self.stopping.set()
         for thread in self.threads:
             thread.join()
-        # The threads were joined first, so requests that were in flight at the end still count.
+        # Raise the workers' errors only after their threads have ended, so that the last in-flight requests count too.
         if self.errors:
             raise RuntimeError(
                 f"the load generator itself failed: {self.errors[0]!r}"
@@ -388,7 +388,7 @@ class Load:
         )
 
     def _download(self, key: str) -> bytes:
-        """With retries, also restart a broken download, as the SDKs' file transfer functions do."""
+        """Download an object. With retries enabled, restart a broken download, as the SDKs' file transfer functions do."""
         for attempt in range(1, ATTEMPTS + 1):
             body = self.client.get_object(Bucket=self.bucket, Key=key)["Body"]
             try:

@@ -22,7 +22,7 @@ HEADINGS = {
     True: "### Load balancers on the nodes, with a shared address\n\nAs in the sample inventory. A host that fails takes a node and a load balancer with it.",
     False: "### The load balancer on a host of its own",
 }
-# The generated part of a page is between two HTML comments.
+# Matches the generated part of a documentation page, which lies between two HTML comments.
 WRITTEN = re.compile(
     r"(<!-- `make resilience` writes .*? -->\n).*?(<!-- End of the table. -->)", re.DOTALL
 )
@@ -71,7 +71,7 @@ def write(path: Path, document: dict[str, Any]) -> None:
 
 
 def kind(run: dict[str, Any]) -> tuple[str, str, bool]:
-    """Return the key by which runs are grouped: row, mode and load balancer layout."""
+    """Return the key by which runs are grouped: the fault, the client retry mode and the load balancer layout."""
     return run["row"], run["mode"], run.get("shared", False)
 
 
@@ -102,7 +102,7 @@ def count_failed(runs: list[dict[str, Any]]) -> str:
 
 
 def marked(title: str, runs: list[dict[str, Any]]) -> str:
-    """Return the title, with a dagger if the test itself healed the cluster in any of the runs."""
+    """Return a fault's title, with a footnote mark if the test had to heal the cluster in any of the runs."""
     return title if all(run.get("unaided") for run in runs) else f"{title} †"
 
 
@@ -156,7 +156,7 @@ def render(path: Path) -> None:
 
 
 def summary(measured: list[dict[str, Any]]) -> str:
-    """Return the users' table: for each event, the worst figures of all its rows and layouts."""
+    """Return the summary table of docs/resilience.md: for each event, the worst figures of all its measurements."""
     table = [
         "| event | failed requests | with retries | longest pause | wrong answers | lost objects |",
         "|---|---|---|---|---|---|",
@@ -179,7 +179,7 @@ def summary(measured: list[dict[str, Any]]) -> str:
 
 
 def worst(runs: list[dict[str, Any]], mode: str) -> list[dict[str, Any]]:
-    """Return the runs of the row and layout with the highest share of failed requests."""
+    """Return the runs of the fault and load balancer layout that had the highest share of failed requests."""
 
     def share(group: list[dict[str, Any]]) -> float:
         failed = sum(sum(run["report"]["failed"].values()) for run in group)

@@ -27,11 +27,11 @@ from tests.resilience.cluster import DRIVE, ROOT, Cluster, wait_until
 from tests.resilience.load import Load
 
 Act = Callable[[Cluster, Load], Iterator[None]]
-# The node that faults hit. It is not the first node, which runs mc.
+# The node on which faults are injected. It is not the first node, because the tests run mc there.
 VICTIM = "minio3"
 # Seconds that a temporary fault lasts: longer than the watchdog needs to react, shorter than the clients' 60 s timeout.
 HELD = 25
-# The releases that the rows use. `make certify` overrides them.
+# The MinIO releases that the upgrade tests move from and to. `make certify` overrides them.
 OLD, NEW = (
     installed(os.environ.get("RESILIENCE_PREVIOUS", "RELEASE.2025-09-07T16-13-09Z")),
     installed(os.environ.get("RESILIENCE_RELEASE", DEFAULT)),

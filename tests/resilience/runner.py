@@ -70,7 +70,7 @@ def measure(cluster: Cluster, row: Row, retries: bool, audit_patience: float) ->
     problems = report.problems(row.retried if retries else row.failed, None if retries else row.gap)
     if healed is None:
         problems.append("repairs are still pending after three minutes")
-    # A key whose write failed may have reached one drive only.
+    # Collect the keys whose write failed. They may be on only one drive, so they are exempt from the drive comparison.
     doubtful = {
         f"{DRIVE}/{load.bucket}/{key}/xl.meta" for worker in load.workers for key in worker.doubtful
     }

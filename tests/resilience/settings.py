@@ -9,7 +9,7 @@ import json
 from collections.abc import Callable
 from typing import Any
 
-# A server setting that no other test uses.
+# The server setting whose survival is checked. No other test uses it.
 SUBSYSTEM, KEY, VALUE = "scanner", "delay", "11"
 
 

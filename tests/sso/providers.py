@@ -69,8 +69,8 @@ MEMBERS = {
     "Büro": ["zoe"],
     r"R&D \+ QA/Test": ["pat"],
 }
-# Samba loads its modules from /usr. Overlay the unpacked packages there in a private mount namespace, so that no
-# service, account or file is installed on the machine.
+# A script that overlays the unpacked Samba packages on /usr, where Samba loads its modules. It runs
+# in a private mount namespace, so nothing is installed on the machine.
 PRIVATE = """[ "$0" = / ] || mount -t overlay -o "lowerdir=$0/usr:/usr" overlay /usr
 for place in /run /var/cache /var/lib /var/log; do mount -t tmpfs tmpfs $place; done
 mkdir /run/samba /var/cache/samba /var/lib/samba /var/log/samba
@@ -208,7 +208,7 @@ def realm(console: str) -> dict[str, Any]:
         "secret": CLIENT_SECRET,
         "redirectUris": [f"{console}/oauth_callback"],
         "serviceAccountsEnabled": True,
-        # The tests get most tokens without a browser.
+        # Allow the password grant, so that the tests can get tokens without a browser.
         "directAccessGrantsEnabled": True,
         "protocolMappers": [
             {

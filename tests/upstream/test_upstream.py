@@ -45,19 +45,19 @@ ISOLATED = [
     "-",
 ]
 SECONDS_PER_TEST = 900
-# Retry a test that fails only with the patches, because some tests are flaky.
+# How often to retry a Go test that fails only with the patches, because some upstream tests are flaky.
 REPEATS = 1
 # Upstream tests that expect a behaviour which a patch removes, with the name of that patch.
 INTENDED = {
     "Test_decodeMinIOStringURL": "SN-2026-014",
     "TestJWTHMACType": "CVE-2026-33322",
     "TestListMultipartUploadsHandler": "list-uploads-by-prefix",
-    # These tests add x-amz-copy-source to a request after signing it.
+    # These Go tests add x-amz-copy-source after signing the request, which the named security patch rejects.
     "TestAPICopyObjectHandler": "SN-2026-011",
     "TestAPICopyObjectPartHandler": "SN-2026-011",
     "TestAPICopyObjectPartHandlerSanity": "SN-2026-011",
 }
-# These tests time out in both builds, because they wait for a network.
+# Go tests that need a network, and so time out with and without the patches.
 NEED_NETWORK = {"TestCreateServerEndpoints", "TestGetLocalPeer", "TestGetRemotePeers"}
 
 
@@ -128,7 +128,7 @@ class Source:
                 "HOME": str(self.work),
                 "TMPDIR": str(self.work),
                 "AWS_EC2_METADATA_DISABLED": "true",
-                # As in upstream's Makefile.
+                # Use the same request limit as the test target in MinIO's Makefile.
                 "MINIO_API_REQUESTS_MAX": "10000",
             },
             stdin=subprocess.DEVNULL,

@@ -29,7 +29,7 @@
         mode: "0644"
 
     - name: switch | Reload nginx and pause it
-      # In-flight requests finish on the old cluster, but their responses are held, too.
+      # SIGSTOP holds new client requests. In-flight requests finish on the old cluster, but nginx holds their responses, too.
       ansible.builtin.shell:
         cmd: nginx -s reload && sleep 0.5 && systemctl kill --signal=STOP nginx
       changed_when: true

@@ -43,7 +43,7 @@ class Existing:
 
     @property
     def new_root(self) -> tuple[str, str]:
-        """The root credentials after adoption."""
+        """Return the root credentials that the cluster has after this collection has taken it over."""
         return USER, _derive.secret(self.master, CLUSTER, "root", 1)
 
     def with_tls(self, host: str) -> Existing:
@@ -224,7 +224,7 @@ def containers() -> Existing:
 
 
 def installed(kind: str) -> Existing:
-    """Return a cluster that is adopted in place."""
+    """Return a hand-installed or role-installed cluster that the collection takes over on its existing hosts."""
     port, root, region = {
         "hand": (9000, ("minioadmin", "minio-secret-key-CHANGE-ME"), "us-east-1"),
         "role": (9091, ("theirs", "the-password-of-others"), "eu-west-1"),
@@ -245,7 +245,7 @@ def test_adopt_playbook_generates_an_inventory_from_a_minio_cluster_in_container
     # The new hosts have blank devices, so the operator must allow formatting in the inventory.
     main = containers.folder / "group_vars/all/main.yml"
     main.write_text(main.read_text().replace("label: MINIO1", "device: /dev/vdb, format: true"))
-    # The generated manifest reports no changes against the old cluster, with the old root credentials.
+    # The manifest exported from the old cluster must match that cluster: applying it there reports no changes.
     run = play(
         "configure",
         "--check",
@@ -339,7 +339,8 @@ def test_minio_cluster_in_containers_is_migrated_to_new_hosts_while_clients_writ
         assert run.status == 0, run.text[-3000:]
     report = load.report()
     print(report)
-    # Each client may see one or two failures when the old load balancer switches, and again when it resumes.
+    # Each client may see one or two failed requests when the old load balancer switches to the new cluster, and again
+    # when it resumes after its pause.
     assert report.problems(failed=12, gap=100) == [], str(report)
     load.remove()
     assert containers.everything(containers.new_root) == before
@@ -362,7 +363,7 @@ def test_collection_takes_over_an_existing_cluster_on_the_same_hosts(kind):
         run = cluster.adopt(",".join(hosts))
         assert run.status != 0 and "is not a mount point; bind-mount it" in run.text
         for host in hosts:
-            # Apply the fix that the error message gives.
+            # The run failed because the drive is not a mount point. Bind-mount it, as the error message advises.
             ssh(
                 host,
                 "sh",
@@ -380,7 +381,7 @@ def test_collection_takes_over_an_existing_cluster_on_the_same_hosts(kind):
         assert run.status == 0, run.text[-3000:]
     report = load.report()
     print(report)
-    # All nodes restart once, together, because root changes.
+    # Allow an outage of up to 60 s: the root credentials change, so all nodes must restart at the same time.
     assert report.problems(failed=None, gap=60) == [], str(report)
     load.remove()
     assert cluster.everything(cluster.new_root) == before
@@ -394,7 +395,8 @@ def test_collection_takes_over_an_existing_cluster_on_the_same_hosts(kind):
         assert run.status == 0, run.text[-3000:]
         secure = cluster.with_tls(hosts[0])
         assert secure.everything(secure.new_root) == before
-        # The other role set /etc/minio to mode 750, but Prometheus must reach its certificate there.
+        # The role that first installed this cluster set /etc/minio to mode 750, but Prometheus must be able to read its
+        # certificate there.
         assert (
             ssh(hosts[0], "runuser", "-u", "nobody", "--", "test", "-x", "/etc/minio").returncode
             == 0

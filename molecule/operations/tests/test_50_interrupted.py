@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from conftest import NODES, drained, interrupt, play, ssh
 
-# Where to kill the run: the end of a task title, and which occurrence of that title.
+# Points at which the playbook is killed. Each is the end of a task's title, and the occurrence of that title.
 POINTS = {
     "settings written, no node restarted": (
         "service | Compare the running servers with the inventory",

@@ -110,7 +110,7 @@ def unnoticed(load: Load) -> None:
     """Assert that there were no failed requests, wrong responses or lost objects. Then delete the test objects."""
     problems = load.report().problems()
     assert problems == [], "\n".join(problems)
-    # Leftover objects would slow down every later heal.
+    # Delete the test objects, because leftovers would slow down healing in later tests.
     load.remove()
 
 
@@ -163,7 +163,7 @@ def test_rolling_restart_is_rejected_while_a_node_is_down():
         assert [started(node) for node in NODES[:2]] == before and not drained()
     finally:
         ssh("minio3", "systemctl", "restart", "minio")
-    # Keep the node's startup phase out of the next test.
+    # Wait until minio3 has fully started, so that its startup does not disturb the next test.
     wait_until("minio3 uses all drives", lambda: settled("minio3"))
 
 
@@ -196,7 +196,7 @@ def test_release_that_fails_to_start_is_rolled_back_without_failed_requests(clus
 
 
 def test_switching_all_nodes_to_another_minio_release_at_once_loses_no_data(cluster):
-    """Runs the migration to another MinIO distribution, but between two builds of the same distribution."""
+    """Tests the procedure for migrating to a MinIO fork. Another build of MinIO itself stands in for the fork."""
     for release in (OLD, NEW):
         with clients(cluster) as load:
             run = play("migrate_to_silo", "-e", f"minio_release={release}")

@@ -111,14 +111,14 @@ def report(tmp_path):
 def test_drift_report_names_the_changed_bucket_and_the_host_with_the_changed_file(
     cluster, report, tmp_path
 ):
-    # Earlier tests leave different settings, so converge first.
+    # Earlier tests changed the cluster's settings. Deploy first, so that only this test's drift is reported.
     assert play("deploy").status == 0
     cluster.mc("version", "suspend", "oracle1/oracle1-backups")
     ssh("minio2", "chmod", "600", "/etc/minio/certs/CAs/ca.crt")
     try:
         status, found, output = report()
     finally:
-        # Undo the drift: a server that started now could not read its CA certificate.
+        # Undo the drift now: minio2 could not read its CA certificate if it restarted.
         cluster.mc("version", "enable", "oracle1/oracle1-backups")
         ssh("minio2", "chmod", "644", "/etc/minio/certs/CAs/ca.crt")
     assert status == 2, output[-3000:]
@@ -179,7 +179,7 @@ def test_small_object_replaced_by_a_large_one_during_an_outage_is_readable_after
                 for key in keys:
                     client.put_object(Bucket=bucket, Key=key, Body=body)
             else:
-                # A read needs two drives, and one of the remaining two is the healed one.
+                # With one node down, each read needs both remaining drives, so success proves that minio2's drive was healed.
                 assert all(
                     client.get_object(Bucket=bucket, Key=key)["Body"].read() == body for key in keys
                 )

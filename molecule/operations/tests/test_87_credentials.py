@@ -50,7 +50,7 @@ def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket)
     )
     old, new, shown = secret("root"), secret("root", 2), certificates()
 
-    # Interrupt when every node has the new settings on disk, but every process still has the old ones.
+    # Kill the playbook after it has written the new credentials on every node, but before any node has restarted.
     interrupt(
         "rotate_credentials",
         lambda titles: titles[-1].endswith(
@@ -60,7 +60,7 @@ def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket)
     )
     assert [password_of(node) for node in NODES] == [old] * 3
     assert cluster.refusals(cluster.access_key, old) == {""}
-    # A node that restarts now is the only one with the new credentials, so it waits for its peers.
+    # Use --no-block: minio2 is now the only node with the new credentials, so its startup waits for its peers.
     ssh("minio2", "systemctl", "restart", "--no-block", "minio")
 
     run = play("rotate_credentials", *ROTATE)
@@ -72,8 +72,8 @@ def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket)
     assert cluster.refusals(cluster.access_key, old) == {"SignatureDoesNotMatch"}
     assert not set(certificates()) & set(shown)
 
-    # The rotated user has a new secret, other users keep theirs, and the old service account works beside its
-    # successor.
+    # The rotated user `edge` has a new secret, and other users keep theirs. The old service account and its
+    # replacement, device-2, both work.
     successor = ("device-2", secret("service_account:device-2"))
     for account in (
         ("edge", secret("user:edge", 2)),

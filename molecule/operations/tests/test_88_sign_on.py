@@ -28,7 +28,7 @@ def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(
             {"entity": f"ldap_group:cn=readers,{GROUPS}", "policies": ["readonly"]}
         ],
     }
-    # An earlier test may have changed the credentials.
+    # Find the current key version of the credentials, because an earlier test may have rotated them.
     generation = 1 if cluster.secret_key == secret("root") else 2
     generations = {"root": generation, "user:edge": generation}
     inventory = {

@@ -26,13 +26,13 @@ from tests.resilience import rows  # noqa: E402
 from tests.resilience.cluster import Cluster as Machines  # noqa: E402
 from tests.resilience.load import Load  # noqa: E402
 
-# Version -> commit or tag. Add a line for each new release.
+# The earlier collection releases to upgrade from, with their Git commit or tag. Add a line for each new release.
 RELEASES = {
     "1.1.0": "1d08348",
     "1.0.0": "7be67a1",
     "0.1.0": "5cc2ea1",
 }
-# The variables that the current preflight asks for, one dict per run.
+# Variables that an old release's inventory lacks, by release. Each dict has those that one preflight run demands.
 ASKED: dict[str, list[dict[str, object]]] = {
     "0.1.0": [
         {"minio_master_secret": "a-master-secret-that-only-protects-hosts-of-tests-7Qx2vT9s"},
@@ -45,11 +45,11 @@ SECRETS = {
     "minio_server_root_password": "a-password-that-only-protects-hosts-of-tests-5Gh1",
 }
 NODES = ("minio1", "minio2", "minio3")
-# In the lab's network, for inventories that come with a virtual IP.
+# A virtual IP in the test network. It replaces the one in a release's sample inventory.
 VIP = "198.18.18.10"
 BACKUPS = "/var/backups/minio"
 MACHINES = Machines("molecule-releases", (), (), STATE)
-# The earlier release fills this bucket. The load never reads it, because a read can repair an object.
+# The bucket that is filled before the upgrade. The load generator never reads it, because a read can repair an object.
 FILLED = "filled"
 SIZES = (100, 3000, 200_000, 1_500_000)
 
@@ -197,7 +197,7 @@ def test_collection_upgrade_under_load_loses_no_data(cluster):
     said = cluster.green("site", "--check", "--diff").text
     with cluster.load() as load:
         cluster.green("site")
-    # An nginx reload closes idle connections, and a client may just have sent a request on one.
+    # Allow two failed requests: an nginx reload closes idle connections, which a client may be about to use.
     problems = load.report().problems(failed=2)
     assert problems == [], "\n".join(problems)
     for node in NODES:
@@ -206,7 +206,7 @@ def test_collection_upgrade_under_load_loses_no_data(cluster):
     assert cluster.misread(load.patient) == []
     after = cluster.settings()
     changed = [name for name, value in settings.items() if words(after.get(name)) != words(value)]
-    # A policy's deny rules may have been extended, but only if check mode announced the change.
+    # The upgrade is allowed to add Deny statements to a policy only if check mode announced that change.
     announced = {
         f"iam-assets/policies.json {name}" for name in re.findall(r"policy ([\w-]+)", said)
     }
@@ -227,7 +227,7 @@ def test_collection_upgrade_under_load_loses_no_data(cluster):
 
 
 def test_backup_made_by_the_earlier_collection_release_is_still_readable(cluster):
-    """A restore in check mode lists the contents of the backup."""
+    """Restores in check mode, which reads the backup and lists its contents without changing the cluster."""
     name = next(
         name for name in ssh("minio1", "ls", BACKUPS).stdout.split() if name.endswith(".tar.cms")
     )
@@ -260,9 +260,9 @@ def boot(host: str) -> None:
 
 
 def test_rebooting_two_hosts_a_minute_apart_loses_no_data(cluster: Cluster) -> None:
-    """Imitates unattended upgrades: no playbook drains or heals. The load balancer stays up.
+    """Imitates reboots by unattended upgrades: no playbook drains or heals the nodes. The load balancer stays up.
 
-    The checks run while the second host is down, so they pass only if the first host has caught up.
+    The data is read while the second host is down, so the first host must have healed by then.
     """
     with cluster.load() as load:
         power_off("minio2")
@@ -286,7 +286,7 @@ def test_rebooting_two_hosts_a_minute_apart_loses_no_data(cluster: Cluster) -> N
 
 @pytest.mark.parametrize("cluster", ["1.1.0"], indirect=True)
 def test_rollback_to_the_old_minio_build_under_load_loses_no_data(cluster: Cluster) -> None:
-    """The patches change no format, so the old build reads what the new one wrote."""
+    """The security patches do not change the on-disk format, so the old build can read data that the new build wrote."""
     old = {"minio_release_corrections": [cluster.version]}
     with cluster.load() as load:
         cluster.green("site", "-e", json.dumps(old))

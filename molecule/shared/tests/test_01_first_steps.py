@@ -47,7 +47,7 @@ WRITTEN = {
     },
     "group_vars/all/vault.yml": {"CHANGE_ME_master_secret": MASTER},
 }
-# Extra inventory variables: settings that later tests expect, and SSH settings for the test hosts.
+# Variables added to the README's inventory: settings that later tests expect, and SSH settings for the test hosts.
 FURTHER = {
     **yaml.safe_load((ROOT / "molecule/inventory/group_vars/all/main.yml").read_text()),
     **SCENARIO_VARIABLES,
@@ -136,7 +136,7 @@ class Controller:
             stderr=subprocess.STDOUT,
             check=False,
             start_new_session=True,
-            # Otherwise pip compiles all 15,000 files of `ansible`, which takes four fifths of its time.
+            # Disable pip's bytecode compilation: compiling the 15,000 files of `ansible` takes four fifths of the install time.
             env={
                 **kept,
                 "PATH": ":".join(path),

@@ -86,7 +86,7 @@ def ask(
 
 
 def credential(cluster) -> str:
-    """Return the credential scope, which is visible in any presigned URL."""
+    """Return an X-Amz-Credential value for root. It holds no secret: any presigned URL reveals it."""
     return f"{cluster.access_key}/{datetime.datetime.now(datetime.timezone.utc):%Y%m%d}/us-east-1/s3/aws4_request"
 
 
@@ -124,8 +124,8 @@ def test_underscores_in_a_header_name_do_not_bypass_the_load_balancers_exploit_f
         ("X-Amz-Trailer", "x-amz-checksum-crc32"),
     ]
     path = f"/{bucket}/forged?X-Amz-Credential={credential(cluster)}"
-    # On Debian 13 nginx rejects the request. On Debian 12 MinIO rejects it.
+    # The forged upload must fail. On Debian 13 nginx rejects it, and on Debian 12 MinIO does.
     assert ask(cluster, "PUT", path, forged, body=CHUNKS)[0] in (400, 403)
     assert "Contents" not in s3.list_objects_v2(Bucket=bucket)
-    # Sent directly to the node, the same request succeeds.
+    # Control: the forged upload succeeds if it bypasses the load balancer and goes directly to the node.
     assert ask(cluster, "PUT", path, forged, port=API, body=CHUNKS)[0] == 200

@@ -17,7 +17,7 @@ from tests.resilience.cluster import Cluster  # noqa: E402
 from tests.resilience.rows import NEW, OLD, ROWS  # noqa: E402
 from tests.resilience.runner import run  # noqa: E402
 
-# Fault table rows that no other test covers. The `operations` scenario covers restart, upgrade and a damaged file.
+# The faults from docs/resilience.md that this file injects. The `operations` scenario covers restart, upgrade and a damaged file.
 SHORT = ["kill", "wipe"]
 # Use a third of the default request rate, because each object is read four times afterwards.
 LAB = Cluster(
@@ -35,7 +35,7 @@ def releases() -> list[str]:
 
 
 def test_upgrade_under_load_causes_no_failed_requests(request):
-    """In nightly runs, the first upgrade is killed halfway and a second run finishes it."""
+    """In nightly runs, the first upgrade run is killed midway, and a second run finishes the upgrade."""
     if set(releases()) == {NEW}:
         # Scenarios other than `default` already run the new release, so downgrade first.
         LAB.move(OLD)
@@ -55,12 +55,13 @@ def test_upgrade_under_load_causes_no_failed_requests(request):
         last = play("upgrade", *wanted)
     assert last.status == 0, last.text[-3000:]
     assert releases() == [NEW] * 3
-    # nginx keeps its blocking rules, and waiting nodes stay drained, until the rolling restart ends.
+    # Until the rolling restart ends, the playbook must neither reload nginx (it keeps its exploit filters)
+    # nor change the drained nodes.
     changed = last.changed()
     assert not any("Drain the nodes" in name for name in changed)
     rounds = max(number for number, name in enumerate(changed) if "minio_server :" in name)
     assert not any("Reload nginx" in name for name in changed[:rounds])
-    # The reload closes idle connections, which a client may be about to use.
+    # Find the nginx reloads: each closes idle connections, so it can fail a request that a client is about to send.
     reloads = [
         datetime.fromisoformat(task["task"]["duration"]["start"]).timestamp() - began
         for task in last.tasks
@@ -88,7 +89,7 @@ def test_upgrade_under_load_causes_no_failed_requests(request):
 
 @pytest.mark.nightly
 def test_unpaused_host_does_not_commit_old_writes_that_clients_retried_on_other_nodes():
-    """Finishing such a stale write would bring back an object that was deleted in the meantime."""
+    """If the resumed host finished an old write, it would bring back an object that was deleted in the meantime."""
     load, keys = LAB.load(workers=12), [f"write-{number}" for number in range(24)]
     victim = next(node for node in reversed(LAB.nodes) if node != LAB.balancer)
 
@@ -106,7 +107,7 @@ def test_unpaused_host_does_not_commit_old_writes_that_clients_retried_on_other_
     load.client.create_bucket(Bucket=load.bucket)
     with LAB.fencing():
         LAB.wait_whole()
-        # The load balancer now has open connections to all nodes.
+        # Write first, so that the load balancer has open connections to all nodes.
         write()
         LAB.docker("pause", victim)
         try:

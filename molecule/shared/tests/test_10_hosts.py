@@ -21,7 +21,7 @@ def test_data_drive_is_mounted_so_that_its_failure_does_not_block_startup(hosts,
     mount = hosts[node].mount_point("/mnt/minio/drive1")
     assert mount.exists and mount.filesystem == "xfs" and "noatime" in mount.options
     fstab = hosts[node].file("/etc/fstab").content_string
-    # A dead drive must not stop the host from booting or MinIO from starting.
+    # The drive is mounted with nofail, so that a dead drive does not stop the host from booting or MinIO from starting.
     assert "/mnt/minio/drive1 xfs defaults,noatime,nofail" in fstab
     unit = (
         hosts[node]

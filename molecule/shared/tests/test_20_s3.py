@@ -95,7 +95,7 @@ def test_multipart_upload_of_80_mib_with_trailing_checksums_succeeds(s3, bucket)
 def test_all_multipart_uploads_in_progress_are_listed(
     cluster, s3, bucket, names_resolve_to_the_balancer, style
 ):
-    """A node lists only the uploads that were started on that node."""
+    """A MinIO node lists only the uploads that were started on it, which could hide uploads behind a load balancer."""
     client = cluster.boto3(f"https://{DOMAIN}:9000", s3={"addressing_style": style})
 
     def listed():
@@ -210,6 +210,6 @@ def test_console_loads_and_accepts_websocket_upgrades(cluster):
                 "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"
             ).encode()
         )
-        # A 403 comes from the console, which needs a session, so the upgrade passed nginx. nginx itself would return
-        # 502 or 400.
+        # 101 and 403 (no console session) both show that nginx passed the WebSocket upgrade on. nginx's own errors are
+        # 400 and 502.
         assert link.recv(64).split()[1] in (b"101", b"403")

@@ -41,7 +41,7 @@ def test_load_balancers_exploit_filter_does_not_block_legitimate_requests(cluste
 
 
 def test_load_balancer_blocks_no_s3_feature_if_the_server_has_the_security_patches(cluster, s3):
-    """A patched server validates these requests itself, so the load balancer blocks none of them."""
+    """nginx blocks some S3 features to protect unpatched servers. A patched server is safe without those filters."""
     place = {"Bucket": "all-of-s3", "Key": "key"}
     s3.create_bucket(Bucket=place["Bucket"], ObjectLockEnabledForBucket=True)
     try:
@@ -71,7 +71,7 @@ def test_login_attempts_are_rate_limited(cluster):
     said = [
         requests.post(question, verify=cluster.ca, timeout=20).status_code for _attempt in range(60)
     ]
-    # The first request and a burst of 30 pass, then one per second. The last second may have just begun.
+    # The rate limit lets the first request and a burst of 30 through, then one per second. The others get 503.
     assert said[0] == 400 and set(said) == {400, 503}
     assert said.count(400) <= 32 + time.monotonic() - began
 

@@ -47,7 +47,7 @@ def test_untrusted_client_reaches_the_load_balancer_but_no_node(stranger):
     assert reaches(BALANCER, 9000, stranger)
     for node in NODES:
         assert not reaches(node, API, stranger) and not reaches(node, 9011, stranger)
-        # An allowed address reaches the node.
+        # Control: the controller's own address is on the allow list, so it reaches the node.
         assert reaches(node, API)
 
 

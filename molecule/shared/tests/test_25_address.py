@@ -29,7 +29,7 @@ def holders() -> list[str]:
 
 @pytest.fixture(name="load")
 def fixture_load(cluster):
-    """Clients of the VIP, with SDK retries."""
+    """S3 clients that send requests to the VIP during the test, with SDK retries."""
     with Load(
         f"https://{ADDRESS}:9000",
         cluster.access_key,
@@ -39,7 +39,7 @@ def fixture_load(cluster):
         retries=True,
     ) as load:
         yield load
-    # No limit on the pause, which depends on the machine's load. `make resilience` measures it.
+    # Do not limit how long requests stall during a failover: that depends on the machine's load. `make resilience` measures it.
     assert load.report().problems() == []
     load.remove()
 
@@ -51,7 +51,7 @@ def test_vip_fails_over_on_shutdown_without_failed_requests(load):
     ssh(first, "systemctl", "start", UNIT)
     (second,) = holders()
     assert second != first
-    # The old holder let its clients finish before it released the VIP.
+    # The host that held the VIP must have let its clients finish before it released the VIP.
     assert f"gives {ADDRESS} up" in ssh(first, "journalctl", "-u", UNIT, "--since", "-60s").stdout
 
 
@@ -65,7 +65,7 @@ def test_host_that_pauses_for_a_second_keeps_the_vip():
     with LAB.load() as load:
         for _time in range(5):
             LAB.docker("pause", first)
-            # The pause and unpause commands add to this time.
+            # Keep the host paused for a second. The docker commands make the real pause a little longer.
             time.sleep(1)
             LAB.docker("unpause", first)
             time.sleep(3)

@@ -30,7 +30,7 @@ def served_certificate(cluster, host: str, port: int) -> bytes:
 def test_controller_can_reach_the_minio_api_through_an_ssh_tunnel():
     host = LAB[NODES[0]]
     ssh_alone = f"ssh -i {host['ansible_ssh_private_key_file']} {host['ansible_ssh_common_args']} -W %h:%p root@{host['ansible_host']}"
-    # Only the hosts can resolve this name.
+    # The controller cannot resolve the endpoint's host name, so the run succeeds only through the SSH tunnel.
     asked = {
         "minio_api_proxy_command": ssh_alone,
         "minio_api_endpoint": [f"https://{NODES[1]}:{API}"],
@@ -64,7 +64,7 @@ def test_run_with_limit_or_tags_changes_nothing_on_an_installed_cluster(part):
 
 @pytest.mark.nightly
 def test_check_mode_on_a_converged_cluster_reports_no_changes():
-    """Molecule's idempotence step covers the same for a real run."""
+    """Covers --check only. Molecule's idempotence step verifies that a real run reports no changes."""
     run = play("site", "--check", "--diff")
     assert run.status == 0, run.text[-3000:]
     assert run.changed() == []
@@ -91,7 +91,7 @@ def test_certificates_are_renewed_without_a_restart(cluster):
         assert time.monotonic() < deadline, "a host still serves its old certificate"
         time.sleep(2)
     assert [process(node) for node in NODES] == processes
-    # Grafana has a copy of the certificate.
+    # Run monitoring.yml too, because Grafana has its own copy of the renewed certificate.
     assert not MONITOR or play("monitoring").status == 0
 
 
@@ -173,8 +173,7 @@ def test_invalid_server_setting_fails_the_run_before_any_node_restarts(s3, bucke
     reader = Reader(s3, bucket)
     reader.start()
     try:
-        # MinIO logs this invalid setting and keeps running. tests/integration/test_trial.py covers settings that make
-        # it exit.
+        # Deploy an invalid setting that MinIO only logs. tests/integration/test_trial.py covers settings that make MinIO exit.
         run = play(
             "deploy",
             "--tags",

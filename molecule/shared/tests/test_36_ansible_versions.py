@@ -97,7 +97,7 @@ def test_run_with_the_oldest_or_newest_supported_ansible_core_changes_nothing(li
         capture_output=True,
         check=True,
     ).stdout.strip()
-    # The collections that the `ansible` package includes.
+    # The directory that holds the collections bundled with the Python package `ansible`.
     collections = sysconfig.get_path("purelib")
     settings = {
         "PYTHONPATH": str(libraries),

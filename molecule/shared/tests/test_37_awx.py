@@ -26,7 +26,7 @@ TEMPLATES = {
         "__minio_awx_templates"
     ]
 }
-# Survey answers by template. REFUSED has the expected errors of jobs that cannot run on this cluster.
+# Answers to the AWX survey, by job template. REFUSED has the expected errors of jobs that cannot run on this cluster.
 ANSWERS = {
     "Restart": {"minio_server_reboot": "false"},
     "Upgrade": {"minio_upgrade_allow_downgrade": "false"},
@@ -85,13 +85,13 @@ def runner(tmp_path_factory) -> Path:
     program = folder / "lib/bin/ansible-playbook"
     program.write_text('#!/bin/sh\nexec python3 -m ansible playbook "$@"\n')
     published(folder / "project")
-    # An execution environment image has the same passwd entries.
+    # Give the container the users that an AWX execution environment has: root and runner.
     (folder / "passwd").write_text(
         "root:x:0:0::/root:/bin/sh\nrunner:x:1000:0::/home/runner:/bin/sh\n"
     )
     (folder / "env").mkdir()
     shutil.copy(LAB[NODES[0]]["ansible_ssh_private_key_file"], folder / "env/ssh_key")
-    # The project gets the lab's inventory as a file.
+    # Take the inventory arguments from the scenario's command line, to write the inventory into the AWX project.
     _ansible, _playbook, *arguments = command("site")
     listed = subprocess.run(
         [
@@ -209,7 +209,7 @@ def test_awx_job_template_runs_under_ansible_runner(runner, tmp_path, name):
     else:
         assert done.returncode == 0, done.stdout[-4000:] + done.stderr[-2000:]
     if name in KEPT:
-        # Neither AWX nor destroy.yml deletes this directory.
+        # Jobs keep their reports in this directory, which neither AWX nor destroy.yml deletes.
         reports = "/var/lib/oracle1-minio/reports"
         assert ssh(NODES[0], "sh", "-c", f"test -s {reports}/{KEPT[name]}").returncode == 0
         for host in LAB:

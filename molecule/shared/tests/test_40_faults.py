@@ -185,7 +185,7 @@ def test_cluster_without_quorum_rejects_writes_but_keeps_acknowledged_data(clust
 
     for node in ("minio2", "minio3"):
         ssh(node, "systemctl", "start", "--no-block", "minio")
-    # Two nodes that start together miss each other's drives for a while. Until then, only the third node gets requests.
+    # Two nodes that start together cannot use each other's drives at first. Until they can, only the third node gets requests.
     wait_until("the cluster serves again", lambda: balance(cluster)["status"] == "serving")
     known = json.loads(ssh(BALANCER, "cat", "/etc/nginx/minio_lb.json").stdout)["addresses"]
     assert balance(cluster)["drained"] == ["minio2", "minio3"] and balance(cluster)[
@@ -266,15 +266,15 @@ def test_watchdog_does_not_kill_a_slow_server(cluster, s3, bucket, slowly):
         time.sleep(20 * PATIENCE)
     assert ssh(SLOW, "systemctl", "show", "minio", "-p", "MainPID").stdout == before
     if slowly is starved:
-        # The server was unresponsive long enough to be killed, but the watchdog saw that it was still working.
+        # MinIO was unresponsive for longer than the watchdog's limit, but the watchdog saw that it was busy and did not kill it.
         assert (
             "is busy: not killed"
             in ssh(SLOW, "journalctl", "-u", "minio-watchdog", "--since", "-60s").stdout
         )
 
 
-# Runs on the load balancer: starts a copy of its nginx configuration on other ports, in front of a fake node that fails
-# the first attempt of each request. Arguments: the error status, then the names of the drained nodes.
+# A script to run on the load balancer. It starts a copy of the nginx configuration on other ports, in front of a fake
+# node that fails the first attempt of each request. Arguments: the error status, then the names of the drained nodes.
 TWICE = r"""
 import http.client, http.server, pathlib, re, subprocess, sys, tempfile, threading
 

@@ -33,8 +33,8 @@ def test_a_node_that_starts_with_an_empty_drive_keeps_every_setting(cluster, buc
     clients = {node: cluster.boto3(node_url(node)) for node in NODES}
     settings = Settings(clients, cluster.mc, bucket)
 
-    # Stop a second node, so that the server would trust its empty drive. With both peers up, that race lasts only
-    # milliseconds.
+    # Stop minio3 too. With only one peer up, minio2 is tempted to load the settings from its own empty drive. With both
+    # peers up, that window lasts only milliseconds.
     for node in ("minio2", "minio3"):
         ssh(node, "systemctl", "stop", "minio")
     ssh("minio2", "find", DRIVE, "-mindepth", "1", "-delete")

@@ -25,7 +25,7 @@ TARGETS = {
     "prometheus": 1,
     "alertmanager": 1,
 }
-# Series that exist only after some event. All other series that the rules use must be present.
+# Metrics that exist only after some event, and so can be absent. All other metrics in the alert rules must be present.
 ONLY_WHEN_IT_HAPPENS = re.compile(
     r"minio_(s3_requests_5xx_errors_total|(bucket|cluster)_replication_last_minute_failed_count|node_replication_link_online"
     r"|node_tier_requests_failure)|oracle1_minio_(backup|drift)_|minio:cluster:days_until_full|minio-bucket-requests"
@@ -57,7 +57,7 @@ def test_monitoring_playbook_changes_nothing_on_an_installed_cluster():
 
 @pytest.mark.nightly
 def test_monitoring_service_in_a_crash_loop_fails_the_run_with_its_log():
-    # Break Prometheus with a drop-in that the role does not manage. The role would repair a broken TLS key.
+    # Break Prometheus with a systemd drop-in, because the role does not manage that file and so cannot repair it.
     broken = "/etc/systemd/system/prometheus.service.d/zz-broken.conf"
     ssh(
         MONITOR,
@@ -145,7 +145,7 @@ def test_every_metric_used_by_a_prometheus_rule_exists(prometheus):
     def read() -> list[dict]:
         return [rule for group in prometheus.ask("rules")["groups"] for rule in group["rules"]]
 
-    # The previous test restarted Prometheus.
+    # Wait for Prometheus, which the previous test restarted.
     wait_until(
         "every rule has been evaluated", lambda: all(rule["health"] != "unknown" for rule in read())
     )

@@ -80,7 +80,7 @@ def test_existing_grafana_keeps_its_default_data_source():
     )
     run = play("monitoring", *GRAFANA, "-e", json.dumps({"minio_grafana_install": False}))
     ssh(MONITOR, "rm", f"{sources}/own.yml")
-    # Grafana would not start with two default data sources.
+    # The run must succeed although a default data source already exists. Grafana does not start with two defaults.
     assert run.status == 0, run.text[-3000:]
     assert ask("datasources/uid/minio-prometheus/health")["status"] == "OK"
 

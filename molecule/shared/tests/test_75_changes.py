@@ -1,4 +1,6 @@
-"""One dead host, and one host that leaves its group. The `changes` scenario covers the other cases."""
+"""Playbook runs with one dead host, and with a host removed from its inventory group. The `changes` scenario covers
+other inventory changes.
+"""
 
 from __future__ import annotations
 

@@ -44,13 +44,14 @@ def alerts(silenced: bool) -> set[str]:
 
 
 def test_stopping_one_host_causes_no_failed_requests():
-    # Use retries, because the host may hold the VIP.
+    # Let the clients retry, because the stopped host may hold the VIP, and a failover breaks open connections.
     with MACHINES.load(rate=15, retries=True) as load:
         run = play("stop", "--limit", "minio2")
         assert run.status == 0, run.text[-3000:]
         assert unit("minio2") == ["inactive", "disabled"] and drained() == {"minio2"}
 
-        # Stopping a second node would lose quorum, and other playbooks must not start the first node by accident.
+        # With minio2 stopped, stop.yml must reject a second node (quorum would be lost), and other playbooks must not
+        # start minio2.
         refused = play("stop", "--limit", "minio1", "-e", "__minio_server_guard_timeout=5")
         assert refused.status != 0 and "lose write quorum" in refused.text, refused.text[-3000:]
         refused = play("preflight")

@@ -26,7 +26,7 @@ HOLDERS = (
     "oracle1-minio-collect.timer",
     "oracle1-minio-collect.service",
 )
-# Alerts that may also fire when requests fail or wait (FAILING), and when nodes are down (AWAY).
+# Alerts that are tolerated as side effects: FAILING when requests fail or wait, and AWAY when nodes are down.
 FAILING = frozenset(
     {
         "MinioErrorRatio",
@@ -236,7 +236,7 @@ def test_full_drives_expiring_certificate_and_unreachable_node_raise_separate_al
         ssh(BALANCER, "ip", "route", "add", "blackhole", f"{LAB['minio3']['ansible_host']}/32")
         prometheus.wait_for(expected, 150)
         receiver.wait_for(expected - {"MinioCertificateExpiry"}, "firing")
-        # The critical alert inhibits the warning.
+        # The expiry warning must not be sent, because Alertmanager inhibits it while the critical alert fires.
         assert ("MinioCertificateExpiry", "firing") not in receiver.seen
     finally:
         ssh(BALANCER, "ip", "route", "del", "blackhole", f"{LAB['minio3']['ansible_host']}/32")
@@ -278,7 +278,7 @@ def failing_drives(*nodes: str) -> Iterator[None]:
             assert ssh(node, "xfs_io", "-x", "-c", "shutdown", DRIVE).returncode == 0
         yield
     finally:
-        # Units with their own mount namespace also keep the failed file system mounted.
+        # Before remounting, stop every unit whose own mount namespace keeps the failed file system mounted.
         for command in (
             ("systemctl", "stop", *HOLDERS),
             ("umount", DRIVE),

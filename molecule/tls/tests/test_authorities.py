@@ -35,7 +35,7 @@ from tests.credentials import authority  # noqa: E402
 
 SERVICES = [*((node, API) for node in NODES), (BALANCER, 9000), (MONITOR, 9090), (MONITOR, 9093)]
 OLD, NEW, NEWEST = (authority(generation) for generation in (1, 2, 3))
-# The arguments that docs/tls.md gives for the two runs.
+# The command-line arguments of the two rotate_ca.yml runs that docs/tls.md shows.
 DOCUMENTED = [
     line.split()
     for line in re.findall(
@@ -45,7 +45,7 @@ DOCUMENTED = [
     )
 ]
 SECOND = ["-e", "minio_tls_ca_generation=2"]
-# Skip the waits between nodes in tests that run no clients.
+# Playbook arguments that skip the waits between nodes, for tests that run no clients.
 QUICK = [
     "-e",
     "__minio_server_settle_seconds=0",
@@ -154,7 +154,7 @@ def test_inventory_that_still_selects_the_old_ca_is_rejected_after_a_rotation():
 
 
 def run_until(task: str, *arguments: str) -> None:
-    """Start a full rotation, and kill its process group shortly after the given task starts."""
+    """Start a complete CA rotation, and kill the playbook shortly after the given task starts."""
     process = subprocess.Popen(
         command("rotate_ca", *arguments, *QUICK),
         cwd=ROOT,
@@ -187,7 +187,7 @@ def test_ca_rotation_completes_after_repeated_interruptions():
         trust,
     ):
         run_until(task, *third)
-        # At every point, a client that trusts both CAs can connect, and the nodes trust each other.
+        # Wherever the rotation was interrupted, a client that trusts both CAs can connect, and the nodes trust each other.
         assert verified(NEW + NEWEST) == set(SERVICES), task
         wait_until(
             f"all nodes are healthy after {task!r}",

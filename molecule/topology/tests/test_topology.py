@@ -31,7 +31,7 @@ EXPANDED, SHRUNK, REPLACED = (
 FIRST, SECOND = ["minio1", "minio2", "minio3"], ["minio4", "minio5", "minio6"]
 SECOND_POOL = ["-e", "minio_topology_pool=2"]
 STOPPED, ASIDE = "-eminio_topology_writes_stopped=true", "-eminio_topology_set_aside=true"
-# Number of late uploads. The chance that none of them goes to the second pool is 1 in 2**LATE.
+# Number of slow uploads that span the decommission. The chance that none goes to the second pool is 1 in 2**LATE.
 LATE = 6
 DRIVE = ["-e", "minio_topology_host=minio2", "-e", "minio_topology_drive=/mnt/minio/drive1"]
 
@@ -290,7 +290,7 @@ def test_empty_pool_is_removed_while_clients_write(cluster, written, rewritten, 
         cluster.boto3().head_object(Bucket=written.bucket, Key=f"late-{number}")
         for number in range(LATE)
     )
-    # The nodes have restarted and reloaded their IAM data.
+    # The nodes have restarted and reloaded their IAM data from the drives. No policy may have reverted to an older version.
     assert policies() == []
     green(play("verify"))
 

@@ -71,7 +71,7 @@ def clients(cluster) -> Iterator[Load]:
 
 
 def test_exactly_one_test_host_runs_selinux_in_enforcing_mode():
-    """Without such a host, the other tests would prove nothing about SELinux."""
+    """Without a host that enforces SELinux, the other tests would prove nothing about SELinux support."""
     assert [
         node for node in NODES if ssh(node, "cat", "/sys/fs/selinux/enforce").stdout.strip() == "1"
     ] == [VICTIM]
@@ -105,7 +105,7 @@ def test_cluster_recovers_from_power_loss_on_all_hosts(cluster):
             MACHINES.power_off(node)
         for node in NODES:
             boot(node)
-    # The peers' entries must survive cloud-init, which rewrites /etc/hosts at boot.
+    # The cluster's entries in /etc/hosts must survive cloud-init, which rewrites that file at boot.
     assert all(
         f" {other}" in ssh(node, "cat", "/etc/hosts").stdout for node in NODES for other in NODES
     )
@@ -175,7 +175,7 @@ def test_drive_with_io_errors_loses_no_data(cluster):
 
 
 def test_replacing_a_host_loses_no_settings(cluster, bucket):
-    # Allow one retry, because the client's pooled connection to the old host is dead.
+    # Allow one retry, because the client's pooled connection to the host no longer works.
     clients_of_nodes = {
         node: cluster.boto3(node_url(node), retries={"max_attempts": 1}) for node in NODES
     }

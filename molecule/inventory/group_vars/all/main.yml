@@ -10,14 +10,14 @@ minio_server_drives:
     format: true
 minio_preflight_resources: warn
 
-# The tests connect directly from the controller to the nodes.
+# Allow the test network, because the tests connect from the controller directly to the nodes.
 minio_server_networks: ["{{ ansible_host | regex_replace('\\.[0-9]+$', '.1') }}"]
 
 # For virtual-host style requests, where each bucket is a subdomain of this domain.
 minio_domain: s3.oracle1.test
 
-# For labs with a monitoring host: cut all durations to a tenth, and send alerts to the tests' webhook on the
-# controller.
+# Cut Prometheus's intervals and alert delays to a tenth, so that alerts fire quickly. Alerts go to the tests' webhook
+# on the controller.
 minio_prometheus_pace: 0.1
 minio_prometheus_group_interval: 50
 minio_prometheus_receivers:
@@ -26,7 +26,6 @@ minio_prometheus_receivers:
       url: "http://{{ hostvars[groups['minio_lb'][0]].ansible_host | regex_replace('\\.[0-9]+$', '.1') }}:19093/"
       token: "{{ lookup('oracle1.minio.secret', 'webhook') }}"
 
-# For labs with a monitoring host: install a Grafana stand-in from a repository on that host
-# (molecule/shared/prepare.yml).
+# Install a mock Grafana package from an apt repository that molecule/shared/prepare.yml serves on the monitoring host.
 grafana_apt_repo_uri: http://127.0.0.1:8099/
 grafana_apt_key: http://127.0.0.1:8099/gpg.key
