@@ -78,11 +78,11 @@ def contradictions(wishes: Sequence[Wanted]) -> list[str]:
         elif wanted.resource is POLICY_ATTACHMENT and wanted.name.startswith("ldap_"):
             problems += _out_of_reach(wanted, ldap)
         elif wanted.resource in (GROUP, POLICY_ATTACHMENT):
-            remedy = "name the policies at the users, or attach them to ldap_group:..."
+            remedy = "list the policies under each user, or attach them to ldap_group:..."
         elif wanted.resource is SERVICE_ACCOUNT and wanted.values.get("user") in users:
-            remedy = "make it one of the users, which are access keys themselves then"
+            remedy = "list it under users, because with LDAP each user is an access key"
         if remedy:
-            problems.append(f"{wanted.subject}: with ldap the servers have no such thing: {remedy}")
+            problems.append(f"{wanted.subject}: not supported with ldap: {remedy}")
     return problems
 
 
@@ -117,7 +117,7 @@ def _spelt_twice(wishes: Sequence[Wanted]) -> list[str]:
         first = seen.setdefault(dn.comparable(wanted.name), wanted)
         detaches = any(not one.present or one.options["authoritative"] for one in (first, wanted))
         if first.name != wanted.name and detaches:
-            problems.append(f"{wanted.subject}: to LDAP it is {first.name}: make one entry of both")
+            problems.append(f"{wanted.subject}: same DN as {first.name}: merge the two entries")
     return problems
 
 
@@ -182,7 +182,7 @@ def _stored(source: Source, name: str) -> Statements:
     query = {"name": name, "v": "2"}
     answer = look_up(source, "info-canned-policy", query, ["XMinioAdminNoSuchPolicy"])
     if answer is None:
-        raise NotPossible(f"policy {name} does not exist", attempt="refer to it")
+        raise NotPossible(f"policy {name} does not exist", attempt="resolve a reference")
     # Add BEYOND, which denies keys such as ../other/key. No legitimate request uses such a key.
     return [*canonical.policy(answer["Policy"], principals=False)["Statement"], BEYOND]
 
@@ -248,7 +248,7 @@ def _unfit(
     """Return an error if the user cannot be converted to an access key, which LDAP requires."""
     try:
         if user.secret is None:
-            raise NotPossible("it needs a secret_key for that")
+            raise NotPossible("an access key requires a secret_key")
         plan(_access_key(user, "", policies, stored), None)
     except NotPossible as problem:
         return [f"{user.subject}: with ldap it becomes an access key, and {problem.reason}"]
@@ -297,7 +297,7 @@ def _losses(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) 
             yield f"{user.subject} would lose {', '.join(lost)}: add that to its policies"
         asking = replace(user, options={"update_secret": "when_different"})
         if not outcome.plan.send_secret and refuses_secret(source, asking):
-            yield f"{user.subject} would get another secret key: write its own as secret_key"
+            yield f"{user.subject} would get another secret key: set secret_key to its current one"
     for name, group in _working(source, outcomes, GROUP).items():
         for member in (member for member in group["members"] if member in users):
             held = planned[USER, member].wanted.values if (USER, member) in planned else group

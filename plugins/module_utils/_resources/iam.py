@@ -77,7 +77,7 @@ def misnamed(kind: str, name: str) -> str | None:
 # -- policy documents ------------------------------------------------------------------------------
 
 # Deny statements (the "guard") that are added to policies to block two vulnerabilities. BEYOND: in
-# releases before the maintained fork's 2026-11, a bulk delete can reach other buckets through keys
+# Silo before 2026-11 and in MinIO, a bulk delete can reach other buckets through keys
 # such as ../other/key (advisory SN-2026-020). No legitimate request uses such a key. REPLICAS:
 # s3:ReplicateObject lets a client mark an upload as a replica and so replace a locked version
 # (advisory SN-2026-016). A policy must name this action; `s3:*` is not meant to grant it.

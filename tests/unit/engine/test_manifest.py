@@ -351,7 +351,7 @@ NOT_FOR_OCR = {
         ({"ldap": [{**LDAP, "user_dn_search_filter": "(uid=x)"}]}, "it must contain %s"),
         ({"openid": [{"config_url": "login.example.com"}]}, "use the full URL"),
         ({"openid": [{"role_policy": "a", "claim_name": "b"}]}, "mutually exclusive"),
-        ({"ldap": [LDAP], "groups": [{"name": "crew"}]}, "group crew: with ldap the servers have"),
+        ({"ldap": [LDAP], "groups": [{"name": "crew"}]}, "group crew: not supported with ldap"),
         (
             {
                 "openid": [{"vendor": "keycloak"}],
@@ -397,7 +397,7 @@ NOT_FOR_OCR = {
                     for name in ("Team", "team")
                 ]
             },
-            "to LDAP it is ldap_group:cn=Team: make one entry of both",
+            "same DN as ldap_group:cn=Team: merge",
         ),
         (
             {
@@ -405,7 +405,7 @@ NOT_FOR_OCR = {
                 "users": [{"name": "ocr"}],
                 "service_accounts": [{"access_key": "device", "user": "ocr"}],
             },
-            "service_account device: with ldap the servers have no such thing: make it one of the",
+            "service_account device: not supported with ldap: list it under users",
         ),
     ],
 )

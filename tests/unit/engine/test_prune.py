@@ -336,7 +336,7 @@ def test_prune_escapes_special_characters_in_an_ldap_dn_listed_by_the_server():
         ),
         (
             {"ldap": [{"name": "_"}], "users": [{"name": "stray"}]},
-            "access key, and it needs a secret_key",
+            "access key requires a secret_key",
         ),
         ({"openid": [{"name": "_", "vendor": "keycloak"}]}, "the server deletes user parent"),
     ],

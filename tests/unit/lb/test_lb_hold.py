@@ -89,6 +89,6 @@ def test_requests_are_not_paused_if_the_load_balancer_has_no_pause_service():
     lb.hold(settings, False)
 
 
-def test_pausing_requests_fails_with_the_error_message_of_systemctl():
+def test_systemctl_error_is_reported_if_pausing_requests_fails():
     with pytest.raises(OSError, match=r"systemctl restart minio-lb-none\.service: \S"):
         lb.hold({"hold": "minio-lb-none.service"}, True)

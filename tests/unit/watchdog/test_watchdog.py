@@ -120,7 +120,7 @@ def test_hung_server_is_not_killed_again_before_the_minimum_interval_has_passed(
         ([(A, S, ILL)] * 9, "minio1", ("", "")),
     ],
 )
-def test_blocked_server_is_unblocked_when_it_responds_again(rounds, own, decision):
+def test_firewall_block_of_a_hung_server_is_lifted_when_it_responds_again(rounds, own, decision):
     assert after(rounds, own=own, fenced="minio3") == decision
 
 
