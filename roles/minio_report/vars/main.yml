@@ -5,7 +5,7 @@ __minio_report_probe_url: >-
   minio_server_api_port if __minio_is_server else minio_lb_port) ~ ('/minio/health/cluster' if __minio_is_server else minio_lb_health_path) }}
 __minio_report_nodes: "{{ ansible_play_hosts_all | select('in', groups['minio_server']) | list }}"
 __minio_report_all_serve: >-
-  {{ __minio_report_nodes | map('extract', hostvars) | map(attribute='__minio_verify_probe.ok', default=false) is all }}
+  {{ not __minio_down and __minio_report_nodes | map('extract', hostvars) | map(attribute='__minio_verify_probe.ok', default=false) is all }}
 __minio_report_prometheus_url: >-
   {{ '' if not __minio_monitors else (hostvars[__minio_monitors[0]] | oracle1.minio.peer_address if minio_api_proxy_command
   else hostvars[__minio_monitors[0]].ansible_host | default('localhost')) | oracle1.minio.url(__minio_scheme, minio_prometheus_port) }}
