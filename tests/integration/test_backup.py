@@ -270,7 +270,7 @@ def test_restore_rejects_an_archive_that_is_undecryptable_or_from_another_cluste
         ({"cluster": "other"}, "from the cluster oracle1, but the option cluster is other"),
         ({"archive": str(bad)}, "the archive was altered"),
         ({"key": other.read_text()}, "the key is wrong"),
-        ({"key_passphrase": "wrong"}, "the key is wrong"),
+        ({"key_passphrase": "not-the-passphrase"}, "the key is wrong"),
         ({"archive": "/nowhere"}, "there is no file /nowhere"),
     ):
         result = runner(original)("restore", {**opening(recipient, archive=str(good)), **wish})

@@ -47,11 +47,22 @@ def clusters(tmp_path_factory):
 @pytest.fixture
 def sites(clusters):
     """The clusters, reset to have no site replication and no buckets."""
-    for server in clusters.values():
-        server.mc("admin", "replicate", "rm", "--all", "--force", "s3", check=False)
-    for server in clusters.values():
-        for bucket in server.boto3().list_buckets()["Buckets"]:
-            server.mc("rb", "--force", "--dangerous", f"s3/{bucket['Name']}")
+
+    def reset():
+        for server in clusters.values():
+            server.text("admin", "replicate", "rm", "--all", "--force", "s3", check=False)
+        for server in clusters.values():
+            for bucket in server.boto3().list_buckets()["Buckets"]:
+                # MinIO may restore a bucket's replication rules while it removes the sites.
+                server.text(
+                    "replicate", "rm", "--all", "--force", f"s3/{bucket['Name']}", check=False
+                )
+                server.text("rb", "--force", "--dangerous", f"s3/{bucket['Name']}", check=False)
+        return not any(
+            told(server) or server.boto3().list_buckets()["Buckets"] for server in clusters.values()
+        )
+
+    assert eventually(reset, 60)
     return clusters
 
 
