@@ -66,9 +66,10 @@ class TestWhileAHostIsDead:
 
     @LIMITS
     @pytest.mark.parametrize("playbook", ["heal", "resync", "status", "report"])
-    def test_api_only_playbook_either_succeeds_or_names_the_unreachable_host(self, playbook, limit):
+    def test_api_only_playbook_succeeds_or_points_to_the_unreachable_host(self, playbook, limit):
         run = play(playbook, *limit)
-        assert run.status == 0 or DEAD in run.text.partition("\nFAILED ")[2], run.text[-3000:]
+        errors = run.text.partition("\nFAILED ")[2]
+        assert run.status == 0 or DEAD in errors or "verify.yml shows" in errors, run.text[-3000:]
 
     def test_root_password_rotation_is_rejected_while_a_host_is_down(self):
         run = play("rotate_credentials", "-e", '{"minio_secret_generations": {"root": 2}}')

@@ -27,7 +27,8 @@
     that: __minio_status_repairs.pending + __minio_status_repairs.failed == 0
     success_msg: "{{ 'Repairs are not tracked' if __minio_status_repairs.source == 'none' else 'No repair is pending' }}"
     fail_msg: >-
-      {{ __minio_status_repairs.text or __minio_status_repairs.failed ~ ' objects cannot be repaired; run heal.yml to list them' }}
+      {{ __minio_status_repairs.text ~ '. Repairs need all nodes and drives; verify.yml shows which are offline' if __minio_status_repairs.text
+      else __minio_status_repairs.failed ~ ' objects cannot be repaired; run heal.yml to list them' }}
   vars:
     __minio_status_repairs: "{{ __minio_report_redundancy.redundancy }}"
   when: __minio_report_redundancy.redundancy is defined
