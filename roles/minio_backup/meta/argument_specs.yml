@@ -83,9 +83,12 @@ argument_specs:
 
   run:
     short_description: Internal. Make a backup now, if scheduled backups are installed
+    description: For the roles and playbooks of this collection.
 
   restore:
     short_description: Internal. Restore a backup into the cluster
+    description: For the roles and playbooks of this collection.
 
   remove:
     short_description: Internal. Remove the backup script and timer, and keep the backups
+    description: For the roles and playbooks of this collection.

@@ -63,3 +63,4 @@ argument_specs:
 
   credentials:
     short_description: Internal. Show an account's credentials, or write them to a file or a client folder
+    description: For the roles and playbooks of this collection.

@@ -62,6 +62,8 @@ argument_specs:
 
   leave:
     short_description: Internal. Remove the data source, and stop Grafana if this role installed it
+    description: For the roles and playbooks of this collection.
 
   remove:
     short_description: Internal. Remove the data source and dashboards, and uninstall Grafana if this role installed it
+    description: For the roles and playbooks of this collection.

@@ -17,3 +17,4 @@ argument_specs:
 
   remove:
     short_description: Internal. Remove the firewall rules, the VPN and the member record
+    description: For the roles and playbooks of this collection.

@@ -142,6 +142,7 @@ argument_specs:
 
   configure:
     short_description: Internal. Install and configure nginx and keepalived, and leave drained nodes drained
+    description: For the roles and playbooks of this collection.
 
   drain:
     short_description: Set the drained nodes on every load balancer, without an nginx reload
@@ -157,3 +158,4 @@ argument_specs:
 
   remove:
     short_description: Internal. Release the VIP and uninstall the load balancer
+    description: For the roles and playbooks of this collection.

@@ -193,57 +193,75 @@ argument_specs:
 
   accounts:
     short_description: Internal. Rotate service accounts
+    description: For the roles and playbooks of this collection.
 
   adopt:
     short_description: Internal. Generate an inventory for an existing cluster
+    description: For the roles and playbooks of this collection.
 
   awx:
     short_description: Internal. Set up the project, credentials and job templates in AWX
+    description: For the roles and playbooks of this collection.
 
   decommission:
     short_description: Internal. Move a pool's objects to the other pools
+    description: For the roles and playbooks of this collection.
 
   heal:
     short_description: Internal. Check every object and repair missing or damaged parts
+    description: For the roles and playbooks of this collection.
 
   migrate:
     short_description: Internal. Switch all nodes to another distribution of MinIO at once
+    description: For the roles and playbooks of this collection.
 
   move:
     short_description: Internal. Copy the old cluster's drives to the new nodes, and optionally cut over
+    description: For the roles and playbooks of this collection.
 
   move_live:
     short_description: Internal. Set up or remove site replication with the old cluster
+    description: For the roles and playbooks of this collection.
 
   rebalance:
     short_description: Internal. Rebalance objects across the pools
+    description: For the roles and playbooks of this collection.
 
   replace_drive:
     short_description: Internal. Replace a drive and wait until it is healed
+    description: For the roles and playbooks of this collection.
 
   replace_node:
     short_description: Internal. Check that the other nodes can rebuild a node's data
+    description: For the roles and playbooks of this collection.
 
   resync:
     short_description: Internal. Replicate all objects to the replication targets again
+    description: For the roles and playbooks of this collection.
 
   start:
     short_description: Internal. Start stopped nodes and resume client traffic
+    description: For the roles and playbooks of this collection.
 
   stop:
     short_description: Internal. Drain and stop the cluster or some nodes
+    description: For the roles and playbooks of this collection.
 
   power/boot:
     short_description: Internal. Wait until the hosts have booted
+    description: For the roles and playbooks of this collection.
 
   pools/state:
     short_description: Internal. Read the cluster's drives, pools and buckets
+    description: For the roles and playbooks of this collection.
 
   pools/check_emptied:
     short_description: Internal. Check that no readable object is left on the drives of a decommissioned pool
+    description: For the roles and playbooks of this collection.
 
   pools/compare:
     short_description: Internal. Validate the difference between the inventory's pools and the cluster's
+    description: For the roles and playbooks of this collection.
     options: &pool_change
       __minio_topology_kind:
         description: The pool change that the playbook makes. Any other change is rejected.
@@ -252,14 +270,17 @@ argument_specs:
 
   pools/switch:
     short_description: Internal. Restart the nodes with the new list of pools
+    description: For the roles and playbooks of this collection.
     options: *pool_change
 
   remove_pool:
     short_description: Internal. Check that the removed pool is decommissioned and its hosts are in minio_decommissioned
+    description: For the roles and playbooks of this collection.
     options: *pool_change
 
   drives/check_names:
     short_description: Internal. Check that the node or drive to replace is in the inventory
+    description: For the roles and playbooks of this collection.
     options:
       __minio_topology_needs_drive:
         description: Whether to check C(minio_topology_drive) as well as C(minio_topology_host).
@@ -268,6 +289,7 @@ argument_specs:
 
   drives/heal:
     short_description: Internal. Wait until new drives are healed
+    description: For the roles and playbooks of this collection.
     options:
       __minio_topology_healed:
         description: The drives to wait for, as C(host:path).
@@ -276,6 +298,7 @@ argument_specs:
 
   upgrade:
     short_description: Internal. Run a rolling upgrade, with rollback on failure
+    description: For the roles and playbooks of this collection.
     options:
       __minio_upgrade_migrate:
         description: Whether the new release belongs to another distribution of MinIO. All nodes then restart at once. False if unset.

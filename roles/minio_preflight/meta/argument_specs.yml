@@ -71,9 +71,11 @@ argument_specs:
         type: str
   inventory:
     short_description: Internal. Check the ansible-core version, and that the inventory has MinIO nodes
+    description: For the roles and playbooks of this collection.
     options: {}
   members:
     short_description: Internal. Find the reachable hosts, take the run lock, and set __minio_run
+    description: For the roles and playbooks of this collection.
     options:
       __minio_needs: *needs
       __minio_destroys:
@@ -81,10 +83,13 @@ argument_specs:
         type: bool
   leavers:
     short_description: Internal. Add hosts with components to remove to the group minio_leaving
+    description: For the roles and playbooks of this collection.
     options: {}
   lock:
     short_description: Internal. Take the run lock, or confirm that this run still holds it
+    description: For the roles and playbooks of this collection.
     options: {}
   release:
     short_description: Internal. Check that the release is in the catalogue, and print its open advisories
+    description: For the roles and playbooks of this collection.
     options: {}

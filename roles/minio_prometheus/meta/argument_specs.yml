@@ -277,9 +277,12 @@ argument_specs:
 
   leave:
     short_description: Internal. Stop Prometheus and Alertmanager and remove their secrets, but keep the metrics
+    description: For the roles and playbooks of this collection.
 
   leave_exporter:
     short_description: Internal. Stop the collector and node_exporter
+    description: For the roles and playbooks of this collection.
 
   remove:
     short_description: Internal. Uninstall Prometheus, Alertmanager, node_exporter and the collector
+    description: For the roles and playbooks of this collection.

@@ -52,9 +52,11 @@ argument_specs:
 
   verify:
     short_description: Check the health of the cluster and run an S3 round trip
+    description: Call it with C(include_role) and the option C(tasks_from).
 
   diagnose:
     short_description: Collect logs and configuration of all hosts in one archive
+    description: Call it with C(include_role) and the option C(tasks_from).
 
   redundancy:
     short_description: Internal. Check each node for objects with reduced redundancy

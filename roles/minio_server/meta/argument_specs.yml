@@ -139,6 +139,7 @@ argument_specs:
 
   release:
     short_description: Internal. Download or build the MinIO and mc binaries on the controller
+    description: For the roles and playbooks of this collection.
     options:
       __minio_release_components:
         description: The binaries to get. Both if unset.
@@ -148,17 +149,21 @@ argument_specs:
 
   prepare:
     short_description: Internal. Mount the drives and install the binary and configuration, without a restart
+    description: For the roles and playbooks of this collection.
 
   drives:
     short_description: Internal. Format and mount new drives, and hand them to the running server
+    description: For the roles and playbooks of this collection.
     options:
       __minio_server_new_drive_buckets: *new_drive_buckets
 
   client:
     short_description: Internal. Install mc and configure its alias
+    description: For the roles and playbooks of this collection.
 
   healer:
     short_description: Internal. Install or remove the minio-healer service
+    description: For the roles and playbooks of this collection.
 
   compare:
     short_description: Internal. Compare the running server with the inventory
@@ -166,6 +171,7 @@ argument_specs:
 
   degraded:
     short_description: Internal. Reject changes that are unsafe while a node is down
+    description: For the roles and playbooks of this collection.
 
   service:
     short_description: Internal. Start stopped servers, and restart those with an outdated binary or configuration
@@ -175,12 +181,15 @@ argument_specs:
 
   restart:
     short_description: Internal. Do a rolling restart of all nodes
+    description: For the roles and playbooks of this collection.
 
   restart_node:
     short_description: Internal. Restart this node if the cluster keeps write quorum
+    description: For the roles and playbooks of this collection.
 
   node:
     short_description: Internal. Start, restart or check the server of one node
+    description: For the roles and playbooks of this collection.
     options:
       __minio_server_action:
         description:
@@ -210,9 +219,11 @@ argument_specs:
 
   prove:
     short_description: Internal. Copy a release to the node and verify its checksum and version
+    description: For the roles and playbooks of this collection.
 
   switch:
     short_description: Internal. Activate a release that is on the nodes, and restart them
+    description: For the roles and playbooks of this collection.
     options:
       __minio_server_release_dir:
         description: Directory of the release to activate. That of C(minio_release) if unset. A rollback passes the previous one.
@@ -227,9 +238,12 @@ argument_specs:
 
   stop:
     short_description: Internal. Stop and disable MinIO and the healer
+    description: For the roles and playbooks of this collection.
 
   leave:
     short_description: Internal. Stop a node whose pool was removed, and keep its data
+    description: For the roles and playbooks of this collection.
 
   remove:
     short_description: Internal. Uninstall MinIO, the healer and mc, and unmount the drives
+    description: For the roles and playbooks of this collection.

@@ -59,6 +59,8 @@ argument_specs:
 
   served:
     short_description: Internal. Wait until every service presents a certificate of the new CA
+    description: For the roles and playbooks of this collection.
 
   remove:
     short_description: Internal. Remove the certificate, its key and the TLS group
+    description: For the roles and playbooks of this collection.

@@ -27,3 +27,4 @@ argument_specs:
 
   remove:
     short_description: Internal. Stop and remove the watchdog
+    description: For the roles and playbooks of this collection.
