@@ -2,9 +2,9 @@
 - name: hosts | Run the host checks
   ansible.builtin.set_fact:
     __minio_preflight_result: >-
-      {{ __minio_preflight_compared | oracle1.minio.preflight_report(
+      {{ __minio_preflight_compared | oracle1.minio.preflight_report(release=minio_release,
       addresses=groups | oracle1.minio.preflight_addresses(hostvars, minio_lb_address, __minio_names_are_written),
-      release=minio_release, variable_warnings=__minio_preflight_variables.warnings, fault_warnings=__minio_preflight_faults.warnings,
+      variable_warnings=__minio_preflight_variables.warnings, fault_warnings=__minio_preflight_faults.warnings,
       ca_problems=__minio_preflight_ca_problems) }}
   run_once: true # noqa: run-once[task] checks all hosts at once
 

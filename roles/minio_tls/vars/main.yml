@@ -13,8 +13,8 @@ __minio_tls_needed: >-
 __minio_tls_current: "{{ __minio_host_state.facts.certificates }}"
 # Compares this host's TLS files with what the private CA would install. If `up_to_date` is true, the slow community.crypto tasks are skipped.
 __minio_tls_status: >-
-  {{ __minio_tls_current | oracle1.minio.tls_status(
-  __minio_tls_current.certificate | community.crypto.x509_certificate_info if __minio_tls_current.certificate else {},
+  {{ __minio_tls_current | oracle1.minio.tls_status(__minio_tls_current.certificate | community.crypto.x509_certificate_info
+  if __minio_tls_current.certificate else {},
   host=inventory_hostname, needed=__minio_tls_needed, ca=__minio_tls_authority, extra_cas=minio_tls_extra_authorities,
   group=__minio_tls_group, renew_before_days=minio_tls_renew_before_days | int) }}
 

@@ -6,7 +6,7 @@ argument_specs:
       - A MinIO cluster stalls while one server hangs, but works on when that server is dead. So a small service on every node and load balancer
         probes the liveness of every server.
       - If exactly one server does not respond, its own node kills it, and systemd restarts it.
-      - If its whole host is unreachable, the load balancers fence it. The other nodes do so too, once more than half of all nodes cannot reach it.
+      - If its whole host is unreachable, the load balancers fence it. The other nodes do so too, once more than half of the nodes cannot reach it.
         Fencing resets the connections to the server and rejects new ones until it responds again.
       - On load balancers, the watchdog keeps requests away from a returning server until it sees all data of its peers, as long as other servers are
         available.
