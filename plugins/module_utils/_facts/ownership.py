@@ -83,7 +83,7 @@ PROGRAMS = {
     "prometheus-node-exporter": _monitoring("prometheus-node-exporter"),
     "grafana-server": Program("/etc/grafana/minio_admin_password", "", ("/usr/sbin/grafana",), ()),
 }
-# Services that count as installed by somebody else if they are running. Their packages start them
+# Services that count as installed by another tool if they are running. Their packages start them
 # on installation, but our role prevents that start.
 USED_IF_RUNNING = ("prometheus", "prometheus-alertmanager", "prometheus-node-exporter")
 
@@ -92,7 +92,7 @@ def state() -> dict[str, dict[str, Any]]:
     """Return the ownership of each service.
 
     `ours`: this collection manages it. `before`: it was installed earlier, so uninstalling keeps
-    it. `used`: evidence that somebody else uses it.
+    it. `used`: evidence that another application uses it.
     """
     return {
         name: {
@@ -118,7 +118,7 @@ def is_ours(name: str) -> bool:
 
 
 def used(name: str) -> list[str]:
-    """Return up to three files or units which show that somebody else uses the service."""
+    """Return up to three files or units which show that other software uses the service."""
     found = [path for pattern in PROGRAMS[name].traces for path in sorted(glob.glob(pattern))]
     if name == "nginx":
         # Ignore the default site, which every nginx package ships.

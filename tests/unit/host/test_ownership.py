@@ -60,7 +60,7 @@ def test_installation_by_an_older_version_of_this_collection_is_recognized(host)
 
 def test_minio_and_nginx_files_not_installed_by_this_collection_are_listed(host):
     (host / "etc/minio.service").write_text("[Unit]\nDescription=MinIO\n")
-    # Every nginx package ships the default site, so that file does not show that somebody else uses nginx.
+    # Every nginx package ships the default site, so that file does not show that other software uses nginx.
     (host / "etc/sites/default").touch()
     (host / "etc/sites/intranet").touch()
     assert ownership.used("minio") == [f"{host}/etc/minio.service"]
