@@ -48,7 +48,9 @@ LOCK = ROOT / ".config" / "requirements.lock"
 def check_machine() -> None:
     """Require root, a supported distribution and CPU, and loop devices, or raise LabError."""
     if os.geteuid() != 0:
-        raise LabError("This needs root (packages, containers, loop devices): run it with sudo.")
+        raise LabError(
+            "The demo and the tests need root for packages, containers and loop devices: run the command with sudo."
+        )
     release = dict(
         line.rstrip().replace('"', "").split("=", 1)
         for line in OS_RELEASE.read_text(encoding="utf-8").splitlines()
@@ -59,10 +61,12 @@ def check_machine() -> None:
         known = "; ".join(f"{name} {', '.join(versions)}" for name, versions in SYSTEMS.items())
         raise LabError(
             f"{release.get('PRETTY_NAME', 'This system')} is not supported here. Known: {known}. "
-            "The roles support more systems: see docs/."
+            "This limit applies only to the machine that runs the demo or the tests. For cluster hosts, see docs/hosts.md."
         )
     if os.uname().machine not in ("x86_64", "aarch64"):
-        raise LabError(f"{os.uname().machine} is not supported: x86_64 or aarch64 is needed.")
+        raise LabError(
+            f"The CPU architecture {os.uname().machine} is not supported: x86_64 or aarch64 is needed."
+        )
     if not LOOP_CONTROL.exists():
         raise LabError(
             "No loop device: /dev/loop-control is missing. Run `modprobe loop`, or use another machine."

@@ -103,7 +103,9 @@ def wheels(to: Path) -> None:
 
 
 def binaries(to: Path, architectures: list[str]) -> None:
-    with step(f"Fetch or build the server and the client for {', '.join(architectures)}"):
+    with step(
+        f"Fetch or build the MinIO server and client binaries for {', '.join(architectures)}"
+    ):
         run(
             str(ROOT / ".venv/bin/python"),
             str(ROOT / "tests/binaries.py"),
@@ -141,7 +143,7 @@ def make(file: Path, architectures: list[str]) -> None:
                     archive.add(ROOT / name, f"oracle1.minio/{name}")
             archive.add(place, "oracle1.minio/bundle")
     print(
-        f"{file}: {file.stat().st_size >> 20} MiB. Unpack it in the air-gapped network and run: python3 lab/bundle.py install"
+        f"Wrote the bundle {file} ({file.stat().st_size >> 20} MiB). Unpack it in the air-gapped network and run: python3 lab/bundle.py install"
     )
 
 
@@ -149,7 +151,7 @@ def install() -> None:
     """Create .venv from the bundle, and copy the binaries into the artifact cache."""
     if not (INSIDE / SUMS).exists():
         raise LabError(
-            f"{INSIDE} is missing. Run this in the folder that the bundle was unpacked to."
+            f"The bundle's folder {INSIDE} is missing. Run `python3 lab/bundle.py install` in the folder that the bundle was unpacked to."
         )
     with step("Verify the checksums"):
         run("sha256sum", "--check", "--strict", "--quiet", SUMS, cwd=INSIDE)
@@ -184,7 +186,7 @@ def install() -> None:
     with step("Copy the binaries into the artifact cache"):
         shutil.copytree(INSIDE / "artifacts", CACHE.parent / "artifacts", dirs_exist_ok=True)
     print(
-        f"Now: .venv/bin/ansible-playbook site.yml -i inventories/prod -e minio_packages={INSIDE}/packages.tar"
+        f"Next, install the cluster: .venv/bin/ansible-playbook site.yml -i inventories/prod -e minio_packages={INSIDE}/packages.tar"
     )
 
 

@@ -132,7 +132,7 @@ class Lab:
         if not tar.exists():
             part = tar.with_suffix(".part.tar")
             with step(
-                f"Build the {suite} {arch} host image from distribution packages (40 s, emulated 3 min; once)"
+                f"Build the {suite} {arch} host image from distribution packages (first run only; takes 40 s, or 3 min for an emulated CPU)"
             ):
                 mmdebstrap(f"--include={PACKAGES}", f"--architectures={arch}", suite, str(part))
                 part.rename(tar)
@@ -245,12 +245,12 @@ class Lab:
         ):
             if path.exists() and path.parent != self.dir:
                 raise LabError(
-                    f"The hosts of {self.name} belong to another checkout: {path.parents[3]}. "
-                    f"Use them there, or remove them first: {self.remove}"
+                    f"The containers of the lab {self.name} belong to another checkout: {path.parents[3]}. "
+                    f"Run the command in that checkout, or remove the containers first: {self.remove}"
                 )
             if not path.exists():
                 raise LabError(
-                    f"The hosts of {self.name} exist, but their SSH key {path} is missing, so they are unreachable. "
+                    f"The containers of the lab {self.name} exist, but their SSH key {path} is missing, so they are unreachable. "
                     f"Remove them and start over: {self.remove}"
                 )
 
@@ -438,7 +438,7 @@ def detach(device: str) -> None:
             return
         time.sleep(0.25)
     print(
-        f"    {device} is still busy. The kernel detaches it when it is no longer in use.",
+        f"    The loop device {device} is still busy. The kernel detaches it when it is no longer in use.",
         file=sys.stderr,
     )
 

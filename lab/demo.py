@@ -78,7 +78,7 @@ def master_secret(lab: Lab) -> None:
         return
     if any(lab.dir.glob("drives/*.img")):
         raise LabError(
-            f"The demo's drives hold data, but {MASTER.relative_to(ROOT)} is gone. The demo's credentials were derived from it. "
+            f"The demo's drives hold data, but {MASTER.relative_to(ROOT)} is gone. That file held the secret for the demo's credentials. "
             f"Remove the demo and start over: {lab.remove}"
         )
     part = MASTER.with_suffix(".part")
@@ -100,7 +100,10 @@ def table() -> None:
         ("monitoring", "Prometheus https://localhost:9090  Alertmanager https://localhost:9093"),
         ("nodes", "https://localhost:9001  :9002  :9003   consoles :9011  :9012  :9013"),
         ("credentials", f"{shown}root"),
-        ("", "or prometheus, or user:ocr for the service ocr"),
+        (
+            "",
+            "for other accounts, replace root with prometheus, or with user:ocr for the sample user ocr",
+        ),
         ("try", f"curl --cacert {AUTHORITY.relative_to(ROOT)} https://localhost:9000/health"),
         ("remove", "make demo-down"),
     ]
@@ -119,7 +122,7 @@ def table() -> None:
 
 def down() -> None:
     if os.geteuid() != 0:
-        raise LabError("This needs root: run it with sudo.")
+        raise LabError("The demo needs root: run the command with sudo.")
     if shutil.which("docker") and bootstrap.answers():
         Lab("demo").down()
     MASTER.unlink(missing_ok=True)

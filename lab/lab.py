@@ -36,7 +36,9 @@ def main() -> int:
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
     )
     commands = parser.add_subparsers(dest="command", required=True)
-    up = commands.add_parser("up", help="create a lab or its missing parts")
+    up = commands.add_parser(
+        "up", help="create a lab (a set of test hosts), or add its missing parts"
+    )
     up.add_argument("name")
     up.add_argument("definition", type=Path, help="the lab's JSON file")
     down = commands.add_parser("down", help="remove a lab and its drives")
@@ -45,7 +47,9 @@ def main() -> int:
     arguments = parser.parse_args()
     try:
         if os.geteuid() != 0:
-            raise LabError("A lab needs root (containers, loop devices): run it with sudo.")
+            raise LabError(
+                "A lab needs root for containers and loop devices: run the command with sudo."
+            )
         if arguments.command == "up":
             definition = json.loads(arguments.definition.read_text())
             lab_class = Machines if definition.get("machines") else Lab

@@ -86,7 +86,7 @@ class Machines(Lab):
         shutil.rmtree(part, ignore_errors=True)
         part.mkdir(parents=True)
         with step(
-            f"Build the {suite} {self.arch} machine image from distribution packages (2 min; once)"
+            f"Build the {suite} {self.arch} machine image from distribution packages (first run only; takes 2 min)"
         ):
             mmdebstrap(
                 f"--include={packages}",

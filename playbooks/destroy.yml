@@ -12,7 +12,7 @@
         that: minio_destroy_confirm | default('') == __minio_destroy_cluster
         quiet: true
         success_msg: >-
-          Uninstalling {{ minio_destroy_confirm | default('') }}; the data
+          Uninstalling the cluster {{ minio_destroy_confirm | default('') }}; the data
           {{ 'is DELETED' if minio_server_destroy_data | default(false) | bool else 'stays on the drives' }}.
         fail_msg: >-
           Nothing was changed. This playbook uninstalls the cluster {{ __minio_destroy_cluster }}. Confirm with

@@ -87,7 +87,9 @@ def request(
         answer = link.getresponse()
         content = answer.read()
     except (OSError, http.client.HTTPException) as error:
-        raise Failed(f"{where['endpoint']} does not answer {method} {path}: {error}") from None
+        raise Failed(
+            f"the server {where['endpoint']} does not answer the request {method} {path}: {error}"
+        ) from None
     finally:
         link.close()
     wanted = signature.expected_region(answer.status, answer.headers, content)
@@ -95,7 +97,7 @@ def request(
         return request(where, method, path, body, seconds, wanted)
     if answer.status >= 300:
         raise Failed(
-            f"{where['endpoint']} answers {method} {path} with {answer.status}: {content[:300].decode('utf-8', 'replace')}"
+            f"the server {where['endpoint']} answers {method} {path} with HTTP status {answer.status}: {content[:300].decode('utf-8', 'replace')}"
         )
     return content
 
@@ -116,16 +118,16 @@ def serving(settings: t.Mapping[str, t.Any]) -> str:
 def whole(name: str, content: bytes) -> bytes:
     """Return the export if it is complete. MinIO can write an error into the middle of an archive after status 200."""
     if not content:
-        raise Failed(f"{name} is empty")
+        raise Failed(f"MinIO's export {name} is empty")
     if not name.endswith(".zip"):
         return content
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as archive:
             damaged = archive.testzip()
     except (zipfile.BadZipFile, ValueError) as error:
-        raise Failed(f"{name} is damaged: {error}") from None
+        raise Failed(f"MinIO's export {name} is damaged: {error}") from None
     if damaged or not content.startswith(b"PK"):
-        raise Failed(f"{name} is damaged: {damaged or 'it is not a ZIP file'}")
+        raise Failed(f"MinIO's export {name} is damaged: {damaged or 'it is not a ZIP file'}")
     return content
 
 
@@ -147,7 +149,7 @@ def collect(settings: t.Mapping[str, t.Any]) -> dict[str, bytes]:
                 with open(source, "rb") as stream:
                     found[f"files/{os.path.abspath(source).lstrip('/')}"] = stream.read()
     if not found:
-        raise Failed("there is nothing to save: none of the paths exists")
+        raise Failed("there is nothing to save: none of the paths to back up exists on this host")
     return found
 
 
@@ -176,7 +178,7 @@ def encrypt(plain: bytes, recipient: str) -> bytes:
     )
     if done.returncode != 0 or not done.stdout:
         raise Failed(
-            f"openssl cannot encrypt for {recipient}: {done.stderr.decode('utf-8', 'replace').strip()[-300:]}"
+            f"openssl cannot encrypt the backup with the certificate {recipient} (minio_backup_recipient): {done.stderr.decode('utf-8', 'replace').strip()[-300:]}"
         )
     return done.stdout
 
@@ -294,11 +296,11 @@ def metrics(settings: t.Mapping[str, t.Any], failed: bool) -> str:
     rows = (
         (
             "last_success_timestamp_seconds",
-            "When the newest backup was made, 0 for never.",
+            "Unix timestamp of the newest backup, or 0 if there is none.",
             newest["created"],
         ),
         ("size_bytes", "Size of the newest backup.", newest["size"]),
-        ("failed", "Whether the last attempt failed.", int(failed)),
+        ("failed", "Whether the last backup attempt failed.", int(failed)),
     )
     return "".join(
         f"# HELP oracle1_minio_backup_{name} {text}\n# TYPE oracle1_minio_backup_{name} gauge\noracle1_minio_backup_{name}{label} {value}\n"

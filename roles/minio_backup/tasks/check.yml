@@ -7,8 +7,8 @@
       - not minio_backup_offsite or (['endpoint', 'access_key', 'secret_key', 'bucket'] | difference(minio_backup_offsite.keys())) | length == 0
       - "'BEGIN CERTIFICATE' in minio_backup_recipient"
     fail_msg: >-
-      Backups cannot be made. minio_backup_host ('{{ minio_backup_host }}') must be a host of the play; minio_backup_keep
-      ({{ minio_backup_keep }}) must be more than 0; minio_backup_offsite needs endpoint, access_key, secret_key and bucket;
+      Backups cannot be made, because one of these requirements is not met: minio_backup_host ('{{ minio_backup_host }}') must be a host of the play;
+      minio_backup_keep ({{ minio_backup_keep }}) must be more than 0; minio_backup_offsite needs endpoint, access_key, secret_key and bucket;
       and minio_backup_recipient must be a certificate in PEM.
     quiet: true
   run_once: true

@@ -18,7 +18,7 @@
         that: __minio_configure_folder.problems | length == 0
         quiet: true
         fail_msg: "{{ __minio_configure_folder.problems | join('; ') }}"
-        success_msg: The folder can be written
+        success_msg: The settings for the folder minio_credentials_dir are valid
 
     - name: credentials | Write the folder's files
       oracle1.minio.host:

@@ -22,7 +22,7 @@
         msg: >-
           Grafana on {{ inventory_hostname }} cannot query Prometheus, so its dashboards are empty:
           {{ __minio_grafana_source.json.message | default(__minio_grafana_source.msg) }}.
-          Check minio_grafana_prometheus_url ({{ minio_grafana_prometheus_url | regex_replace('//[^/@]*@', '//') }}) and
+          Check minio_grafana_prometheus_url ({{ minio_grafana_prometheus_url | regex_replace('//[^/@]*@', '//') }}) and its CA certificate,
           minio_grafana_prometheus_authority. If Grafana lacks its Prometheus plugin, as 13.2.0 does on air-gapped hosts, choose another
           release with grafana_version.
 
@@ -30,5 +30,5 @@
   ansible.builtin.debug:
     msg: >-
       The data source was not checked: Grafana responded with {{ __minio_grafana_source.status }} to the login of minio_grafana_admin_user
-      ({{ minio_grafana_admin_user }}) with minio_grafana_admin_password. Test it in Grafana, under Connections.
+      ({{ minio_grafana_admin_user }}) with minio_grafana_admin_password. Test the Prometheus data source in Grafana, under Connections.
   when: __minio_grafana_source.status in __minio_grafana_no_login

@@ -136,7 +136,7 @@ def main() -> None:
             if held and not before:
                 times = TIMES
                 print(
-                    f"took over {address}: resetting {len(known)} connections of the previous holder",
+                    f"took over the VIP {address}: resetting {len(known)} client connections of the load balancer that held it before",
                     flush=True,
                 )
             if held and times:

@@ -49,7 +49,10 @@ def main() -> None:
     deadline = time.monotonic() + LIMIT
     while connections(address) and time.monotonic() < deadline:
         time.sleep(0.05)
-    print(f"gives {address} up with {len(connections(address))} connections", flush=True)
+    print(
+        f"this load balancer gives {address} up (the VIP) with {len(connections(address))} client connections still open",
+        flush=True,
+    )
 
 
 if __name__ == "__main__":

@@ -7,8 +7,8 @@
       - __minio_nodes | difference(minio_lb_drained) | length > 0
       - minio_lb_address | length == 0 or minio_lb_interface | length > 0
     fail_msg: >-
-      Invalid load balancer settings. The group minio_server must have at least one node ({{ __minio_nodes | join(', ') }}). minio_lb_drained
-      ({{ minio_lb_drained | join(', ') }}) may only list nodes of that group, and not all of them. For a VIP
-      ({{ minio_lb_address }}) set minio_lb_interface to the network interface of {{ inventory_hostname }} that should carry it.
+      Invalid load balancer settings. The group minio_server must have at least one node (it has: {{ __minio_nodes | join(', ') }}).
+      minio_lb_drained ({{ minio_lb_drained | join(', ') }}) may only list nodes of that group, and not all of them.
+      If minio_lb_address ({{ minio_lb_address }}) is set, set minio_lb_interface to the network interface of {{ inventory_hostname }} for this VIP.
     success_msg: The minio_lb settings are valid
     quiet: true

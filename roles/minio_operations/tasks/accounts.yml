@@ -20,8 +20,9 @@
           and [__minio_accounts_pair.access_key, __minio_accounts_pair.successor] | intersect(__minio_accounts_names) | length > 0
           and (not minio_accounts_retire | bool or __minio_accounts_pair.successor in __minio_accounts_names)
         fail_msg: >-
-          minio_accounts: {{ __minio_accounts_pair.access_key }} cannot {{ 'be removed' if minio_accounts_retire | bool
-          else 'be replaced by ' ~ __minio_accounts_pair.successor }}. access_key and successor must differ, and one of them must exist in the cluster.
+          minio_accounts: the service account {{ __minio_accounts_pair.access_key }} cannot {{ 'be removed' if minio_accounts_retire | bool
+          else 'be replaced by ' ~ __minio_accounts_pair.successor }}. In each entry, access_key (the old account) and successor (the new account)
+          must differ, and one of the two accounts must exist in the cluster.
           Create the successor in a run without minio_accounts_retire before you remove the old account.
         quiet: true
       loop: "{{ minio_accounts }}"

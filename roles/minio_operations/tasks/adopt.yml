@@ -6,8 +6,8 @@
       - minio_adopt_into | length > 0
     quiet: true
     fail_msg: >-
-      Nothing was read. Set the S3 endpoint of the existing cluster (-e minio_adopt_endpoint=http://old.example.com:9000)
-      and a new folder for its inventory (-e minio_adopt_into=inventories/adopted).
+      The existing cluster cannot be imported, because a variable is missing. Set the cluster's S3 endpoint
+      (-e minio_adopt_endpoint=http://old.example.com:9000) and a new folder for its inventory (-e minio_adopt_into=inventories/adopted).
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: adopt | Find running MinIO servers
@@ -48,8 +48,9 @@
         that: __minio_adopt_version <= __minio_adopt_release.version
         quiet: true
         fail_msg: >-
-          Nothing was written. The cluster runs {{ __minio_adopt_version }}, which is newer than {{ minio_release }}, and an older server may not
-          read its data. Add the cluster's release to the catalogue (docs/releases.md), and select it with -e minio_release=...
+          Nothing was written. The cluster runs {{ __minio_adopt_version }}, which is newer than minio_release ({{ minio_release }}), and an older server
+          may not read the cluster's data. Define the cluster's release in minio_release_extra (docs/releases.md),
+          and select it with -e minio_release=...
       vars:
         __minio_adopt_release: >-
           {{ __minio_release_entries | selectattr('component', 'eq', 'server') | selectattr('release', 'eq', minio_release) | last }}

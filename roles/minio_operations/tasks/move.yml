@@ -6,7 +6,8 @@
     quiet: true
     fail_msg: >-
       minio_move_from is not set for {{ inventory_hostname }}, or its drives differ from minio_server_drives
-      ({{ __minio_move_drives | join(', ') }}). playbooks/adopt.yml writes it.
+      ({{ __minio_move_drives | join(', ') }}). minio_move_from names the old host and drives to copy the data from.
+      Run playbooks/adopt.yml to generate an inventory that sets this variable.
   vars:
     __minio_move_drives: "{{ minio_server_drives | map(attribute='path') | map('regex_replace', '/$', '') | list }}"
 
@@ -16,8 +17,8 @@
     that: __minio_move_foreign | length == 0
     quiet: true
     fail_msg: >-
-      {{ inventory_hostname }}:{{ __minio_move_foreign | join(', ') }} already belongs to another cluster, for example because site.yml ran before
-      the migration. If its data is not needed, stop MinIO on this node and empty the drive. Then run move.yml again.
+      The drive {{ __minio_move_foreign | join(', ') }} on {{ inventory_hostname }} already belongs to another cluster, for example because site.yml
+      ran before the migration. If its data is not needed, stop MinIO on this node and empty the drive. Then run move.yml again.
   vars:
     __minio_move_foreign: >-
       {{ __minio_server_seen.facts.drives | selectattr('format_json')

@@ -10,9 +10,9 @@
       - __minio_balancers | length > 0
     quiet: true
     fail_msg: >-
-      Replication was not set up. It requires minio_move_old_endpoint (the old cluster's URL as seen from the new hosts; current value:
-      {{ minio_move_old_endpoint or 'empty' }}), the old hosts in the group minio_old, the old root user as the first user in
-      minio_configure_manifest_old_root, and a host in minio_lb. playbooks/adopt.yml writes all of these except the URL.
+      Replication from the old cluster to the new one was not set up. It requires minio_move_old_endpoint (the old cluster's URL as seen from the new hosts;
+      current value: {{ minio_move_old_endpoint or 'empty' }}), the old hosts in the group minio_old, the old root user as the first user in
+      minio_configure_manifest_old_root, and a host in minio_lb. playbooks/adopt.yml generates an inventory with all of these except the URL.
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: move_live | Open a port for the old cluster

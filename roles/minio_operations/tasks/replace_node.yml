@@ -26,8 +26,8 @@
   ansible.builtin.fail:
     msg: >-
       Nothing was changed. {{ inventory_hostname }} and the new node would differ in: {{ __minio_topology_mismatches | join(', ') }}.
-      MinIO nodes compare these at startup. Replace the node with the same inventory and collection version that deployed the other
-      nodes, then run site.yml.
+      With these differences, the new node cannot join the cluster.
+      Run replace_node.yml with the inventory and collection version that deployed the other nodes, then run site.yml.
   vars:
     __minio_topology_mismatches: "{{ __minio_server_state.reasons | oracle1.minio.blocking_changes(joining=true) }}"
   when:

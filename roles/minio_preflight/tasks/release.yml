@@ -4,7 +4,7 @@
     that: __minio_preflight_release.release in __minio_preflight_known[__minio_preflight_release.component]
     quiet: true
     fail_msg: >-
-      The catalogue has no {{ __minio_preflight_release.component }} release '{{ __minio_preflight_release.release }}'. Set
+      The collection's release catalogue has no {{ __minio_preflight_release.component }} release '{{ __minio_preflight_release.release }}'. Set
       {{ __minio_preflight_release.variable }} to one of {{ __minio_preflight_known[__minio_preflight_release.component] | join(', ') }},
       or define your own in minio_release_extra (docs/releases.md, "Add a release").
     success_msg: "{{ __minio_preflight_release.release }} is in the catalogue"

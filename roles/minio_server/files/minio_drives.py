@@ -108,18 +108,18 @@ def before(path: str, number: str | None, user: str, group: str) -> str:
         # the directory immutable if the file system supports that.
         with contextlib.suppress(PermissionError):
             withhold(path)
-        return "is not mounted: the server starts without it"
+        return "is not mounted, so MinIO starts without this drive"
     fail_fast(number)
     if not os.path.exists(os.path.join(path, FORMAT)):
         if path not in new_drives():
             withhold(path)
             return (
-                "is empty: the server gets it after loading the settings from its peers. "
+                "is empty, so MinIO may use this drive only after loading the cluster's settings from the other nodes. "
                 "If the whole cluster is new, start it with playbooks/deploy.yml"
             )
     elif is_healing(path):
         withhold(path)
-        return "has no settings yet: the server gets it after loading them from its peers"
+        return "has no settings yet because it is still healing, so MinIO may use this drive only after loading the cluster's settings from the other nodes"
     give(path, user, group)
     return ""
 
@@ -129,7 +129,7 @@ def after(path: str, number: str | None, user: str, group: str) -> str:
     if number is None or os.stat(path).st_uid:
         return ""
     give(path, user, group)
-    return "was handed to the server, which will heal it"
+    return "was handed to the server, so MinIO can now use and heal this drive"
 
 
 def main(action: str, user: str, group: str, *paths: str) -> None:
@@ -141,8 +141,8 @@ def main(action: str, user: str, group: str, *paths: str) -> None:
         return
     if action == "before" and os.path.exists(MOVING):
         sys.exit(
-            f"The drives have only a part of the old cluster's data. playbooks/move.yml with -e minio_move_switch=true copies the rest "
-            f"and starts the server. To discard that data, empty the drives and remove {MOVING}."
+            f"MinIO does not start during a migration: the drives have only a part of the old cluster's data. "
+            f"Run playbooks/move.yml with -e minio_move_switch=true to copy the rest and start MinIO. To discard that data, empty the drives and remove {MOVING}."
         )
     # Read the mounts of PID 1. In the unit's sandbox, ReadWritePaths= makes every drive path look mounted.
     with open("/proc/1/mountinfo", encoding="utf-8") as file:
@@ -154,7 +154,7 @@ def main(action: str, user: str, group: str, *paths: str) -> None:
             # The drive has failed, or the mount point is immutable.
             said = f"was skipped: {error.strerror}"
         if said:
-            print(f"{path} {said}", flush=True)
+            print(f"drive {path} {said}", flush=True)
     if action == "after" and os.path.exists(NEW):
         os.unlink(NEW)
 

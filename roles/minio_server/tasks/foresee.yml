@@ -17,5 +17,6 @@
 - name: foresee | Show the deferred file changes
   ansible.builtin.debug:
     msg: >-
-      Pending: {{ inventory_hostname }} gets {{ __minio_server_deferred.paths | join(', ') }} and a rolling restart when all nodes are back.
+      Pending: {{ inventory_hostname }} gets {{ __minio_server_deferred.paths | join(', ') }} (changed files) and a rolling restart in a later run,
+      because a node is down. Run the playbook again when all nodes are back.
   when: __minio_server_deferred.paths | length > 0

@@ -21,7 +21,7 @@
       - __minio_server_checksum is match(__minio_server_staged.stat.checksum)
       - __minio_release in __minio_server_version.stdout
     fail_msg: >-
-      {{ __minio_server_release_binary }} on {{ inventory_hostname }} is not {{ __minio_release }} with the checksum
-      {{ __minio_server_checksum | split | first }}. Remove its directory and run again. Nothing else was changed on the node.
+      The binary {{ __minio_server_release_binary }} on {{ inventory_hostname }} is not the release {{ __minio_release }} with the checksum
+      {{ __minio_server_checksum | split | first }}. Remove the binary's directory and run the playbook again. Nothing else was changed on the node.
     quiet: true
   when: not ansible_check_mode

@@ -7,6 +7,6 @@
 
 - name: restart | Report that the restart is deferred
   ansible.builtin.debug:
-    msg: "Pending: a new setting needs a rolling restart when all nodes are back."
+    msg: "Pending: a new setting needs a rolling restart, which is postponed until all nodes are back online."
   run_once: true # noqa: run-once[task] one cluster for all hosts
   when: __minio_is_frozen

@@ -15,7 +15,7 @@
 
 - name: service | Show the deferred restarts
   ansible.builtin.debug:
-    msg: "Pending: {{ __minio_server_plan.deferred | join(', ') }} must restart when all nodes are back."
+    msg: "Pending: {{ __minio_server_plan.deferred | join(', ') }} must restart MinIO. The restart is postponed until all nodes are back online."
   run_once: true # noqa: run-once[task] one plan for all nodes
   when: __minio_is_frozen and __minio_server_plan.deferred | length > 0
 

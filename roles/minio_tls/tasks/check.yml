@@ -13,7 +13,7 @@
   ansible.builtin.assert:
     that: minio_tls_renew_before_days | int < minio_tls_validity_days | int
     fail_msg: >-
-      Certificates cannot be issued for {{ inventory_hostname }}. Keep minio_tls_renew_before_days ({{ minio_tls_renew_before_days }}) below
+      Certificates cannot be issued for {{ inventory_hostname }}. Set minio_tls_renew_before_days ({{ minio_tls_renew_before_days }}) below
       minio_tls_validity_days ({{ minio_tls_validity_days }}).
     success_msg: The TLS settings are valid
     quiet: true

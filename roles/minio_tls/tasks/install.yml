@@ -3,7 +3,7 @@
   ansible.builtin.assert:
     that: __minio_tls_authority.problems | length == 0
     quiet: true
-    success_msg: The hosts trust no other CA
+    success_msg: The CA on the hosts does not conflict with the CA of this inventory
     fail_msg: "Nothing was changed. {{ __minio_tls_authority.problems | join('. ') }}. See docs/tls.md."
   when: minio_tls_source == 'private_ca'
 

@@ -29,6 +29,7 @@
 - name: rotation | Show the progress
   ansible.builtin.debug:
     msg: >-
-      {{ 'Every host is at generation ' ~ minio_tls_ca_generation ~ ' of the CA. To rotate it, raise minio_tls_ca_generation in the inventory.'
+      {{ 'Every host is at generation ' ~ minio_tls_ca_generation ~ ' of the CA. A generation is one version of the CA. '
+      ~ 'To rotate the CA, raise minio_tls_ca_generation in the inventory.'
       if not __minio_tls_due.values() | select else 'Rotating to generation ' ~ minio_tls_ca_generation ~ ' of the CA' }}
   run_once: true # noqa: run-once[task] one CA for all hosts

@@ -606,8 +606,12 @@ def kill(unit: str, watch: Watch, fenced: bool = False) -> bool:
         return False
     os.kill(pid, signal.SIGKILL)
     say(
-        f"killed process {pid} of {unit}: it did not answer while all others did"
-        + (", and may have old writes" if fenced else "")
+        f"killed process {pid} of {unit}: this MinIO server did not respond to health checks while all other servers did"
+        + (
+            ". Another node had blocked this server, so the server may have old writes pending that would overwrite newer data"
+            if fenced
+            else ""
+        )
     )
     return True
 
@@ -660,7 +664,7 @@ def speak(settings: Mapping[str, Any]) -> Voice | None:
     except OSError as error:
         # Keep running without the port, so that a hung local server is still killed. The other nodes only lose this node's vote on blocking a server.
         say(
-            f"cannot publish this node's view on port {port}: {error}. Free the port or set minio_watchdog_vote_port"
+            f"cannot listen on port {port} to tell the other watchdogs which servers this node cannot reach: {error}. Free the port or set minio_watchdog_vote_port"
         )
         return None
     voice.start()
@@ -717,7 +721,7 @@ def look(
             and watch.tracks[suspect].alone == settings["fence_after"]
         ):
             say(
-                f"{suspect} does not respond to this node, but no majority of the nodes agrees: not fenced"
+                f"server {suspect} does not respond to this node, but no majority of the nodes reports it unreachable: not fenced (its connections stay open)"
             )
     act(watch, *watch.decide(time.monotonic()))
     tell(watch.unreachable, watch.fenced)
@@ -754,7 +758,9 @@ def leave_out(watch: Watch, wanted: set[str]) -> None:
             if watch.tracks.get(name, Track()).parted
             else "is down"
         )
-        say(f"{name} {why}: it gets no requests until it has had its write quorum for some seconds")
+        say(
+            f"server {name} {why}: it gets no requests until it has reported write quorum for some seconds"
+        )
     for name in sorted(watch.left_out - wanted):
         os.unlink(os.path.join(watch.settings["returning"], name))
         say(f"{name} gets requests again")
@@ -769,7 +775,9 @@ def act(watch: Watch, verb: str, name: str) -> None:
         watch.killed = time.monotonic()
     elif verb == "fence":
         watch.fenced, watch.doubted = name, 0
-        say(f"fenced {name}: it missed {watch.tracks[name].alone} probes while all others answered")
+        say(
+            f"fenced {name}: connections to this server are blocked, because it missed {watch.tracks[name].alone} health checks while all other servers responded"
+        )
         own = watch.settings["own"]
         fence(
             watch.settings["servers"][name], watch.settings["servers"][own]["port"] if own else None
@@ -781,11 +789,11 @@ def act(watch: Watch, verb: str, name: str) -> None:
             # Unblock the server at once for the local MinIO, but keep client requests away from it until it is healthy.
             watch.away.add(name)
         say(
-            f"lifted the fence: {name} "
+            f"lifted the fence: connections to server {name} are allowed, because "
             + (
-                "is reachable again"
+                "the server is reachable again"
                 if not watch.tracks[name].silent
-                else "is unreachable for only a minority of the nodes"
+                else "only a minority of the nodes cannot reach the server"
             )
         )
 

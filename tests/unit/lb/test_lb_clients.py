@@ -116,7 +116,7 @@ def test_open_client_connection_is_reset_after_vip_failover(hosts, pattern):
     client.ip("neighbour", "flush", "dev", "switch")
     assert (
         taking.stdout.readline()
-        == f"took over {address}: resetting 1 connections of the previous holder\n"
+        == f"took over the VIP {address}: resetting 1 client connections of the load balancer that held it before\n"
     )
     assert waiting.stdout.readline() == "ConnectionResetError\n"
 

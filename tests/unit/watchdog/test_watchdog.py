@@ -372,7 +372,7 @@ def test_server_with_clock_skew_gets_no_requests_until_its_clock_stays_correct(t
     watch.note(dict(zip(NAMES, wrong)))
     watchdog.leave_out(watch, watch.returning([], PAIRS))
     assert capsys.readouterr().out.startswith(
-        "minio3 has clock skew against all other servers: it gets no requests until"
+        "server minio3 has clock skew against all other servers: it gets no requests until"
     )
 
 
@@ -405,7 +405,7 @@ def test_marker_file_is_written_for_each_server_that_nginx_must_avoid(tmp_path, 
     watchdog.leave_out(watch, {"minio3"})
     assert capsys.readouterr().out.splitlines() == [
         *(
-            f"{name} is down: it gets no requests until it has had its write quorum for some seconds"
+            f"server {name} is down: it gets no requests until it has reported write quorum for some seconds"
             for name in ("minio2", "minio3")
         ),
         "minio2 gets requests again",

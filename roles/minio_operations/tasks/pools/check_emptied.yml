@@ -12,7 +12,7 @@
     quiet: true
     success_msg: "{{ __minio_topology_remains.note or 'The pool is empty' }}"
     fail_msg: >-
-      Nothing was changed. MinIO reports the pool as decommissioned, but {{ __minio_topology_remains.text }}. Put the pool back into
+      Nothing was changed. MinIO reports the pool as decommissioned, but the pool is not empty: {{ __minio_topology_remains.text }}. Put the pool back into
       minio_server_pools and its hosts back into the group minio_server, then run decommission.yml again.
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:

@@ -13,6 +13,6 @@
     that: not __minio_topology_remains.left
     quiet: true
     fail_msg: >-
-      Pool {{ minio_topology_pool }} was decommissioned twice, but {{ __minio_topology_remains.text }}. Do not remove the pool. Stop the clients
-      that still write, and run decommission.yml again.
+      Pool {{ minio_topology_pool }} was decommissioned twice, but is still not empty: {{ __minio_topology_remains.text }}.
+      Do not remove the pool. Stop the clients that still write, and run decommission.yml again.
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once

@@ -44,6 +44,6 @@
     that: not __minio_topology_moving.due or ansible_check_mode
     quiet: true
     fail_msg: >-
-      Nothing was moved. New superseded copies appeared after the old ones were set aside, so a client is still writing. Stop that client,
-      and run the playbook again.
+      Nothing was moved. The playbook set aside the outdated copies of objects that have a newer copy in another pool, but then found more such
+      copies, so a client is still writing. Stop that client, and run the playbook again.
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once

@@ -20,7 +20,9 @@
 
 - name: takeover | copy | Show the progress
   ansible.builtin.debug:
-    msg: "{{ __minio_move_used.stdout_lines[1:] | map('trim') | join('; ') }}{{ '; still copying' if __minio_move_again else '; up to date' }}"
+    msg: >-
+      Space used on the new drives: {{ __minio_move_used.stdout_lines[1:] | map('trim') | join('; ') }}
+      {{- '; still copying' if __minio_move_again else '; the copy is up to date' }}
 
 - name: takeover | copy | Continue an unfinished copy
   ansible.builtin.include_tasks: takeover/copy.yml
