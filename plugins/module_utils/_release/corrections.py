@@ -80,14 +80,14 @@ def read(path: Path) -> Correction:
         ) from error
     said: dict[str, str] = {}
     edits: dict[tuple[str, str], list[Edit]] = defaultdict(list)
-    rest = iter(lines)
-    for number, line in enumerate(rest, start=1):
+    rest = enumerate(lines, start=1)
+    for number, line in rest:
         if edit := _EDIT.fullmatch(line):
             first, last = int(edit[2]), int(edit[3] or edit[2])
             if edit[1] == "after":
                 first, last = first + 1, first
             # Read the edit's new text, which ends at a line that contains only a dot.
-            text = tuple(iter(lambda: next(rest, "."), "."))
+            text = tuple(iter(lambda: next(rest, (0, "."))[1], "."))
             edits[said.get("file", ""), said.get("sha256", "")].append(
                 Edit(first, last, text, path.name)
             )
@@ -95,7 +95,7 @@ def read(path: Path) -> Correction:
             said[header[1]] = header[2]
         elif line and not line.startswith("  "):
             raise ReleaseError(
-                f"{path}, line {number} (not counting replacement text): expected a header, "
+                f"{path}, line {number}: expected a header, "
                 f"'after N' or 'replace N-M', got {line!r}"
             )
     if not edits or any(not _PLACE.fullmatch(place) for place, _checksum in edits):

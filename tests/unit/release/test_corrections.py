@@ -68,6 +68,12 @@ def test_patch_for_another_library_version_fails_the_build(tiny, options, correc
         ensure(newer, NATIVE, options)
 
 
+def test_syntax_error_in_a_patch_is_reported_with_its_line_number(correction):
+    correction.write_text(f"{CORRECTION}stray\n")
+    with pytest.raises(ReleaseError, match=f"line {len(CORRECTION.splitlines()) + 1}: .*'stray'"):
+        corrections.read(correction)
+
+
 def test_patch_edits_refer_to_line_numbers_of_the_unpatched_file():
     edit = corrections.Edit
     edits = [edit(2, 1, ("x", "=3"), "a"), edit(2, 3, ("y",), "b"), edit(5, 4, ("z",), "c")]
