@@ -20,9 +20,11 @@ UNPATCHED = (
 )
 
 
-def split_names(values: Iterable[Any]) -> list[str]:
-    """Split each value at commas and whitespace. AWX surveys and -e pass a list as one string."""
-    return [name for value in values for name in re.findall(r"[^\s,]+", str(value))]
+def split_names(given: Any) -> list[str]:
+    """Split values at commas and whitespace. AWX surveys and -e pass a list as one string."""
+    if isinstance(given, (list, tuple)):
+        return [name for value in given for name in split_names(value)]
+    return [] if given is None else re.findall(r"[^\s,]+", str(given))
 
 
 def same_mount(tables: Iterable[Result], path: str) -> bool:

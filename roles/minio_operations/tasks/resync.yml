@@ -1,7 +1,7 @@
 ---
 - name: resync | Replicate all objects again
   oracle1.minio.replication_resync:
-    buckets: "{{ [minio_resync_buckets] | flatten | oracle1.minio.split_names }}"
+    buckets: "{{ minio_resync_buckets | oracle1.minio.split_names }}"
     wait_timeout: "{{ __minio_operations_timeout }}"
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"

@@ -14,6 +14,8 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils import _maintenance 
 
 def test_list_of_names_is_split_at_commas_and_whitespace():
     assert maintenance.split_names(["a, b\nc", "", 123]) == ["a", "b", "c", "123"]
+    assert maintenance.split_names("null, None") == ["null", "None"]
+    assert maintenance.split_names(None) == []
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,7 @@
 __minio_operations_timeout: 604800
 
 # An AWX survey passes a list as one string, with commas, spaces or line breaks between the names.
-__minio_heal_buckets: "{{ [minio_heal_buckets] | flatten | oracle1.minio.split_names }}"
+__minio_heal_buckets: "{{ minio_heal_buckets | oracle1.minio.split_names }}"
 
 __minio_heal_unpatched: "{{ ansible_play_hosts | oracle1.minio.unpatched_nodes(hostvars) }}"
 __minio_heal_found: "{{ __minio_heal_healed.results | oracle1.minio.heal_report(__minio_heal_buckets, __minio_heal_unpatched, hostvars) }}"

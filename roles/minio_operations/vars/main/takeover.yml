@@ -1,5 +1,5 @@
 ---
-__minio_adopt_hosts: "{{ [minio_adopt_hosts] | flatten | oracle1.minio.split_names }}"
+__minio_adopt_hosts: "{{ minio_adopt_hosts | oracle1.minio.split_names }}"
 __minio_adopted: >-
   {{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['__minio_adopt_found', 'servers'])))
   | oracle1.minio.adoption(__minio_adopt_hosts, hostvars) }}
