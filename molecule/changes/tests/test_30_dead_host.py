@@ -14,8 +14,16 @@ NEW = json.dumps({"minio_server_settings": {"MINIO_SITE_NAME": "after-the-outage
 
 
 @pytest.fixture(scope="class")
-def dead():
+def backup() -> str:
+    """Make a backup while all hosts are up, and return its name."""
     MACHINES.wait_whole()
+    succeeds("backup")
+    names = ssh("minio1", "ls", "/var/backups/minio").stdout.split()
+    return max(name for name in names if name.endswith(".tar.cms"))
+
+
+@pytest.fixture(scope="class")
+def dead(backup):
     with switched_off(DEAD):
         yield
 
@@ -70,6 +78,15 @@ class TestWhileAHostIsDead:
         run = play(playbook, *limit)
         errors = run.text.partition("\nFAILED ")[2]
         assert run.status == 0 or DEAD in errors or "verify.yml shows" in errors, run.text[-3000:]
+
+    @LIMITS
+    def test_backup_can_be_restored_while_a_host_is_down(self, limit, backup):
+        options = {"archive": backup, "confirm": "oracle1", "overwrite": "true"}
+        run = play(
+            "restore", *limit, *(f"-eminio_backup_restore_{k}={v}" for k, v in options.items())
+        )
+        assert run.result("restore | Restore the backup")["restore"]["problems"] == []
+        assert f"Pending: {DEAD} is down" in run.text, run.text[-3000:]
 
     def test_root_password_rotation_is_rejected_while_a_host_is_down(self):
         run = play("rotate_credentials", "-e", '{"minio_secret_generations": {"root": 2}}')
