@@ -16,6 +16,7 @@ minor_changes:
   - The callback ``oracle1.minio.brief`` hides tasks that did nothing, and ends with a summary. The checkout's ``ansible.cfg`` selects it.
   - The drift report shows which lines of a file differ, and names units and drained nodes.
   - nginx' logs have a size limit (``minio_lb_log_mib``). Preflight checks the free space of ``/`` and ``/var``.
+  - A node keeps the three MinIO releases that were copied last, and the one in use. Older ones are deleted from ``/opt/minio``.
   - Preflight refuses an ansible-core older than 2.19, and warns about fapolicyd and about a device that is larger than its file system.
 bugfixes:
   - >-
@@ -27,5 +28,6 @@ bugfixes:
     ``minio_server_manage_hosts_file: false`` removes the block from ``/etc/hosts``. Preflight refuses a node's name that resolves to another
     machine.
   - A full system disk no longer fails uploads while a node is drained.
+  - A bucket named ``null`` can be given in ``minio_heal_buckets`` and ``minio_resync_buckets``.
   - A drive that is not mounted is reported as that, not as empty.
   - A former ``minio_backup_host`` stops making backups.

@@ -95,6 +95,7 @@ FILTERS = {
     "server_drives": "plugin_utils._topology.drive_plan.plan_drives",
     "server_empty_drives": "plugin_utils._server.empty_drives",
     "server_environment": "module_utils._common.envfile.lines",
+    "server_old_releases": "plugin_utils._server.old_releases",
     "server_plan": "plugin_utils._restart_plan.plan",
     "server_routing_is_current": "plugin_utils._server.routing_is_current",
     "set_margins": "plugin_utils._topology.replacement.margins",

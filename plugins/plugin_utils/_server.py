@@ -14,6 +14,7 @@ from ._topology import drive_plan
 HostVars = Mapping[str, Mapping[str, Any]]
 
 MODULE_UTILS = Path(__file__).parents[1] / "module_utils"
+EARLIER_RELEASES = 2
 
 
 def majority_binary(hosts: Iterable[str], hostvars: HostVars) -> dict[str, Any]:
@@ -30,6 +31,22 @@ def majority_binary(hosts: Iterable[str], hostvars: HostVars) -> dict[str, Any]:
                 holders.setdefault(result["stdout"], []).append(result["__minio_server_node"])
     checksum = max(holders, key=lambda line: (len(holders[line]), line), default="")
     return {"checksum": checksum, "holders": holders.get(checksum, [])}
+
+
+def old_releases(
+    checksums: Iterable[Mapping[str, Any]], new: str, in_use: Mapping[str, Any]
+) -> list[str]:
+    """Return the release directories to delete after the release in `new` was copied to a node.
+
+    The release in use and the EARLIER_RELEASES that were copied last stay for a rollback.
+
+    `checksums`: the releases' checksum files, from the module find. `in_use`: from server_info.
+    """
+    newest_first = sorted(checksums, key=lambda file: file["mtime"], reverse=True)
+    folders = [Path(file["path"]).parent for file in newest_first]
+    earlier = [folder for folder in folders if folder != Path(new)]
+    needed = {in_use["release"], in_use["running_release"]}
+    return [str(folder) for folder in earlier[EARLIER_RELEASES:] if folder.name not in needed]
 
 
 def empty_drives(

@@ -36,6 +36,10 @@ def releases() -> list[str]:
 
 def test_upgrade_under_load_causes_no_failed_requests(request):
     """In nightly runs, the first upgrade run is killed midway, and a second run finishes the upgrade."""
+    # Pretend that a node has two releases of earlier years, and a user's directory.
+    for year in ("2020", "2021"):
+        plant = f"mkdir /opt/minio/{year} && touch -d {year}-01-01 /opt/minio/{year}/minio.sha256"
+        LAB.on(NODES[0], "sh", "-c", f"{plant} && mkdir -p /opt/minio/theirs")
     if set(releases()) == {NEW}:
         # Scenarios other than `default` already run the new release, so downgrade first.
         LAB.move(OLD)
@@ -55,6 +59,9 @@ def test_upgrade_under_load_causes_no_failed_requests(request):
         last = play("upgrade", *wanted)
     assert last.status == 0, last.text[-3000:]
     assert releases() == [NEW] * 3
+    installed = set(LAB.on(NODES[0], "ls", "/opt/minio").split())
+    LAB.on(NODES[0], "rm", "-rf", "/opt/minio/2021", "/opt/minio/theirs")
+    assert {before, "2021", "theirs"} <= installed and "2020" not in installed
     # Until the rolling restart ends, the playbook must neither reload nginx (it keeps its exploit filters)
     # nor change the drained nodes.
     changed = last.changed()

@@ -55,3 +55,27 @@
     group: root
     mode: "0644"
   when: not (ansible_check_mode and __minio_server_lacks_binary)
+
+- name: copy_binary | Limit the number of installed releases
+  when: not ansible_check_mode
+  block:
+    - name: copy_binary | List the installed releases
+      ansible.builtin.find:
+        paths: "{{ __minio_server_install_dir }}"
+        patterns: minio.sha256
+        recurse: true
+        depth: 2
+      register: __minio_server_installed
+
+    - name: copy_binary | Read which release is in use
+      oracle1.minio.server_info:
+      register: __minio_server_in_use
+
+    - name: copy_binary | Delete old releases
+      ansible.builtin.file:
+        path: "{{ __minio_server_old }}"
+        state: absent
+      loop: "{{ __minio_server_installed.files | oracle1.minio.server_old_releases(__minio_server_release_dir, __minio_server_in_use) }}"
+      loop_control:
+        loop_var: __minio_server_old
+        label: "{{ __minio_server_old }}"

@@ -123,3 +123,21 @@ def test_python_files_of_the_healing_service_are_installed_in_their_package_dire
     (found,) = server.healer_files(["_node/healer.py"], "/lib/module_utils")
     assert found["path"] == "/lib/module_utils/_node/healer.py"
     assert "def main(" in found["content"]
+
+
+@pytest.mark.parametrize(
+    ("new", "linked", "running", "deleted"),
+    [
+        ("f", "e", "e", "cba"),
+        ("e", "d", "d", "ba"),
+        ("a", "e", "e", "cb"),
+        ("f", "b", "a", "c"),
+        ("f", None, None, "cba"),
+    ],
+)
+def test_old_releases_are_deleted_except_the_newest_and_those_in_use(new, linked, running, deleted):
+    files = [{"path": f"/opt/minio/{name}/minio.sha256", "mtime": ord(name)} for name in "cdeab"]
+    in_use = {"release": linked, "running_release": running}
+    assert server.old_releases(files, f"/opt/minio/{new}", in_use) == [
+        f"/opt/minio/{name}" for name in deleted
+    ]
