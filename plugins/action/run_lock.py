@@ -105,7 +105,10 @@ class ActionModule(ActionBase):
             )
         if answer["rc"]:
             said = (answer["stderr"] or answer["stdout"]).strip()
-            Display().warning(f"Cannot take the run lock on this host: {said}")
+            Display().warning(
+                f"Cannot take the run lock on this host: {said}. The run continues without "
+                "protection against concurrent runs"
+            )
             return result
         if "taken" in answer["stdout"] and not os.fork():
             self._keep(lock, text, pid)

@@ -36,7 +36,7 @@ _LEFT_OUT = {
     "MINIO_BROWSER_REDIRECT_URL": "it points to the old address",
     "MINIO_PROMETHEUS_URL": "it points to the old Prometheus",
     "MINIO_PROMETHEUS_JOB_ID": "it belongs to the old Prometheus",
-    "MINIO_PROMETHEUS_AUTH_TYPE": "this collection scrapes metrics with a token",
+    "MINIO_PROMETHEUS_AUTH_TYPE": "this collection's Prometheus scrapes metrics with a token",
 }
 # Prefixes of variables that only the entrypoint scripts of container images read.
 _SCRIPTS = (
@@ -221,8 +221,9 @@ def _check_cluster(found: Mapping[str, Sequence[Server]], servers: Sequence[Serv
         if drive["format_error"]
     ]
     problems += [
-        f"{server['machine']}: the data of the server with process {server['pid']} was not found "
-        f"({' '.join(server['volumes']) or 'it has no volumes'}); write its inventory manually"
+        f"{server['machine']}: the data of the MinIO server with process {server['pid']} was not "
+        f"found ({' '.join(server['volumes']) or 'it has no volumes'}); write the inventory for "
+        "this cluster manually"
         for server in servers
         if not server["drives"]
     ]
@@ -261,7 +262,10 @@ def _check_cluster(found: Mapping[str, Sequence[Server]], servers: Sequence[Serv
             "up a new cluster and replicate to it (docs/migrate.md)"
         ]
     if len({len(server["drives"]) for server in servers}) > 1:
-        return ["the servers have different numbers of drives; replicate to a new cluster instead"]
+        return [
+            "the servers have different numbers of drives, so the cluster cannot be adopted; "
+            "replicate to a new cluster instead"
+        ]
     return []
 
 
@@ -285,8 +289,9 @@ def _check_in_place(servers: Sequence[Server]) -> list[str]:
         if server["kept_by"] != {"kind": "systemd", "name": "minio.service"}
     ]
     problems += [
-        f"{server['machine']}: the server runs as root, and its files belong to root; switch both "
-        "to a dedicated user first (docs/migrate.md, 'Stay on the same hosts')"
+        f"{server['machine']}: the server runs as root, and its files belong to root; switch the "
+        "service and the files to a dedicated user first (docs/migrate.md, 'Stay on the same "
+        "hosts')"
         for server in servers
         if server["user"] == "root"
     ]

@@ -135,7 +135,8 @@ def _opened(key: str, passphrase: str, place: str) -> Any:
         return serialization.load_pem_private_key(key.encode(), passphrase.encode() or None)
     except (TypeError, ValueError):
         raise ValueError(
-            f"{place} cannot be read: restore it from a backup, or correct its passphrase"
+            f"the private key {place} cannot be read: restore it from a backup, or correct its "
+            "passphrase"
         ) from None
 
 
@@ -237,34 +238,34 @@ def _problems(seen: Mapping[str, Host], cluster: str, generation: int, phase: st
             foreign.setdefault(other, []).append(name)
     for other, names in foreign.items():
         found.append(
-            f"{', '.join(names)} trust another CA than this inventory's: {other}. Continuing "
-            "would replace every certificate, and the nodes would no longer trust each other. "
-            f"Correct {derive.MASTER} or {derive.CLUSTER} ({cluster}); for a cluster of release "
-            "0.1.0, restore ca.crt and ca.key to .pki beside the inventory"
+            f"the hosts {', '.join(names)} trust another CA than this inventory's: {other}. "
+            "Continuing would replace every certificate, and the nodes would no longer trust each "
+            f"other. Correct {derive.MASTER} or {derive.CLUSTER} ({cluster}); for a cluster of "
+            "collection release 0.1.0, restore ca.crt and ca.key to .pki beside the inventory"
         )
     if generation == 1 and phase != "keep" and any(0 in host.trusted for host in seen.values()):
         found.append(
-            "the hosts have the CA of release 0.1.0, which has the same name as generation 1, "
-            "and some clients confuse two CAs with the same name; set minio_tls_ca_generation: "
-            "2 (it is 1)"
+            "the hosts have the CA of release 0.1.0 of this collection, which has the same name "
+            "as the new CA (generation 1), and some clients confuse two CAs with the same name; "
+            "set minio_tls_ca_generation: 2 (it is 1)"
         )
     newest = max((number for host in seen.values() for number in host.trusted), default=0)
     if newest > generation:
         found.append(
-            f"the hosts are at generation {newest} of the cluster's CA; set "
-            f"minio_tls_ca_generation: {newest} (it is {generation})"
+            f"the hosts are at generation {newest} of the cluster's CA, which is newer than the "
+            f"inventory's; set minio_tls_ca_generation: {newest} (it is {generation})"
         )
     late = [name for name, host in seen.items() if generation not in host.trusted]
     if phase == "issue" and late:
         found.append(
-            f"{', '.join(late)} do not trust generation {generation} of the CA yet, so it must not "
-            "sign; run rotate_ca.yml again"
+            f"{', '.join(late)} do not trust generation {generation} of the CA yet, so that CA "
+            "must not sign certificates; run rotate_ca.yml again"
         )
     old = [name for name, host in seen.items() if host.issuer != generation]
     if phase == "drop" and old:
         found.append(
-            f"{', '.join(old)} still have certificates of an older CA, so it must stay trusted; "
-            "run rotate_ca.yml again"
+            f"{', '.join(old)} still have certificates of an older CA, so that CA must stay "
+            "trusted; run rotate_ca.yml again"
         )
     return found
 

@@ -90,8 +90,8 @@ def problems(
 ) -> list[str]:
     """Validate secrets, inventory path and organisation. Messages give the fix, never a secret."""
     said = [
-        f"{name} looks like a number, date or boolean. AWX would convert it, and jobs would get a "
-        "different secret. Choose a value that YAML reads as a string"
+        f"the secret {name} looks like a number, date or boolean. AWX would convert it, and jobs "
+        "would get a different secret. Choose a value that YAML reads as a string"
         for name, value in secrets.items()
         if not _survives_yaml(name, str(value))
     ]
@@ -107,7 +107,8 @@ def problems(
                 f"AWX has {item['name']!r} in the organisation {home!r}, not in {organization!r}. "
                 f"Set minio_awx_organization: {home}"
                 if home
-                else f"AWX has {item['name']!r} in no organisation. Assign it to {organization!r}"
+                else f"AWX has {item['name']!r} in no organisation. Assign that object in AWX to "
+                f"the organisation {organization!r}"
             )
     return list(dict.fromkeys(said))
 
@@ -142,9 +143,10 @@ def job_problems(found: Mapping[str, Any], name: str, given: Mapping[str, Any]) 
     ):
         others = [plugin for plugin in plugins if plugin != INVENTORY_PLUGIN]
         said.append(
-            "jobs would use AWX's copy of the inventory, which keeps deleted variables and "
+            "AWX jobs would use AWX's copy of the inventory, which keeps deleted variables and "
             "reorders hosts. Commit this line in the section [inventory] of ansible.cfg, and run "
-            f"awx.yml from that folder: enable_plugins = {', '.join([INVENTORY_PLUGIN, *others])}"
+            "awx.yml from the folder of that file: "
+            f"enable_plugins = {', '.join([INVENTORY_PLUGIN, *others])}"
         )
     return said
 
@@ -225,8 +227,8 @@ def _check_other_cluster(
     return [
         f"{name!r} in AWX belongs to the inventory {old}"
         + (" of another repository" if same_path else f", not to {new}")
-        + ". Give each cluster its own minio_cluster_name. If it is the same cluster and its "
-        f"inventory has moved, delete the source of the inventory {name!r} in AWX first"
+        + ". Give each cluster its own minio_cluster_name. If you only moved the inventory "
+        f"of this cluster, delete the source of the inventory {name!r} in AWX first"
     ]
 
 

@@ -58,7 +58,7 @@ def validate(
         try:
             read[variable] = reader(_text(variable, path, content))
         except UnusableFile as error:
-            problems.append(f"{variable}: {path} {error}" if path else f"{variable} {error}")
+            problems.append(f"{variable}: {path}: {error}" if path else f"{variable}: {error}")
     if problems:
         return problems, []
     paths = {variable: path for variable, (path, _content) in files.items()}
@@ -99,11 +99,13 @@ def asked(
     names: dict[str, str] = {}
     others: dict[str, str] = {}
     if host in nodes:
-        names[host] = "which the other nodes connect to; get a certificate that has it"
+        names[host] = (
+            "the host name that the other nodes connect to; get a certificate for that name"
+        )
         if balancers or monitors:
             names[shared] = (
-                "which load balancers and Prometheus verify; set minio_tls_shared_name to a "
-                "name that the certificates of all nodes have"
+                "the name that load balancers and Prometheus expect in a node's certificate; set "
+                "minio_tls_shared_name to a name that the certificates of all nodes have"
             )
     if host in (balancers or nodes):
         own = {entry_address(hostvars[host]), peer_address(hostvars[host], True), host, floating}
@@ -112,19 +114,20 @@ def asked(
             if place in own - {""}:
                 names.setdefault(
                     place,
-                    "which the controller connects to (minio_api_endpoint); get a certificate "
-                    "that has it, or set minio_api_endpoint to an https:// URL with a name that "
-                    "the certificate has",
+                    "the name that the controller connects to (minio_api_endpoint); get a "
+                    "certificate for that name, or set minio_api_endpoint to an https:// URL with "
+                    "a name that the certificate has",
                 )
         for name in (domain, f"*.{domain}") if domain else ():
             names.setdefault(
                 name,
-                "which clients need for virtual-host style (minio_domain); get a certificate that "
-                "has it",
+                "a name that clients need for virtual-host style requests (minio_domain); get a "
+                "certificate for that name",
             )
     if host in balancers + monitors:
         others[peer_address(hostvars[host])] = (
-            "which other hosts connect to; mc on the nodes or Prometheus will fail to connect"
+            "the address that other hosts connect to; unless the certificate has that address, mc "
+            "on the nodes or Prometheus will fail to connect"
         )
     return names, {name: why for name, why in others.items() if name not in names}
 
@@ -133,39 +136,46 @@ def _text(variable: str, path: str, content: bytes | str | None) -> bytes:
     """Return the content if it is PEM, else raise UnusableFile."""
     if not path:
         raise UnusableFile(
-            "is empty; with minio_tls_source: files, set it to a path on the controller"
+            "the variable is empty; with minio_tls_source: files, set it to a path on the "
+            "controller"
         )
     if content is None:
-        raise UnusableFile("is not a file on the controller; correct the path")
+        raise UnusableFile("the path is not a file on the controller; correct the path")
     if isinstance(content, str):
-        raise UnusableFile(f"cannot be read: {content}")
+        raise UnusableFile(f"the file cannot be read: {content}")
     if not content.strip():
-        raise UnusableFile("is empty; copy it again")
+        raise UnusableFile("the file is empty; copy it again")
     if content.startswith((b"\xff\xfe", b"\xfe\xff")):
-        raise UnusableFile("is saved as UTF-16; save it as plain text")
+        raise UnusableFile("the PEM file is saved as UTF-16; save it as ASCII or UTF-8")
     if content.startswith(b"\xef\xbb\xbf"):
         raise UnusableFile(
-            "begins with a byte order mark, which the server does not read; save it as UTF-8 "
-            "without one"
+            "the PEM file begins with a byte order mark, which MinIO does not read; save it as "
+            "UTF-8 without one"
         )
     if b"-----BEGIN " not in content:
         what = "pkey" if variable == KEY else "x509"
         raise UnusableFile(
-            f"is not in PEM; convert it with `openssl {what} -inform DER -in {path} -out NEW`, or "
-            f"a .pfx or .p12 with `openssl pkcs12 -in {path} -nodes`"
+            f"the file is not in PEM format; convert it with `openssl {what} -inform DER -in "
+            f"{path} -out NEW`, or convert a .pfx or .p12 file with `openssl pkcs12 -in {path} "
+            "-nodes`"
             if content.startswith(b"\x30")
-            else "is neither a certificate nor a key; use a PEM file that starts with -----BEGIN"
+            else "the file is neither a certificate nor a key; use a PEM file that starts with "
+            "-----BEGIN"
         )
     return content
 
 
 def _certificates(content: bytes) -> list[Any]:
     if b"-----BEGIN PKCS7-----" in content:
-        raise UnusableFile("is in PKCS #7; convert it with `openssl pkcs7 -print_certs`")
+        raise UnusableFile(
+            "the file is in PKCS #7 format; convert it to PEM with `openssl pkcs7 -print_certs`"
+        )
     try:
         return x509.load_pem_x509_certificates(content)
     except ValueError as error:
-        raise UnusableFile(f"has no readable certificate ({error}); copy it again") from None
+        raise UnusableFile(
+            f"the file has no readable certificate ({error}); copy the file again from its source"
+        ) from None
 
 
 def _chain(content: bytes) -> list[Any]:
@@ -173,16 +183,19 @@ def _chain(content: bytes) -> list[Any]:
     others = {str(block[1], "ascii") for block in blocks} - {"CERTIFICATE"}
     if others:
         raise UnusableFile(
-            f"has more than certificates ({join(sorted(others))}); remove the other blocks"
+            "the certificate file has PEM blocks that are not certificates "
+            f"({join(sorted(others))}); remove those blocks"
         )
     found = _certificates(content)
     if len(blocks) != len(found):
         raise UnusableFile(
-            "has spaces before -----BEGIN; remove them, because the server skips the line"
+            "the certificate file has spaces before -----BEGIN; remove them, because MinIO skips "
+            "such a line"
         )
     if content[blocks[-1].end() :].strip():
         raise UnusableFile(
-            "has text after the last certificate, which the server rejects; remove it"
+            "the certificate file has text after the last certificate, which MinIO rejects; "
+            "remove that text"
         )
     return found
 
@@ -190,18 +203,21 @@ def _chain(content: bytes) -> list[Any]:
 def _key(content: bytes) -> Any:
     if b"ENCRYPTED" in content:
         raise UnusableFile(
-            "has a passphrase, which the server cannot prompt for; remove it with `openssl pkey`"
+            "the private key has a passphrase, which MinIO cannot prompt for; remove the "
+            "passphrase with `openssl pkey`"
         )
     blocks = list(_BLOCK.finditer(content))
     if len(blocks) != 1 or content[blocks[0].end() :]:
         raise UnusableFile(
-            "has more than one key in it, or lines after the key, which the server rejects; "
+            "the key file has more than one key, or lines after the key, which MinIO rejects; "
             "keep only the block from -----BEGIN to -----END of the private key"
         )
     try:
         return serialization.load_pem_private_key(content, None)
     except (ValueError, TypeError, UnsupportedAlgorithm):
-        raise UnusableFile("has no readable private key; copy it again") from None
+        raise UnusableFile(
+            "the key file has no readable private key; copy the file again from its source"
+        ) from None
 
 
 def _authorities(content: bytes) -> list[Any]:
@@ -210,7 +226,8 @@ def _authorities(content: bytes) -> list[Any]:
     except UnicodeDecodeError:
         # The CA bundle is passed to modules as a string, so it must be valid UTF-8.
         raise UnusableFile(
-            "has comments that are not in UTF-8; keep only the blocks from -----BEGIN to -----END"
+            "the CA file has comments that are not in UTF-8; keep only the blocks from -----BEGIN "
+            "to -----END"
         ) from None
     return _certificates(content)
 
@@ -224,8 +241,9 @@ def _check_key_pair(paths: Mapping[str, str], chain: Sequence[Any], key: Any) ->
         ]
     if fits[0] != chain[0]:
         return [
-            f"{CERTIFICATE}: {paths[CERTIFICATE]} begins with {_name(chain[0])}; put the host's "
-            "own certificate first, then the one that signed it, and so on"
+            f"{CERTIFICATE}: {paths[CERTIFICATE]} begins with the certificate of "
+            f"{_name(chain[0])}; put the host's own certificate first, then the one that signed "
+            "it, and so on"
         ]
     return []
 
@@ -260,8 +278,8 @@ def _check_chain(
             problems.append(
                 f"{CERTIFICATE}: {paths[CERTIFICATE]} does not chain to {paths[AUTHORITIES]} "
                 f"({AUTHORITIES}): {_name(last)} was signed by {_name(last, 'issuer')}; add that "
-                "issuer's certificate to the first file if it is an intermediate CA, or to the "
-                "second if it is a root CA"
+                "issuer's certificate to the certificate file if it is an intermediate CA, or to "
+                "the CA file if it is a root CA"
             )
             return signers, []
         if not _may_sign(signer):
@@ -332,7 +350,8 @@ def covers(covered: set[str], name: str) -> bool:
 
 def _check_names(place: str, covered: set[str], names: Mapping[str, str]) -> list[str]:
     return [
-        f"{place} does not cover {name}, {why} (it covers {join(sorted(covered)) or 'nothing'})"
+        f"the certificate in {place} does not cover {name}, {why} (it covers "
+        f"{join(sorted(covered)) or 'nothing'})"
         for name, why in names.items()
         if not covers(covered, name)
     ]

@@ -24,7 +24,10 @@ _ENDPOINT = re.compile(r"https?://(?:[A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(?::\d{1,
 # Matches text that cannot be written to an INI file. INI has no escaping, and parsers strip or
 # expand these sequences differently.
 _NOT_INI = re.compile(r"""[\x00-\x1f\x7f]|^[\s"'`#;]|\s$|\s[#;]|%\(""")
-_NOT_INI_WORDS = "a control character, a space at an end, a quote, # or ; before a word, or %("
+_NOT_INI_WORDS = (
+    "characters that are special in INI files (a control character, a leading or trailing space, "
+    "a leading quote, '#' or ';' before a word, or '%(')"
+)
 # Environment variables that the generated shell file unsets, because stale values would override
 # the account. Clients that use the AWS SDK for Go v1 (rclone, the Docker registry) also fail with
 # any AWS_CA_BUNDLE, so the AWS profile names the CA instead.
@@ -67,8 +70,8 @@ def folder(
     """
     if not isinstance(credential, Mapping) or "secret_key" not in credential:
         problem = (
-            f"minio_credentials_dir needs an S3 account, and minio_credentials is {name}: "
-            "use user:NAME, service_account:NAME or root"
+            f"minio_credentials_dir needs an S3 account, but minio_credentials is {name}, which "
+            "is not one: use user:NAME, service_account:NAME or root"
         )
         return {"problems": [problem], "files": []}
     place = Path(os.path.realpath(os.path.expanduser(str(path))))
@@ -118,8 +121,8 @@ def _problems(connection: Connection, name: str) -> list[str]:
         )
     if _NOT_INI.search(connection.access_key) or _NOT_INI.search(connection.secret_key):
         problems.append(
-            f"a key of {name} has {_NOT_INI_WORDS}, which an AWS profile cannot hold: choose "
-            "another key, or use minio_credentials_file"
+            f"the access key or secret key of {name} has {_NOT_INI_WORDS}, which an AWS profile "
+            "cannot hold: choose another key, or use minio_credentials_file"
         )
     return problems
 
@@ -137,7 +140,7 @@ def _occupied(place: Path) -> list[str]:
         env = place / "env"
         if env.is_file() and env.read_bytes().startswith(MARK.encode()):
             return []
-        reason = "it has files that credentials.yml did not write"
+        reason = "the folder has files that credentials.yml did not write"
     except OSError as error:
         reason = str(error.strerror).lower()
     return [f"minio_credentials_dir is {place}: {reason}. Name a new or empty folder"]

@@ -68,7 +68,8 @@ class Secrets:
             )
         if not isinstance(master, str):
             raise ValueError(
-                f"{MASTER} is a number to YAML, which may change its digits; put it in quotes"
+                f"{MASTER} is a number to YAML, not a string, so YAML may change its digits; put "
+                "it in quotes"
             )
         self.master, self.cluster, self.generations = master, str(cluster), generations or {}
         self.former = former

@@ -14,9 +14,10 @@ Result = Mapping[str, Any]
 HostVars = Mapping[str, Mapping[str, Any]]
 
 UNPATCHED = (
-    "This release lacks the integrity patches. Its heal cannot find or repair tags, retention and "
-    "legal holds that a drive missed, outdated inline data, or hidden objects, whose keys are "
-    "nested under another object's key (a/b under a). Update to the patched build."
+    "This MinIO release lacks the integrity patches. Its healing cannot find or repair three "
+    "kinds of damage: changes to tags, retention and legal holds that a drive missed; outdated "
+    "inline data (small objects); and hidden objects, whose keys are nested under another "
+    "object's key (a/b under a). Update to the patched build."
 )
 
 

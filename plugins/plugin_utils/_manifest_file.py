@@ -171,7 +171,8 @@ def parse(text: str, path: str) -> Any:
     template = re.search(r"\{\{.{0,60}", written)
     if template:
         raise AnsibleError(
-            f"{path} is not templated, but contains {template[0]}. Define the object in a "
-            f"variable instead, or write {{\\{{ for a literal {{{{"
+            f"the manifest file {path} is not templated, but contains the Jinja expression "
+            f"{template[0]}. Define the object in a variable instead, or write {{\\{{ for a "
+            "literal {{"
         )
     return found

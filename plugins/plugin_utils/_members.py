@@ -131,12 +131,13 @@ def _check_balancers(
     if balancers and not served:
         return [
             f"the inventory removes the load balancers {join(balancers)}, and no other host in "
-            "the group minio_lb runs one yet. Correct the group, or add the new load balancers "
-            "in a separate run first. To accept the downtime, add -e "
+            "the group minio_lb runs a load balancer yet. Correct the group, or add the new load "
+            "balancers in a separate run first. To accept the downtime, add -e "
             "minio_server_allow_outage=true"
         ]
     return [
-        f"{name} must release the VIP first, but --limit excludes it; run site.yml on all hosts"
+        f"the removed load balancer {name} must release the VIP first, but --limit excludes it; "
+        "run site.yml on all hosts"
         for name in balancers
         if name not in visited
     ]
@@ -271,9 +272,9 @@ def waiting(run: Facts, hostvars: Mapping[str, Facts]) -> list[str]:
     for name, left in _pending(run, hostvars).items():
         what, units = zip(*(PARTS[part] for part in left["parts"]))
         line = (
-            f"Pending: {name} ({left['address']}) is unreachable, and still has {join(what)}. Run "
-            f"site.yml when the host is back, or run on that host: for unit in {' '.join(units)}; "
-            "do systemctl disable --now $unit; done"
+            f"Pending: {name} ({left['address']}) is unreachable, and still has {join(what)}, "
+            "which the inventory has removed from it. Run site.yml when the host is back, or run "
+            f"on that host: for unit in {' '.join(units)}; do systemctl disable --now $unit; done"
         )
         forget = (
             ". If the host is permanently gone, run site.yml once with -e "

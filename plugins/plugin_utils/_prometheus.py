@@ -235,13 +235,17 @@ def receiver_problems(receivers: Sequence[Data], routes: Sequence[Data]) -> list
     found, names = [], [str(receiver.get("name")) for receiver in receivers]
     for name in sorted({name for name in names if names.count(name) > 1}):
         found.append(
-            f"minio_prometheus_receivers: {name} is there more than once; give each its own name"
+            f"minio_prometheus_receivers: the name {name} is there more than once; give each "
+            "receiver its own name"
         )
     for receiver in receivers:
         place = f"minio_prometheus_receivers, {receiver.get('name')}"
         kinds = [kind for kind in KINDS if receiver.get(kind)]
         if not kinds:
-            found.append(f"{place}: has no channel; add one of {', '.join(KINDS)}")
+            found.append(
+                f"{place}: the receiver has no channel for notifications; add one of "
+                f"{', '.join(KINDS)}"
+            )
         for kind in kinds:
             found += [
                 f"{place}: {kind} lacks {key}"

@@ -49,8 +49,9 @@ def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> list[Path]:
                 continue
             if name not in own:
                 raise ReleaseError(
-                    f"{path.name} needs the patch '{name}', which the collection does not have for "
-                    "this release. Add its file to minio_release_corrections"
+                    f"the patch file {path.name} needs the patch '{name}', which the collection "
+                    "does not have for this release. Add the file of the missing patch to "
+                    "minio_release_corrections"
                 )
             found.append(own[name])
     return found
@@ -71,8 +72,8 @@ def _chosen(release: str, wanted: Iterable[str]) -> list[Path]:
             found += sorted(path.glob("*.txt")) if path.is_dir() else [path]
         else:
             raise ReleaseError(
-                f"minio_release_corrections: '{name}' is neither a file nor a patch of "
-                f"{release}, which has: {', '.join([*sets, *own]) if own else 'none'}"
+                f"minio_release_corrections: '{name}' is neither a file nor a patch of {release}. "
+                f"The patches of that release are: {', '.join([*sets, *own]) if own else 'none'}"
             )
     return _with_needed(found, own)
 
@@ -248,16 +249,16 @@ def upgrade(
     others = sorted({found for found in running.values() if found} - {release})
     problems = (
         [
-            f"{', '.join(down)} {'runs' if len(down) == 1 else 'run'} no server; start all nodes "
-            "first"
+            f"{', '.join(down)} {'runs' if len(down) == 1 else 'run'} no server (MinIO is not "
+            "running); start all nodes first"
         ]
         if down
         else []
     )
     if len(others) > 1:
         problems.append(
-            f"the nodes run more than two releases: {', '.join(others)}; bring them to one of them "
-            "first"
+            f"the nodes run more than two releases: {', '.join(others)}; besides the target "
+            "release, only one may be running, so first bring these nodes to the same release"
         )
     lines = []
     for name in others:
@@ -268,21 +269,22 @@ def upgrade(
         if before is None:
             if not allow_unknown:
                 problems.append(
-                    f"the running release {name} is not in the catalogue, so it is unknown "
-                    f"whether {release} can read its data; describe it in minio_release_extra, "
-                    "or set minio_upgrade_allow_unknown: true"
+                    f"the running release {name} is not in the catalogue of MinIO releases, so it "
+                    f"is unknown whether {release} can read its data; describe the running "
+                    "release in minio_release_extra, or set minio_upgrade_allow_unknown: true"
                 )
             continue
         if before.distribution != wanted.distribution and not migrate:
             problems.append(
-                f"{name} is {before.distribution} and {release} is {wanted.distribution}; use "
-                "migrate_to_silo.yml"
+                f"the running release {name} is of the distribution {before.distribution}, but "
+                f"the target release {release} is of {wanted.distribution}; to change the "
+                "distribution, use migrate_to_silo.yml"
             )
         if wanted.version < before.version and not allow_downgrade and not migrate:
             problems.append(
-                f"{release} is older than {name}, and may not be able to read data that the "
-                "newer release wrote. Set minio_upgrade_allow_downgrade: true to downgrade "
-                "anyway"
+                f"the target release {release} is older than {name}, and may not be able to read "
+                "data that the newer release wrote. Set minio_upgrade_allow_downgrade: true to "
+                "downgrade anyway"
             )
         fixed = set(before.advisories) - set(wanted.advisories)
         documents = {item["name"]: item["policy"] for item in policies if item.get("policy")}

@@ -38,11 +38,15 @@ LISTS = {
     "ORACLE1_CONFIG_REVISION": "the volume list changes",
 }
 NOT_BRIDGED = {
-    "MINIO_ROOT_USER": "the root credentials change, and nodes authenticate with them",
-    "MINIO_ROOT_PASSWORD": "the root credentials change, and nodes authenticate with them",
+    "MINIO_ROOT_USER": (
+        "the root credentials change, and nodes authenticate to each other with these credentials"
+    ),
+    "MINIO_ROOT_PASSWORD": (
+        "the root credentials change, and nodes authenticate to each other with these credentials"
+    ),
     **dict.fromkeys(
         itertools.chain(*SERVICES.values()),
-        "nodes without the new key cannot read what the others encrypt",
+        "nodes without the new encryption key cannot read data that the other nodes encrypt",
     ),
 }
 
@@ -120,14 +124,16 @@ def plan(
         if due and outage:
             rounds = [_at_once(due + down, outage)]
             if not allow_outage:
-                problems = [f"{rounds[0].text}; set minio_server_allow_outage: true to accept that"]
+                problems = [
+                    f"{rounds[0].text}; set minio_server_allow_outage: true to accept that downtime"
+                ]
         else:
             rounds = _in_turn(states, here, down, due, len(nodes))
         if due and missing and not allow_down:
             problems = [
-                f"a restart is due on {', '.join(due)}, but {', '.join(missing)} cannot be seen in "
-                "this play; run it for all nodes, bring them back, or set minio_server_allow_down: "
-                "true"
+                f"a restart is due on {', '.join(due)}, but {', '.join(missing)} cannot be seen "
+                "in this play (down, or excluded by --limit); run the playbook for all nodes, "
+                "bring the missing nodes back, or set minio_server_allow_down: true"
             ]
     serving = set(nodes) - set(added or ())
     for item in rounds:
@@ -138,8 +144,8 @@ def plan(
     for number, item in enumerate(alone, start=1):
         item.first = number == 1
         item.text = (
-            f"{item.nodes[0]} restarts, {number} of {len(alone)}, without requests to "
-            f"{', '.join(item.drained)}; meanwhile write quorum survives the loss of "
+            f"node {item.nodes[0]} restarts, {number} of {len(alone)}, without requests to "
+            f"{', '.join(item.drained)} (drained); meanwhile write quorum survives the loss of "
             f"{survives - 1 - len(missing)} more nodes"
         )
     # All nodes get the same environment and binary, so one smoke test is enough.
@@ -316,7 +322,7 @@ def pool_switch(
 def _stopped(nodes: Sequence[str]) -> list[str]:
     """The error message that a pool cannot be added or removed while the given nodes are down."""
     text = f"{', '.join(nodes)} {'does' if len(nodes) == 1 else 'do'} not run"
-    return [f"{text}; bring the servers up before the pools change"] if nodes else []
+    return [f"{text}; bring the servers up before you add or remove a pool"] if nodes else []
 
 
 def _interleaved(nodes: Sequence[str], pools: Sequence[Mapping[str, Any]]) -> list[str]:

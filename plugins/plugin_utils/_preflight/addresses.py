@@ -80,8 +80,8 @@ def check_facts(
     return {
         "problems": problems,
         "warnings": [
-            f"{FLOATING} {floating} is outside the subnets of {join(outside)}; clients can reach "
-            "it there only if their router has a route to it"
+            f"the VIP in {FLOATING} {floating} is outside the subnets of {join(outside)}; clients "
+            "can reach the VIP on those hosts only if their router has a route to it"
         ]
         if outside
         else [],
@@ -167,8 +167,8 @@ def _taken(floating: str, owners: list[str]) -> str:
 def _shared(place: str, hosts: list[str]) -> str:
     if place == "127.0.0.1":
         return (
-            f"Ansible reaches {join(hosts)} at {place}, but the hosts cannot reach each other "
-            f"there; set {OWN} of each host to its address in their common network"
+            f"Ansible reaches {join(hosts)} at {place}, but the hosts cannot reach each other at "
+            f"that address; set {OWN} of each host to its address in their common network"
         )
     return (
         f"{join(hosts)} have the same address {place}; use one inventory name per machine in all "

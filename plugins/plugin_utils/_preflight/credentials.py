@@ -20,7 +20,10 @@ MIN_MASTER_BITS = 128
 MIN_USER = 3
 MIN_PASSWORD = 16
 MIN_BITS = 60
-FIX = "generate one, for example with `openssl rand -base64 30`, and keep it in the vault"
+FIX = (
+    "generate a random password, for example with `openssl rand -base64 30`, and keep it in the "
+    "vault"
+)
 
 DEFAULT_USERS = frozenset(
     "admin administrator minio minioadmin minio-admin root user test accesskey".split()

@@ -77,6 +77,7 @@ def _shadowed(place: str, domain: str, names: Sequence[str]) -> list[str]:
     if not below:
         return []
     return [
-        f"{place}, so MinIO would treat {join(below)} as virtual-host bucket names; use a domain "
-        f"without hosts below it, for example s3.{domain}"
+        f"{place}, so MinIO would treat {join(below)} as virtual-host bucket names "
+        "(BUCKET.DOMAIN), not as hosts; use a domain without hosts below it, for example "
+        f"s3.{domain}"
     ]

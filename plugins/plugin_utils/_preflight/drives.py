@@ -127,9 +127,11 @@ def _check_mounted(
         )
         return
     if mount["fstype"] in UNFIT:
-        problems.append(f"{name} is {mount['fstype']}; use a local XFS file system")
+        problems.append(
+            f"the file system of {name} is {mount['fstype']}; use a local XFS file system"
+        )
     elif mount["fstype"] != "xfs":
-        warnings.append(f"{name} is {mount['fstype']}; MinIO is tested on XFS")
+        warnings.append(f"the file system of {name} is {mount['fstype']}; MinIO is tested on XFS")
     if "ro" in mount["options"]:
         problems.append(
             f"{name} is mounted read-only; mount it read-write (look for I/O errors in the "
@@ -142,13 +144,13 @@ def _check_mounted(
         )
     if mount.get("uuid") and may_change(str(spec.get("device"))):
         warnings.append(
-            f"{name} stays mounted from {mount['source']}, although minio_server_drives names "
-            f"{spec['device']}. Such device names can change at each boot; identify the drive by "
-            "uuid, label or a link in /dev/disk/by-id"
+            f"drive {name} stays mounted from {mount['source']}, although minio_server_drives "
+            f"names {spec['device']}. Such device names can change at each boot; identify the "
+            "drive by uuid, label or a link in /dev/disk/by-id"
         )
     elif device["named_by"] and not device["exists"]:
         problems.append(
-            f"{name} is mounted from {mount['source']}, but the {device['named_by']} in "
+            f"drive {name} is mounted from {mount['source']}, but the {device['named_by']} in "
             "minio_server_drives matches no device; correct it, or the drive will not be mounted "
             "after a reboot"
         )
@@ -377,7 +379,7 @@ def _check_layout(
             where = [place for place in held if shape[place] == (sets, size_)]
             problems.append(
                 f"pool {number}: the drives ({_names(where)}) were formatted as "
-                f"{_shape(sets, size_)} ({sets * size_} drives), but the inventory gives "
+                f"{_shape(sets, size_)} ({sets * size_} drives), but the inventory describes "
                 f"{_shape(*wanted)} ({wanted[0] * wanted[1]} drives). A pool cannot be resized; "
                 "restore its hosts and drives, and expand by adding a pool to minio_server_pools"
             )
@@ -418,7 +420,7 @@ def _check_drive_order(
             )
         elif found != at:
             moved.append(
-                f"{_name(place)} was drive {found[1] + 1} of set {found[0] + 1}, now drive "
+                f"{_name(place)} was drive {found[1] + 1} of set {found[0] + 1}, but is now drive "
                 f"{at[1] + 1} of set {at[0] + 1}"
             )
     if moved:
@@ -450,7 +452,8 @@ def _check_empty_drives(
         if len(new) > spare:
             problems.append(
                 f"pool {number}: {_names(new)} {_are(new)} empty while other drives contain data, "
-                f"and erasure set {index} can lose only {spare}; mount the correct drives"
+                f"and erasure set {index} can lose only {spare} of its drives; mount the correct "
+                "drives"
             )
         else:
             warnings.append(

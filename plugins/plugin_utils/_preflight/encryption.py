@@ -60,10 +60,10 @@ def compare(
         ] if new["service"] else []
     if not new["service"]:
         fix = (
-            f"set {CHOICE}: buckets to keep the key and encrypt new objects only in buckets that "
-            "request it"
+            f"set {CHOICE}: buckets to keep the encryption key and encrypt new objects only in "
+            "buckets that have encryption enabled"
             if any(node["file"] for node in old.values())
-            else f"put its MINIO_KMS_ variables back into {VARIABLE}"
+            else f"put the MINIO_KMS_ variables of the previous KMS back into {VARIABLE}"
         )
         return [
             f"{join(old)}: the inventory removes the encryption key, but MinIO needs it to read "
@@ -74,8 +74,8 @@ def compare(
         service = old[other[0]]["service"]
         return [
             f"{join(other)}: the data is encrypted with {service}, but the inventory configures "
-            f"{new['service']}. Import the old key there first (docs/encryption.md), then run "
-            f"this playbook with -e {MOVED}=true"
+            f"{new['service']}. Import the old key into the new KMS first (docs/encryption.md), "
+            f"then run this playbook with -e {MOVED}=true"
         ], []
     changed = [
         name

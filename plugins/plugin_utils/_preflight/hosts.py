@@ -113,8 +113,8 @@ def report(
     warnings = [*variable_warnings, *hosts["warnings"], *addresses["warnings"]]
     if release not in tables.table("certified.yml"):
         warnings.append(
-            f"this collection is not tested with minio_release {release}; to test it, run "
-            f"`make certify RELEASE={release}` in a clone"
+            f"this collection is not tested with minio_release {release}; to test it, run `make "
+            f"certify RELEASE={release}` in a clone of the collection's repository"
         )
     return {
         "problems": [*hosts["problems"], *addresses["problems"], *ca_problems],

@@ -27,24 +27,24 @@ ANOTHER_MONITOR = "put a different host in the group minio_monitoring, or leave 
 REMEDIES = {
     "minio": (
         "a MinIO server that this collection did not install",
-        "to adopt it with its data and settings, see docs/migrate.md. If it is no longer needed, "
-        "remove these files",
+        "to adopt the existing MinIO server with its data and settings, see docs/migrate.md. If "
+        "that server is no longer needed, remove the listed files",
     ),
     "nginx": (
         "an nginx that serves other sites",
-        "remove the host from the group minio_lb, or move these sites to another host",
+        "remove the host from the group minio_lb, or move the other nginx sites to another host",
     ),
     "prometheus": ("another Prometheus", ANOTHER_MONITOR),
     "prometheus-alertmanager": ("another Alertmanager", ANOTHER_MONITOR),
     EXPORTER: (
         "another node exporter",
-        "remove its package. This collection's exporter has the same metrics, and "
-        "minio_server_networks sets who may scrape them",
+        "remove the package of the other node exporter. This collection's exporter has the same "
+        "metrics, and minio_server_networks sets who may scrape them",
     ),
     "grafana-server": (
         "another Grafana",
-        "set minio_grafana_install: false to add only the data source and the dashboards, or "
-        + ANOTHER_MONITOR,
+        "set minio_grafana_install: false to add only the data source and the dashboards to the "
+        "existing Grafana, or " + ANOTHER_MONITOR,
     ),
 }
 
@@ -82,8 +82,8 @@ def check_other_mc(cluster: Cluster, found: Findings) -> None:
     for name, facts in cluster.nodes.items():
         if facts["hidden_client"]:
             found.warnings.append(
-                f"{name} has another mc, perhaps Midnight Commander. `mc` will run the MinIO "
-                f"client; start the other one as {facts['hidden_client']}"
+                f"{name} has another command named mc, perhaps Midnight Commander. `mc` will run "
+                f"the MinIO client; start the other one as {facts['hidden_client']}"
             )
 
 
@@ -97,7 +97,7 @@ def _units(cluster: Cluster, host: str) -> list[str]:
 def _owner(listener: Facts) -> str:
     process, unit = listener["process"], listener["unit"]
     if process is None:
-        return "an unknown process (run as root to see it)"
+        return "an unknown process (run as root to see its name)"
     if process == "docker-proxy":
         return f"a container (docker ps --filter publish={listener['port']})"
     return unit if process == "systemd" and unit else process

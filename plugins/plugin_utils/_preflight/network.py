@@ -28,8 +28,8 @@ def check_recorded_clients(cluster: Cluster, found: Findings) -> None:
     for name, facts in cluster.hosts.items():
         if cluster.options["firewall"] == "record" and facts["firewall"]["strangers"]:
             found.warnings.append(
-                f"minio_firewall is record; with enforce, {name} would block: "
-                f"{join(facts['firewall']['strangers'])}. To allow a client, add it to "
+                f"minio_firewall is record, which blocks nothing; with enforce, {name} would "
+                f"block: {join(facts['firewall']['strangers'])}. To allow a client, add it to "
                 "minio_server_networks or minio_admin_networks"
             )
 
@@ -49,8 +49,8 @@ def check_hosts_file(cluster: Cluster, found: Findings) -> None:
         if facts.get("only_in_block"):
             found.warnings.append(
                 f"minio_server_manage_hosts_file is false, but {name} resolves "
-                f"{join(facts['only_in_block'])} only through the collection's block in "
-                "/etc/hosts; the block stays until these names are in DNS"
+                f"{join(facts['only_in_block'])} only through the collection's block of lines in "
+                "/etc/hosts; that block is not removed until these names are in DNS"
             )
         if facts["lost_at_boot"]:
             _bad_resolution(

@@ -144,13 +144,14 @@ TEXTS = (
     like(
         r"minio_prometheus_runbook_url",
         rf"|https?://(?!/)(\{{\{{[$.][\w.]+\}}\}}|(?!\{{\{{)[^\s{_CONTROL}])+",
-        "begin it with http:// or https:// and a host name. Note that Prometheus treats double "
-        "braces as a template",
+        "begin the URL with http:// or https:// and a host name. Note that Prometheus treats "
+        "double braces as a template",
     ),
     like(
         r"minio_\w+_(url|endpoint)",
         rf"|https?://(?!/)[^\s{_CONTROL}]+",
-        "begin it with http:// or https:// and a host name, for example https://192.0.2.21:9000",
+        "begin the URL with http:// or https:// and a host name, for example "
+        "https://192.0.2.21:9000",
     ),
     Rule(
         r"minio_lb_trusted_proxies",
@@ -161,7 +162,7 @@ TEXTS = (
         r"minio_http_proxy",
         r"|http://[^\s/@]+/?",
         "write http://NAME:PORT. Put a proxy password in the host's apt or dnf configuration "
-        "instead, because all local users could read it here",
+        "instead, because all local users could read a password in this URL",
     ),
     like(
         r"minio_prometheus_retention_time",
@@ -503,7 +504,9 @@ def _check_value(place: str, value: Any, option: Data, problems: list[str]) -> b
     """Validate a value against its spec. Add to `problems`, and return True if it is invalid."""
     kind, before = option.get("type", "str"), len(problems)
     if value is None and place in LENGTHS:
-        problems.append(f'{place} is empty; write "", or remove the line')
+        problems.append(
+            f'{place} is empty (null); write "" for an empty string, or remove the line'
+        )
     elif value is None:
         if kind not in ("str", "path", "raw") and option.get("default") is not None:
             problems.append(
@@ -540,7 +543,7 @@ def _check_value(place: str, value: Any, option: Data, problems: list[str]) -> b
             elif inside.get("required"):
                 says = inside["description"]
                 problems.append(
-                    f"{place} lacks {key}; "
+                    f"{place} lacks the required key {key}; "
                     f"{says[0].lower() + says[1:] if isinstance(says, str) else 'add it'}"
                 )
     return len(problems) > before
@@ -621,8 +624,8 @@ def _check_hosts(valid: Sequence[str], values: Data, hosts: set[str], problems: 
         if name in HOSTS:
             named = values[name] if isinstance(values[name], list) else [values[name]]
             problems += [
-                f"{name} names {host}, which is not in the inventory; add the host to the "
-                f"inventory or remove it from {name}"
+                f"the variable {name} names {host}, which is not in the inventory; add the host "
+                f"to the inventory or remove it from {name}"
                 for host in named
                 if str(host) not in hosts
             ]
@@ -682,7 +685,7 @@ def _check_names(found: Data, problems: list[str], warnings: list[str]) -> None:
     for name in found["unknown"]:
         near = difflib.get_close_matches(name, known(), n=1, cutoff=0.8)
         warnings.append(
-            f"no role reads {name}; "
+            f"no role reads {name}, so the variable has no effect; "
             f"{f'did you mean {near[0]}?' if near else 'check its spelling or remove it'}"
         )
     for name, missing in found["unresolved"].items():
@@ -693,8 +696,8 @@ def _check_names(found: Data, problems: list[str], warnings: list[str]) -> None:
             )
         else:
             warnings.append(
-                f"{name} depends on host facts, so preflight cannot check it; its role validates "
-                "it later"
+                f"the variable {name} depends on host facts, so preflight cannot check it; the "
+                "role that uses the variable validates it later"
             )
 
 
@@ -702,7 +705,7 @@ def refused_variables(names: Sequence[str]) -> str:
     """The error about variables removed since collection 0.1.0, or "". Used without preflight."""
     given = set(names)
     return " ".join(
-        f"{name} has no effect since release 1.0.0; remove it: {entry['fix']}."
+        f"{name} has no effect since release 1.0.0 of this collection; remove it: {entry['fix']}."
         for entry in former()["refused"]
         for name in entry["names"]
         if name in given
@@ -715,15 +718,16 @@ def _check_former(given: Data, problems: list[str], warnings: list[str]) -> None
     ignored = [name for name in given if name in table["fixed"]]
     if ignored:
         warnings.append(
-            f"{join(ignored)}: no longer configurable since release 1.0.0, and ignored; remove "
-            f"{'these lines' if len(ignored) > 1 else 'the line'}"
+            f"{join(ignored)}: no longer configurable since release 1.0.0 of this collection, and "
+            f"ignored; remove {'these lines' if len(ignored) > 1 else 'the line'}"
         )
     for name in given:
         new = table["renamed"].get(name)
         if new:
             key = f", with the key {name.removeprefix('minio_prometheus_')}" * (new == LIMITS)
             warnings.append(
-                f"{name} was renamed to {new}{key}; the old name still works, but please rename it"
+                f"the variable {name} was renamed to {new}{key}; the old name still works, but "
+                "please rename it"
             )
     for entry in table["refused"]:
         for name in entry["names"]:
@@ -731,8 +735,8 @@ def _check_former(given: Data, problems: list[str], warnings: list[str]) -> None
                 secret = re.search("secret_key|password", name)
                 said = "set" if secret else _shown(given[name], {})
                 problems.append(
-                    f"{name} is {said}, which has no effect since release 1.0.0; remove it: "
-                    f"{entry['fix']}"
+                    f"{name} is {said}, which has no effect since release 1.0.0 of this "
+                    f"collection; remove it: {entry['fix']}"
                 )
 
 
@@ -757,5 +761,6 @@ def _check_ports(
         # and load balancer ports.
         if other != name and re.match(r"minio_(prometheus|grafana)", name):
             problems.append(
-                f"{name} and {other} are both {value} on {host}; give one of them another port"
+                f"the port variables {name} and {other} are both {value} on {host}; give one of "
+                "them another port"
             )

@@ -47,8 +47,8 @@ def compare(
     if new and allowed != "append":
         problems.append(
             f"minio_server_pools: {_numbers(new)} not part of the cluster yet; add it with "
-            "playbooks/expand.yml, which keeps the data readable while the volume list changes on "
-            "all nodes"
+            "playbooks/expand.yml, which keeps the data readable while the volume list (MinIO's "
+            "list of hosts and drives) changes on all nodes"
         )
     for known in {str(value): value for value in configured.values() if value}.values():
         if known == wanted or wanted[: len(known)] == known:
@@ -58,9 +58,9 @@ def compare(
             names = ", ".join(f"{old} to {new}" for new, old in renamed.items())
             if not allow_outage:
                 problems.append(
-                    f"the inventory renames {names}. Host names are part of the volume list, so "
-                    "all nodes must restart at once; accept the downtime with -e "
-                    "minio_server_allow_outage=true"
+                    f"the inventory renames {names}. Host names are part of the volume list "
+                    "(MinIO's list of hosts and drives), so all nodes must restart at once; "
+                    "accept the downtime with -e minio_server_allow_outage=true"
                 )
         elif [pool for pool in known if pool in wanted] == wanted:
             gone = ", ".join(" ".join(pool) for pool in known if pool not in wanted)

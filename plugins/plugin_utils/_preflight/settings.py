@@ -38,7 +38,7 @@ OWNED = {
     "MINIO_STORAGE_CLASS_STANDARD": "minio_server_parity",
 }
 
-_CACHE = "the disk cache was removed from the server; remove it"
+_CACHE = "the disk cache was removed from MinIO; remove this variable"
 _IMAGE = "only some container images read it"
 _TLS = "set minio_tls_source to configure TLS"
 REMOVED = {
@@ -51,7 +51,7 @@ REMOVED = {
     "MINIO_SKIP_CLIENT": f"{_IMAGE}; remove it",
     "MINIO_TLS_ENABLED": f"the server never read it; {_TLS}",
     "MINIO_API_SECURE": f"the server never read it; {_TLS}",
-    "MINIO_LOG_LEVEL": "the server has no log level; remove it",
+    "MINIO_LOG_LEVEL": "MinIO has no setting for the log level; remove this variable",
     "MINIO_ILM_EXPIRY_WORKERS": "use MINIO_ILM_EXPIRATION_WORKERS",
     "MINIO_API_TRANSITION_WORKERS": "use MINIO_ILM_TRANSITION_WORKERS",
     "MINIO_REGION": "use MINIO_SITE_REGION",
@@ -69,8 +69,8 @@ REMOVED = {
 }
 REMOVED_PREFIXES = {
     "MINIO_CACHE_": _CACHE,
-    "MINIO_GATEWAY_": "gateways were removed from the server; remove it",
-    "MINIO_ETCD_IAM_": "the server never reads it; remove it",
+    "MINIO_GATEWAY_": "gateway mode was removed from MinIO; remove this variable",
+    "MINIO_ETCD_IAM_": "MinIO never reads this variable; remove it",
     "MINIO_SSE_VAULT_": "use MINIO_KMS_KES_ENDPOINT and the other MINIO_KMS_KES_ variables",
     "MINIO_SSE_": "use minio_server_encryption",
 }
@@ -129,7 +129,10 @@ def check(settings: Any, parity: int | None = None, nodes: int = 1) -> tuple[lis
     `parity`: the planned parity. `nodes`: the number of nodes.
     """
     if settings is None:
-        return [f"{VARIABLE} is empty; write MINIO_NAME: value below it, or remove the line"], []
+        return [
+            f"{VARIABLE} is empty; write MINIO_NAME: value below it for each environment "
+            "variable, or remove the line"
+        ], []
     if not isinstance(settings, Mapping):
         return [f"{VARIABLE} is not a dictionary; write MINIO_NAME: value"], []
     problems: list[str] = []
@@ -138,8 +141,8 @@ def check(settings: Any, parity: int | None = None, nodes: int = 1) -> tuple[lis
         _check_name(str(name), problems, warnings)
         if value is None or isinstance(value, (Mapping, list, tuple)):
             problems.append(
-                f"{VARIABLE}: {name} is empty, a list or a dictionary; use one string, with "
-                "commas between list items"
+                f"{VARIABLE}: the value of {name} is empty, a list or a dictionary; use one "
+                "string, with commas between list items"
             )
         elif fault := envfile.fault(str(name), value):
             problems.append(f"{VARIABLE}: {fault}")

@@ -153,4 +153,4 @@ def _difference(place: str, values: Mapping[str, Any], secret: bool) -> str:
         if secret
         else "; ".join(f"{value} on {join(hosts)}" for value, hosts in by_value.items())
     )
-    return f"{place} differs between hosts; move it to group_vars/all ({said})"
+    return f"the variable {place} differs between hosts; move it to group_vars/all ({said})"

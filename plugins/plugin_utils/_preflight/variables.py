@@ -66,7 +66,7 @@ def check_all(
     if not names:
         problems.append(
             "the group minio_server is empty; list the nodes in the inventory, in the order of "
-            "the volume list"
+            "the volume list (MinIO's list of hosts and drives, whose order cannot change later)"
         )
         return {
             "problems": problems,
@@ -186,7 +186,8 @@ def _check_port(
     other = used.setdefault((host, int(text)), variable)
     if other != variable:
         problems.append(
-            f"{variable} and {other} are both {text} on {host}; give one of them another port"
+            f"the port variables {variable} and {other} are both {text} on {host}; give one of "
+            "them another port"
         )
 
 
@@ -208,7 +209,9 @@ def _check_drives(entry: Input, problems: list[str], warnings: list[str]) -> Non
     for number, drive in enumerate(drives, 1):
         place = f"{host}: minio_server_drives[{number}]"
         if not isinstance(drive, Mapping):
-            problems.append(f"{place} is {drive!r}, not a dictionary; write path: {drive}")
+            problems.append(
+                f"{place} is {drive!r}, not a dictionary; write the drive as path: {drive}"
+            )
             continue
         _check_drive(place, drive, problems)
         for key in ("path", "device", "uuid", "label"):
@@ -248,7 +251,8 @@ def _check_drive(place: str, drive: Mapping[str, Any], problems: list[str]) -> N
         value = drive.get(key)
         if value is not None and (not isinstance(value, str) or not value):
             problems.append(
-                f"{place} has the {key} {value!r}; use a quoted string, or remove the key"
+                f"{place} has the {key} {value!r}, which is not valid; use a quoted string, or "
+                "remove the key"
             )
     device = drive.get("device")
     if isinstance(device, str) and device and not device.startswith("/dev/"):

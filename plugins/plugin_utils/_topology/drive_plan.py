@@ -55,7 +55,7 @@ def plan_drives(drives: Sequence[Facts], found: Sequence[Facts]) -> dict[str, An
         entry["due"] = entry["mount"] and (not entry["mounted"] or facts[path].get("fstab") != line)
         result.append({"path": path, **entry})
         if problem:
-            problems.append(f"drive {path} {problem}")
+            problems.append(f"drive {path}: {problem}")
     return {"drives": result, "problems": problems}
 
 
@@ -69,11 +69,17 @@ def _plan_drive(drive: Facts, found: Facts) -> tuple[dict[str, Any], str]:
         "make": False,
     }
     if len(named) > 1:
-        return entry, f"has {' and '.join(named)}; set only one of them"
+        return entry, f"the drive's entry has {' and '.join(named)}; set only one of them"
     if drive["format"] and named != ["device"]:
-        return entry, "has format: true without a device; set the device to format"
+        return (
+            entry,
+            "the drive's entry has format: true without a device; set the device to format",
+        )
     if not named:
-        missing = "is not a mount point; mount a file system there, or set device, uuid or label"
+        missing = (
+            "the drive's path is not a mount point; mount a file system there, or set device, "
+            "uuid or label"
+        )
         return entry, "" if found["mounted"] else missing
     if named != ["device"]:
         entry["src"] = f"{named[0].upper()}={drive[named[0]]}"
@@ -89,17 +95,25 @@ def _plan_device(drive: Facts, found: Facts, entry: dict[str, Any]) -> str:
     device, path = found["device"], drive["device"]
     signature = device["signature"]
     if signature is None:
-        return f"uses {path}, which {'cannot be read' if device['exists'] else 'does not exist'}"
+        return (
+            f"the drive uses {path}, which "
+            f"{'cannot be read' if device['exists'] else 'does not exist'}"
+        )
     if signature and signature != "xfs":
         return (
-            f"uses {path}, which holds {signature} and is never overwritten. If its data is not "
-            f"needed, clear it with wipefs --all {path}"
+            f"the drive uses {path}, which holds {signature} instead of XFS and is never "
+            f"overwritten. If its data is not needed, clear it with wipefs --all {path}"
         )
     if not signature and not drive["format"]:
-        return f"uses {path}, which has no file system; create XFS on it, or set format: true"
+        return (
+            f"the drive uses {path}, which has no file system; create XFS on it, or set format: "
+            "true"
+        )
     elsewhere = [point for point in device["mounted_at"] if point != found["path"]]
     if elsewhere:
-        return f"uses {path}, which is mounted on {', '.join(elsewhere)}; unmount it there"
+        return (
+            f"the drive uses {path}, which is mounted on {', '.join(elsewhere)}; unmount it there"
+        )
     entry["make"] = not signature
     entry["src"] = f"UUID={device['uuid']}" if signature else ""
     return ""

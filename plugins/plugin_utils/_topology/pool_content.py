@@ -59,20 +59,22 @@ def moving(
     for key, why in (
         (
             "stuck",
-            "would revert to an older version, and cannot be set aside because other versions or "
-            "objects are in the same folder; copy each one to another key, delete it with all its "
-            "versions, and copy it back",
+            "would revert to an older version when the pool's data moves. The older copies cannot "
+            "be set aside, because other versions or objects are in the same folder; copy each "
+            "affected object to another key, delete it with all its versions, and copy it back",
         ),
         (
             "nested",
-            "would be deleted, because their keys begin with the key of another object and a "
-            "slash; update to the default build, or copy them to other keys and delete the "
-            "originals until the move has finished",
+            "would be deleted when the pool's data moves, because these objects' keys begin with "
+            "the key of another object and a slash; update to the default build of MinIO, which "
+            "is patched, or copy the objects to other keys and delete the originals until the "
+            "move has finished",
         ),
         (
             "markers",
-            "would reappear, because MinIO does not move a lone delete marker; remove the marker "
-            "by its version id and delete the object again, or delete all its versions",
+            "would reappear after their deletion, because MinIO does not move a lone delete "
+            "marker to another pool; remove the marker by its version id and delete the object "
+            "again, or delete all its versions",
         ),
     ):
         names = _names(here, key)
@@ -80,8 +82,8 @@ def moving(
             problems.append(f"{_count(here, key)} objects {why} ({_show(names)})")
     uploads = max((content["uploads"] for content in here.values()), default=0)
     note = (
-        f"{uploads} multipart uploads are in progress; any that are not completed before the move "
-        "will fail with NoSuchUpload"
+        f"{uploads} multipart uploads are in progress; any that are not completed before the "
+        "pool's data moves will fail with NoSuchUpload"
         if uploads
         else ""
     )
@@ -124,8 +126,8 @@ def left(contents: Mapping[str, Facts], nodes: Collection[str]) -> dict[str, Any
         "left": bool(whole or cut),
         "note": note,
         "text": (
-            f"{max([_count(contents, 'objects'), len(whole)])} objects or settings are left in it "
-            f"({_show(whole or sorted(copies))})"
+            f"{max([_count(contents, 'objects'), len(whole)])} objects or settings are left in "
+            f"the pool ({_show(whole or sorted(copies))})"
         ),
     }
 

@@ -103,7 +103,10 @@ def room(info: Facts, number: int, limit: float) -> dict[str, Any]:
             or "(none listed: its volumes have no {a...b} pattern)"
         )
         return {
-            "problems": [f"minio_topology_pool is {number}; the cluster has the pools {names}"],
+            "problems": [
+                f"minio_topology_pool is {number}, but there is no such pool; the cluster has the "
+                f"pools {names}"
+            ],
             "note": "",
             "name": "",
             "state": "",
@@ -114,16 +117,19 @@ def room(info: Facts, number: int, limit: float) -> dict[str, Any]:
     filled = 100 * (total - free + held) / total if total else 100.0
     problems = []
     if not others:
-        problems.append("no other pool accepts objects; add one with expand.yml first")
+        problems.append(
+            "no other pool accepts objects, so this pool cannot be decommissioned; add a pool "
+            "with expand.yml first"
+        )
     elif found["state"] not in ("complete", "active") and filled > limit:
         problems.append(
-            f"pool {number} holds {size(held)} and the others have {size(free)} free: they would "
-            f"be {filled:.0f} % full, more than {limit:g} %; free some space, add a pool with "
-            "expand.yml, or raise minio_topology_fill_limit"
+            f"pool {number} holds {size(held)} and the others have {size(free)} free: after the "
+            f"decommission, the other pools would be {filled:.0f} % full, more than {limit:g} %; "
+            "free some space, add a pool with expand.yml, or raise minio_topology_fill_limit"
         )
     note = (
-        f"pool {number} ({found['state']}) holds {size(held)}; the others would then be "
-        f"{filled:.0f} % full"
+        f"pool {number} ({found['state']}) holds {size(held)}; after its decommission, the other "
+        f"pools would be {filled:.0f} % full"
     )
     return {"problems": problems, "note": note, "name": found["name"], "state": found["state"]}
 

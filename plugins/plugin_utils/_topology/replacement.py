@@ -34,7 +34,8 @@ def plan_replacement(
     problems: list[str] = []
     sets = margins(plan, info, [name])
     problems += [
-        f"{name}: {item['text']}; its data cannot be rebuilt until the other drives are back online"
+        f"{name}: {item['text']}; this drive's data cannot be rebuilt until the other drives are "
+        "back online"
         for item in sets
         if item["online_without"] < item["read_quorum"]
     ]
@@ -104,8 +105,8 @@ def check_content(drive: Facts, name: str, expected: Any, deployment: Any) -> li
         ]
     if held and held["this"] != expected:
         return [
-            f"{name}: the new drive is another drive of this cluster ({held['this']}, expected "
-            f"{expected}); mount it where it belongs"
+            f"{name}: the new drive is another drive of this cluster (drive ID {held['this']}, "
+            f"expected {expected}); mount it where it belongs, at its original host and path"
         ]
     if not held and drive["content"]:
         return [

@@ -87,7 +87,7 @@ def set_size(total: int, symmetry: int, override: int = 0) -> tuple[int, str]:
             return (
                 0,
                 f"MINIO_ERASURE_SET_DRIVE_COUNT is {override}, but {total} drives allow only "
-                f"{join(divisors)}",
+                f"erasure sets of {join(divisors)}",
             )
         return override, ""
     symmetric = [size for size in divisors if max(symmetry, size) % min(symmetry, size) == 0]
@@ -242,7 +242,7 @@ def _names(value: Any, number: int, key: str, problems: list[str]) -> list[str]:
     ):
         problems.append(
             f"pool {number}: {key} is missing or not a list; list the {key} in the order of the "
-            "volume list"
+            "volume list (MinIO's list of hosts and drives)"
         )
         return []
     return [str(item) for item in value]
@@ -260,10 +260,10 @@ def _check_names(pools: list[Pool], problems: list[str]) -> None:
         for host in dict.fromkeys(pool.hosts):
             if not (_HOST.match(host) or _is_ipv6(host)):
                 fix = (
-                    f"MinIO does not accept underscores, so rename it to {host.replace('_', '-')} "
-                    "in the inventory"
+                    "MinIO does not accept underscores in host names, so rename it to "
+                    f"{host.replace('_', '-')} in the inventory"
                     if _HOST.match(host.replace("_", "-"))
-                    else "use the name that the peers resolve, without scheme, port or path"
+                    else "use a host name that all nodes resolve, without scheme, port or path"
                 )
                 problems.append(f"pool {pool.number}: {host!r} is not a valid host name; {fix}")
             if host in seen:
@@ -437,8 +437,8 @@ def _check_losses(
         spare = pool.set_size - write_quorum(pool.set_size, parity)
         text = (
             f"pool {pool.number}: EC:{parity} on sets of {pool.set_size} drives does not survive "
-            f"the loss of one node (a node holds {held} {_plural(held, 'drive')} of a set, {spare} "
-            "may be lost)"
+            f"the loss of one node (a node holds {held} {_plural(held, 'drive')} of a set, "
+            f"{spare} may be lost before writes fail)"
         )
         if allowed:
             warnings.append(f"{text}; accepted by minio_preflight_allow_node_loss_unsafe")
@@ -496,10 +496,11 @@ def _advise(pools: list[Pool], parity: int, warnings: list[str]) -> None:
             less = pool.losses(parity - 1, write_quorum(pool.set_size, parity - 1))
             if less and less >= pool.losses(parity, write_quorum(pool.set_size, parity)):
                 warnings.append(
-                    f"pool {pool.number}: EC:{parity} is half of an even set of {pool.set_size}, "
-                    f"so writes need one more drive; EC:{parity - 1} survives as many nodes for "
-                    f"writes and gives {(pool.set_size - parity + 1) / pool.set_size:.1%} usable "
-                    f"instead of {0.5:.1%}"
+                    f"pool {pool.number}: EC:{parity} is half of an even set of {pool.set_size} "
+                    f"drives, so writes need one more drive than reads; with EC:{parity - 1}, "
+                    "writes survive the loss of as many nodes, and the pool gives "
+                    f"{(pool.set_size - parity + 1) / pool.set_size:.1%} usable capacity instead "
+                    f"of {0.5:.1%}"
                 )
     if len(pools) > 1 and len({pool.set_size for pool in pools}) > 1:
         sizes = join(dict.fromkeys(pool.set_size for pool in pools))

@@ -73,7 +73,7 @@ def test_deprecated_plugins_still_work_and_print_a_warning(tmp_path: Path) -> No
     ]
     assert setting.read_text() == "60" and not (tmp_path / "tmpfiles.conf").exists()
     assert found["ids"] == {"deployment": "one", "drive": "b"}
-    assert "another drive of this cluster (c, expected b)" in found["content"][0]
+    assert "another drive of this cluster (drive ID c, expected b)" in found["content"][0]
     assert found["switch"]["start"] == ["minio4", "minio5", "minio6"]
     assert [
         (one["node"], one["wait_for"], one["drained"], one["waiting"], one["changes_sides"])

@@ -71,7 +71,10 @@ def test_generated_kubernetes_secret_has_a_valid_resource_name(tmp_path):
 @pytest.mark.parametrize(
     ("arguments", "words"),
     [
-        ({"credential": "PEM", "name": "ca"}, "minio_credentials is ca: use user:NAME"),
+        (
+            {"credential": "PEM", "name": "ca"},
+            "minio_credentials is ca, which is not one: use user:NAME",
+        ),
         ({"credential": {"password": "hidden"}, "name": "grafana"}, "needs an S3 account"),
         ({"endpoint": "s3.example.com"}, "minio_credentials_endpoint is 's3.example.com': write"),
         ({"endpoint": "https://app:hidden@s3.example.com"}, "without a path or a password"),

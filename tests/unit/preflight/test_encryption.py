@@ -64,7 +64,7 @@ def settings(**values: str) -> dict[str, object]:
         (SETTING, {**settings(MINIO_KMS_SECRET_KEY="own:" + "A" * 43 + "="), **ON}, ""),
         (SETTING, {**ON, "minio_server_encryption_key": "own:" + "A" * 43 + "="}, ""),
         (SETTING, ON, "/etc/default/minio on minio1"),
-        (SETTING, {}, "put its MINIO_KMS_ variables back into minio_server_settings"),
+        (SETTING, {}, "MINIO_KMS_ variables of the previous KMS back into minio_server_settings"),
         (SETTING, settings(MINIO_KMS_SECRET_KEY_FILE="/etc/key"), ""),
         (KES, settings(MINIO_KMS_KES_ENDPOINT="https://other.example.com:7373"), ""),
         (KES, {**settings(MINIO_KMS_KES_ENDPOINT="https://kes.example.com:7373"), **ON}, ""),

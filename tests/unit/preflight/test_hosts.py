@@ -658,7 +658,9 @@ class TestFormat:
 
         (problem,) = check_hosts(change, drives=4, used=True)["problems"]
         assert "restore the order" in problem
-        assert "minio1:/mnt/minio/drive1 was drive 4 of set 1, now drive 1 of set 1" in problem
+        assert (
+            "minio1:/mnt/minio/drive1 was drive 4 of set 1, but is now drive 1 of set 1" in problem
+        )
 
     def test_changed_order_of_hosts_in_an_existing_pool_is_rejected(self):
         cluster = Cluster(used=True)
@@ -672,7 +674,7 @@ class TestFormat:
             cluster.plan(),
         )
         assert (
-            "minio1:/mnt/minio/drive1 was drive 1 of set 1, now drive 2 of set 1"
+            "minio1:/mnt/minio/drive1 was drive 1 of set 1, but is now drive 2 of set 1"
             in got["problems"][0]
         )
 

@@ -125,7 +125,7 @@ BAD = {
     ),
     "receiver without a name": (
         {"minio_prometheus_receivers": [{"webhook": {"url": "https://a"}}]},
-        ["minio_prometheus_receivers[1] lacks name"],
+        ["minio_prometheus_receivers[1] lacks the required key name"],
     ),
     "misspelt channel": (
         receiver(web_hook={"url": "https://a"}),
@@ -133,7 +133,7 @@ BAD = {
     ),
     "email without a recipient": (
         receiver(email={"from": "a@example.com", "smarthost": "b:25"}),
-        ["minio_prometheus_receivers[1].email lacks to"],
+        ["minio_prometheus_receivers[1].email lacks the required key to"],
     ),
     "duplicate receiver": (
         {
@@ -348,7 +348,7 @@ def test_ports_conflict_only_on_hosts_that_run_both_services():
     assert check("lb1", minio_prometheus_node_port=9090) == ([], [])
     (problem,), _warnings = check("lb1", minio_prometheus_node_port=9010)
     assert problem.startswith(
-        "minio_prometheus_node_port and minio_lb_console_port are both 9010 on lb1"
+        "the port variables minio_prometheus_node_port and minio_lb_console_port are both 9010 on lb1"
     )
 
 
@@ -368,7 +368,10 @@ def test_same_invalid_variable_on_several_hosts_is_reported_once():
     ],
 )
 def test_misspelt_or_unknown_minio_variable_causes_a_warning(name, hint):
-    assert check(**{name: 1}) == ([], [f"no role reads {name}; {hint}"])
+    assert check(**{name: 1}) == (
+        [],
+        [f"no role reads {name}, so the variable has no effect; {hint}"],
+    )
 
 
 class Templates(dict):
@@ -389,12 +392,12 @@ class Templates(dict):
         (
             "object of type 'dict' has no attribute 'default_ipv4'",
             [],
-            ["minio_report_path depends on host facts"],
+            ["the variable minio_report_path depends on host facts"],
         ),
         (
             "'ansible_default_ipv4' is undefined",
             [],
-            ["minio_report_path depends on host facts"],
+            ["the variable minio_report_path depends on host facts"],
         ),
     ],
 )

@@ -135,7 +135,7 @@ def test_invalid_monitoring_variables_fail_before_any_connection(preflight):
         "minio_prometheus_port is 99999; use a number from 1 to 65535",
         "minio_lb_tls_profile is 'mine'; use one of",
         "minio_report_hours refers to vault_of_nobody, which is not defined",
-        "minio_prometheus_receivers[1].slack lacks channel",
+        "minio_prometheus_receivers[1].slack lacks the required key channel",
     ):
         assert message in output
     assert "minio_diagnose_hours is" not in output

@@ -51,7 +51,8 @@ def test_variable_used_by_several_inventory_groups_must_be_equal_on_all_hosts(gr
     # minio_master_secret has no default.
     given = {"minio_master_secret": None} if name == "minio_master_secret" else {}
     (problem,), warnings = check({**{other: given for other in GROUPS}, group: {name: value}})
-    assert problem.startswith(name) and "group_vars/all" in problem and warnings == []
+    assert problem.startswith(f"the variable {name}")
+    assert "group_vars/all" in problem and warnings == []
     assert "text" not in problem
 
 
@@ -106,7 +107,7 @@ def test_mismatch_between_hosts_is_not_reported_again_for_derived_defaults():
     (problem,), _warnings = shared.check(
         configured, dict.fromkeys(configured, ["minio_tls_shared_name"]), GROUPS
     )
-    assert problem.startswith("minio_cluster_name differs")
+    assert problem.startswith("the variable minio_cluster_name differs")
 
 
 def readers(role):

@@ -145,7 +145,7 @@ def test_host_that_trusts_only_a_ca_from_another_master_secret_is_reported() -> 
     ).certificate
     (problem,) = plan(1, {"a": {"ca": foreign, "certificate": ""}, "b": host(())})["problems"]
     assert (
-        problem.startswith("a trust another CA")
+        problem.startswith("the hosts a trust another CA")
         and "CN=oracle1 MinIO CA" in problem
         and "minio_master_secret" in problem
     )

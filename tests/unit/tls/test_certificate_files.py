@@ -105,28 +105,31 @@ def issued(by=BETWEEN, **options):
         ),
         (
             issued(names=["minio2"]),
-            f"{CERT}: {CERT}.pem does not cover minio1, for which the nodes ask (it covers minio2)",
+            f"the certificate in {CERT}: {CERT}.pem does not cover minio1, for which the nodes ask (it covers minio2)",
         ),
         (
             issued(names=()),
-            f"{CERT}: {CERT}.pem does not cover minio1, for which the nodes ask (it covers nothing)",
+            f"the certificate in {CERT}: {CERT}.pem does not cover minio1, for which the nodes ask (it covers nothing)",
         ),
         (issued(by=OTHER), f"{CERT}: {CERT}.pem was signed by CN=minio2, which is not a CA"),
         (
             {KEY: OTHER.secret()},
             f"{KEY}: {KEY}.pem does not match the certificate {CERT}.pem (CN=minio1)",
         ),
-        ({KEY: HOST.secret(b"a passphrase")}, f"{KEY}: {KEY}.pem has a passphrase"),
+        (
+            {KEY: HOST.secret(b"a passphrase")},
+            f"{KEY}: {KEY}.pem: the private key has a passphrase",
+        ),
         (
             {KEY: HOST.secret() + b"\n"},
-            f"{KEY}: {KEY}.pem has more than one key in it, or lines after the key",
+            f"{KEY}: {KEY}.pem: the key file has more than one key, or lines after the key",
         ),
         (
             {
                 KEY: b"-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n"
                 + HOST.secret()
             },
-            f"{KEY}: {KEY}.pem has more than one key",
+            f"{KEY}: {KEY}.pem: the key file has more than one key",
         ),
         (
             {
@@ -136,11 +139,11 @@ def issued(by=BETWEEN, **options):
                     serialization.NoEncryption(),
                 )
             },
-            f"{KEY}: {KEY}.pem is not in PEM; convert it with `openssl pkey -inform DER",
+            f"{KEY}: {KEY}.pem: the file is not in PEM format; convert it with `openssl pkey -inform DER",
         ),
         (
             {CERT: BETWEEN.pem + HOST.pem},
-            f"{CERT}: {CERT}.pem begins with CN=between; put the host's own certificate first",
+            f"{CERT}: {CERT}.pem begins with the certificate of CN=between; put the host's own certificate first",
         ),
         (
             {CERT: HOST.pem},
@@ -155,27 +158,45 @@ def issued(by=BETWEEN, **options):
             {CA: BETWEEN.pem},
             f"{CERT}: {CERT}.pem does not chain to {CA}.pem ({CA}): CN=between was signed by CN=root",
         ),
-        ({CERT: b"\xef\xbb\xbf" + CHAIN}, f"{CERT}: {CERT}.pem begins with a byte order mark"),
-        ({CA: b"\xef\xbb\xbf" + AUTHORITY.pem}, f"{CA}: {CA}.pem begins with a byte order mark"),
+        (
+            {CERT: b"\xef\xbb\xbf" + CHAIN},
+            f"{CERT}: {CERT}.pem: the PEM file begins with a byte order mark",
+        ),
+        (
+            {CA: b"\xef\xbb\xbf" + AUTHORITY.pem},
+            f"{CA}: {CA}.pem: the PEM file begins with a byte order mark",
+        ),
         (
             {CA: b"for Zo\xeb\n" + AUTHORITY.pem},
-            f"{CA}: {CA}.pem has comments that are not in UTF-8",
+            f"{CA}: {CA}.pem: the CA file has comments that are not in UTF-8",
         ),
-        ({CERT: CHAIN.decode().encode("utf-16")}, f"{CERT}: {CERT}.pem is saved as UTF-16"),
-        ({CERT: b" " + CHAIN}, f"{CERT}: {CERT}.pem has spaces before -----BEGIN"),
-        ({CERT: CHAIN + b"# end\n"}, f"{CERT}: {CERT}.pem has text after the last certificate"),
+        (
+            {CERT: CHAIN.decode().encode("utf-16")},
+            f"{CERT}: {CERT}.pem: the PEM file is saved as UTF-16",
+        ),
+        (
+            {CERT: b" " + CHAIN},
+            f"{CERT}: {CERT}.pem: the certificate file has spaces before -----BEGIN",
+        ),
+        (
+            {CERT: CHAIN + b"# end\n"},
+            f"{CERT}: {CERT}.pem: the certificate file has text after the last certificate",
+        ),
         (
             {CERT: CHAIN + HOST.secret()},
-            f"{CERT}: {CERT}.pem has more than certificates (PRIVATE KEY)",
+            f"{CERT}: {CERT}.pem: the certificate file has PEM blocks that are not certificates (PRIVATE KEY)",
         ),
         (
             {CERT: HOST.certificate.public_bytes(serialization.Encoding.DER)},
-            f"{CERT}: {CERT}.pem is not in PEM; convert it with `openssl x509 -inform DER",
+            f"{CERT}: {CERT}.pem: the file is not in PEM format; convert it with `openssl x509 -inform DER",
         ),
-        ({CERT: b"a text"}, f"{CERT}: {CERT}.pem is neither a certificate nor a key"),
-        ({CERT: b"\n"}, f"{CERT}: {CERT}.pem is empty"),
-        ({CERT: None}, f"{CERT}: {CERT}.pem is not a file on the controller"),
-        ({CERT: "no vault secrets"}, f"{CERT}: {CERT}.pem cannot be read: no vault secrets"),
+        ({CERT: b"a text"}, f"{CERT}: {CERT}.pem: the file is neither a certificate nor a key"),
+        ({CERT: b"\n"}, f"{CERT}: {CERT}.pem: the file is empty"),
+        ({CERT: None}, f"{CERT}: {CERT}.pem: the path is not a file on the controller"),
+        (
+            {CERT: "no vault secrets"},
+            f"{CERT}: {CERT}.pem: the file cannot be read: no vault secrets",
+        ),
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )
@@ -214,7 +235,7 @@ def test_minor_certificate_problems_such_as_near_expiry_are_only_warnings():
         [f"{CERT}: {CERT}.pem expires on 2027-02-21; replace it soon"],
     )
     assert validate(other_names=["192.0.2.11"])[1] == [
-        f"{CERT}: {CERT}.pem does not cover 192.0.2.11, where others ask (it covers *.example.com, minio1)"
+        f"the certificate in {CERT}: {CERT}.pem does not cover 192.0.2.11, where others ask (it covers *.example.com, minio1)"
     ]
     problems, (warning,) = validate(**{CERT: HOST.pem, CA: AUTHORITY.pem + BETWEEN.pem})
     assert problems == [] and warning.endswith(
@@ -340,7 +361,7 @@ def test_expired_certificate_is_rejected_before_anything_is_installed(playbook, 
         and "host.crt: CN=minio1 expired on 2026-02-21; use a certificate that is valid now"
         in done.stdout + done.stderr
     )
-    assert "does not cover *.s3.example.com, which clients need" in done.stdout + done.stderr
+    assert "does not cover *.s3.example.com, a name that clients need" in done.stdout + done.stderr
     assert "host_facts" not in done.stdout and "interpreter" not in done.stdout + done.stderr
 
 

@@ -191,7 +191,11 @@ def test_adding_or_removing_pools_is_rejected_only_if_it_is_unsafe(
     [
         (2, 85, ""),
         (2, 75, "80 % full, more than 75 %"),
-        (3, 85, "minio_topology_pool is 3; the cluster has the pools 1 (serving), 2 (serving)"),
+        (
+            3,
+            85,
+            "minio_topology_pool is 3, but there is no such pool; the cluster has the pools 1 (serving), 2 (serving)",
+        ),
     ],
 )
 def test_decommissioning_requires_an_existing_pool_and_free_space_in_the_other_pools(

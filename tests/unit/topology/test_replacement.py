@@ -153,7 +153,10 @@ HOSTS = {
     [
         ({"format_json": None}, ""),
         ({"format_json": held()}, ""),
-        ({"format_json": held("three")}, "is another drive of this cluster (three, expected two)"),
+        (
+            {"format_json": held("three")},
+            "is another drive of this cluster (drive ID three, expected two)",
+        ),
         ({"format_json": held(deployment="another")}, "another deployment"),
         ({"format_json": None, "content": ["photos"]}, "holds files (photos)"),
         ({"format_json": None, "format_error": "broken"}, "cannot be read"),

@@ -184,7 +184,13 @@ def test_error_for_an_invalid_host_or_drive_count_suggests_a_valid_count(hosts, 
         (3, 8, 3, 3, ""),
         (4, 4, 4, 4, ""),
         (3, 1, 3, 3, ""),
-        (3, 4, 5, 0, "MINIO_ERASURE_SET_DRIVE_COUNT is 5, but 12 drives allow only 2, 3, 4, 6, 12"),
+        (
+            3,
+            4,
+            5,
+            0,
+            "MINIO_ERASURE_SET_DRIVE_COUNT is 5, but 12 drives allow only erasure sets of 2, 3, 4, 6, 12",
+        ),
         (3, 4, 17, 0, "use a number from 2 to 16"),
         (3, 4, "many", 0, "use a number from 2 to 16"),
         # A set size of 4 on three nodes is rejected, because one node would hold two drives of a set.
@@ -412,7 +418,8 @@ def test_parity_may_be_given_in_minio_ec_notation():
 def test_parity_of_half_the_erasure_set_causes_a_warning_about_wasted_capacity():
     (warning,) = plan([pool(4, 1)])["warnings"]
     assert (
-        "EC:1 survives as many nodes for writes and gives 75.0% usable instead of 50.0%" in warning
+        "with EC:1, writes survive the loss of as many nodes, and the pool gives 75.0% usable capacity instead of 50.0%"
+        in warning
     )
 
 
