@@ -95,8 +95,9 @@ def main() -> None:
         by = ownership.used(name)
         if by:
             module.fail_json(
-                msg=f"Others use {name} here ({', '.join(by)}), so it was not taken over and "
-                "nothing was changed. Run playbooks/preflight.yml to see your options."
+                msg=f"{name} is already in use on this host ({', '.join(by)}), so the collection "
+                "did not take it over and nothing was changed. Run playbooks/preflight.yml to see "
+                "your options."
             )
     if not module.check_mode:
         for name in due:

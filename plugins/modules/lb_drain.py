@@ -149,8 +149,8 @@ def main() -> None:
         before, drained, left = lb.drained(settings), lb.choose(settings, wanted), {}
         if set(drained) != set(wanted):
             module.warn(
-                f"the load balancer's configuration cannot drain {', '.join(wanted)} together, "
-                f"so it drains only {', '.join(drained) or 'none'} of them. To drain all, set "
+                f"the load balancer's configuration cannot drain {', '.join(wanted)} together, so "
+                f"of these nodes it drains only {', '.join(drained) or 'none'}. To drain all, set "
                 "minio_lb_drained in the inventory and run the role oracle1.minio.minio_lb"
             )
         if hold and not settings.get("hold"):

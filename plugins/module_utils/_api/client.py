@@ -126,7 +126,9 @@ class Client:
         self, connection: Connection, check_mode: bool = False, connections: int = 8
     ) -> None:
         if not connection.endpoint:
-            raise NotPossible("the list is empty: set at least one URL", subject="endpoint")
+            raise NotPossible(
+                "the list is empty: set at least one URL of a MinIO server", subject="endpoint"
+            )
         if connection.timeout <= 0:
             raise NotPossible("must be greater than 0 seconds", subject="timeout")
         self.connection = connection
@@ -319,7 +321,9 @@ class Client:
     def _guard(self, reading: bool, method: str, attempt: str) -> None:
         if self._check_mode and not reading:
             raise WriteInCheckMode(
-                f"a {method} request was about to be sent in check mode", attempt=attempt
+                f"a {method} request was about to be sent in check mode, which must not write; "
+                "this is a bug in the collection",
+                attempt=attempt,
             )
 
     def _count(self, reading: bool) -> None:

@@ -75,7 +75,10 @@ class Heal:
         items = status.get("Items") or []
         if items:
             if items[0]["resultId"] != self._last + 1:
-                raise Interrupted("another process has read some of the heal's results")
+                raise Interrupted(
+                    "another process has read some of the heal's results, and the server reports "
+                    "each result only once"
+                )
             self._last = items[-1]["resultId"]
         if status["Summary"] == "finished" and time.monotonic() - self._began > UNDISTURBED:
             time.sleep(FORGOTTEN)
@@ -133,5 +136,7 @@ def failure(item: Mapping[str, Any], dry: bool = False) -> str:
     if detail.startswith(GONE):
         return ""
     return detail or (
-        "still missing or corrupt on a drive" if not dry and is_broken(item, "after") else ""
+        "the object is still missing or corrupt on a drive after the heal"
+        if not dry and is_broken(item, "after")
+        else ""
     )

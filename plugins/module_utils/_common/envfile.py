@@ -122,7 +122,7 @@ def parse_server(text: str) -> dict[str, str]:
             continue
         key, separator, value = entry.removeprefix("export").strip().partition("=")
         if not separator:
-            raise ValueError("a line is not of the form NAME=value")
+            raise ValueError("a line of the environment file is not of the form NAME=value")
         if len(value) >= 2 and value[0] in "'\"" and value[-1] == value[0]:
             value = value[1:-1]
         found[key] = value
@@ -186,8 +186,8 @@ def _line(name: str, value: str) -> str:
         if parse_systemd(line) == {name: value} and parse_server(line) == {name: value}:
             return line
     raise UnwritableError(
-        f"{name} cannot be written so that systemd and the server read the same value; do not "
-        "combine a single quote with a double quote or a backslash"
+        f"the variable {name} cannot be written so that systemd and the server read the same "
+        "value; do not combine a single quote with a double quote or a backslash"
     )
 
 

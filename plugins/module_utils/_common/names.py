@@ -24,8 +24,8 @@ def misresolved(hosts: Mapping[str, Mapping[str, Any]]) -> list[str]:
             outer = [one for one in peer["addresses"] if not _is_loopback(one)]
             if outer and not set(outer) & set(other["addresses"]):
                 found.append(
-                    f"{name} resolves {peer['name']} to {', '.join(outer)}, which is not one of "
-                    "that node's addresses; correct DNS or /etc/hosts"
+                    f"host {name} resolves {peer['name']} to {', '.join(outer)}, which is not one "
+                    "of that node's addresses; correct DNS or /etc/hosts"
                 )
     return found
 

@@ -221,8 +221,8 @@ class Part:
         found, ended = units.settle(self._run, names)
         if ended:
             logs = [
-                f"{name} does not stay running. Last lines of its log:\n"
-                f"{units.log(self._run, name)}"
+                f"systemd unit {name} does not stay running. Last lines of its "
+                f"log:\n{units.log(self._run, name)}"
                 for name in ended
             ]
             self._fail("\n".join([*logs, complaint.strip()]).strip())

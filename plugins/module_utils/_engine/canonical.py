@@ -141,7 +141,9 @@ def tags(value: Mapping[str, Any] | None) -> dict[str, str | None]:
     for name, content in result.items():
         problem = limits.TAG_KEY.problem(name) or limits.TAG_VALUE.problem(content or "")
         if not _TAG.fullmatch(f"{name}{content or ''}"):
-            problem = "keys and values may only contain letters, digits, spaces and + - . _ : / @ ="
+            problem = (
+                "tag keys and values may only contain letters, digits, spaces and + - . _ : / @ ="
+            )
         if problem:
             raise NotPossible(f"tag {name!r}: {problem}")
     return dict(sorted(result.items()))
@@ -324,7 +326,8 @@ def _compared(operator: str, keys: Any) -> dict[str, list[str]]:
     """Normalize the keys and values under one condition operator."""
     if not isinstance(keys, Mapping) or not keys:
         raise NotPossible(
-            "indent the condition keys under the operator, as in {StringEquals: {s3:prefix: home/}}"
+            "an operator in the policy's Condition has no keys: indent the condition keys under "
+            "the operator, as in {StringEquals: {s3:prefix: home/}}"
         )
     convert, single = _converter(operator)
     result = {text(key): _texts(keys, key, convert) for key in sorted(keys, key=text)}

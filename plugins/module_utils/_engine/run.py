@@ -61,7 +61,9 @@ def start(
     module.no_log_values.update(passwords(module.params), in_endpoints)
     if client_module.LIBRARY_ERROR:
         module.fail_json(
-            msg=missing_required_lib("urllib3", reason="It is installed with the minio library."),
+            msg=missing_required_lib(
+                "urllib3", reason="urllib3 is installed with the minio library."
+            ),
             exception=client_module.LIBRARY_ERROR,
         )
     return module
@@ -79,7 +81,8 @@ def warn_of_numbers(module: AnsibleModule, wishes: Iterable[Wanted]) -> None:
         more = f" and {len(found) - 5} more" if len(found) > 5 else ""
         module.warn(
             "These unquoted numbers were converted to strings as shown: "
-            f"{'; '.join(found[:5])}{more}. Put them in quotes, because YAML reads 0042 as 34."
+            f"{'; '.join(found[:5])}{more}. Put them in quotes, because YAML can change the "
+            "digits: it reads 0042 as the octal number 34."
         )
 
 
@@ -104,8 +107,8 @@ def run(resource: Resource) -> None:
             obstacle = obstacle or blocked_removal(client, wanted, planned)
             if obstacle:
                 module.warn(
-                    f"{obstacle}. A real run fails here, unless an earlier task resolves this "
-                    "with a change that check mode did not apply."
+                    f"{obstacle}. A real run fails here, unless an earlier task removes the cause "
+                    "(check mode did not apply the changes of earlier tasks)."
                 )
         elif obstacle:
             raise obstacle

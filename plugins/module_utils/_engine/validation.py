@@ -97,8 +97,8 @@ def _word(value: Any, exact: bool) -> str:
     found = words(value)
     if exact and isinstance(found, Digits):
         raise NotPossible(
-            "the value is a number, so any leading zeros are lost: put it in quotes, or add | "
-            "string to its template"
+            "the value is a number, so any leading zeros are lost: put it in quotes, or add the "
+            "filter `| string` to its Jinja expression"
         )
     return found
 

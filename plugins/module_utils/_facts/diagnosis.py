@@ -173,8 +173,8 @@ def table(hosts: Mapping[str, Mapping[str, Any]], info: Mapping[str, Any]) -> li
         margin = min((item["may_still_lose"] for item in info["sets"]), default=0)
         lines.append(
             f"cluster: {info['servers_online']} of {len(info['servers'])} servers, "
-            f"{info['drives_online']} of {len(info['drives'])} drives, {margin} more may fail; "
-            f"{', '.join(info['versions'])}"
+            f"{info['drives_online']} of {len(info['drives'])} drives online, {margin} more may "
+            f"fail; MinIO versions: {', '.join(info['versions'])}"
         )
         lines += [f"cluster: {problem}" for problem in away + bad]
     else:
@@ -204,7 +204,8 @@ def table(hosts: Mapping[str, Mapping[str, Any]], info: Mapping[str, Any]) -> li
                 f"{balancer['slow_total']} slow"
             )
             lines += [
-                f"{host}: node {node} failed {count['failures']} of {count['answers']} attempts"
+                f"{host}: node {node} failed {count['failures']} of {count['answers']} attempts by "
+                "this load balancer to forward a request"
                 for node, count in balancer["nodes"].items()
                 if count["failures"]
             ]

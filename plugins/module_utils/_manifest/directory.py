@@ -39,8 +39,8 @@ _TYPE_KEY = "aws:principaltype"
 _BASES = {"ldap_user": "user_dn_search_base_dn", "ldap_group": "group_search_base_dn"}
 _INSTEAD = "remove the service account, and add a user in its place"
 _DELETED = (
-    "with vendor: keycloak the server deletes user {user}, because it has the service_account "
-    "{account}: " + _INSTEAD
+    "with the OpenID setting `vendor: keycloak` the server deletes user {user}, because it has the "
+    "service_account {account}: " + _INSTEAD
 )
 Statements = list[Mapping[str, Any]]
 
@@ -78,9 +78,15 @@ def contradictions(wishes: Sequence[Wanted]) -> list[str]:
         elif wanted.resource is POLICY_ATTACHMENT and wanted.name.startswith("ldap_"):
             problems += _out_of_reach(wanted, ldap)
         elif wanted.resource in (GROUP, POLICY_ATTACHMENT):
-            remedy = "list the policies under each user, or attach them to ldap_group:..."
+            remedy = (
+                "list the policies under each user in the manifest, or attach the policies to an "
+                "LDAP group (entity ldap_group:DN)"
+            )
         elif wanted.resource is SERVICE_ACCOUNT and wanted.values.get("user") in users:
-            remedy = "list it under users, because with LDAP each user is an access key"
+            remedy = (
+                "list the service account under users in the manifest, because with LDAP the "
+                "manifest's users are themselves created as access keys"
+            )
         if remedy:
             problems.append(f"{wanted.subject}: not supported with ldap: {remedy}")
     return problems
@@ -104,7 +110,7 @@ def _harmed_by_lookup(present: Sequence[Wanted], users: Collection[str]) -> list
     if 0 < len(others) < len(providers):
         problems.append(
             f"openid {', '.join(others)}: the server crashes when only some providers have "
-            "vendor: keycloak: set it for all of them, or for none"
+            "`vendor: keycloak`; set it for all of them, or for none"
         )
     return problems
 
@@ -117,7 +123,10 @@ def _spelt_twice(wishes: Sequence[Wanted]) -> list[str]:
         first = seen.setdefault(dn.comparable(wanted.name), wanted)
         detaches = any(not one.present or one.options["authoritative"] for one in (first, wanted))
         if first.name != wanted.name and detaches:
-            problems.append(f"{wanted.subject}: same DN as {first.name}: merge the two entries")
+            problems.append(
+                f"{wanted.subject}: same DN as {first.name}, spelled differently: merge the two "
+                "entries in the manifest"
+            )
     return problems
 
 
@@ -133,7 +142,7 @@ def _out_of_reach(attachment: Wanted, ldap: Wanted) -> list[str]:
         if bases and not dn.is_below(name, bases):
             return [
                 f"{attachment.subject}: it is not below {_BASES[kind]} ({'; '.join(bases)}): "
-                "correct the name, or add a base"
+                "correct the DN, or add a base DN to that LDAP setting"
             ]
     return []
 
@@ -226,8 +235,9 @@ def _personal(statement: Mapping[str, Any], user: str, policy: str) -> dict[str,
     for tests in statement.get("Condition", {}).values():
         for key in sorted(known.keys() & tests.keys()):
             raise NotPossible(
-                f"policy {policy} has a condition on {key}, which would test the key's owner: give "
-                "the user a policy without this condition"
+                f"policy {policy} has a condition on {key}, but with LDAP the user becomes an "
+                "access key, so the condition would test the key's owner: give the user a policy "
+                "without this condition"
             )
 
     def filled(value: Any) -> Any:
@@ -285,7 +295,10 @@ def _losses(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) 
     users = _working(source, outcomes, USER)
     for name in sorted(users.keys() - set(keep)):
         if (USER, name) not in planned:
-            yield f"user {name} would be locked out: add it to the manifest, disable or remove it"
+            yield (
+                f"user {name} would be locked out by enabling LDAP: add the user to the manifest, "
+                "or disable or remove the user"
+            )
     for outcome in outcomes:
         user = outcome.wanted
         if user.resource is USER and user.present:
@@ -294,21 +307,30 @@ def _losses(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) 
             continue
         lost = sorted({*users[user.name]["policies"]} - {*user.values.get("policies", ())})
         if lost:
-            yield f"{user.subject} would lose {', '.join(lost)}: add that to its policies"
+            yield (
+                f"{user.subject} would lose {', '.join(lost)} when LDAP is enabled: add that to "
+                "the user's policies in the manifest"
+            )
         asking = replace(user, options={"update_secret": "when_different"})
         if not outcome.plan.send_secret and refuses_secret(source, asking):
-            yield f"{user.subject} would get another secret key: set secret_key to its current one"
+            yield (
+                f"{user.subject} would get another secret key when LDAP is enabled: set secret_key "
+                "to the user's current secret key"
+            )
     for name, group in _working(source, outcomes, GROUP).items():
         for member in (member for member in group["members"] if member in users):
             held = planned[USER, member].wanted.values if (USER, member) in planned else group
             lost = sorted({*group["policies"]} - {*held.get("policies", ())})
             if lost:
                 yield (
-                    f"user {member} would lose {', '.join(lost)}, from group {name}: add that to "
-                    "its policies"
+                    f"user {member} would lose {', '.join(lost)}, from group {name}, when LDAP is "
+                    "enabled: add that to the user's own policies in the manifest"
                 )
     for name, owner in _owned(source, outcomes, users).items():
-        yield f"service_account {name} of user {owner} would stop working: {_INSTEAD}"
+        yield (
+            f"service_account {name} of user {owner} would stop working when LDAP is enabled: "
+            f"{_INSTEAD}"
+        )
 
 
 def _deletions(source: Source, outcomes: Sequence[Outcome]) -> Iterator[str]:

@@ -166,9 +166,9 @@ def unprotected(entry: Mapping[str, Any], wishes: Sequence[Wanted]) -> list[str]
     if appended:
         appended -= {wanted.name for wanted in wishes if _keeps_versions(wanted)}
     return [
-        f"{OPTION}: append-only on {bucket} needs versioning, because an overwrite would destroy "
-        f"an object: add {{name: {bucket}, versioning: enabled}} to the manifest's buckets, "
-        "without versioning_excluded_prefixes"
+        f"{OPTION}: append-only on {bucket} needs versioning, because otherwise an overwrite would "
+        f"destroy an object: add {{name: {bucket}, versioning: enabled}} to the manifest's "
+        "buckets, without versioning_excluded_prefixes"
         for bucket in sorted(appended)
     ]
 

@@ -212,7 +212,7 @@ def _merged(parts: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], 
             continue
         problems += [
             f"{resource.kind} {name}: {home} and {part} set different values for {option}; set it "
-            "in only one of them"
+            "in only one of these two manifests"
             for option in sorted(entry)
             if first.get(option, entry[option]) != entry[option]
         ]

@@ -68,9 +68,9 @@ class Pruning:
         """Raise NotPossible if pruning could lock out the caller or wipe a kind by mistake."""
         if self.kinds and session_token:
             raise NotPossible(
-                "with a session_token the calling account cannot be identified, so its "
-                "permissions could be pruned: use an account with its own access key and secret "
-                "key",
+                "with a session_token the account that runs this task cannot be identified, so "
+                "prune could remove its permissions: use an account with its own access key and "
+                "secret key",
                 subject="prune",
             )
         held = {wanted.resource.kind for wanted in wishes if wanted.present}
@@ -103,15 +103,18 @@ class Pruning:
         }
         goes = self._candidates(source, planned)
         for candidate in [who for who in goes if _is_own(source, goes[who], own)]:
-            reason = "it is the calling account, or owns the calling account"
+            reason = "this account runs the task, or owns the service account that runs the task"
             if candidate[0] == "group":
-                reason = "the calling account may get its permissions from this group"
+                reason = "the account that runs the task may get its permissions from this group"
             self._keep(goes, candidate, reason)
         failed = {_loosely(who): who[1] for who, outcome in planned.items() if outcome.error}
         for candidate in [who for who in goes if _loosely(who) in failed]:
             name = failed[_loosely(candidate)]
             self._keep(
-                goes, candidate, f"the failed manifest entry {name!r} may refer to this object"
+                goes,
+                candidate,
+                f"the failed manifest entry {name!r} may refer to this object: the names "
+                "differ at most in case or spaces",
             )
         needs = self._needs(source, planned, each)
         while True:

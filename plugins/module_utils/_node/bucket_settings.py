@@ -102,4 +102,4 @@ def _save_again(nodes: Sequence[Node], account: tuple[str, str], bucket: str) ->
                 "PUT" if value else "DELETE", bucket, {setting: ""}, account, value
             )
             return "" if answer.status in (200, 204) else f"saving its settings: {answer.text}"
-    return "the nodes disagree about its settings; run configure.yml to set them again"
+    return "the nodes disagree about the bucket's settings; run configure.yml to set them again"

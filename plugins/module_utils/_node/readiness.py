@@ -139,7 +139,8 @@ def await_repairs(order: Order, timeout: float) -> int:
         if time.monotonic() + POLL_INTERVAL > deadline:
             raise NotServing(
                 f"objects still lack redundancy after {timeout:.0f} s ({'; '.join(pending)}). The "
-                "servers keep repairing; run this again later, or raise minio_server_heal_timeout"
+                "servers keep repairing; run the playbook again later, or raise "
+                "minio_server_heal_timeout"
             )
         time.sleep(POLL_INTERVAL)
 
@@ -162,8 +163,9 @@ def check_use(order: Order, reached: str, scope: str = "all") -> str:
         if time.monotonic() + POLL_INTERVAL > deadline:
             raise NotServing(
                 f"{order.node.host} {'is safe to stop' if scope == 'others' else 'is serving'}, "
-                f"but {'; '.join(wrong)}. See `journalctl -u {order.unit}` on that node. "
-                "Restarting a server reconnects it to a healthy drive that it has lost"
+                f"but {'; '.join(wrong)}. See `journalctl -u {order.unit}` on that node. If MinIO "
+                "does not use a drive that is healthy, restart MinIO on that node to reconnect the "
+                "drive"
             )
         time.sleep(POLL_INTERVAL)
 

@@ -136,7 +136,7 @@ def check_certificates(order: Order) -> None:
     if not order.node.tls and present:
         raise RestartRefused(
             f"{order.endpoint} uses plain HTTP, but {order.certs_dir} contains "
-            f"{' and '.join(present)}"
+            f"{' and '.join(present)}: remove the TLS files, or enable TLS"
         )
 
 
@@ -206,12 +206,12 @@ def guard(order: Order, unit: process.Unit) -> None:
             if healing:
                 raise RestartRefused(
                     f"cannot restart {order.node.host} while other nodes are healing {healing} of "
-                    f"their drives: {said}. Run this again when the heal has finished"
+                    f"their drives: {said}. Run the playbook again when the heal has finished"
                 )
             if pending and all_serve(order):
                 raise RestartRefused(
                     f"cannot restart {order.node.host} while objects lack redundancy "
-                    f"({'; '.join(pending)}). Run this again when verify.yml passes"
+                    f"({'; '.join(pending)}). Run the playbook again when verify.yml passes"
                 )
             raise RestartRefused(
                 f"restarting {order.node.host} would lose write quorum: {said}. Bring the other "

@@ -55,7 +55,7 @@ def versions(content: bytes) -> list[Version]:
 
 def _header(data: bytes) -> Version | None:
     if data[0] & 0xF0 != 0x90:
-        raise ValueError("a version header is not an array")
+        raise ValueError("invalid xl.meta: the header of an object version is not an array")
     identity, at = _bytes(data, 1)
     nanoseconds, at = _number(data, at)
     _signature, at = _bytes(data, at)

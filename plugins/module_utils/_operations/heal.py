@@ -270,7 +270,8 @@ def _drives_step(client: Client, params: Mapping[str, Any]) -> Step:
     absent = sorted(set(wanted) - {drive["name"] for drive in there})
     if absent:
         raise NotPossible(
-            "the cluster has no such drive; give them as host:path, as in minio1:/mnt/minio/drive1",
+            "the cluster has no such drive; name each drive as host:path, as in "
+            "minio1:/mnt/minio/drive1",
             subject=", ".join(absent),
             attempt="wait for its heal",
         )

@@ -121,7 +121,11 @@ def _decommission(
     begin = pool["state"] != "active"
     others = [other for other in there["pools"] if other is not pool]
     if begin and not any(other["state"] == "serving" for other in others):
-        raise NotPossible("no other pool can take its objects", subject=subject, attempt=attempt)
+        raise NotPossible(
+            "no other pool can take its objects: at least one other pool must stay in service",
+            subject=subject,
+            attempt=attempt,
+        )
     if begin and any(other["state"] == "active" for other in others):
         raise NotPossible("another pool is being decommissioned", subject=subject, attempt=attempt)
     if begin and there["rebalance"]["state"] == "active":
@@ -206,7 +210,8 @@ def _cancel(client: Client, there: dict[str, Any], pool: dict[str, Any]) -> Step
             if _find(pools(client), name)["state"] == "canceled":
                 return True, look(client)
         raise NotKept(
-            "the server accepted the request, but does not report the pool as canceled",
+            "the server accepted the request, but does not report the pool's decommission as "
+            "canceled",
             subject=subject,
             attempt=attempt,
         )

@@ -21,8 +21,8 @@ def links(info: Mapping[str, Any]) -> list[str]:
     """Report online nodes that cannot reach each other."""
     online = {one["endpoint"]: one for one in info.get("servers", []) if one["state"] == "online"}
     return [
-        f"{name} cannot reach {peer}, so its writes store no shards on that node; check the "
-        "firewall and the route between them"
+        f"node {name} cannot reach {peer}, so its writes store no shards on the unreachable node; "
+        "check the firewall and the route between the two nodes"
         for name, server in online.items()
         for peer, state in (server.get("network") or {}).items()
         if state != "online" and peer in online
@@ -57,8 +57,8 @@ def vip(probes: Probes) -> list[str]:
             "between them, and run site.yml"
         ]
     return [
-        f"{name} holds the VIP, and so does the machine {', '.join(rivals)}; on a former load "
-        "balancer, run `systemctl disable --now minio-lb-address`"
+        f"{name} holds the VIP, and so does the machine {', '.join(rivals)}; if that machine is a "
+        "former load balancer, log in to it and run `systemctl disable --now minio-lb-address`"
         for name, rivals in holders.items()
         if rivals
     ]
@@ -73,7 +73,7 @@ def drained(probes: Probes, wanted: Collection[str]) -> list[str]:
             found.append(f"{name} rejects all requests; run start.yml")
         elif left:
             found.append(
-                f"{name} sends no requests to {', '.join(left)}; if no maintenance is in progress, "
-                "run site.yml, or start.yml if you ran stop.yml"
+                f"load balancer {name} sends no requests to {', '.join(left)}; if no maintenance "
+                "is in progress, run site.yml, or start.yml if you ran stop.yml"
             )
     return found

@@ -107,7 +107,7 @@ def opened(path: str, key: str, passphrase: str | None) -> Archive:
         ]
     except (tarfile.TarError, ValueError, KeyError) as error:
         raise NotPossible(
-            f"not a backup made by this collection ({type(error).__name__})",
+            f"the file is not a backup made by this collection ({type(error).__name__})",
             subject=f"archive {path}",
         ) from None
     if about.get("format") != FORMAT:
@@ -178,7 +178,8 @@ def _decrypted_with(path: str, key: str, passphrase: str | None) -> bytes:
     if done.returncode != 0:
         last = (done.stderr.decode("utf-8", "replace").strip().splitlines() or ["no reason"])[-1]
         raise NotPossible(
-            f"the key is wrong, or the archive was altered: {last}",
+            "the key is wrong, or the archive was altered, so openssl cannot decrypt the backup: "
+            f"{last}",
             subject=f"archive {path}",
             attempt="decrypt it",
         )
@@ -222,7 +223,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     if there and not params["overwrite"]:
         raise NotPossible(
             f"the cluster is not empty, it has {', '.join(there)}. Set overwrite: true to restore "
-            "over them",
+            "the backup over the existing content",
             attempt="restore the backup",
         )
     identities, buckets = archive.identities, archive.buckets
@@ -277,7 +278,8 @@ def _configuration(client: Client, archive: Archive) -> list[str]:
     )
     if not known.get("secretKey"):
         return [
-            f"configuration: the backup lacks the secret key of {account}, the account that made it"
+            f"configuration: not restored, because the backup lacks the secret key of {account}, "
+            "the account that made the backup"
         ]
     now = (
         client.admin("GET", "config", decrypted=True, attempt="read the configuration")

@@ -71,7 +71,10 @@ def check_probes(
     )
     wrong = []
     if quorums != [expected.write_quorum]:
-        wrong.append(f"the nodes report {quorums}, the topology needs {expected.write_quorum}")
+        wrong.append(
+            f"the nodes report {quorums} as write quorum, but the topology needs "
+            f"{expected.write_quorum}"
+        )
     lives = {
         host: seen["certificate"]["days_left"]
         for host, seen in probes.items()
@@ -193,14 +196,18 @@ def check_accounts(client: Client, release: str = "", runs: bool = True) -> dict
         documents = client.admin("GET", "list-canned-policies", attempt="list the policies").json()
         less = [] if runs else read_more_strictly(documents or {}, CLOSED)
         return check(
-            "accounts", [], "; ".join(less) or "the servers enforce the limits of all accounts"
+            "accounts",
+            [],
+            "; ".join(less)
+            or "the servers keep every account within the permissions of its policies",
         )
     beyond = reaching_further(client)
     return check(
         "accounts",
         [],
-        f"{', '.join(beyond)} can delete objects in other accounts' buckets (SN-2026-020); manage "
-        "their policies with the manifest"
+        f"{', '.join(beyond)} can delete objects in other accounts' buckets (vulnerability "
+        "SN-2026-020); manage their policies with the manifest, which adds Deny statements against "
+        "this"
         if beyond
         else "no account can delete objects in other accounts' buckets",
     )

@@ -140,7 +140,7 @@ def _make(
     if origin["source"] == "file" and given:
         return _take_file(given, work), {"file": str(given["path"])}
     if origin["source"] == "download":
-        remedy = "Add a mirror to its urls in minio_release_extra"
+        remedy = "Add a mirror to the release's urls in minio_release_extra"
         if entry.build:
             remedy = "Build it instead (minio_release_source: build)"
         remedy += ", or provide the file in minio_release_files"

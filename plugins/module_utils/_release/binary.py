@@ -115,7 +115,7 @@ def verify(path: Path, entry: Entry, arch: str) -> Report:
         said = (
             f"--version says: {found.text.splitlines()[0]}"
             if found.text
-            else "the file does not contain that release name"
+            else "the file does not contain the expected release name"
         )
         raise ReleaseError(f"{path} is not {entry.component} {entry.release}: {said}")
     return found

@@ -166,7 +166,8 @@ def parse_entry(raw: Mapping[str, Any]) -> Entry:
     _expect(
         not build or bool(raw.get("commit")),
         where,
-        "a build needs the commit to stamp into the binary",
+        "a build needs the commit: set the key commit to the Git commit ID that the binary reports "
+        "in its version",
     )
     downloads: dict[str, Download] = {}
     for item in raw.get("downloads") or []:
@@ -174,7 +175,7 @@ def parse_entry(raw: Mapping[str, Any]) -> Entry:
         _expect(
             arch not in downloads,
             where,
-            f"two downloads for {arch}; put all URLs into one urls list",
+            f"the release has two downloads for {arch}; put all URLs into one urls list",
         )
         downloads[arch] = _download(item, where)
     return Entry(

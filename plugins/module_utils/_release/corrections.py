@@ -100,7 +100,8 @@ def read(path: Path) -> Correction:
             )
     if not edits or any(not _PLACE.fullmatch(place) for place, _checksum in edits):
         raise ReleaseError(
-            f"{path} patches nothing: it needs an edit and a header 'file: MODULE@VERSION/PATH'"
+            f"the patch file {path} patches nothing: it needs an edit and a header 'file: "
+            "MODULE@VERSION/PATH'"
         )
     closes = tuple(name for name in _items(said.get("closes", "")) if " " not in name)
     return Correction(path.stem, closes, edits, _items(said.get("needs", "")))
@@ -171,8 +172,8 @@ def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: 
         source = target.read_bytes() if target.is_file() else b""
         if hashlib.sha256(source).hexdigest() != checksum:
             raise ReleaseError(
-                f"{found[0].origin}: {place} does not have the sha256 that the patch expects. "
-                "Remove the patch from minio_release_corrections, or adapt it"
+                f"{found[0].origin}: the source file {place} does not have the sha256 that the "
+                "patch expects. Remove the patch from minio_release_corrections, or adapt it"
             )
         text = "\n".join(corrected(source.decode().split("\n"), found))
         changes.append(diff.unified(place, source.decode() if target.is_file() else None, text))

@@ -166,7 +166,7 @@ def install_package(cache: Path, reason: str, log: Log) -> Go:
         if "DO NOT MATCH THE HASHES" in done.stdout:
             raise ReleaseError(
                 f"{reason}, and the Python package index serves a {GO_PACKAGE} that does not match "
-                f"the pinned hashes: do not use it. {remedy}"
+                f"the pinned hashes: do not use that package. {remedy}"
             )
         if done.returncode != 0:
             raise ReleaseError(
@@ -196,7 +196,10 @@ def _fetch(go: Go, version: str, cache: Path, log: Log) -> Go:
 
     Go verifies the download against the checksum database.
     """
-    log(f"{go.executable} is {go.version}: fetching go{version}, with which this release is built")
+    log(
+        f"{go.executable} is {go.version}: fetching go{version}, the Go version that this release "
+        "is built with"
+    )
     with tempfile.TemporaryDirectory() as empty:
         done = subprocess.run(
             [go.executable, "env", "GOROOT"],
@@ -265,7 +268,7 @@ def build_environment(
     if go.settings["GOSUMDB"] == "off" and checksum_database:
         raise ReleaseError(
             "GOSUMDB is off in this environment, so Go would not verify what it downloads. Unset "
-            "it (`go env -u GOSUMDB`), point it at a mirror of the database, or accept "
+            "it (`go env -u GOSUMDB`), point it at a mirror of Go's checksum database, or accept "
             "unverified source with minio_release_checksum_database: false"
         )
     kept = {
@@ -333,8 +336,8 @@ def _failure(what: str, output: str, environment: dict[str, str], cache: Path) -
         )
     if _NETWORK.search(output):
         return ReleaseError(
-            f"{what}: the modules cannot be fetched (GOPROXY={proxy}). Set GOPROXY to a mirror "
-            f"that can be reached, {_OTHER_WAYS}. {_tail(output, 3)}"
+            f"{what}: the modules cannot be fetched (GOPROXY={proxy}) for the Go build. Set "
+            f"GOPROXY to a mirror that can be reached, {_OTHER_WAYS}. {_tail(output, 3)}"
         )
     return ReleaseError(f"{what} failed: {_tail(output, 12)}. Correct the cause, {_OTHER_WAYS}")
 

@@ -245,8 +245,8 @@ def page(measured: Measured, given: Mapping[str, Any]) -> str:
         )
     if advisories:
         problems.append(
-            f"Advisories: {len(advisories)} open for this release. docs/releases.md says what to "
-            "do about them."
+            f"Advisories: {len(advisories)} open for this release of MinIO. docs/releases.md says "
+            "what to do about these vulnerabilities."
         )
     if drift:
         problems.append(

@@ -189,8 +189,8 @@ OVERVIEW = Board(
                 SERVING,
                 steps=UP,
                 says="Whether the cluster accepts writes.",
-                advice="Too many drives or nodes are missing, or Prometheus does not reach them. "
-                "See the alerts MinioWriteQuorumLost and MinioClusterMetricsMissing.",
+                advice="Too many drives or nodes are missing, or Prometheus does not reach the "
+                "nodes. See the alerts MinioWriteQuorumLost and MinioClusterMetricsMissing.",
                 names={"-1": "NO ANSWER", "0": "DOWN", "1": "serving"},
             ),
             stat(
@@ -200,7 +200,8 @@ OVERVIEW = Board(
                 steps=NONE_IS_RED,
                 says="How many more drives may fail in the weakest erasure set before the cluster"
                 " rejects writes.",
-                advice="Replace or reconnect the missing drives. Do no maintenance until then.",
+                advice="Replace or reconnect the missing drives. Do no maintenance until all "
+                "drives are back.",
             ),
             stat(
                 "Nodes offline",
@@ -225,7 +226,7 @@ OVERVIEW = Board(
                 "sum(max by (cluster, pool, set) (minio_cluster_health_erasure_set_healing_drives@cluster))",
                 steps=ANY_IS_ORANGE,
                 says="Drives whose data is being rebuilt.",
-                advice="Wait until they have finished. Do no maintenance until then.",
+                advice="Wait until the drives have finished healing. Do no maintenance until then.",
             ),
             stat(
                 "Redundancy reduced for",
@@ -233,8 +234,10 @@ OVERVIEW = Board(
                 "time() - min(oracle1_minio_repair_pending_since_timestamp_seconds@hosts > 0) "
                 "or max(oracle1_minio_repair_pending@hosts) * 0",
                 steps=((1, "orange"), (300, "red")),
-                says="Age of the oldest change that is still missing on a drive. 0 means full redundancy.",
-                advice="Do no maintenance until it is 0. See the alert MinioRedundancyReduced.",
+                says="Age of the oldest write or delete that has not yet reached all drives. 0 "
+                "means full redundancy.",
+                advice="Do no maintenance until this value is 0, which means full redundancy. See "
+                "the alert MinioRedundancyReduced.",
             ),
             stat(
                 "Capacity used",
@@ -259,8 +262,8 @@ OVERVIEW = Board(
                 "count(up@all == 0) or vector(0)",
                 steps=ANY_IS_RED,
                 says="Targets that Prometheus cannot scrape.",
-                advice='The dashboard "MinIO: errors and alerts" names them. Run '
-                "playbooks/monitoring.yml.",
+                advice='The dashboard "MinIO: errors and alerts" names the targets that '
+                "Prometheus cannot scrape. Run playbooks/monitoring.yml.",
             ),
             stat(
                 "Versions",
@@ -268,7 +271,8 @@ OVERVIEW = Board(
                 "count(count by (version) (minio_software_version_info@node))",
                 steps=((2, "red"),),
                 says="Number of different MinIO releases running.",
-                advice="An upgrade was interrupted. Run it again before a node restarts.",
+                advice="An upgrade was interrupted. Run playbooks/upgrade.yml again before a node "
+                "restarts.",
             ),
             stat(
                 "5xx responses",
@@ -284,7 +288,7 @@ OVERVIEW = Board(
                 "s",
                 quantile("0.99", "", TTFB),
                 steps=SLOW,
-                says="1 % of requests wait longer than this for the first byte.",
+                says="1 % of requests wait longer than this time for the first byte.",
                 advice='Find the slow requests on "MinIO: requests and latency", and the slow '
                 'drive on "MinIO: nodes and drives".',
             ),
@@ -293,7 +297,8 @@ OVERVIEW = Board(
                 "d",
                 f"min({DAYS})",
                 steps=DAYS_LEFT,
-                says="Forecast from the growth in the last six hours. 3650 means never.",
+                says="Days until the cluster is full, forecast from the growth in the last six "
+                "hours. 3650 means never.",
                 advice='Plan for more capacity now. "MinIO: capacity and usage" shows which '
                 "buckets grow.",
             ),
@@ -336,14 +341,14 @@ OVERVIEW = Board(
                 "Nodes online, as each node sees it",
                 "none",
                 {"{{node}}": "minio_cluster_nodes_online_total@node"},
-                says="All lines should be the same. If they are not, check the network between "
-                "the nodes.",
+                says="All nodes should see the same number of online nodes. If the lines differ, "
+                "check the network between the nodes.",
             ),
             Panel(
                 "Uptime",
                 "s",
                 {"{{server}}": "minio_node_process_uptime_seconds@server"},
-                says="Time since each server started. If it restarts often, read its log.",
+                says="Time since each server started. If a server restarts often, read its log.",
             ),
         ),
     },
@@ -380,8 +385,10 @@ CAPACITY = Board(
                 "d",
                 f"min({DAYS})",
                 steps=DAYS_LEFT,
-                says="Forecast from the growth in the last six hours. 3650 means never.",
-                advice="Plan for more capacity now. The buckets that grow are below.",
+                says="Days until the cluster is full, forecast from the growth in the last six "
+                "hours. 3650 means never.",
+                advice='Plan for more capacity now. The panel "Growth per day" shows which '
+                "buckets grow.",
             ),
             stat(
                 "Objects",
@@ -415,7 +422,8 @@ CAPACITY = Board(
                     "versions": "max(minio_cluster_usage_version_total@cluster)",
                     "delete markers": "max(minio_cluster_usage_deletemarker_total@cluster)",
                 },
-                says="If versions only grow, add a lifecycle rule that removes old ones.",
+                says="If the number of object versions keeps growing, add a lifecycle rule that "
+                "expires noncurrent versions.",
             ),
             Panel(
                 "Drive space used",
@@ -424,7 +432,8 @@ CAPACITY = Board(
                     "{{node}} {{drive}}": "minio_node_drive_used_bytes@node / minio_node_drive_total_bytes@node"
                 },
                 says="All drives of an erasure set should be equally full.",
-                advice="If one drive is fuller than the others, something else writes to it.",
+                advice="If one drive is fuller than the others, something other than MinIO writes "
+                "to that drive.",
                 steps=FULL,
             ),
             Panel(
@@ -434,7 +443,8 @@ CAPACITY = Board(
                     "{{node}} {{drive}}": "max by (node, drive) (minio_node_drive_used_inodes@resource / minio_node_drive_total_inodes@resource)"
                 },
                 says="Share of each drive's inodes that are in use.",
-                advice="There are many small objects. Pack or delete them, or add a pool.",
+                advice="Many small objects use up the inodes. Combine them into archives, delete "
+                "them, or add a pool.",
                 steps=FULL,
             ),
         ),
@@ -461,7 +471,8 @@ CAPACITY = Board(
                 {
                     "{{bucket}}": "topk(10, max by (bucket) (deriv(minio_bucket_usage_total_bytes@bucket[6h])) * 86400)"
                 },
-                says="The ten buckets that grow fastest. Lifecycle rules and quotas limit them.",
+                says="The ten buckets that grow fastest. Lifecycle rules and quotas limit their "
+                "growth.",
             ),
             Panel(
                 "Quota used",
@@ -487,9 +498,9 @@ CAPACITY = Board(
                 "none",
                 "max(minio_cluster_bucket_total@cluster) - count(count by (bucket) (minio_bucket_usage_total_bytes@bucket))",
                 steps=((50, "orange"),),
-                says="Buckets that the panels do not show. They are new or empty, or MinIO does "
-                "not report them.",
-                advice="MinIO exports metrics for at most 100 buckets. Add important ones to "
+                says="Number of buckets without metrics: they are new or empty, or MinIO does not "
+                "report them.",
+                advice="MinIO exports metrics for at most 100 buckets. Add important buckets to "
                 "minio_prometheus_buckets.",
             ),
         ),
@@ -512,8 +523,8 @@ REQUESTS = Board(
                 "Requests by node",
                 "reqps",
                 {"{{node}}": "sum by (node) (rate(minio_s3_requests_total@node[rate]))"},
-                says="All nodes should get the same number. A node without requests is down, or "
-                "in maintenance.",
+                says="All nodes should get the same number of requests. A node without requests is "
+                "down, or in maintenance.",
             ),
             Panel(
                 "In flight",
@@ -564,7 +575,8 @@ REQUESTS = Board(
                 "Time to first byte by API, p99",
                 "s",
                 {"{{api}}": quantile("0.99", ", api", TTFB)},
-                says="1 % of requests wait longer than this. Listings may be slower than reads.",
+                says="1 % of requests wait longer than this time for the first byte. Listings may "
+                "be slower than reads.",
                 advice="If only listing is slow, a prefix has millions of objects. Otherwise a "
                 "drive is slow.",
                 steps=SLOW,
@@ -614,7 +626,7 @@ REQUESTS = Board(
                         )
                     )
                 },
-                says="1 % of the bucket's requests wait longer than this.",
+                says="1 % of the bucket's requests wait longer than this time for the first byte.",
                 advice="If a single bucket is slow, it may have millions of objects or versions.",
                 steps=SLOW,
             ),
@@ -643,8 +655,8 @@ ERRORS_BOARD = Board(
                 "none",
                 {"": "min by (job, node, instance) (up@all)"},
                 says="Whether Prometheus can scrape each target.",
-                advice="Run playbooks/monitoring.yml. Until then, alerts about this service "
-                "cannot fire.",
+                advice="Run playbooks/monitoring.yml. While a target is down, alerts about its "
+                "service cannot fire.",
                 steps=UP,
                 kind="table",
                 names={"0": "DOWN", "1": "up"},
@@ -677,8 +689,8 @@ ERRORS_BOARD = Board(
                 "reqps",
                 {"{{api}}": "sum by (api) (rate(minio_s3_requests_5xx_errors_total@node[rate]))"},
                 says="Requests that fail with a server error.",
-                advice='Too many drives are missing or full: see "MinIO: overview and health". '
-                "playbooks/diagnose.yml shows the errors.",
+                advice='Too many drives are missing or full: see the dashboard "MinIO: overview '
+                'and health". playbooks/diagnose.yml shows the errors.',
                 steps=((0.01, "orange"), (0.1, "red")),
                 seldom=SELDOM["minio_s3_requests_5xx_errors_total"],
             ),
@@ -689,7 +701,8 @@ ERRORS_BOARD = Board(
                     "{{node}}": "sum by (node) (rate(minio_s3_requests_5xx_errors_total@node[rate])) / sum by (node) (rate(minio_s3_requests_total@node[rate]))"
                 },
                 says="Share of each node's requests that fail.",
-                advice="If a single node fails, restart it with playbooks/restart.yml.",
+                advice="If requests fail on only one node, restart that node with "
+                "playbooks/restart.yml.",
                 steps=RATIO_OF_ERRORS,
                 seldom=SELDOM["minio_s3_requests_5xx_errors_total"],
             ),
@@ -709,15 +722,16 @@ ERRORS_BOARD = Board(
                     "invalid": "sum(rate(minio_s3_requests_rejected_invalid_total@node[rate]))",
                 },
                 says="Requests with an invalid key, timestamp or header.",
-                advice="Authentication: a client is guessing keys or uses an old key. Clock: "
-                "check for clock skew.",
+                advice="If requests are rejected for authentication, a client is guessing keys or "
+                "uses an old key. If they are rejected for their timestamp, check for clock skew.",
                 steps=((1, "orange"), (10, "red")),
             ),
             Panel(
                 "4xx by bucket",
                 "reqps",
                 {"{{bucket}}": busiest(10, "minio_bucket_requests_4xx_errors_total")},
-                says="The ten buckets with the most client errors. Contact their owners.",
+                says="The ten buckets with the most client errors. Contact the owners of these "
+                "buckets.",
             ),
         ),
         "Internal errors": (
@@ -760,8 +774,8 @@ ERRORS_BOARD = Board(
                 "short",
                 {"{{node}}": "increase(minio_notify_events_errors_total@node[1h])"},
                 says="Bucket notifications that could not be delivered in the last hour.",
-                advice="Start the service that receives them. MinIO keeps them only if the target"
-                " has a queue_dir.",
+                advice="Start the service that receives the bucket notifications. MinIO keeps "
+                "undelivered notifications only if the target has a queue_dir.",
                 steps=ANY_IS_RED,
             ),
         ),
@@ -801,7 +815,7 @@ NODES = Board(
                 "short",
                 {"{{node}} {{drive}}": "minio_node_drive_io_waiting@node"},
                 says="Requests that wait for a drive.",
-                advice="The drive is too slow: see its latency.",
+                advice='The drive is too slow: see the panel "Latency of storage calls".',
                 steps=((50, "orange"), (500, "red")),
             ),
             Panel(
@@ -811,7 +825,7 @@ NODES = Board(
                     "{{drive}} {{node}}": "max by (node, drive) (minio_node_drive_perc_util@resource)"
                 },
                 says="How much of the time a drive is busy.",
-                advice="The drive has reached its limit. Add a pool, or use faster drives.",
+                advice="The drive has reached its I/O limit. Add a pool, or use faster drives.",
                 steps=((80, "orange"), (95, "red")),
             ),
             Panel(
@@ -873,8 +887,8 @@ NODES = Board(
                 "short",
                 {"{{server}}": "minio_node_go_routine_total@server"},
                 says="Number of goroutines in each MinIO process.",
-                advice="The server waits for a drive or another node: see latency and errors "
-                "between nodes.",
+                advice='The server waits for a drive or another node: see the panels "Latency of '
+                'storage calls" and "Errors between nodes".',
                 steps=((20000, "orange"), (100000, "red")),
             ),
             Panel(
@@ -902,7 +916,8 @@ NODES = Board(
                     "{{node}}": '1 - avg by (node) (rate(node_cpu_seconds_total@host{mode="idle"}[rate]))'
                 },
                 says="CPU usage of each host, averaged over all cores.",
-                advice="The host has reached its limit. Add a pool, or move other work away.",
+                advice="The host has reached its CPU limit. Add a pool, or move other workloads to "
+                "another host.",
                 steps=((0.85, "orange"), (0.95, "red")),
             ),
             Panel(
@@ -951,15 +966,18 @@ NODES = Board(
                     "{{node}} {{endpoint}}": "(oracle1_minio_certificate_expiry_timestamp_seconds@hosts - time()) / 86400"
                 },
                 says="Time until each certificate expires.",
-                advice="Run site.yml to renew it, or replace your own files.",
+                advice="Run site.yml to renew the certificate. If you supply your own certificate "
+                "files, replace them first.",
                 steps=((None, "red"), (7, "orange"), (30, "green")),
             ),
             Panel(
                 "Configuration versions",
                 "none",
                 {"": "count(count by (checksum) (oracle1_minio_environment_info@hosts))"},
-                says="Number of different environments that the servers run with. Should be 1.",
-                advice="A change was interrupted. Run site.yml before a node restarts.",
+                says="Number of different MinIO configurations (environment files) among the "
+                "servers. Should be 1.",
+                advice="A configuration change was interrupted. Run site.yml before a node "
+                "restarts.",
                 steps=((2, "red"),),
             ),
             Panel(
@@ -984,7 +1002,7 @@ BACKGROUND = Board(
                 "sum(max by (cluster, pool, set) (minio_cluster_health_erasure_set_healing_drives@cluster))",
                 steps=ANY_IS_ORANGE,
                 says="Drives whose data is being rebuilt.",
-                advice="Wait until they have finished. Do no maintenance until then.",
+                advice="Wait until the drives have finished healing. Do no maintenance until then.",
             ),
             Panel(
                 "Healed",
@@ -1001,8 +1019,9 @@ BACKGROUND = Board(
                 "Pending repairs",
                 "none",
                 {"{{node}}": "oracle1_minio_repair_pending@host"},
-                says="Changes that a drive has missed, by the node that repairs them. A release "
-                "without the integrity patches shows 1 for any number.",
+                says="Number of writes and deletes that a drive has missed, by the node that will "
+                "repair them. A MinIO build without this collection's integrity patches shows only "
+                "0 or 1.",
                 advice="See the alert MinioRedundancyReduced.",
                 steps=ANY_IS_ORANGE,
             ),
@@ -1043,7 +1062,7 @@ BACKGROUND = Board(
                     "started {{server}}": "increase(minio_node_scanner_bucket_scans_started@server[1h])",
                     "finished {{server}}": "increase(minio_node_scanner_bucket_scans_finished@server[1h])",
                 },
-                says="Bucket scans per hour. If they start and never finish, restart the node.",
+                says="Bucket scans per hour. If scans start and never finish, restart the node.",
             ),
             stat(
                 "Age of usage data",
@@ -1051,8 +1070,8 @@ BACKGROUND = Board(
                 "max(minio_usage_last_activity_nano_seconds@cluster) / 1e9",
                 steps=((86400, "orange"), (259200, "red")),
                 says="Time since the scanner last counted usage.",
-                advice="The scanner has stopped, so nothing expires: see the alert "
-                "MinioScannerStalled.",
+                advice="The scanner has stopped, so lifecycle rules expire no objects: see the "
+                "alert MinioScannerStalled.",
             ),
             Panel(
                 "Versions scanned",
@@ -1105,7 +1124,8 @@ BACKGROUND = Board(
                     "succeeded {{tier}}": "sum by (tier) (rate(minio_node_tier_requests_success@node[rate]))",
                     "failed {{tier}}": "sum by (tier) (rate(minio_node_tier_requests_failure@node[rate]))",
                 },
-                says="While these requests fail, clients cannot read transitioned objects.",
+                says="Requests from MinIO to remote tiers. While they fail, clients cannot read "
+                "transitioned objects.",
                 seldom=SELDOM["minio_node_tier_requests_success"],
             ),
         ),
@@ -1115,7 +1135,7 @@ BACKGROUND = Board(
                 "short",
                 {"{{node}}": "minio_node_replication_recent_backlog_count@node"},
                 says="Objects from the last five minutes that are waiting for replication.",
-                advice="The other site is slow or not available.",
+                advice="The replication target site is slow or not available.",
                 steps=((1000, "orange"), (100000, "red")),
             ),
             Panel(
@@ -1129,7 +1149,8 @@ BACKGROUND = Board(
                 "none",
                 {"{{endpoint}} {{node}}": "minio_node_replication_link_online@node"},
                 says="Whether the other sites are reachable.",
-                advice="The other site or the network is down. Objects wait, and are sent later.",
+                advice="The replication target site or the network is down. Objects are queued, "
+                "and replicated later.",
                 steps=UP,
                 names={"0": "DOWN", "1": "up"},
                 seldom="a bucket that replicates",
@@ -1161,7 +1182,7 @@ BACKGROUND = Board(
                 "ms",
                 {"{{endpoint}} {{node}}": "minio_node_replication_current_link_latency_ms@node"},
                 says="Response time of the other site.",
-                advice="The network to the other site is slow.",
+                advice="The network to the replication target site is slow.",
                 steps=((200, "orange"), (1000, "red")),
                 seldom="a bucket that replicates",
             ),
@@ -1183,8 +1204,8 @@ BALANCER = Board(
                 f"up@hosts == 0) * (1 + scalar({SERVING} == bool 1))",
                 steps=((None, "red"), (1, "orange"), (2, "green")),
                 says="Whether nginx is up on every load balancer, and the cluster behind it is serving.",
-                advice="DOWN: start the load balancer's host, and run site.yml. No cluster: see "
-                '"MinIO: overview and health".',
+                advice="If the panel shows DOWN, start the load balancer's host and run site.yml. "
+                'If it shows "no cluster", see the dashboard "MinIO: overview and health".',
                 names={"0": "DOWN", "1": "no cluster", "2": "serving"},
             ),
             stat(
@@ -1193,8 +1214,8 @@ BALANCER = Board(
                 "sum(nginx_connections_active@lb)",
                 steps=((None, "blue"), (12000, "orange"), (15000, "red")),
                 says="Open connections of clients.",
-                advice="Raise minio_lb_worker_connections, or find the client that leaves them "
-                "open.",
+                advice="Raise minio_lb_worker_connections, or find the client that leaves "
+                "connections open.",
             ),
             stat(
                 "Request rate",
@@ -1229,8 +1250,8 @@ BALANCER = Board(
                 "New connections",
                 "cps",
                 {"{{node}}": "rate(nginx_connections_accepted_total@lb[rate])"},
-                says="Connections per second. Clients that open one for each request are slow "
-                "with TLS.",
+                says="New connections per second. Clients that open a connection for each request "
+                "are slowed down by TLS handshakes.",
             ),
             Panel(
                 "Nodes, as the load balancer sees them",
@@ -1278,7 +1299,7 @@ BALANCER = Board(
                     "{{node}}": "node_memory_MemAvailable_bytes@hosts / node_memory_MemTotal_bytes@hosts and on (node) nginx_up@lb"
                 },
                 says="Share of memory that is available to processes.",
-                advice="Find the process that uses the memory.",
+                advice="Find the process that uses the most memory on the load balancer.",
                 steps=((None, "red"), (0.05, "orange"), (0.1, "green")),
                 seldom="node_exporter on the load balancer",
             ),

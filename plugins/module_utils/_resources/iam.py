@@ -133,7 +133,10 @@ def too_large(
     """Return an error if the policy, with the Deny statements that we add, is too large."""
     problem = limit.problem(written(guarded(values)))
     if problem and not limit.problem(written(guarded({**values, "guard": False}))):
-        problem += " including the guard statements: shorten it, or set guard: false"
+        problem += (
+            " including the guard statements (Deny statements that this collection adds): shorten "
+            "it, or set guard: false"
+        )
     return problem
 
 

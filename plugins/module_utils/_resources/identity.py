@@ -66,7 +66,8 @@ class Setting:
         for name in names:
             if self.separator in name or not name.strip():
                 raise NotPossible(
-                    f"{name!r} is empty or contains the list separator {self.separator!r}"
+                    f"the list entry {name!r} is empty or contains the list separator "
+                    f"{self.separator!r}"
                 )
         return names
 

@@ -80,7 +80,7 @@ class Policy(Resource):
         self, wanted: Wanted, observed: Observed | None, after: Mapping[str, Any]
     ) -> str | None:
         if not after and wanted.name in BUILT_IN:
-            return "it is a built-in policy, which the server would recreate on its next start"
+            return "this is a built-in policy, which the server would recreate on its next start"
         there = observed.values if observed else {}
         values = {**there, **after}
         if guarded(values) == guarded(there):

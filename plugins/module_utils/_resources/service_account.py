@@ -114,8 +114,8 @@ class ServiceAccount(Resource):
         for name in ("name", "description"):
             if after.get(name) == "" and there.get(name):
                 return (
-                    f"the server cannot clear the {name}: set another {name}, or remove the "
-                    "account and create it again"
+                    f"the server cannot clear the {name} of a service account: set another {name}, "
+                    "or remove the account and create it again"
                 )
         expiration = after.get("expiration")
         if expiration and expiration != there.get("expiration") and not _is_possible(expiration):

@@ -118,20 +118,23 @@ class SiteReplication(Resource):
         self, wanted: Wanted, observed: Observed | None, after: Mapping[str, Any]
     ) -> str | None:
         if observed is not None and observed.facts["name"] != wanted.name:
-            return f"the cluster at this endpoint is the site {observed.facts['name']}"
+            return (
+                f"the cluster at this endpoint is the site {observed.facts['name']}: use that site "
+                "name, or another endpoint"
+            )
         if not wanted.present or "sites" not in after:
             return None
         sites = _endpoints(after["sites"])
         there = _endpoints(observed.values["sites"]) if observed else {}
         if wanted.name not in sites:
             return (
-                f"sites must include this cluster, {wanted.name}; to remove it, run the task "
-                "against another site"
+                f"the option sites must include this cluster, {wanted.name}; to remove this "
+                "cluster from the replication, run the task against another site"
             )
         if len(sites) < 2:
             return (
-                "at least two sites are required, although the server would accept one; use "
-                "state: absent to end the replication"
+                "at least two sites are required, although the server would accept one; use state: "
+                "absent to end the site replication"
             )
         lacking = sorted(name for name, endpoint in sites.items() if not endpoint)
         if lacking:

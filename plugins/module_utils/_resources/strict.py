@@ -37,13 +37,13 @@ def read_more_strictly(
         versions = any(_allows(statement, "DeleteObjectVersion") for statement in allowed)
         if "SN-2026-010" in closed and deletes and not versions:
             found.append(
-                f"{name} no longer allows deleting object versions: add s3:DeleteObjectVersion to "
-                "allow it"
+                f"policy {name} no longer allows deleting object versions: add "
+                "s3:DeleteObjectVersion to allow it"
             )
         if "SN-2026-004" in closed and (buckets := _changed_by_their_objects(allowed)):
             found.append(
-                f"{name} no longer allows changing the settings of {', '.join(buckets)}: to allow "
-                "it, add the bucket's own ARN to Resource"
+                f"policy {name} no longer allows changing the settings of {', '.join(buckets)}: to "
+                "allow it, add the bucket's own ARN to Resource"
             )
     return found
 

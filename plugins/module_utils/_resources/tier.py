@@ -210,8 +210,8 @@ def _refuse_credential(
     sent = wanted.secret is not None and wanted.options.get("update_secret") == "always"
     if changing and not sent:
         return (
-            f"{', '.join(changing)} can only be changed together with the secret: give the secret "
-            "and set update_secret: always"
+            f"{', '.join(changing)} can only be changed together with the secret of the tier: give "
+            "the secret and set update_secret: always"
         )
     return None
 

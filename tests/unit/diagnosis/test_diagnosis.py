@@ -178,11 +178,11 @@ def test_diagnostics_archive_has_a_summary_and_one_directory_per_host(tmp_path: 
     }
     summary = diagnosis.table(hosts, info)
     for said in (
-        "cluster: 1 of 2 servers, 0 of 1 drives, 0 more may fail; v",
+        "cluster: 1 of 2 servers, 0 of 1 drives online, 0 more may fail; MinIO versions: v",
         "cluster: minio2:9000 is offline",
         "minio1: minio.service is failed",
         "minio1: /mnt/minio/drive1 is 91 % full",
-        "minio1: node 192.0.2.11:9000 failed 1 of 2 attempts",
+        "minio1: node 192.0.2.11:9000 failed 1 of 2 attempts by this load balancer to forward a request",
         "minio1: 9.0 s GET /photos/a (200)",
         "minio2: could not be reached",
     ):

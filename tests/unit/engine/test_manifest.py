@@ -285,7 +285,7 @@ def test_conflict_between_a_manifest_file_and_a_variable_is_rejected():
     variable = {"buckets": [{"name": "a", "quota": "1GiB"}]}
     found = problems({"variable": variable, "f.yml": "buckets: [{name: a, quota: 2GiB}]"})
     assert found == [
-        "bucket a: variable and f.yml set different values for quota; set it in only one of them"
+        "bucket a: variable and f.yml set different values for quota; set it in only one of these two manifests"
     ]
 
 
@@ -397,7 +397,7 @@ NOT_FOR_OCR = {
                     for name in ("Team", "team")
                 ]
             },
-            "same DN as ldap_group:cn=Team: merge",
+            "same DN as ldap_group:cn=Team, spelled differently: merge",
         ),
         (
             {
@@ -405,7 +405,7 @@ NOT_FOR_OCR = {
                 "users": [{"name": "ocr"}],
                 "service_accounts": [{"access_key": "device", "user": "ocr"}],
             },
-            "service_account device: not supported with ldap: list it under users",
+            "service_account device: not supported with ldap: list the service account under users",
         ),
     ],
 )

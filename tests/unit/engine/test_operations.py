@@ -49,7 +49,11 @@ def item(before, after, detail="", kind="object"):
         (
             item(["missing", "ok"], ["missing", "ok"]),
             False,
-            {"scanned": 1, "failed": 1, "why": {"b/k": "still missing or corrupt on a drive"}},
+            {
+                "scanned": 1,
+                "failed": 1,
+                "why": {"b/k": "the object is still missing or corrupt on a drive after the heal"},
+            },
         ),
         (
             item(["missing", "ok"], ["missing", "ok"], "no room"),

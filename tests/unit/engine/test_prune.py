@@ -177,10 +177,10 @@ def test_pruning_all_resource_types_keeps_the_account_that_runs_the_module():
     assert (
         kept["user operator"]
         == kept["service_account own"]
-        == "it is the calling account, or owns the calling account"
+        == "this account runs the task, or owns the service account that runs the task"
     )
     assert kept["group operators"] == (
-        "the calling account may get its permissions from this group"
+        "the account that runs the task may get its permissions from this group"
     )
     assert set(kept) == {
         "user operator",

@@ -82,9 +82,12 @@ POLICIES = [
             (["x"], "expected a dictionary of operators"),
             (
                 {"StringEquals": None, "s3:prefix": "home/"},
-                "StringEquals: indent the condition keys",
+                "StringEquals: an operator in the policy's Condition has no keys: indent the condition keys",
             ),
-            ({"StringEquals": {}}, "StringEquals: indent the condition keys"),
+            (
+                {"StringEquals": {}},
+                "StringEquals: an operator in the policy's Condition has no keys: indent the condition keys",
+            ),
             ({"StringEquals": {"s3:prefix": []}}, "StringEquals: s3:prefix: expected a value"),
             (
                 {"StringEquals": {"s3:prefix": True}},

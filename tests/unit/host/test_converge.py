@@ -427,7 +427,7 @@ def test_crash_looping_service_fails_the_task_with_its_last_log_lines(systemd, t
     found = run(units=[{"name": "a.service"}])
     assert (
         found["failed"]
-        and found["msg"].startswith("a.service does not stay running")
+        and found["msg"].startswith("systemd unit a.service does not stay running")
         and "permission denied" in found["msg"]
     )
     assert "--unit=a.service" in found["msg"]

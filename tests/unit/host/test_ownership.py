@@ -137,7 +137,7 @@ def test_existing_minio_installation_is_taken_over_only_with_explicit_permission
     (host / "etc/minio.service").write_text("theirs")
     told = {"names": ["minio", "nginx"], "state": "kept"}
     refused = run("host_programs", **told)
-    assert f"Others use minio here ({host}/etc/minio.service)" in refused["msg"]
+    assert f"minio is already in use on this host ({host}/etc/minio.service)" in refused["msg"]
     assert ownership.kept(["minio", "nginx"]) == []
 
     told["used"] = ["minio"]

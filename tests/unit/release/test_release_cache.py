@@ -194,5 +194,5 @@ def test_binary_that_the_controller_cannot_run_is_searched_for_its_release_name(
     path.write_bytes(executable())
     assert binary.verify(path, entry(), NATIVE) == ("embedded", RELEASE)
     path.write_bytes(executable("minio version DEVELOPMENT.GOGET"))
-    with pytest.raises(ReleaseError, match="does not contain that release name"):
+    with pytest.raises(ReleaseError, match="does not contain the expected release name"):
         binary.verify(path, entry(), NATIVE)

@@ -53,11 +53,12 @@ _HEADER = r"[\w!#$%&'+.^`|~-]"
 _FORMS = {
     "allowed_origins": (
         r"(?!.*\*.*\*)([^\s/]+://[^\s/]+|[^\s/]*\*[^\s/]*|null)",
-        "use a scheme and host without a path, such as https://app.example.com, with at most one *",
+        "use a scheme and host without a path as the origin, such as https://app.example.com, with "
+        "at most one *",
     ),
     "allowed_headers": (
         rf"(?=.){_HEADER}*\*?{_HEADER}*",
-        "use a header name with at most one *",
+        "use a header name with at most one * wildcard",
     ),
     "expose_headers": (rf"{_HEADER}+", "use a header name without *, such as ETag"),
 }

@@ -93,7 +93,7 @@ def _canonical(rule: Mapping[str, Any]) -> dict[str, Any]:
 
 def _problem(rule: Mapping[str, Any]) -> str | None:
     if not rule["id"]:
-        return "id is required: otherwise the server generates a random one"
+        return "a lifecycle rule's id is required: otherwise the server generates a random id"
     problem = shared.problem(rule)
     if problem:
         return problem
@@ -127,7 +127,7 @@ def _problem(rule: Mapping[str, Any]) -> str | None:
     if "transition_days" in rule and "transition_date" in rule:
         return "transition_days and transition_date are mutually exclusive"
     if not any(name in rule for name in _ACTIONS):
-        return ("the rule has no action: set at least one of ") + ", ".join(_ACTIONS)
+        return ("the lifecycle rule has no action: set at least one of ") + ", ".join(_ACTIONS)
     return None
 
 
@@ -263,7 +263,10 @@ def _element(name: str, value: Any) -> ElementTree.Element:
             if one is None or (one == {} and inside in _KEYS):
                 continue
             if inside != "Tag" and element.find(inside) is not None:
-                raise NotPossible(f"the server accepts only one {inside} here: use separate rules")
+                raise NotPossible(
+                    f"the server accepts only one {inside} in this part of a lifecycle rule: use "
+                    "separate rules"
+                )
             element.append(located(key, _element, inside, one))
     return element
 

@@ -374,7 +374,7 @@ def _refuse_removal(wanted: Wanted, observed: Observed | None) -> str | None:
         switch = "prune_force" if wanted.options.get("pruned") else "force"
         return (
             f"the bucket contains objects or object versions; {switch}: true deletes them "
-            "permanently"
+            "permanently, together with the bucket"
         )
     if observed.facts["locked"]:
         return (
@@ -419,7 +419,9 @@ def _refuse_locked(after: Mapping[str, Any], locked: bool) -> str | None:
     if locked and any(map(_needs_no_lock, after.get("lifecycle") or [])):
         return "expire_all_versions and delete_marker_expire_days are not possible with object lock"
     if after.get("default_retention") and not locked:
-        return "default_retention needs object_lock, which can only be set at creation"
+        return (
+            "default_retention needs object_lock, which can only be set at creation of the bucket"
+        )
     return None
 
 

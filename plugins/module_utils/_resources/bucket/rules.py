@@ -46,7 +46,7 @@ def wish(entries: Sequence[Rule], canonical: Callable[[Rule], Rule]) -> Wish:
         raise NotPossible(f"two rules have the id {doubled[0]}")
     gone = [entry["id"] for entry in entries if entry.get("state") == "absent"]
     if "" in gone:
-        raise NotPossible("state: absent needs the id of the rule")
+        raise NotPossible("state: absent needs the id of the rule to remove")
     return Wish([canonical(entry) for entry in entries if entry.get("state") != "absent"], gone)
 
 

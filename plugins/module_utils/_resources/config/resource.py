@@ -115,8 +115,8 @@ class Config(Resource):
                 return None
             variables = sorted(name for name, _value in observed.facts["overridden"].values())
             return (
-                f"it is set in the server's environment: remove {', '.join(variables)} there and "
-                "restart the server"
+                "this configuration is set in the server's environment: remove "
+                f"{', '.join(variables)} there and restart the server"
             )
         settings, secrets = after.get("settings") or {}, texts(wanted.secret or {})
         if observed is None and not settings:
@@ -126,7 +126,10 @@ class Config(Resource):
             return f"{', '.join(misplaced)} contains a credential: move it from settings to secrets"
         twice = sorted(set(settings) & set(secrets))
         if twice:
-            return f"{', '.join(twice)} is both in settings and in secrets"
+            return (
+                f"{', '.join(twice)} is both in settings and in secrets: keep it in only one of "
+                "the two options"
+            )
         if observed is not None:
             overridden = _refuse_overridden(settings, observed.facts)
             if overridden:
