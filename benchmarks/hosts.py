@@ -109,7 +109,7 @@ def rows(nodes: int, commits: list[str], rounds: int) -> Iterator[str]:
         runs = [[timed(cluster) for cluster in clusters] for _round in range(1 + rounds)]
     for commit, (first, *later) in zip(commits, zip(*runs)):
         took, computed = map(statistics.median, zip(*later))
-        yield f"| {nodes} | {commit or 'this one'} | {first[0]:.0f} | {took:.0f} | {computed:.0f} |"
+        yield f"| {nodes} | {commit or 'current'} | {first[0]:.0f} | {took:.0f} | {computed:.0f} |"
 
 
 def main() -> None:
