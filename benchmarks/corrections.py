@@ -43,7 +43,7 @@ SIZES = {"4 KiB": 4 << 10, "64 KiB": 64 << 10, "1 MiB": 1 << 20, "16 MiB": 16 <<
 
 @contextlib.contextmanager
 def balancer(folder: Path, server: Server, release: str) -> Iterator[Server]:
-    """Run the load balancer in front of a server, with the blocking rules for the given release."""
+    """Run nginx in front of a MinIO server, with the rules that block exploits of the vulnerabilities in `release`."""
     folder.mkdir()
     port = free_port()
     text = test_balancer.rendered(folder, [f"127.0.0.1:{server.port}"], port, release)

@@ -53,7 +53,7 @@ def definition(nodes: int, network: str) -> dict[str, object]:
 
 
 def cached() -> dict[str, dict[str, dict[str, str]]]:
-    """Return the cached binaries of the unpatched default MinIO server and of mc, in the format of minio_release_files."""
+    """Find the unpatched MinIO binary and the mc binary in the controller's cache. Return them as a value for minio_release_files."""
     artifacts = Path.home() / ".cache/oracle1.minio/artifacts"
     programs = {"server": f"{DEFAULT}/*/minio", "client": f"{CLIENT}/*/mc"}
     return {
@@ -67,16 +67,17 @@ def cached() -> dict[str, dict[str, dict[str, str]]]:
 
 @contextlib.contextmanager
 def bare_hosts(nodes: int, commit: str = "") -> Iterator[Cluster]:
-    """Create empty lab hosts, and yield a cluster that runs the playbooks of `commit`, or of this checkout if `commit` is empty."""
+    """Create empty test containers, and yield an object that runs playbooks on them. The playbooks are from the Git `commit`, if given."""
     name, network = ("benchmark-against", "198.18.42") if commit else ("benchmark", "198.18.41")
     lab = sys.executable, str(ROOT / "lab/lab.py")
     with tempfile.TemporaryDirectory() as folder:
         state = Path(folder)
-        # Use Prometheus' production intervals (pace 1), not the shortened intervals of the tests.
+        # minio_prometheus_pace scales Prometheus' intervals. The test inventory shortens them, so set it back to the production value of 1.
         variables = {"minio_lb_address": f"{network}.10", "minio_prometheus_pace": 1}
         if commit:
             check_out(commit, state)
-            # Give the other commit ready-made binaries and a cache of its own, so that it builds nothing and leaves the user's cache alone.
+            # Give the commit that we compare with (--against) prebuilt binaries and its own cache, so that it builds nothing and leaves the user's
+            # cache alone.
             variables |= {"minio_release_files": cached(), "minio_release_cache_dir": folder}
         checkout = state if commit else ROOT
         inventories = (str(checkout / "molecule/inventory"),)
@@ -84,7 +85,7 @@ def bare_hosts(nodes: int, commit: str = "") -> Iterator[Cluster]:
         (state / "lab.json").write_text(json.dumps(definition(nodes, network)))
         try:
             run(*lab, "up", name, str(state / "lab.json"))
-            # The first play of prepare.yml serves stand-in Grafana packages for the monitoring host.
+            # Serve fake Grafana packages to the monitoring host, so that site.yml does not need Grafana's package repository.
             cluster.play("../molecule/shared/prepare", "--limit", "minio_monitoring")
             yield cluster
         finally:

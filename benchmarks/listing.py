@@ -37,7 +37,7 @@ CASES = {
 
 
 def filled(nodes: Nodes, keys: list[str]) -> str:
-    """Fill a bucket by copying one object's metadata to every key on the drives, because uploads take too long."""
+    """Create a bucket with the given keys. Copy one object's xl.meta file to each key directly on the drives, because uploads take too long."""
     bucket = nodes.bucket()
     must(nodes.put(1, f"{bucket}/sample", PROBE))
     for node in nodes.all:
@@ -70,7 +70,7 @@ def cost(nodes: Nodes, bucket: str, delimiter: str, expected: int) -> float:
         query["continuation-token"] = page.one("NextContinuationToken")
     if found != expected:
         sys.exit(f"listed {found} of {expected} keys")
-    # The servers finish writing the listing cache in the background.
+    # Wait, so that the measured CPU time includes the listing cache, which the servers write in the background.
     time.sleep(0.2)
     return cpu_seconds(nodes) - before
 

@@ -65,7 +65,7 @@ def scrape(url: str, token: str) -> tuple[float, list[str]]:
 
 
 def fill(there: conftest.Server, number: int, token: str) -> None:
-    """Create and use the buckets, and wait until the usage metrics include them all."""
+    """Create `number` buckets, write and read one object in each, and wait until MinIO's usage metrics list all buckets."""
     client = there.boto3()
 
     def use(item: int) -> None:
@@ -134,7 +134,7 @@ def meet(there: conftest.Server, token: str, seconds: float = 90) -> str:
 
 
 def table(number: int) -> tuple[list[str], str]:
-    """Benchmark one number of buckets. Return the table rows for the scrape cost, and one row for the effect on S3 clients."""
+    """Measure Prometheus scrapes of a server with `number` buckets. Return one table row per metrics endpoint, and one row of S3 latencies."""
     with tempfile.TemporaryDirectory(prefix="oracle1-bench-") as directory:
         process, port = conftest.start(Path(directory), 4)
         try:

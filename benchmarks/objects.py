@@ -36,12 +36,13 @@ WORKERS = 9
 SIZES = {"4 KiB": 4 << 10, "64 KiB": 64 << 10, "4 MiB": 4 << 20}
 # Benchmark case -> (HTTP method, whether each request uses a new object key).
 REQUESTS = {"PUT, overwrite": ("PUT", False), "GET": ("GET", False), "PUT, new key": ("PUT", True)}
-# Both clusters store small objects inline. The scanner is off, because it would run at different times in each cluster.
+# Environment of both benchmarked clusters. None unsets a variable, so that MinIO's default applies: small objects are stored inside their metadata
+# file. MinIO's background scanner is off, because it would run at different times in each cluster.
 DEFAULTS = {"MINIO_STORAGE_CLASS_INLINE_BLOCK": None, "_MINIO_SCANNER": "off"}
 
 
 def prepare(nodes: Nodes) -> None:
-    """Allow anonymous writes for new keys, because a presigned URL is valid for only one key."""
+    """Create the bucket and allow anonymous PUTs. The benchmark of new keys needs them, because a presigned URL is valid for only one key."""
     grant = {"Effect": "Allow", "Principal": "*", "Action": "s3:PutObject"}
     policy = {"Version": "2012-10-17", "Statement": [{**grant, "Resource": "arn:aws:s3:::bench/*"}]}
     must(nodes.put(1, "/bench", b""))
@@ -70,8 +71,8 @@ def load(
         "workers": WORKERS,
         "seconds": seconds,
     }
-    # Write the objects again. Each load run aborts its last requests, and on an unpatched server an aborted overwrite
-    # can destroy the object (DATA-1 in docs/releases.md).
+    # Upload the test objects before each measurement. The previous measurement aborted its last requests, and on an unpatched MinIO server an aborted
+    # overwrite can destroy the object.
     for worker in range(0 if fresh else WORKERS):
         must(nodes.put(1, f"/bench/{size}/{worker}", bytes(size)))
     os.sync()

@@ -167,7 +167,7 @@ def apply_task(there: conftest.Server, **manifest: str) -> list[dict[str, Any]]:
 
 
 def ours(number: int) -> list[str]:
-    """Time this collection's `apply` module on a manifest with `number` buckets, and return the table rows."""
+    """Time this collection's `apply` module on a manifest with `number` buckets. Return the results as Markdown table rows."""
     wanted, rows = manifest(number), []
     with server() as there:
         idle = inside(there, {})["memory"]
@@ -275,7 +275,7 @@ def bucket_loop(there: conftest.Server, number: int) -> float:
 
 
 def amazon_loop(there: conftest.Server, number: int) -> float:
-    """Time the AWS modules for buckets only, because they cannot manage MinIO's policies and users."""
+    """Time loops of the amazon.aws and community.aws modules. They manage only the buckets, because they do not support MinIO's policies and users."""
     common = {
         "endpoint_url": there.direct,
         "access_key": conftest.ACCESS_KEY,
@@ -310,7 +310,7 @@ def amazon_loop(there: conftest.Server, number: int) -> float:
 
 
 def beside(number: int) -> list[str]:
-    """Return table rows that compare the tools: the time that each needs for a run without changes, all on one server."""
+    """Time the `apply` module, a loop of mc and loops of single-bucket modules on buckets that already exist. Return one table row per tool."""
     wanted, rows = manifest(number), []
     with server() as there:
         inside(there, wanted)
@@ -327,7 +327,7 @@ def beside(number: int) -> list[str]:
 
 
 def least() -> str:
-    """Compare the CPU time of a no-op `bucket` call with an empty module, and measure Ansible's own overhead."""
+    """Measure the fixed overhead: the CPU time of a `bucket` task without changes and of an empty module, and the duration of a `ping` playbook."""
     program = "import json, sys\nfrom ansible.module_utils.testing import patch_module_args\nwith patch_module_args(json.load(open(sys.argv[1]))):\n    "
     with server() as there:
         entry = manifest(1)["buckets"][0]

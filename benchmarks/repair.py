@@ -33,7 +33,8 @@ from drives import differing  # noqa: E402
 from nodes import Nodes, must  # noqa: E402
 from test_integrity_repair import miss_changes  # noqa: E402
 
-# The number of objects per folder. They are hard links to one file per folder, because file systems limit the links to a file.
+# Number of test objects per key prefix. The objects of one prefix are hard links to one real object. Each prefix has its own real object, because
+# file systems limit the number of links to a file.
 FOLDER = 1000
 PATIENCE = 1800
 
@@ -62,7 +63,7 @@ def seconds_until(began: float, look: Callable[[], bool]) -> float:
 
 
 def measure(nodes: Nodes, bucket: str) -> tuple[int, float, float]:
-    """Return the number of missed changes, the seconds until node 1 serves, and the seconds until it is repaired."""
+    """Restart node 1 after it missed some writes and deletes. Return their number, and the seconds until the node serves and until it is repaired."""
     held = miss_changes(nodes, bucket)
     began = time.monotonic()
     nodes.start(1, wait=False)

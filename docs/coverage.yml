@@ -1,7 +1,7 @@
 ---
-# What MinIO has and who manages it: docs/generate.py makes docs/reference/coverage.md of this, tests/meta/test_coverage.py holds
-# it against the modules. ours: modules, or module.option; none with a reason in note. terraform: resources of
-# aminueza/minio 3.40, without their prefix minio_.
+# MinIO's features, and the tools that manage each one. docs/generate.py renders this file as docs/reference/coverage.md, and
+# tests/meta/test_coverage.py checks it against the modules. `ours` lists this collection's modules, as MODULE or MODULE.OPTION. A feature without a
+# module needs a reason in `note`. `terraform` lists resources of the provider aminueza/minio 3.40, without the prefix minio_.
 - group: Buckets
   rows:
     - feature: creation and removal

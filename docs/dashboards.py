@@ -158,7 +158,7 @@ def _panel(row: panels.Panel) -> Any:
             .legend_format(legend or "__auto")
             .ref_id(letter)
         )
-        # Use instant queries: with a range query, a stat panel would show the last value before an outage for hours.
+        # All panels except graphs use instant queries. With a range query, they would keep showing the last value from before an outage.
         if row.kind != "graph":
             target.instant().format(
                 prometheus.prometheus.PromQueryFormat.TABLE
@@ -255,12 +255,12 @@ def written(board: models.Dashboard) -> str:
 
 
 def files() -> dict[Path, str]:
-    """Every dashboard's JSON by its path in the repository."""
+    """Return the JSON text of each Grafana dashboard, keyed by its path in the repository."""
     return {FOLDER / f"{board.uid}.json": written(build(board)) for board in panels.BOARDS}
 
 
 def problems(prometheus: Prometheus, rate: str = "1m", partial: bool = False) -> Iterator[str]:
-    """Yield the problems of the dashboards' queries at this Prometheus.
+    """Run every dashboard query on the given Prometheus server. Yield a message for each query that fails or unexpectedly returns no data.
 
     The cluster must have served every kind of request for a while. With `partial`, queries for jobs that this
     Prometheus does not scrape must parse, but need no data.

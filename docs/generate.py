@@ -27,7 +27,7 @@ WIDTH = 160
 
 # Conversions from Ansible's documentation markup to Markdown, applied in this order.
 MARKUP = (
-    # Drop the plugin prefix from a reference to another plugin's option.
+    # Shorten a reference to another plugin's option or return value: O(ns.collection.plugin#module:name) becomes O(name).
     (re.compile(r"\b(O|RV)\([\w.]+#\w+:"), r"\1("),
     (re.compile(r"\bL\(([^,()]+),\s*([^()\s]+)\)"), r"[\1](\2)"),
     (re.compile(r"\bU\(([^()\s]+)\)"), r"<\1>"),
@@ -38,7 +38,7 @@ MARKUP = (
 )
 
 
-# The connection options, which all modules share, get a page of their own.
+# The doc fragment with the connection options. All modules share these options, so they are documented once, on a page of their own.
 CONNECTION_SOURCE = "plugins/doc_fragments/connection.py"
 CONNECTION = {
     "short_description": "How the modules connect to MinIO",
@@ -82,7 +82,7 @@ def type_name(spec: dict[str, Any]) -> str:
 
 
 def entry(name: str, spec: dict[str, Any], defaults: dict[str, Any], depth: int) -> list[str]:
-    """The Markdown lines for one option or return value, with its nested entries."""
+    """Return the Markdown list item that documents one option or return value, including its suboptions."""
     facts = [
         type_name(spec),
         *(["required"] if spec.get("required") else []),
@@ -156,7 +156,7 @@ def plugin_page(fqcn: str, source: str, found: dict[str, Any]) -> str:
 
 
 def module_page(fqcn: str, source: str, found: dict[str, Any], names: list[str]) -> str:
-    """A module's page. It links to the connection options and other modules instead of repeating them.
+    """Render a module's reference page. The page links to the shared connection options instead of repeating them.
 
     `names`: the modules that have a page.
     """
@@ -179,7 +179,7 @@ def role_defaults(role: str) -> dict[str, Any]:
     for path in [*folder.glob("main.yml"), *folder.glob("main/*.yml")]:
         defaults |= yaml.safe_load(path.read_text()) or {}
     for name, value in list(defaults.items()):
-        # Show the default without the fallback to the variable's former name (roles/minio_cluster/files/former.yml).
+        # A renamed variable has the default `{{ old_name | default(VALUE) }}`, so that its old name keeps working. Document only VALUE.
         usual = re.fullmatch(r"{{ (?!ansible_)\w+ \| default\((.*)\) }}", str(value))
         if usual:
             literal = re.match(r"[\[{'\"\d]|true$|false$", usual[1])
@@ -188,7 +188,7 @@ def role_defaults(role: str) -> dict[str, Any]:
 
 
 def role_spec(role: str) -> dict[str, Any]:
-    """Return the argument spec of a role's main entry point, without the private `__` variables. The reference omits other entry points."""
+    """Return the argument spec of a role's main entry point, without the private variables, whose names start with `__`."""
     path = ROOT / "roles" / role / "meta/argument_specs.yml"
     specs = yaml.safe_load(path.read_text())["argument_specs"]
     # The role minio_cluster has no tasks, so its argument spec is named "cluster" instead of "main".
@@ -229,7 +229,7 @@ def role_page(role: str, plays: list[tuple[str, dict[str, Any]]]) -> str:
 
 
 def former_role_page(role: str) -> str:
-    """Return the README for the former name of a role. Galaxy rejects a collection in which a role has no README."""
+    """Render the README of a role that only forwards to its renamed successor. Galaxy rejects a collection in which a role has no README."""
     (task,) = yaml.safe_load((ROOT / "roles" / role / "tasks/main.yml").read_text())
     (successor,) = (value["name"] for key, value in task.items() if key.endswith("_role"))
     link = f"[`{successor}`](../{successor.rpartition('.')[2]}/README.md)"
@@ -259,7 +259,7 @@ def ansible_doc(*arguments: str) -> dict[str, Any]:
 
 
 def ordered(value: Any, written: Any) -> Any:
-    """Restore the key order of the source, which groups related options. ansible-doc sorts them alphabetically."""
+    """Sort the keys of ansible-doc's output (`value`) as in the plugin's source (`written`), where related options are next to each other."""
     if not isinstance(value, dict) or not isinstance(written, dict):
         return value
     names = [name for name in written if name in value]
@@ -350,13 +350,13 @@ def variables_page() -> str:
 
 
 def pages() -> dict[Path, str]:
-    """Every page that belongs to the reference, by its path in the repository."""
+    """Return the text of every generated file (reference pages, role READMEs, dashboards), keyed by its path in the repository."""
     result: dict[Path, str] = dashboards.files()
     index = [
         "See also [one list of all variables](variables.md), [how the modules connect to a cluster](connection.md) and [which MinIO features are covered](coverage.md).",
         "",
     ]
-    # Internal plugins get no page.
+    # Document only the public modules, which are those in the action group `minio`.
     modules = yaml.safe_load((ROOT / "meta/runtime.yml").read_text())["action_groups"]["minio"]
     for kind, folder, names in (
         ("module", "modules", modules),

@@ -35,7 +35,7 @@ PACKAGES = (
     "python3-cryptography nftables iproute2 xfsprogs openssl nginx keepalived prometheus prometheus-alertmanager "
     "prometheus-node-exporter python3-apt python3-debian rsync wireguard-tools"
 ).split()
-# Matches the pinned lines of ansible and ansible-core. Playbooks need these, but not the test tools.
+# Matches the lines of requirements-dev.txt that pin ansible and ansible-core. The bundle leaves out the other lines, which are test tools.
 PLAYBOOKS = re.compile(r"^(ansible|ansible-core)==.*$", re.MULTILINE)
 
 
@@ -116,7 +116,7 @@ def binaries(to: Path, architectures: list[str]) -> None:
                 "PYTHONPATH": str(ROOT / "collections"),
             },
         )
-        # Skip the hidden temporary files of running or interrupted builds.
+        # Do not bundle dotfiles from the binary cache: they are locks and temporary files of running or interrupted builds.
         hidden = shutil.ignore_patterns(".*")
         shutil.copytree(CACHE.parent / "artifacts", to / "artifacts", ignore=hidden)
 

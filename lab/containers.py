@@ -1,7 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Test hosts ("a lab") as systemd containers, and the helpers that all lab scripts share. lab.py documents the JSON file that defines a lab."""
+"""Create a lab (a set of test hosts) from systemd containers. This file also has the helpers that all scripts in lab/ share.
+
+lab.py documents the JSON file that defines a lab.
+"""
 
 from __future__ import annotations
 
@@ -42,9 +45,8 @@ SYSTEMD = [
     "/run/lock",
     "--tmpfs",
     "/tmp",
-    # In the host's cgroup namespace, systemd finds its own subtree. With a private namespace on
-    # cgroup v1, all containers would share the root cgroup, and journald of systemd 257 (Debian 13)
-    # would not start.
+    # Use the cgroup namespace of the Docker host, where each container's systemd gets its own subtree. With private namespaces on cgroup v1, all
+    # containers would share the root cgroup, and journald would not start on Debian 13.
     "--cgroupns",
     "host",
     "-v",
@@ -94,7 +96,7 @@ class Lab:
         self.dir = STATE / name
         self.label = f"oracle1.lab={name}"
         self.network = f"oracle1-{name}"
-        # Extra options for `docker network create`, and the SSH user for Ansible.
+        # `wiring` holds extra options for `docker network create`. The subclass for virtual machines sets it, and also another SSH `user`.
         self.wiring: list[str] = []
         self.user = "root"
 
@@ -110,10 +112,8 @@ class Lab:
     def container(self, host: str) -> str:
         return f"{self.name}-{host}"
 
-    # -- pieces ---------------------------------------------------------------------------------
-
     def image(self) -> str:
-        """Return the host image's tag, and build the image if it is missing (about 40 s)."""
+        """Return the tag of the Docker image for the test hosts. Build the image if it is missing (about 40 s)."""
         suite, arch = self.definition.get("suite", "bookworm"), self.arch
         recipe = hashlib.sha256(f"{suite} {arch} {PACKAGES}".encode()).hexdigest()[:12]
         tag = f"oracle1-lab:{suite}-{arch}-{recipe}"
@@ -147,7 +147,7 @@ class Lab:
                 str(tar),
                 tag,
             )
-        # Add a tag without the hash of the build inputs, so that molecule/images can refer to the image by a fixed name.
+        # The full tag contains a hash of the package list. Add a second tag without the hash, so that molecule/images can use a fixed name.
         run("docker", "tag", tag, f"oracle1-lab:{suite}")
 
     def key(self) -> Path:
@@ -171,7 +171,7 @@ class Lab:
         return key
 
     def images(self, host: str, spec: dict[str, Any]) -> list[Path]:
-        """Return a host's drive image files. Existing images keep their content."""
+        """Return the sparse files that back a test host's drives. Create the missing files, and keep the content of the others."""
         images = []
         for number, size in enumerate(spec.get("drives", []), start=1):
             image = self.dir / "drives" / f"{host}-{number}.img"
@@ -179,8 +179,7 @@ class Lab:
             if not image.exists():
                 run("truncate", "-s", size, str(image))
                 if self.arch != native_arch():
-                    # The emulator lacks an ioctl that mkfs.xfs needs, so format the image from
-                    # outside.
+                    # Format the drive now, because mkfs.xfs fails inside a container of another CPU architecture: QEMU lacks an ioctl that it needs.
                     run("mkfs.xfs", "-q", str(image))
             images.append(image)
         return images
@@ -200,8 +199,6 @@ class Lab:
                     ) from error
             devices.append(attached[0])
         return devices
-
-    # -- the commands ---------------------------------------------------------------------------
 
     def up(self) -> None:
         """Create the lab or its missing parts. Hosts that match their definition are kept."""
@@ -275,8 +272,7 @@ class Lab:
 
     def start(self, host: str, spec: dict[str, Any], image: str, key: Path) -> None:
         devices = self.drives(host, spec)
-        # Mount a persistent /etc/hosts as on a real host. Docker would rewrite its own at each
-        # start.
+        # Bind-mount a file as /etc/hosts, so that changes survive a restart as on a real host. Docker rewrites its own /etc/hosts at each start.
         names = self.dir / f"{host}.hosts"
         argv = [
             "--hostname",
@@ -356,7 +352,7 @@ class Lab:
                 ):
                     return
             if not state:
-                # Start the container again: Docker stops it shortly after an interrupted start. This has no effect on a running container.
+                # No output means that the container is not running. Docker stops a container shortly after an interrupted start, so start it again.
                 run("docker", "start", self.container(host))
             time.sleep(0.5)
         raise LabError(

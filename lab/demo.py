@@ -73,7 +73,7 @@ def up() -> None:
 
 
 def master_secret(lab: Lab) -> None:
-    """Create the demo's master secret once. Never replace it while the drives hold data."""
+    """Generate the demo's master secret if it is missing. Fail if the demo's drives already exist, because their data needs the old secret."""
     if MASTER.exists():
         return
     if any(lab.dir.glob("drives/*.img")):
@@ -141,7 +141,7 @@ def stop_engine() -> None:
     if process.exists() and (process / "comm").read_text().strip() == "dockerd":
         os.kill(int(process.name), 15)
         deadline = time.monotonic() + 30
-        # Wait until dockerd has exited, or the next dockerd would find its leftover files. An empty command line means that it is a zombie.
+        # Wait until dockerd has exited, or the next dockerd would find its leftover files. /proc/PID/cmdline becomes empty on exit.
         with contextlib.suppress(OSError):
             while (process / "cmdline").read_bytes() and time.monotonic() < deadline:
                 time.sleep(0.1)

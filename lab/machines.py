@@ -27,8 +27,8 @@ from typing import Any
 
 from containers import CACHE, Lab, LabError, mmdebstrap, run, step
 
-# The packages of the VM image. They include those that the roles install, which would take 15 minutes under emulation.
-# The tests in containers cover that installation.
+# Debian packages to preinstall in the VM image. nginx and the other packages that the roles need are included, because installing them in an emulated
+# VM takes 15 minutes. The container tests cover their installation by the roles.
 PACKAGES = (
     "systemd-sysv,dbus,udev,python3,ca-certificates,iproute2,curl,openssh-server,sudo,cloud-init,cloud-initramfs-growroot,dmsetup,"
     "linux-image-cloud-{arch},netbase,selinux-policy-default,policycoreutils-python-utils,python3-apt,"
@@ -57,7 +57,7 @@ cloud_init_modules: [set_hostname, update_hostname, update_etc_hosts]
 
 
 class Machines(Lab):
-    """A lab of VMs, attached to a Docker network's bridge for outbound access."""
+    """Test hosts as QEMU virtual machines. They are attached to the bridge of a Docker network, which gives them outbound access."""
 
     def __init__(self, name: str, definition: dict[str, Any] | None = None) -> None:
         super().__init__(name, definition)
@@ -74,7 +74,7 @@ class Machines(Lab):
             )
 
     def image(self) -> str:
-        """Return the directory with the disk, kernel and initrd. Build it if missing (2 min)."""
+        """Return the directory with the VMs' base disk image, kernel and initrd. Build these files if they are missing (2 min)."""
         suite, packages = self.definition.get("suite", "bookworm"), PACKAGES.format(arch=self.arch)
         made = (
             CACHE
@@ -183,8 +183,8 @@ class Machines(Lab):
             "-initrd",
             f"{image}/initrd",
             "-append",
-            # Without tsc=reliable, a busy machine makes the kernel fall back to a clock source that
-            # is slow to emulate.
+            # tsc=reliable keeps the guest kernel on the TSC clock. Otherwise, under high load, it falls back to a clock source that is slow to
+            # emulate.
             f"root=/dev/vda rw console={CONSOLE[self.arch]} mitigations=off tsc=reliable {masked} {security}",
             *disks,
             "-netdev",

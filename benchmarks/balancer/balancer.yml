@@ -1,6 +1,6 @@
 ---
-# Configure this collection's nginx with the variables of one benchmark candidate. Copy the configuration, so that the
-# candidates can run side by side.
+# Configure nginx with the role minio_lb and one set of variables to benchmark (a candidate). Then copy nginx.conf and give the copy its own ports, so
+# that several candidates can run side by side.
 - name: Configure the load balancer
   hosts: minio_lb
   gather_subset: ["!all", min, network]

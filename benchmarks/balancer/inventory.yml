@@ -1,7 +1,7 @@
 ---
 all:
   vars:
-    # The benchmark clients also connect directly to the nodes.
+    # Disable the firewall, because the benchmark also measures clients that bypass the load balancer and connect to the MinIO nodes.
     minio_firewall: none
   children:
     minio_server:

@@ -33,8 +33,8 @@ type worker struct {
 	problem          string
 }
 
-// counted tracks how much of a body was sent, because the deadline aborts each worker's last
-// request.
+// counted is an upload body that counts the bytes sent. The end of the benchmark aborts each
+// worker's last upload, and the bytes sent until then still count towards the throughput.
 type counted struct {
 	*bytes.Reader
 	sent atomic.Int64

@@ -1,5 +1,5 @@
 ---
-# Issue certificates, and prepare the nodes and the competing load balancers. run.py starts the processes.
+# Prepare the benchmark's hosts: TLS certificates, the MinIO nodes, and one host with nginx and HAProxy. run.py starts the services.
 - name: Issue certificates
   hosts: minio_server:minio_lb
   gather_subset: ["!all", min, network]

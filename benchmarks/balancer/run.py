@@ -92,7 +92,7 @@ def play(playbook: str, **variables: Any) -> None:
         "-i",
         str(HERE / "inventory.yml"),
         str(HERE / playbook),
-        # This script starts the MinIO servers itself. They can listen on port 9000, because no load balancer shares their hosts.
+        # Move MinIO to port 9000. The port is free on the nodes, because this benchmark runs the load balancer on a separate host.
         "-e",
         json.dumps(
             {
@@ -103,9 +103,6 @@ def play(playbook: str, **variables: Any) -> None:
             }
         ),
     )
-
-
-# -- the system under test --------------------------------------------------------------------------------------------
 
 
 def start_nodes(scheme: str) -> None:
@@ -154,7 +151,7 @@ def wait(what: str, ready: Callable[[], bool], seconds: float = 90) -> None:
 
 
 def fill(scheme: str, workers: int) -> None:
-    """Create the bucket and one object per size and worker. Access is anonymous, to exclude the cost of signing."""
+    """Create the bucket, and one object per size and client connection. Allow anonymous access, so that request signing is not measured."""
     import urllib3
     from minio import Minio
 
@@ -199,7 +196,7 @@ def fill(scheme: str, workers: int) -> None:
 
 
 def rival(name: str, scheme: str) -> str:
-    """Render the configuration file of a competing load balancer for HTTP or HTTPS."""
+    """Fill in the configuration template `name`, for HAProxy or for nginx with MinIO's recommended settings."""
     tls = scheme == "https"
     if name == "vendor.conf":
         servers = "\n".join(f"        server {address}:9000;" for address in NODES.values())
@@ -266,9 +263,6 @@ def start_balancers(scheme: str, candidates: dict[str, dict[str, Any]]) -> dict[
     return paths
 
 
-# -- measuring --------------------------------------------------------------------------------------------------------
-
-
 def balancer_cpu() -> float:
     """Return the CPU seconds that the load balancer's container has used, from cgroup v1 or v2."""
     container = run("docker", "inspect", "-f", "{{.Id}}", f"{LAB}-lb1").strip()
@@ -286,7 +280,7 @@ def balancer_cpu() -> float:
 
 
 def separate() -> list[str]:
-    """Pin the load balancer to the last CPU and the nodes to the others. Return the taskset prefix for the client."""
+    """Pin the load balancer to the last CPU and the nodes to the others. Return a `taskset` command that pins the client to the nodes' CPUs."""
     others = f"0-{os.cpu_count() - 2}"
     for host in DEFINITION["hosts"]:
         run(

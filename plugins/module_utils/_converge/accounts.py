@@ -15,7 +15,9 @@ from typing import Any
 
 
 def commands(groups: Sequence[str], users: Sequence[Mapping[str, Any]]) -> dict[str, list[str]]:
-    """Return the commands that create missing users and groups, keyed by a label for the diff.
+    """Return the commands that create the missing users, groups and group memberships.
+
+    Each command is keyed by a label for Ansible's diff output, such as "group minio-user".
 
     An existing user keeps its shell and primary group. It is only added to missing groups.
     """

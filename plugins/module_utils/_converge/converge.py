@@ -68,12 +68,13 @@ def arguments() -> dict[str, Any]:
 
 
 class Part:
-    """One run of the module. Records each change, so that a failure can report earlier changes."""
+    """One run of the `host` module. Collects the changes, so that a failed run reports them too."""
 
     def __init__(self, module: AnsibleModule) -> None:
         self._module = module
         self._desired = dict(module.params)
-        # Ansible echoes the parameters in the result, so keep only the paths of the files.
+        # Ansible echoes the module's parameters in the result. Reduce `files` to the paths, so that
+        # the result does not repeat the content of every file.
         module.params["files"] = [item["path"] for item in self._desired["files"]]
         self._diff: list[dict[str, Any]] = []
         self._done: dict[str, Any] = {
@@ -170,9 +171,9 @@ class Part:
         self._note("units", {"not stopped": self._done["stopped"]}, {"not stopped": []})
 
     def _start(self, specs: Sequence[Mapping[str, Any]]) -> None:
-        # Run daemon-reload even if this run changed no unit file: an interrupted run may have
-        # written one. systemd's NeedDaemonReload property cannot be used instead, because it misses
-        # a unit's first drop-in file.
+        # Run daemon-reload even if this run changed no unit file, because an interrupted earlier
+        # run may have changed one. systemd's NeedDaemonReload property is no reliable test: it
+        # misses a unit's first drop-in file.
         changed = any(path.startswith(UNIT_FILES) for path in self._done["paths"])
         if (specs or changed) and not self._module.check_mode:
             self._run(["systemctl", "daemon-reload"])
@@ -183,8 +184,9 @@ class Part:
         due = units.due(specs, found)
         if not self._module.check_mode:
             found = self._start_now(names, due, units.sockets(specs, found))
-        # Find the units that run with outdated files. Do so after starting units, because a start
-        # updates a service's stamp file. In check mode, skip the units that would be started.
+        # Find the units that need a reload or restart because their files changed. Do so after
+        # starting the stopped units, which then have read the current files. Check mode starts
+        # nothing, so leave out the units that it would start.
         stale = [
             item
             for item in units.stale(specs, found)
@@ -208,11 +210,13 @@ class Part:
     ) -> list[dict[str, str]]:
         if due["enable"]:
             self._run(["systemctl", "enable", "--", *due["enable"]])
-        # Stop the socket units of the services to start, because systemd does not pass on a socket
-        # that was opened before its unit file changed. The start reopens them.
+        # Before starting a socket-activated service, stop its socket unit. systemd does not hand
+        # the service a socket that was opened before the unit file changed. Starting the service
+        # reopens the socket.
         if sockets:
             self._run(["systemctl", "stop", "--", *sockets])
-        # Do not fail here: a unit that cannot start is reported below, together with its log.
+        # Ignore the exit status of `systemctl start`. A unit that cannot start is reported below,
+        # together with its log.
         complaint = (
             self._module.run_command(["systemctl", "start", "--", *due["start"]])[2]
             if due["start"]

@@ -52,7 +52,7 @@ def ensure(module: AnsibleModule, item: Mapping[str, Any]) -> list[dict[str, Any
         return None
     made = (_make_directory if state == "directory" else _write)(module, item)
     changed = _set_attributes(module, item, path)
-    # For a new path, setting owner and mode is part of creating it, not a separate diff.
+    # If the path was just created, report only its creation, not also its owner and mode.
     return (made + changed if existed else made) or None
 
 
@@ -157,8 +157,8 @@ def _write_block(module: AnsibleModule, item: Mapping[str, Any]) -> list[dict[st
     path = item["path"]
     before = _read(path) if os.path.isfile(path) else ""
     begin, end = (f"# {mark} {item['marker']}\n" for mark in ("BEGIN", "END"))
-    # Match the BEGIN and END marker lines, also with trailing whitespace or CRLF from an editor. If
-    # an END marker was deleted, the lines after its BEGIN do not count as the block.
+    # Build regexes for the block's BEGIN and END lines. They tolerate trailing whitespace and CRLF,
+    # which an editor may have added.
     first, last = (re.escape(mark.strip()) + r"[^\S\n]*(?:\n|\Z)" for mark in (begin, end))
     found = re.search(f"^{first}(?:(?!^{first}).)*?^{last}", before, re.DOTALL | re.MULTILINE)
     text = item["content"] and item["content"].rstrip("\n") + "\n"
@@ -169,7 +169,8 @@ def _write_block(module: AnsibleModule, item: Mapping[str, Any]) -> list[dict[st
         after = before + ("\n" if before and not before.endswith("\n") and block else "") + block
     differences = [_difference(path, before, after)] if after != before else []
     if differences:
-        # Allow a non-atomic write: in a container the file may be a bind mount.
+        # Allow a non-atomic write, because in a container a file such as /etc/hosts can be a bind
+        # mount, which cannot be replaced by a rename.
         _put(module, item, after, unsafe_writes=True)
     if path == HOSTS:
         for template in sorted(set(HOSTS_TEMPLATE.findall(before))):

@@ -37,7 +37,7 @@ def missing(run: Callable[[list[str]], str], names: Sequence[str]) -> list[str]:
 
 
 def installed(text: str) -> set[str]:
-    """Parse the names of installed packages from a query, without dpkg's architecture suffix."""
+    """Parse the output of dpkg-query or rpm into installed package names, without `:amd64` etc."""
     found = (line.split() for line in text.splitlines())
     return {
         words[0].partition(":")[0] for words in found if len(words) == 2 and words[1] == "installed"
@@ -45,7 +45,9 @@ def installed(text: str) -> set[str]:
 
 
 def for_apt() -> dict[str, Any]:
-    """Return options for the apt module: wait for the lock, and update missing or old lists.
+    """Return options for Ansible's apt module: a lock timeout, and a cache update if needed.
+
+    The package lists are updated if they are missing or more than a day old.
 
     The apt module only checks a timestamp, so it takes a new but empty list directory as current.
     """

@@ -1,7 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Persist kernel settings in sysctl.d and tmpfiles.d files, which also record the old values.
+"""Set kernel parameters, and persist them in sysctl.d and tmpfiles.d files.
+
+The files also record each parameter's original value, so that it can be restored.
 
 Standard library and AnsibleModule only.
 """
@@ -58,12 +60,15 @@ def apply(key: str, value: str) -> str:
 
 
 def remembered(text: str) -> dict[str, str]:
-    """Parse the "# was" comments, which record each sysctl's value before we changed it."""
+    """Parse each sysctl's original value from the "# was KEY = VALUE" lines of our sysctl file."""
     return dict(_WAS.findall(text))
 
 
 def render(values: Mapping[str, str], was: Mapping[str, str]) -> str:
-    """Render the file's content, or "" if there are no values."""
+    """Render a sysctl.d or tmpfiles.d file, with the original values (`was`) as comments.
+
+    Returns "" if there are no values.
+    """
     if not values:
         return ""
     lines = []
@@ -75,7 +80,10 @@ def render(values: Mapping[str, str], was: Mapping[str, str]) -> str:
 
 
 def plan(values: Mapping[str, str], text: str) -> tuple[str, dict[str, str], list[str], list[str]]:
-    """Return (file content, live values to set, unknown settings, read-only settings).
+    """Compare the requested sysctls with the running kernel, and work out the changes.
+
+    `text` is the current sysctl file. Returns the new file content, the values to set in the
+    kernel, and the names of the unknown and of the read-only sysctls.
 
     A setting that is no longer requested is reset to its original value.
     """
@@ -99,7 +107,7 @@ def plan(values: Mapping[str, str], text: str) -> tuple[str, dict[str, str], lis
 def ensure(
     module: AnsibleModule, path: str, values: Mapping[str, Any]
 ) -> tuple[dict[str, list[str]], list[dict[str, Any]]]:
-    """Update the file and the running kernel. In check mode, only report the changes.
+    """Write the sysctls to the file `path` and set them in the kernel, except in check mode.
 
     Returns the names of the applied, unknown and refused settings, and the diffs.
     """

@@ -25,13 +25,14 @@ PROPERTIES = (
     "Result",
     "MainPID",
 )
-# Unit file states that count as enabled, and the states that `systemctl disable` can change.
+# The values of systemd's UnitFileState for which `systemctl enable` is not needed. Only those in
+# DISABLED_BY_COMMAND can be changed by `systemctl disable`.
 ENABLED = {"enabled", "enabled-runtime", "static", "alias", "indirect", "generated"}
 DISABLED_BY_COMMAND = {"enabled", "enabled-runtime"}
 RUNNING = {"active", "activating", "reloading", "refreshing"}
 ENDED = {"inactive", "failed"}
-# Seconds that a newly started service must run to count as stable. SECOND_TRIAL applies if systemd
-# has already restarted the service.
+# Seconds that a newly started service must keep running before its start counts as successful:
+# TRIAL normally, SECOND_TRIAL if systemd has already had to restart the service.
 TRIAL, SECOND_TRIAL = 2, 10
 
 State = Mapping[str, str]
@@ -75,7 +76,7 @@ def sockets(units: Sequence[Mapping[str, Any]], found: Sequence[State]) -> list[
 
 
 def settle(run: Run, names: Sequence[str]) -> tuple[list[dict[str, str]], list[str]]:
-    """Wait until all newly started processes are stable, or until one fails.
+    """Wait until each of the systemd units has kept running for some seconds, or one has failed.
 
     Returns the latest properties and the names of the failed units.
 
@@ -151,7 +152,8 @@ def _lacks_group(state: State) -> bool:
         user = pwd.getpwuid(max(found["Uid"]))
     except (OSError, KeyError):
         return False
-    # systemd gives root no supplementary groups. Other users get theirs, plus the unit's Group=.
+    # Work out the groups that systemd would give the service now: none for root, otherwise the
+    # user's supplementary groups plus the unit's Group=.
     groups = os.getgrouplist(user.pw_name, max(found["Gid"])) if user.pw_uid else []
     return not found["Gid"] | found["Groups"] >= set(groups)
 
@@ -161,8 +163,9 @@ def _is_younger(files: Iterable[str], stamp: str | None, state: State) -> bool:
         if stamp:
             read = os.stat(stamp).st_mtime
             return any(os.stat(path).st_mtime > read for path in files)
-        # Compute the service's start time from the monotonic clock, which does not jump when the
-        # time is set. It is compared with each file's ctime, because a copy may keep an old mtime.
+        # Check whether a file changed after the service started. The start time comes from the
+        # monotonic clock, which does not jump when the time is set. Files are compared by ctime,
+        # because a copied file can keep an old mtime.
         read = time.time() - time.monotonic() + _started(state)
         return any(os.stat(path).st_ctime > read for path in files)
     except FileNotFoundError:

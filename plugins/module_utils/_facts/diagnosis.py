@@ -17,19 +17,21 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 HIDDEN = "<hidden>"
-# Variable names whose values are masked. Credentials in a URL are masked in every variable.
+# Matches the names of environment variables that hold secrets. Their values are masked in the
+# troubleshooting output.
 _SECRET = re.compile(
     r"PASS|SECRET|_KEY\b|_KEY_|TOKEN|CRED|AUTH|ROOT_USER|CONNECTION_STRING|DSN|SUBNET|LICENSE",
     re.IGNORECASE,
 )
 _USERINFO = re.compile(r"(://)[^/@\s]+@")
 _NUMBERS = re.compile(r"\b(?:[0-9a-f]{8}-[0-9a-f-]{27}|\d+(?:\.\d+)*(?:ms|s|µs)?)\b")
-# Without --json, MinIO logs each error as a block of lines with these prefixes.
+# Matches one field of an error in MinIO's plain text log, where each error spans several lines.
 _FIELD = re.compile(r"^(API|Time|Error|DeploymentID|RequestID|RemoteHost|Host|UserAgent): (.*)$")
-# Separators that nginx logs between the upstream attempts of one request.
+# Matches the separators in nginx's $upstream_addr and $upstream_status. Each has one entry per node
+# that nginx tried for a request.
 _TRIES = re.compile(r", | : ")
 SLOW = 20
-# Number of lines of each log to include in the archive.
+# Number of lines from the end of each service's log to include in the troubleshooting archive.
 KEPT = 400
 BAD_LEVELS = ("ERROR", "FATAL", "WARNING")
 
@@ -106,9 +108,9 @@ def requests(lines: Iterable[str], slow_seconds: float) -> dict[str, Any]:
             continue
         total += 1
         statuses[status[:1] + "xx"] += 1
-        # One address per attempt, such as "192.0.2.11:9000, 192.0.2.12:9000".
+        # The address of each node that nginx tried, such as "192.0.2.11:9000, 192.0.2.12:9000".
         nodes = _TRIES.split(str(entry.get("node") or ""))
-        # One HTTP status per attempt, such as "502, 200".
+        # The HTTP status from each node that nginx tried, such as "502, 200".
         node_statuses = _TRIES.split(str(entry.get("node_status") or ""))
         tried = list(zip(nodes, node_statuses))
         bad = [
@@ -156,7 +158,7 @@ def without_secrets(text: str) -> str:
 
 
 def table(hosts: Mapping[str, Mapping[str, Any]], info: Mapping[str, Any]) -> list[str]:
-    """Format the summary as lines: first the cluster's state, then each host's problems."""
+    """Return the troubleshooting summary as text lines: cluster state, then problems by host."""
     lines = []
     if info:
         bad = [
@@ -215,9 +217,6 @@ def table(hosts: Mapping[str, Mapping[str, Any]], info: Mapping[str, Any]) -> li
                 for item in balancer["slow"][:3]
             ]
     return lines
-
-
-# -- gathering on the host -------------------------------------------------------------------------
 
 
 def gather(params: Mapping[str, Any]) -> dict[str, Any]:

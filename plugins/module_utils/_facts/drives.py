@@ -25,7 +25,7 @@ _AMBIVALENT = 8
 
 
 def mounts(text: str | None = None) -> dict[str, dict[str, Any]]:
-    """Return mounts by mount point. If several are stacked, the topmost wins.
+    """Parse the mount table into a dict by mount point. The last mount on a path wins.
 
     `text` is the content of /proc/self/mountinfo.
     """
@@ -107,7 +107,7 @@ def find_device(spec: Mapping[str, Any]) -> tuple[str, str]:
         link = f"/dev/disk/by-{key}/{value}"
         if os.path.exists(link):
             return os.path.realpath(link), key
-        # Without udev the symlinks do not exist, so scan the devices with blkid.
+        # Without udev, /dev/disk/by-uuid and by-label do not exist, so search with blkid.
         status, output = blkid("-l", "-o", "device", "-t", f"{tag}={value}")
         return (
             (os.path.realpath(output.strip()), key) if status == 0 and output.strip() else ("", key)
@@ -228,12 +228,13 @@ def fstab(path: str, text: str) -> list[str] | None:
 
 
 def drive(spec: Mapping[str, Any], mounted: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
-    """Return the facts about one configured drive that preflight checks."""
+    """Return the mount, device, size and content of one MinIO drive, for the preflight checks."""
     path = str(spec["path"]).rstrip("/") or "/"
     mount = mounted.get(path)
     exists = os.path.isdir(path)
     place = _existing(path)
-    # stat() fails on a broken drive, but the mount table still has its device number.
+    # Get the major:minor number of the drive's device. If the drive is mounted but broken, stat()
+    # fails, so take the number from the mount table.
     number = mount["number"] if mount and place != path else _number(os.stat(place).st_dev)
     held = max(
         (p for p in mounted if place == p or place.startswith(p.rstrip("/") + "/")),

@@ -13,7 +13,8 @@ from collections.abc import Mapping
 from typing import Any, Callable
 
 STATIC, STATIC_FILE = "MINIO_KMS_SECRET_KEY", "MINIO_KMS_SECRET_KEY_FILE"
-# Each key source, with the environment variables that enable it.
+# The sources from which MinIO can get its encryption key, each with the environment variables that
+# enable it.
 SERVICES = {
     "a static key": (STATIC, STATIC_FILE),
     "KES": ("MINIO_KMS_KES_ENDPOINT",),
@@ -36,7 +37,10 @@ def digest(key: str) -> str:
 
 
 def found(environment: Mapping[str, str], read: Callable[[str], str]) -> dict[str, str]:
-    """Return a server's key source (`service`), and the `digest` and `file` of a static key.
+    """Return where a MinIO server with this environment gets its encryption key from.
+
+    `service` is a KMS or a static key. For a static key, `digest` is its fingerprint, and `file` is
+    the file that holds it.
 
     All three are empty if encryption is off. `read` returns a file's text, or "" if the file is
     missing. MinIO treats a missing key file as no key.

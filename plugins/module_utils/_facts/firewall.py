@@ -12,7 +12,8 @@ from collections.abc import Iterable
 from typing import Any
 
 TABLE = ("inet", "oracle1_minio")
-# The symlink that enables the unit which loads the table at boot.
+# Path of the symlink that exists if minio-firewall.service is enabled. That unit loads our nftables
+# rules at boot.
 AT_BOOT = "/etc/systemd/system/sysinit.target.wants/minio-firewall.service"
 
 UFW, UFW_RULES = "/usr/sbin/ufw", "/etc/ufw/user.rules"
@@ -36,7 +37,8 @@ def opened(rules: Iterable[str], application: str) -> list[str]:
     """Parse the ports allowed for an application profile from ufw's rules file."""
     found: set[str] = set()
     for line in rules:
-        # ### tuple ### allow tcp 9000,9010 0.0.0.0/0 any 0.0.0.0/0 oracle1-minio - in
+        # Each rule in ufw's file has a summary line, in which word 10 is the application profile:
+        # "### tuple ### allow tcp 9000,9010 0.0.0.0/0 any 0.0.0.0/0 oracle1-minio - in"
         words = line.split()
         if words[:4] == ["###", "tuple", "###", "allow"] and words[9:10] == [application]:
             found.update(f"{port}/{words[4]}" for port in words[5].split(","))
@@ -44,7 +46,7 @@ def opened(rules: Iterable[str], application: str) -> list[str]:
 
 
 def state() -> dict[str, Any]:
-    """Return the state of our nftables table, as in `parse`.
+    """Return which of our nftables rules are loaded, in the format that `parse` describes.
 
     The table counts as not loaded if it would not be loaded at the next boot.
     """

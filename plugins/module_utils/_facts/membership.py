@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read a host's record of the cluster members, and which components the host runs.
+"""Read the list of cluster members stored on this host, and detect which services the host runs.
 
 Standard library only.
 """
@@ -22,7 +22,7 @@ _HOST = re.compile(r"^https?://\[?(.*?)\]?(?::\d+)?/")
 
 
 def found() -> dict[str, Any]:
-    """Return the recorded cluster members and this host's components, for member_info."""
+    """Return the result of the member_info module: the stored member list and local services."""
     pools = system.pools(
         system.read_text("/etc/default/minio"), system.read_text("/etc/minio/config.yml")
     )

@@ -24,22 +24,24 @@ UNITS = "/etc/systemd/system"
 PACKAGED = "/lib/systemd/system"
 # Data directory of the distribution's Prometheus package.
 SAMPLES = "/var/lib/prometheus/metrics2"
-# The path of our mc, and the path where distribution packages install theirs.
+# Paths of the `mc` command: where this collection installs the MinIO client, and where distribution
+# packages install an `mc`, usually Midnight Commander.
 CLIENTS = ("/usr/local/bin/mc", "/usr/bin/mc")
-# Backups of the files that we replaced, one directory per service. May contain secrets.
+# Directory for backups of the files that existed before our roles replaced them, with one
+# subdirectory per service. The backups can contain secrets.
 BEFORE = "/var/lib/oracle1-minio/before"
 
 
 class Program(NamedTuple):
-    """The paths and glob patterns that belong to one service."""
+    """The paths that show who installed a service such as nginx, and the paths to back up."""
 
-    # A file that marks the installation as ours. `sign` is a text that the file must contain, for
-    # files that other installations have too.
+    # Path of a file which shows that this collection installed the service. If other installers
+    # create the same path, the file must also contain the text in `sign`.
     mark: str
     sign: str
-    # Paths that exist if the service is in use.
+    # Glob patterns of files which show that another tool has set up the service.
     traces: tuple[str, ...]
-    # Paths that our roles overwrite or remove.
+    # Paths that our roles overwrite or remove. They are backed up before the first installation.
     replaced: tuple[str, ...]
     # Paths of data that is too large to back up. Uninstalling keeps this data if it existed before
     # this collection installed the service.
@@ -83,13 +85,13 @@ PROGRAMS = {
     "prometheus-node-exporter": _monitoring("prometheus-node-exporter"),
     "grafana-server": Program("/etc/grafana/minio_admin_password", "", ("/usr/sbin/grafana",), ()),
 }
-# Services that count as installed by another tool if they are running. Their packages start them
-# on installation, but our role prevents that start.
+# Services that, if found running, must have been set up by another tool. Their Debian packages
+# start them on installation, but our role suppresses that start.
 USED_IF_RUNNING = ("prometheus", "prometheus-alertmanager", "prometheus-node-exporter")
 
 
 def state() -> dict[str, dict[str, Any]]:
-    """Return the ownership of each service.
+    """Return, for MinIO, nginx and each monitoring service, who installed it and who uses it.
 
     `ours`: this collection manages it. `before`: it was installed earlier, so uninstalling keeps
     it. `used`: evidence that another application uses it.
@@ -118,7 +120,7 @@ def is_ours(name: str) -> bool:
 
 
 def used(name: str) -> list[str]:
-    """Return up to three files or units which show that other software uses the service."""
+    """Return up to three files or units which show that another tool has set up this service."""
     found = [path for pattern in PROGRAMS[name].traces for path in sorted(glob.glob(pattern))]
     if name == "nginx":
         # Ignore the default site, which every nginx package ships.

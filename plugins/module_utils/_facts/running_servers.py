@@ -23,13 +23,14 @@ from .drives import mounts, read_format
 from .encryption import STATIC, STATIC_FILE
 from .system import read_text
 
-# Directory of container secrets. Upstream's image sets *_FILE variables to names relative to it,
-# even if the files do not exist.
+# Directory in which a container finds its secrets. MinIO's container image sets variables such as
+# MINIO_ROOT_USER_FILE to file names relative to this directory.
 _SECRETS = "/run/secrets"
 _SWITCHES = frozenset("json quiet anonymous no-compat strict-s3-compat".split())
 _ENDPOINT = re.compile(r"^https?://(?P<host>\[[^]]+\]|[^/:]+)(?::(?P<port>\d+))?(?P<path>/.*)$")
 _RANGE = re.compile(r"\{([0-9a-fA-F]+)\.\.\.([0-9a-fA-F]+)\}")
-# Patterns that identify a process's supervisor from its cgroup path. The innermost match wins.
+# Patterns that tell from a process's cgroup path what started it: a container engine or systemd. If
+# several match, the one furthest right in the path wins.
 _SUPERVISORS = (
     ("podman", re.compile(r"libpod-([0-9a-f]{64})")),
     ("docker", re.compile(r"docker[-/]([0-9a-f]{64})")),
@@ -39,7 +40,7 @@ _SUPERVISORS = (
 
 
 def find(proc: str = "/proc") -> list[dict[str, Any]]:
-    """Return one entry per server process, with the keys that running_servers_info documents."""
+    """Describe each running MinIO server process, in the format of running_servers_info."""
     found = []
     for pid in sorted(map(int, filter(str.isdigit, os.listdir(proc)))):
         directory = os.path.join(proc, str(pid))
@@ -99,7 +100,7 @@ def _describe(
 
 
 def _owner(status: str, kind: str, entry: Callable[[int], Any]) -> str:
-    """Return the host's name for a process's effective user or group, or "" if it has none.
+    """Return the name of a process's effective user or group, or "" if the id has no name here.
 
     `status` is the text of /proc/PID/status.
     """
@@ -118,20 +119,26 @@ def _environment(directory: str, root: str) -> dict[str, str]:
     if file:
         found.update(parse_systemd(read_text(_inside(root, file))))
     if STATIC_FILE in found:
-        # Replace the encryption key's file name with the key itself: other hosts do not have the
-        # file, and the data is unreadable without the key.
+        # Replace MINIO_KMS_SECRET_KEY_FILE with the encryption key that it points to. The cluster's
+        # data is unreadable without the key, and other hosts do not have the file.
         key = read_text(_inside(root, found.pop(STATIC_FILE))).strip()
         found.update({STATIC: key} if key else {})
     return found
 
 
 def _inside(root: str, name: str) -> str:
-    """Resolve a file name in the server's root. A relative name is a container secret."""
+    """Return the host's path of a file that a MinIO process sees as `name`, even in a container.
+
+    `root` is /proc/PID/root. A relative name refers to the container's /run/secrets.
+    """
     return root + (name if name.startswith("/") else f"{_SECRETS}/{name}")
 
 
 def _credential(environment: Mapping[str, str], root: str, *names: str) -> str:
-    """Read a credential from MINIO_NAME_FILE or MINIO_NAME, trying each name in order."""
+    """Return the first credential that is set in MINIO_<name>_FILE or MINIO_<name>.
+
+    Returns MinIO's default if none of the `names` is set.
+    """
     for name in names:
         file = environment.get(f"MINIO_{name}_FILE")
         value = read_text(_inside(root, file)).strip() if file else ""
@@ -176,7 +183,7 @@ def _numbers(first: str, last: str) -> list[str]:
 
 
 def own_paths(volumes: Sequence[str], port: int) -> list[str]:
-    """Return the drive paths that may belong to the server that listens on this port."""
+    """Return the drive paths in MINIO_VOLUMES, except those in URLs with a different port."""
     found = []
     for volume in itertools.chain.from_iterable(map(expand, volumes)):
         endpoint = _ENDPOINT.match(volume)
@@ -214,7 +221,7 @@ def outer_path(
 
 
 def _holding(path: str, places: Mapping[str, str]) -> str | None:
-    """Return the key of the deepest directory in `places` that contains the path."""
+    """Return the key of the deepest directory in the dict `places` that contains `path`."""
     above = {
         key: place
         for key, place in places.items()
@@ -228,7 +235,10 @@ def _join(directory: str, below: str) -> str:
 
 
 def supervisor(cgroup: str) -> dict[str, str]:
-    """Return the kind of a process's supervisor, and the unit or container name to stop."""
+    """Tell from a process's cgroup whether systemd, Docker, Podman or Kubernetes started it.
+
+    Returns that `kind`, and the `name` of the unit or container.
+    """
     found = [
         (match.start(), kind, match.group(1))
         for line in cgroup.splitlines()[-1:]
@@ -242,7 +252,7 @@ def supervisor(cgroup: str) -> dict[str, str]:
 
 
 def _container(engine: str, identifier: str) -> str:
-    """Return the container's name, which survives recreation. Falls back to its id."""
+    """Ask Docker or Podman for a container's name. Return the container's id if that fails."""
     try:
         done = subprocess.run(
             [engine, "inspect", "--format", "{{.Name}}", identifier],

@@ -47,8 +47,8 @@ GO_ARCHITECTURES = {
 }
 _TCP_LISTEN = "0A"
 _STA_UNSYNC = 0x40
-# Matches the template path that cloud-init puts in the header of /etc/hosts if it regenerates the
-# file at each boot.
+# Matches the path of cloud-init's template for /etc/hosts. The header of /etc/hosts names this path
+# if cloud-init regenerates the file at each boot.
 HOSTS_TEMPLATE = re.compile(r"/etc/cloud/templates/hosts\.\w+\.tmpl")
 _OUR_BLOCK = re.compile(
     r"^# BEGIN MinIO nodes of .*?^# END MinIO nodes of [^\n]*", re.DOTALL | re.MULTILINE
@@ -91,8 +91,8 @@ def pools(environment: str, configuration: str) -> list[list[str]]:
             found.append([])
         elif found and line.startswith(("  - ", "    - ")):
             found[-1].append(line.strip()[2:].strip("'\""))
-    # MINIO_VOLUMES takes precedence over config.yml, because one of the two can be left over from
-    # an earlier pool layout.
+    # The pools are listed either in MINIO_VOLUMES or in MinIO's config.yml. If both exist, one is
+    # left over from an earlier pool layout, and MINIO_VOLUMES wins.
     volumes = parse_systemd(environment).get("MINIO_VOLUMES", "")
     return [[argument] for argument in volumes.split()] or found
 
@@ -107,7 +107,7 @@ def cluster(unit: str) -> str:
 
 
 def is_former(unit: str) -> bool:
-    """Return whether version 0.1.0 of the minio_server role wrote this unit."""
+    """Return whether version 0.1.0 of this collection wrote the given text of minio.service."""
     return bool(cluster(unit)) and "\nAssertPathIsMountPoint=" in unit
 
 
@@ -115,7 +115,8 @@ def synchronized() -> bool | None:
     """Return whether NTP synchronizes the kernel's clock, or None if that is unknown."""
     if sys.maxsize <= 2**32:
         return None
-    # struct timex on 64-bit systems: `modes` is at offset 0 (0 = read only), `status` at 40.
+    # Allocate a zeroed `struct timex` for adjtimex(2). With `modes` = 0 the call only reads the
+    # clock's state. On 64-bit systems, the `status` field is at byte 40.
     timex = ctypes.create_string_buffer(512)
     try:
         state = ctypes.CDLL(None, use_errno=True).adjtimex(timex)
@@ -175,7 +176,7 @@ def environment_of_services() -> str:
 
 
 def proxied(names: Sequence[str], environment: str) -> list[str]:
-    """Return the names that a service with this environment would reach through an HTTP proxy."""
+    """Return the host names that a service with this environment would reach via an HTTP proxy."""
     lines = (line.partition("=") for line in environment.splitlines())
     given = {name.lower(): value for name, _equals, value in lines}
     if not (given.get("http_proxy") or given.get("https_proxy")):
@@ -262,7 +263,7 @@ def unit_of(groups: str) -> str | None:
 
 
 def _sockets() -> dict[int, str]:
-    """Return systemd's socket units by port."""
+    """Map each port on which systemd itself listens to the name of the socket unit."""
     command = ["systemctl", "list-sockets", "--no-legend", "--no-pager", "--full"]
     done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, check=False)
     words = [line.split() for line in done.stdout.decode().splitlines()]
@@ -274,7 +275,7 @@ def _sockets() -> dict[int, str]:
 
 
 def addresses() -> list[str]:
-    """The addresses of this host, loopback excluded."""
+    """Return this host's IPv4 and IPv6 addresses, without the loopback addresses."""
     found = set()
     lines = read_text("/proc/net/fib_trie").splitlines()
     for previous, line in zip(lines, lines[1:]):
@@ -306,7 +307,7 @@ def outside(address: str, networks: Sequence[str]) -> str:
 
 
 def silent(places: Sequence[str], timeout: float) -> list[str]:
-    """Return the "ADDRESS PORT" targets that neither accept nor refuse a TCP connection.
+    """Return the "ADDRESS PORT" targets to which a TCP connection times out or has no route.
 
     Targets are probed in parallel. A name that does not resolve yet is not reported.
     """
@@ -368,7 +369,7 @@ def resolve(names: Sequence[str], timeout: float) -> list[dict[str, Any]]:
 def lost_at_boot(
     names: Sequence[str], hosts: str, read: Callable[[str], str] = read_text
 ) -> list[str]:
-    """Return the names that cloud-init will remove from /etc/hosts at the next boot."""
+    """Return the host names that cloud-init will remove from /etc/hosts at the next boot."""
     template = HOSTS_TEMPLATE.search(hosts)
     kept = _named(read(template.group())) if template else _named(hosts)
     return [name for name in dict.fromkeys(names) if name in _named(hosts) - kept]
@@ -406,7 +407,7 @@ def _named(hosts: str) -> set[str]:
 
 
 def certificates(directory: str) -> dict[str, Any]:
-    """Describe MinIO's certificate directory.
+    """Return the certificates in MinIO's certificate directory, and the permissions of its files.
 
     `ca`, `extra` and `certificate` are PEM texts. `files` lists each file's mode, owner and group.
     """

@@ -25,7 +25,7 @@ OURS = "this host"
 
 
 def holder(address: str, timeout: float) -> str:
-    """Return who holds the address: OURS, another machine's MAC address, or "" for nobody.
+    """Return who has the IP address: "this host", another machine's MAC address, or "" if unused.
 
     Other machines are found by ARP, so for IPv6 only this host is detected.
     """
@@ -47,7 +47,7 @@ def holder(address: str, timeout: float) -> str:
 
 
 def rivals(address: str, timeout: float) -> list[str] | None:
-    """Return the MAC addresses of other machines that also answer ARP for a local address.
+    """Detect an IP address conflict: return the MACs of other machines with this host's address.
 
     Returns None if this host does not hold the address.
     """
@@ -66,7 +66,10 @@ def rivals(address: str, timeout: float) -> list[str] | None:
 
 
 def router_ids(settings: str | None = None) -> list[int]:
-    """Return the VRRP router ids in keepalived's default configuration, which we do not manage."""
+    """Return the VRRP router ids that another keepalived setup uses in keepalived.conf.
+
+    This collection runs keepalived with a separate configuration file.
+    """
     text = read_text(KEEPALIVED) if settings is None else settings
     return [int(one) for one in re.findall(r"^\s*virtual_router_id\s+(\d+)", text, re.MULTILINE)]
 

@@ -1,7 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Repair outdated copies of bucket settings. Only the patched server's heal does this itself.
+"""Repair bucket settings (policy, tags etc.) that a drive missed while it was offline.
+
+This is needed for MinIO releases without our patches, whose heal skips bucket settings.
 
 MinIO stores all settings of a bucket in one object, and rewrites the whole object when one setting
 changes. So the repair writes one setting again with its current value. MinIO does not lock the
@@ -20,7 +22,8 @@ from .health import Node
 
 FILES = "buckets/*/.metadata.bin/xl.meta"
 COPY = re.compile(r"/\.minio\.sys/buckets/([^/]+)/\.metadata\.bin/xl\.meta$")
-# Bucket sub-resources whose GET response is a valid PUT body, and which can be deleted when unset.
+# The bucket settings that can be written back unchanged to make MinIO update all drives: the GET
+# response is a valid PUT body, and DELETE succeeds if the setting is unset.
 SETTINGS = ("tagging", "policy", "encryption")
 
 
@@ -49,7 +52,10 @@ def _written(content: bytes) -> int | None:
 def _repair(
     nodes: Sequence[Node], account: tuple[str, str], act: bool = True
 ) -> tuple[list[str], dict[str, str]]:
-    """Raises Problem if the drives cannot be compared."""
+    """Repair outdated bucket settings. Return the repaired buckets, and the errors by bucket.
+
+    Raises Problem if the drives cannot be compared.
+    """
     serving = [node for node in nodes if node.cluster().status == 200]
     if not serving:
         raise Problem("no node is healthy", attempt="compare the bucket settings")
@@ -63,7 +69,7 @@ def _repair(
         raise Problem("a drive is offline", attempt="compare the bucket settings")
     repaired, failed = [], {}
     for bucket in outdated(files, min(sizes)):
-        # A drive may still have the settings of a deleted bucket.
+        # Skip a deleted bucket whose settings are still on a drive.
         if serving[0].s3("HEAD", bucket, {}, account).status == 404:
             continue
         reason = _save_again(serving, account, bucket) if act else ""
@@ -77,7 +83,10 @@ def _repair(
 def repair(
     nodes: Sequence[Node], account: tuple[str, str], act: bool = True
 ) -> tuple[list[str], list[str]]:
-    """Return the repaired buckets and the error messages. With `act` false, only report."""
+    """Rewrite the settings of each bucket whose copies differ between the drives.
+
+    Returns the repaired buckets and the error messages. If `act` is false, nothing is written.
+    """
     try:
         repaired, failed = _repair(nodes, account, act)
     except Problem as problem:
@@ -86,7 +95,9 @@ def repair(
 
 
 def _save_again(nodes: Sequence[Node], account: tuple[str, str], bucket: str) -> str:
-    """Rewrite the setting that most nodes agree on. Return an error message, or "".
+    """Write one bucket setting back unchanged, so that MinIO updates the copies on all drives.
+
+    Uses a value that most nodes agree on. Returns an error message, or "".
 
     Nodes respond from memory, so a node that missed a change may report no settings at all.
     """

@@ -1,7 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The service minio-healer: heals unpatched releases after an outage, and runs the scrub.
+"""The minio-healer service: starts MinIO heals after an outage, and periodic scrubs (deep scans).
+
+Heals after an outage are needed only for MinIO releases without our patches.
 
     python3 -m module_utils._node.healer SETTINGS.json
 
@@ -32,19 +34,20 @@ from .outages import Outages
 INTERVAL, HEARTBEAT = 3.0, 60.0
 # Seconds until the next attempt after a heal was interrupted or could not start.
 RETRY = 10.0
-# Seconds to wait for another client's heal that blocks ours. After that it counts as abandoned and
-# is stopped.
+# Seconds to wait if MinIO rejects our heal because another client's heal is running. After this
+# time, the other heal is considered abandoned and is stopped.
 PATIENCE = 900.0
-# Heal attempts before an object counts as failed. Retries are needed because a killed node's locks
-# last up to two minutes.
+# Number of heal attempts before an object is reported as damaged. One is not enough: an intact
+# object fails to heal while a crashed node holds its lock, which lasts up to two minutes.
 ATTEMPTS = 3
-# Seconds until failed objects are retried: SOON if they are healed one by one, LATER if whole
-# buckets must be healed.
+# Seconds before objects that failed to heal are tried again. LATER applies if the retry must scan
+# whole buckets and the objects have used up their ATTEMPTS. Otherwise SOON applies.
 SOON, LATER = 60.0, 3600.0
-# Maximum number of failed objects to remember, and to retry individually instead of by bucket.
+# MOST_FAILED: maximum number of objects that are remembered as failed to heal. MOST_SINGLY: up to
+# this many are retried one by one. If there are more, their whole buckets are healed.
 MOST_FAILED, MOST_SINGLY = 1000, 50
-# Minimum size in bytes that an object counts as in the rate limit of the scrub (periodic deep
-# scan).
+# Minimum bytes that each object counts towards the MiB/s limit of the scrub (periodic deep scan),
+# so that a scrub of many small objects is throttled too.
 SMALLEST = 4 * 2**20
 # Maximum seconds to pause between reads of heal results. MinIO discards a finished heal, including
 # unread results, after ten minutes.
@@ -56,7 +59,7 @@ REPAIR, RECHECK, SCRUB = "repair", "recheck", "scrub"
 
 @dataclass
 class Settings:
-    """The contents of SETTINGS.json.
+    """The configuration of minio-healer, from the JSON file named on its command line.
 
     accounts: pairs of access key and secret key. The first pair that works is used.
     repair: whether to heal after outages.
@@ -94,13 +97,13 @@ class State:
 
     @property
     def unsure(self) -> bool:
-        """Whether a failed object has retries left, because it may only have been locked."""
+        """Whether any object that failed to heal has fewer than ATTEMPTS attempts so far."""
         return any(attempts < ATTEMPTS for attempts, _reason in self.failed.values())
 
 
 @dataclass
 class Job:
-    """A list of paths to heal in order.
+    """A queue of buckets or prefixes that MinIO is asked to heal, one at a time.
 
     resumes: no results are read before this time.
     paced_until: when the results read so far would have finished at the scrub's rate limit.
@@ -151,7 +154,10 @@ class Healer:
         outages.healed(redundancy.last_heal(self.settings.directory))
 
     def _select_account(self) -> dict[str, Any]:
-        """Select the first credentials that work. Return the server info, or {} if none do."""
+        """Try the configured access keys, and keep the first that MinIO accepts.
+
+        Returns the admin API's server info, or {} if no key works.
+        """
         for access_key, secret_key in self.settings.accounts:
             info, error = self.node.info(access_key, secret_key)
             if not error:
@@ -161,7 +167,10 @@ class Healer:
         return {}
 
     def _choose(self) -> None:
-        """Start the most urgent heal job. An outage cancels the running job; it restarts later."""
+        """Pick the next job: a heal after an outage, else a retry of failed objects, else a scrub.
+
+        An outage cancels the running job, which is started again later.
+        """
         state, now = self.state, time.time()
         if state.outages.since or state.outages.degraded:
             if not state.outages.due(now):
@@ -210,7 +219,7 @@ class Healer:
         return heal
 
     def _advance(self, job: Job) -> None:
-        """Read the next results of the job's heal."""
+        """Start MinIO's heal of the job's current path if needed, and read one batch of results."""
         if job.heal is None:
             info = self._select_account()
             if not info or find_problems(info):
@@ -231,7 +240,8 @@ class Healer:
         if status["Summary"] == "stopped":
             raise Problem(status.get("Detail") or "the server stopped the heal")
         if job.kind != REPAIR:
-            # MinIO pauses a heal while 1,000 results are unread, so reading slowly throttles it.
+            # Enforce the scrub's MiB/s limit by delaying the next read of results. This works
+            # because MinIO pauses a heal while 1,000 results are unread.
             size = sum(max(item.get("objectSize") or 0, SMALLEST) for item in items)
             seconds = size / 2**20 / self.settings.scrub_mib_per_second
             job.paced_until = max(job.paced_until, time.time()) + seconds
@@ -270,7 +280,8 @@ class Healer:
         for name in state.failed.keys() - before.keys():
             self._say(f"cannot heal {name}: {job.failed[name]}")
         if job.kind == REPAIR:
-            # Poll again first, so that an outage during the heal is not marked as healed.
+            # Check the cluster once more before recording the heal as done. An outage that began
+            # during the heal needs another heal.
             self._observe()
             state.outages.healed(job.began)
             self._say(f"healed the cluster in {time.time() - job.began:.0f} s")
@@ -285,7 +296,7 @@ class Healer:
             self.job.resumes = job.paced_until
 
     def status(self) -> dict[str, Any]:
-        """Return the status that redundancy.py and the minio_prometheus collector read."""
+        """Return the content of status.json: pending heals, damaged objects and the last scrub."""
         state, outages = self.state, self.state.outages
         reasons = {
             "a node or drive is offline or healing": outages.degraded,
@@ -305,8 +316,9 @@ class Healer:
 
     def _save(self) -> None:
         state, status = asdict(self.state), self.status()
-        # Ignore these timestamps when deciding whether to save, because they change at every poll.
-        # If saved values are outdated, the healer at worst heals more after a restart.
+        # These timestamps change at every poll, so a change in them alone does not trigger a write
+        # of the state file. If the saved ones are old, the healer at worst runs an extra heal after
+        # it restarts.
         moving = {"checked": 0, "started": 0, "ended": 0}
         essence = json.dumps([{**state, "outages": {**state["outages"], **moving}}, status])
         if essence != self._saved[0] or time.monotonic() - self._saved[1] > HEARTBEAT:
@@ -324,7 +336,10 @@ class Healer:
 
 
 def paths_of(names: Mapping[str, Any]) -> list[str]:
-    """Return the heal paths that cover these objects. .minio.sys needs a cluster-wide heal."""
+    """Return the buckets or prefixes to heal in order to retry the named objects.
+
+    An object in MinIO's internal bucket .minio.sys needs a heal of the whole cluster, path "".
+    """
     paths = set()
     for name in names:
         bucket, _slash, key = name.partition("/")
@@ -334,7 +349,10 @@ def paths_of(names: Mapping[str, Any]) -> list[str]:
 
 
 def load(directory: str) -> State:
-    """Load the saved state. If there is none, past outages are unknown, so a heal is due."""
+    """Load the healer's state.json. If it is missing or invalid, start with a heal due.
+
+    Without the file, the healer cannot know whether there was an outage.
+    """
     try:
         with open(os.path.join(directory, "state.json"), encoding="utf-8") as file:
             saved = json.load(file)

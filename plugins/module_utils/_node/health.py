@@ -22,7 +22,8 @@ from .._api.errors import Problem, rejected
 from .._api.signature import expected_region, sign, target
 from . import inspection
 
-# MinIO responds within its own deadline of 10 s (MINIO_API_CLUSTER_DEADLINE).
+# HTTP timeout in seconds. It is longer than MinIO's own 10 s deadline for the cluster health check
+# (MINIO_API_CLUSTER_DEADLINE), so that MinIO's response arrives first.
 TIMEOUT = 15
 LIVE = "/minio/health/live"
 HEALTH = "/minio/health/cluster"
@@ -75,7 +76,8 @@ class Node:
         self.host, self.port = parts.hostname, parts.port or (443 if self.tls else 80)
         self.netloc = parts.netloc
         self.ca_path, self.timeout = ca_path, timeout
-        # S3 signatures include the region. A server in another region names it in its error.
+        # The region for S3 signatures. If the server uses another region, its error response names
+        # that region, and `s3` switches to it.
         self._region = "us-east-1"
 
     def get(self, path: str, headers: Mapping[str, str] | None = None) -> Answer:
@@ -84,7 +86,7 @@ class Node:
     def send(
         self, method: str, path: str, headers: Mapping[str, str] | None = None, body: bytes = b""
     ) -> Answer:
-        """Send one request. A network error is returned as an Answer with status 0."""
+        """Send one HTTP request. A network error does not raise: the result then has status 0."""
         connection: http.client.HTTPConnection
         try:
             if self.tls:
@@ -115,7 +117,7 @@ class Node:
             connection.close()
 
     def live(self) -> Answer:
-        """Query the liveness check. A patched server reports pending repairs in its headers."""
+        """GET /minio/health/live. With our patches, the response headers count pending repairs."""
         return self.get(LIVE)
 
     def cluster(self) -> Answer:
@@ -136,12 +138,12 @@ class Node:
     def drives(
         self, access_key: str, secret_key: str, waiting: Collection[str] = ()
     ) -> tuple[list[str], str]:
-        """Return the node and drive problems that this node reports, and the query's error."""
+        """Return (messages about offline nodes and failed drives, error of the request or "")."""
         info, error = self.info(access_key, secret_key)
         return find_problems(info, waiting), error
 
     def present(self, access_key: str, secret_key: str) -> tuple[set[str], str]:
-        """Return the drives that their own nodes report as ok, and the query's error.
+        """Return (the cluster's drives in state "ok", error of the request or "").
 
         Each drive is `host:port/path`, or only the path in a single-node cluster.
         """
@@ -155,7 +157,7 @@ class Node:
         return {str(drive.get("endpoint")).rpartition("://")[2] for drive in found}, error
 
     def members(self, access_key: str, secret_key: str) -> tuple[set[str], str]:
-        """Return the names of all nodes in this node's pool list, and the query's error."""
+        """Return (the host names of all nodes that this node knows, error of the request or "")."""
         info, error = self.info(access_key, secret_key)
         return {_name(server) for server in info.get("servers") or []}, error
 
@@ -170,7 +172,7 @@ class Node:
     def inspect(
         self, access_key: str, secret_key: str, files: str
     ) -> tuple[dict[str, bytes], Answer]:
-        """Fetch the files under .minio.sys that match a pattern, from all drives."""
+        """Download the files that match a pattern in MinIO's .minio.sys, from every drive."""
         answer = self._inspect(access_key, secret_key, files)
         return inspection.files(answer.body) if answer.status == 200 else {}, answer
 
@@ -199,7 +201,7 @@ class Node:
     def heal(
         self, access_key: str, secret_key: str, path: str, query: Mapping[str, str], body: Any
     ) -> Answer:
-        """Start a heal or read its results. _api/heals.py describes the protocol."""
+        """Call MinIO's admin heal API: with a `body` to start a heal, without to read results."""
         data = b"" if body is None else json.dumps(body).encode()
         sent = target(HEAL + path, query)
         return self._signed("POST", sent, access_key, secret_key, data)
@@ -207,7 +209,7 @@ class Node:
     def _signed(
         self, method: str, sent: str, access_key: str, secret_key: str, body: bytes = b""
     ) -> Answer:
-        """Send one signed request."""
+        """Send one admin API request, signed with AWS Signature Version 4."""
         now = time.gmtime()
         headers = sign(method, self.netloc, sent, access_key, secret_key, now, body)
         return self.send(method, sent, headers, body)

@@ -31,19 +31,25 @@ from collections.abc import Sequence
 FILE = ".minio.sys/format.json"
 PATH = "/minio/admin/v3/inspect-data"
 _PIECE, _TAG, _HEAD = 16384, 16, 33
-# Number of final 16 KiB chunks to decrypt. A zip lists its file names at the end, and five chunks
-# hold the names for several hundred drives.
+# Number of 16 KiB chunks to decrypt at the end of the zip file when only its file names are needed.
+# A zip lists its names at the end, and five chunks cover several hundred drives.
 _WANTED_PIECES = 5
 
 
 def drives(answer: bytes) -> set[str]:
-    """Return the drives as `host:port/path`. Raises ValueError for an invalid response."""
+    """Return the drives (`host:port/path`) that supplied a file to an inspect-data response.
+
+    Raises ValueError if the response is invalid.
+    """
     names = _open(answer, _WANTED_PIECES).namelist()
     return {name[: -len(FILE) - 1] for name in names if name.endswith(f"/{FILE}")}
 
 
 def files(answer: bytes) -> dict[str, bytes]:
-    """Return all files by name. Each name starts with its drive. Raises ValueError if invalid."""
+    """Unpack a response of MinIO's inspect-data API into {drive and file path: content}.
+
+    Raises ValueError if the response is invalid.
+    """
     archive = _open(answer, len(answer))
     return {name: archive.read(name) for name in archive.namelist()}
 
@@ -58,7 +64,7 @@ def _open(answer: bytes, pieces: int) -> zipfile.ZipFile:
 
 
 def _decrypt(key: bytes, data: bytes, pieces: int) -> bytes:
-    """Decrypt only the last `pieces` chunks. Earlier chunks are replaced by zeros."""
+    """Decrypt the last `pieces` chunks of AES-GCM data. To save time, return zeros for the rest."""
     rounds = _round_keys(key)
     starts = range(0, len(data), _PIECE + _TAG)
     clear = bytearray()
@@ -98,7 +104,7 @@ def _substitutions() -> bytes:
 
 _BOX = _substitutions()
 _DOUBLED = bytes(_times_two(value) for value in range(256))
-# The source index of each byte in the ShiftRows step.
+# Lookup table for the ShiftRows step of AES: the input position of each output byte.
 _SHIFTED = tuple((4 * (column + row) + row) % 16 for column in range(4) for row in range(4))
 
 

@@ -23,7 +23,7 @@ from typing import Any
 
 SETTINGS = "/etc/nginx/minio_lb.json"
 INTERVAL = 0.5
-# Maximum seconds to wait for running requests to finish while new requests are paused.
+# Maximum seconds to wait for in-flight requests to finish while nginx holds back new requests.
 HOLD_WAIT = 10.0
 
 
@@ -32,7 +32,7 @@ class CannotDrain(Exception):
 
 
 def read(path: str) -> dict[str, Any] | None:
-    """Read the settings file. Returns None if the minio_lb role has not run on this host."""
+    """Read the JSON file in which the minio_lb role lists nginx's nodes. None if it is missing."""
     try:
         with open(path, encoding="utf-8") as stream:
             return json.load(stream)
@@ -50,13 +50,19 @@ def drained(settings: Mapping[str, Any]) -> list[str]:
 
 
 def state(path: str = SETTINGS) -> dict[str, Any] | None:
-    """Return the drained nodes and whether requests are paused. None without a load balancer."""
+    """Return which nodes nginx has drained, and whether it is holding back new requests.
+
+    Returns None if this host is not a load balancer.
+    """
     settings = read(path)
     return settings and {"drained": drained(settings), "held": held(settings)}
 
 
 def choose(settings: Mapping[str, Any], nodes: Sequence[str]) -> list[str]:
-    """Return the largest subset of the requested nodes that nginx is configured to drain."""
+    """Return as many of the requested nodes as nginx can drain at the same time.
+
+    nginx can drain only the combinations of nodes that are listed in `settings["groups"]`.
+    """
     unknown = [node for node in nodes if node not in settings["addresses"]]
     if unknown:
         raise CannotDrain(
@@ -65,8 +71,8 @@ def choose(settings: Mapping[str, Any], nodes: Sequence[str]) -> list[str]:
         )
     if nodes and len(set(nodes)) == len(settings["addresses"]):
         raise CannotDrain(f"draining {', '.join(nodes)} would leave no node to serve requests")
-    # Among node groups of equal size, prefer one with the last requested node, because that node is
-    # about to stop.
+    # Find the combinations of nodes that nginx can drain and that contain only requested nodes.
+    # Take the largest. On a tie, prefer one with the last requested node, which stops next.
     fitting = [group for group in [[], *settings["groups"]] if set(group) <= set(nodes)]
     return max(fitting, key=lambda group: (len(group), set(nodes[-1:]) <= set(group)))
 
@@ -81,12 +87,12 @@ def switch(settings: Mapping[str, Any], nodes: Sequence[str]) -> None:
 
 
 def held(settings: Mapping[str, Any]) -> bool:
-    """Return whether requests are currently paused."""
+    """Return whether nginx is currently holding back new client requests."""
     return bool(settings.get("hold")) and _systemctl("is-active", settings["hold"]) == "active"
 
 
 def hold(settings: Mapping[str, Any], wanted: bool) -> None:
-    """Pause all new requests, or release the paused ones.
+    """Make nginx hold back all new requests (`wanted` is true), or let them through again.
 
     If an interrupted run left a pause active, it is restarted with its full timeout.
     """

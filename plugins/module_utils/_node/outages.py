@@ -1,7 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Track which outages this node must heal, based on the admin API's server info. No I/O.
+"""Decide from polls of MinIO's server info whether this node must start a heal after an outage.
+
+This module does no I/O.
 
 For releases without a repair journal. Every heal scans all objects, so only one node heals an
 outage: the node that restarted or lost a drive. If a peer was unreachable but did not restart, as
@@ -17,13 +19,14 @@ from typing import Any
 # Longest tolerated gap between polls, in seconds. After a longer gap, assume that a drive was
 # offline unnoticed.
 BLIND = 180
-# Seconds after an outage until all servers have reconnected all drives. They retry every 15 s.
+# Seconds to wait after an outage before healing, so that every server has reconnected to every
+# drive. MinIO retries the connections every 15 s.
 QUIET = 17
 
 
 @dataclass
 class Outages:
-    """Outage state that survives a restart of the healer. Times are Unix timestamps.
+    """The outages that minio-healer has seen, saved across its restarts. Times are Unix times.
 
     since: start of the oldest outage that this node must heal, or 0.
     ended: when such an outage was last seen.
@@ -41,7 +44,11 @@ class Outages:
     lost: dict[str, float] = field(default_factory=dict)
 
     def observe(self, own: str, info: Mapping[str, Any], asked: float, answered: float) -> None:
-        """Record one poll of the local server, `own` (host:port). `info` is empty if it failed."""
+        """Detect outages from one poll of MinIO's server info. `info` is empty if the poll failed.
+
+        `own` is this node's host:port. `asked` and `answered` are the times of request and
+        response.
+        """
         if asked - self.checked > BLIND:
             self._record_outage(asked, asked)
         servers = {server["endpoint"]: server for server in info.get("servers") or []}
@@ -53,8 +60,8 @@ class Outages:
                     self.lost.setdefault(name, asked)
                 continue
             uptime = server.get("uptime") or 0
-            # Allow 2 s of error: the uptime is in whole seconds, and was read at an unknown moment
-            # during the request.
+            # The server has restarted if its start time (now minus uptime) is later than at the
+            # last poll. Allow 2 s of error, because MinIO reports the uptime in whole seconds.
             restarted = asked - uptime - 2 > self.started.get(name, 0)
             self.started[name] = answered - uptime
             lost = self.lost.pop(name, 0)
@@ -78,7 +85,7 @@ class Outages:
         return bool(self.since) and not self.degraded and settled
 
     def healed(self, began: float) -> None:
-        """Record a finished heal. It covers the outages that ended before it `began`."""
+        """Mark the outages as healed, unless one lasted beyond `began`, the start of the heal."""
         if began >= self.ended:
             self.since = 0.0
 

@@ -33,10 +33,10 @@ SYSTEM = ".minio.sys"
 # Directories on a drive that hold IAM data, server configuration and bucket settings.
 SETTINGS = (f"{SYSTEM}/config", f"{SYSTEM}/buckets")
 UPLOADS = f"{SYSTEM}/multipart"
-# Directory that outdated copies of objects are moved to, with one subdirectory per run. MinIO
-# ignores it.
+# Directory on each drive to which we move outdated copies of objects, so that a decommission cannot
+# bring them back. MinIO ignores this directory.
 ASIDE = f"{SYSTEM}/superseded"
-# Maximum number of object names to return per category.
+# Maximum number of object names in each list of the pool_content_info module's result.
 NAMES = 200
 _DIRECTORY = "__XLDIR__"
 # Matches MinIO's internal state files, which it rewrites constantly and recreates if missing.
@@ -59,7 +59,7 @@ class Listed:
 
 @dataclass
 class Names:
-    """A count of objects, and the names of the first few (at most NAMES)."""
+    """A counter of objects that also keeps the first object names, as examples for the user."""
 
     count: int = 0
     names: list[str] = field(default_factory=list)
@@ -71,7 +71,7 @@ class Names:
 
 
 def folders(drives: Sequence[str]) -> list[str]:
-    """Return the normalized drive paths. Raises Unreadable if one is not a MinIO drive."""
+    """Return the drive paths without trailing slashes. Fail if a drive has no format.json."""
     for drive in drives:
         if not os.path.isfile(os.path.join(drive, SYSTEM, "format.json")):
             raise Unreadable(
@@ -82,7 +82,7 @@ def folders(drives: Sequence[str]) -> list[str]:
 
 
 def walk(top: str) -> Iterator[tuple[str, str]]:
-    """Yield (object, parent) for each object under a directory, as relative paths.
+    """Walk a directory on a MinIO drive, and yield (key, parent key) for each object in it.
 
     `parent` is the object whose key is a path prefix of this one, or "".
     """
@@ -99,7 +99,8 @@ def walk(top: str) -> Iterator[tuple[str, str]]:
         if is_object:
             yield relative, above
         for name, folder in names:
-            # Also descend into names that look like data directories, because a key can be a UUID.
+            # Descend into every subdirectory, even one named like a UUID. MinIO names its data
+            # directories that way, but a part of an object key can be a UUID too.
             if folder:
                 waiting.append((os.path.join(relative, name), relative if is_object else above))
 
@@ -115,7 +116,7 @@ def buckets(drive: str) -> list[str]:
 
 
 def objects(drives: Sequence[str]) -> tuple[Names, Names]:
-    """Return all objects on the drives, and those nested under another object's key."""
+    """Count the objects on the drives. Also count the nested ones: a/b, if a is an object too."""
     found, nested = Names(), Names()
     for drive in drives:
         for bucket in buckets(drive):
@@ -132,7 +133,10 @@ def uploads(drives: Sequence[str]) -> int:
 
 
 def settings(drives: Sequence[str]) -> dict[str, int]:
-    """Return the modification time, in milliseconds, of each settings object's newest copy."""
+    """Return when each of MinIO's IAM, configuration and bucket settings files last changed.
+
+    Times are Unix milliseconds, from the newest copy on these drives.
+    """
     found: dict[str, int] = {}
     for drive in drives:
         for top in SETTINGS:
@@ -164,7 +168,7 @@ def read(drive: str, path: str) -> list[xl_meta.Version]:
 
 
 class Server:
-    """The S3 API of this node."""
+    """An S3 client that lists buckets and object versions through one MinIO node."""
 
     def __init__(self, node: Node, access_key: str, secret_key: str) -> None:
         self._node, self._keys = node, (access_key, secret_key)
@@ -209,7 +213,9 @@ def milliseconds(stamp: str) -> int:
 
 
 def fault(held: Sequence[xl_meta.Version], listed: Sequence[Listed]) -> str:
-    """Compare an object's versions on one drive (`held`) with the S3 listing (`listed`).
+    """Check whether moving an object to another pool would change what clients see.
+
+    `held` are the object's versions on one drive. `listed` are its versions in the S3 listing.
 
     Returns "superseded" if moving them would restore old content, "marker" if it would lose the
     delete marker, and "" if the move is safe.
@@ -230,7 +236,9 @@ def fault(held: Sequence[xl_meta.Version], listed: Sequence[Listed]) -> str:
 
 
 def faults(drives: Sequence[str], server: Server) -> Iterator[tuple[str, str, str]]:
-    """Yield (fault, drive, path) for each object that a decommission would lose or roll back.
+    """Yield (kind of problem, drive, path) for each object that a decommission would corrupt.
+
+    `fault` describes the kinds.
 
     Raises Unreadable.
     """
@@ -248,7 +256,7 @@ def faults(drives: Sequence[str], server: Server) -> Iterator[tuple[str, str, st
 def survey(
     drives: Sequence[str], server: Server | None, wanted: Sequence[str] = (), act: bool = False
 ) -> dict[str, Any]:
-    """Return the result of the pool_content_info module.
+    """Scan the drives of a pool, and return the result of the pool_content_info module.
 
     `wanted` lists settings objects to move to ASIDE, along with superseded objects. Nothing is
     moved unless `act` is true. Without a server, only the contents of the drives are reported.
@@ -278,7 +286,7 @@ def survey(
 
 
 def may_be_set_aside(drive: str, path: str) -> bool:
-    """Whether the object's directory holds only one outdated version, so it is safe to move."""
+    """Whether an object's directory can be moved away: it has one version and no nested objects."""
     return len(read(drive, path)) == 1 and not any(
         key for key, _above in walk(os.path.join(drive, path))
     )

@@ -41,8 +41,8 @@ PROPERTIES = (
     "Group",
     "ActiveEnterTimestampMonotonic",
 )
-# Variables that MinIO does not compare with its peers at startup (skipEnvs in
-# cmd/bootstrap-peer-server.go).
+# Environment variables that are allowed to differ between nodes. At startup, MinIO compares all
+# other MINIO_ variables with its peers (skipEnvs in MinIO's cmd/bootstrap-peer-server.go).
 NOT_COMPARED = frozenset(
     (
         "MINIO_OPTS",
@@ -196,7 +196,7 @@ def mapped(maps: str, path: str) -> bool:
 
 
 def release_of(binary: str) -> str | None:
-    """Return the release that the symlink points to: the name of its target's directory."""
+    """Return the installed release: the directory name of the `binary` symlink's target."""
     target = os.path.realpath(binary)
     return os.path.basename(os.path.dirname(target)) if os.path.isfile(target) else None
 
@@ -224,8 +224,8 @@ def wanted_environment(
     """
     wanted = dict(unit.environment)
     files = [file.lstrip("-") for file in unit.environment_files]
-    # Always read our environment file: a unit that does not load it yet will be replaced before the
-    # next start.
+    # If the loaded unit does not use our environment file, read only that file. Such a unit is from
+    # another installer, and our unit replaces it before the next start.
     for path in files if environment_file in files else [environment_file]:
         is_coming = content is not None and path == environment_file
         wanted.update(parse_systemd((content or "") if is_coming else read_file(path)))
@@ -233,7 +233,7 @@ def wanted_environment(
 
 
 def revision_on_disk(unit: Unit) -> str | None:
-    """Return the revision in the unit file, which may be newer than the one systemd has loaded."""
+    """Read ORACLE1_UNIT_REVISION from the unit file on disk. A new value requires a restart."""
     found = (
         re.findall(rf'^Environment="?{REVISION}=(\w+)', read_file(unit.fragment), re.MULTILINE)
         if unit.fragment
@@ -243,7 +243,7 @@ def revision_on_disk(unit: Unit) -> str | None:
 
 
 def differences(live: Mapping[str, str], wanted: Mapping[str, str]) -> list[str]:
-    """Return the names of the variables that a restart would change.
+    """Return the names of the environment variables that a restart of MinIO would change.
 
     A variable that only the running process has counts only if it starts with MINIO_, because
     systemd adds variables of its own.
@@ -260,7 +260,10 @@ def reasons(
     revision: str | None,
     needs_reload: bool,
 ) -> list[str]:
-    """List the reasons for a restart: `binary`, `unit`, `environment:NAME`. Shows no values."""
+    """List what has changed since MinIO started: `binary`, `unit` or `environment:NAME`.
+
+    The values of environment variables are left out, because they can be secrets.
+    """
     found = [] if same_binary else ["binary"]
     if needs_reload or (revision is not None and live.get(REVISION) != revision):
         found.append("unit")
@@ -268,7 +271,7 @@ def reasons(
 
 
 def settings_change(why: Iterable[str]) -> bool:
-    """Return whether the binary or the environment changed, as opposed to only the unit."""
+    """Return whether the restart reasons include a new MinIO binary or a changed environment."""
     return any(reason == "binary" or reason.startswith("environment") for reason in why)
 
 
@@ -279,7 +282,7 @@ def observe(
     pending: Iterable[str] = (),
     content: str | None = None,
 ) -> dict[str, Any]:
-    """Return the result of the server_info module.
+    """Return the state of MinIO's systemd unit, and whether and why it needs a restart.
 
     `pending` lists restart reasons for changes that the caller is about to make. `content` is the
     future text of the environment file.

@@ -42,7 +42,7 @@ def _signature(signed: str, secret_key: str) -> str:
 
 
 def make(access_key: str, secret_key: str, expires: int) -> str:
-    """Create the token. `expires` is a Unix timestamp."""
+    """Create a JWT with which Prometheus can scrape MinIO. `expires` is a Unix timestamp."""
     parts = (
         {"alg": "HS512", "typ": "JWT"},
         {"iss": "prometheus", "sub": access_key, "exp": expires},
@@ -112,7 +112,8 @@ def run() -> None:
             "reject the token"
         )
     now = int(time.time())
-    # Round down to a whole day, so that check mode and the real run report the same expiry.
+    # Round the token's expiry down to a whole day, so that check mode and the real run report the
+    # same time.
     new = (now + valid) // DAY * DAY
     if path is None:
         module.exit_json(changed=False, token=make(*account, new), expires=_time(new))
@@ -130,7 +131,8 @@ def run() -> None:
         module.load_file_common_arguments(params), False
     )
     expires = _time(new if changed else there)
-    # Return `file` instead of `path`: for `path`, Ansible adds the file's attributes to the result.
+    # Name the result key `file`, not `path`. If a result has the key `path`, Ansible adds the
+    # file's owner, mode and other attributes to it.
     module.exit_json(
         changed=changed or different,
         file=path,

@@ -23,12 +23,13 @@ HEALS = 3
 OPTIONS = {"recursive": True, "remove": True, "scanMode": 1}
 # Seconds that a patched MinIO build needs after its start to connect all drives, with a margin.
 CONNECTED = 2
-# Seconds to wait for the servers' own repairs while a node is initializing or a drive is missing.
+# Maximum seconds to wait for MinIO's automatic repairs if a node or drive is unavailable. The wait
+# is short, because the repairs cannot finish until the node or drive is back.
 BRIEFLY = 20
 
 
 def action(state: str, running: bool) -> str | None:
-    """Return the action that reaches the requested state: "started", "restarted" or None."""
+    """Return what to do with MinIO for the module's `state`: "started", "restarted" or None."""
     if state not in ("started", "restarted"):
         return None
     if not running:
@@ -39,7 +40,10 @@ def action(state: str, running: bool) -> str | None:
 def reach(
     order: Order, action: str | None, unit: process.Unit, params: Mapping[str, Any]
 ) -> tuple[str, str]:
-    """Perform the action and wait. Return the state that the node reached, and a warning or "".
+    """Start or restart MinIO as `action` says, then wait as the module's `state` requires.
+
+    Returns the node's state ("serving", "joined" if it still waits for its peers, or "") and a
+    warning or "".
 
     `params` are the options of the server_restart module.
     """
@@ -48,8 +52,8 @@ def reach(
         try:
             waits = params["heal_timeout"] and unit.running and not order.pools_differ
             if waits and journaled(order) and is_whole(order):
-                # Wait for pending repairs before the quorum check, because a long backlog would
-                # exceed that check's timeout.
+                # Wait for MinIO's pending repairs first. The check that the node can stop also
+                # waits for them, but a long backlog would exceed its timeout.
                 await_repairs(order, params["heal_timeout"])
             restart.prepare_for(order, unit, params["guard"], log_lines)
             if not unit.running:
@@ -59,8 +63,8 @@ def reach(
             )
         except NotServing as error:
             raise restart.RestartRefused(f"{error}. Nothing was restarted") from error
-    # Note whether an unpatched release is being replaced. It keeps no journal of the writes that
-    # drives missed, so a full heal is needed after the restart.
+    # Before the restart, note whether the running MinIO lacks our patches. Such a release does not
+    # record the writes that drives missed, so a full heal must follow the restart.
     unpatched = action == "restarted" and not redundancy.of_server(order.node.live())
     if action:
         guarded = action == "restarted" and params["guard"]
@@ -86,7 +90,9 @@ def reach(
 def wait_until_healthy(
     order: Order, reached: str, scope: str, settle: float, heal_timeout: float, full: bool = False
 ) -> str:
-    """Wait until drives are connected (`settle`) and healed (`heal_timeout`). 0 skips a step.
+    """Wait until the nodes are connected to all drives, then until all objects are healed.
+
+    `settle` = 0 skips the first step, and `heal_timeout` = 0 skips the second.
 
     `full` heals everything, even if all nodes have a repair journal. Returns a warning or "".
     """
@@ -97,7 +103,10 @@ def wait_until_healthy(
 
 
 def restore_redundancy(order: Order, timeout: float, full: bool = False) -> str:
-    """Wait for the servers' own repairs, or heal if that is not enough. Return a warning or ""."""
+    """Restore full redundancy: wait for a patched MinIO to repair itself, or else run a heal.
+
+    Returns a warning about objects that cannot be repaired, or "".
+    """
     if not full and journaled(order):
         whole = is_whole(order)
         try:
@@ -106,8 +115,8 @@ def restore_redundancy(order: Order, timeout: float, full: bool = False) -> str:
                 f"{failed} objects cannot be repaired; run heal.yml to list them" if failed else ""
             )
         except NotServing:
-            # Waiting for repairs failed. With a drive offline that is expected, so heal the online
-            # drives instead. In a healthy cluster it is an error.
+            # MinIO's repairs did not finish in time. If all nodes and drives are online, that is an
+            # error. Otherwise it is expected, so go on and heal the online drives.
             if whole:
                 raise
     began, whole = time.time(), is_whole(order)
@@ -126,7 +135,9 @@ def journaled(order: Order) -> bool:
 
 
 def await_repairs(order: Order, timeout: float) -> int:
-    """Wait until no repairs are pending. Return the number that failed. Raises NotServing.
+    """Wait until no node has pending repairs, and return the number of unrepairable objects.
+
+    Raises NotServing after `timeout` seconds.
 
     An initializing node is skipped, because it repairs nothing until the next node has restarted.
     """
@@ -146,7 +157,7 @@ def await_repairs(order: Order, timeout: float) -> int:
 
 
 def check_use(order: Order, reached: str, scope: str = "all") -> str:
-    """Wait until the nodes in `scope` are connected to all healthy drives.
+    """Wait until the MinIO nodes have connected to all healthy drives in the cluster.
 
     `scope` is `all` (every responding node), `own` (this node) or `others` (its peers, ignoring
     this node's drives). Returns "", or the reason why the nodes cannot be queried.
@@ -171,7 +182,10 @@ def check_use(order: Order, reached: str, scope: str = "all") -> str:
 
 
 def _unused(order: Order, scope: str) -> tuple[list[str], str]:
-    """Return a message for each node in `scope` with unconnected drives, and any query error."""
+    """Return (a message for each node that is not connected to all drives, request error or "").
+
+    `scope` selects the nodes to check, as in `check_use`.
+    """
     who, asked = order.account, order.nodes
     for node in asked:
         good, error = node.present(*who)
@@ -188,12 +202,13 @@ def _unused(order: Order, scope: str) -> tuple[list[str], str]:
         if answer.status in FORBIDDEN:
             return [], f"{node.host}: {answer.text}"
         if answer.status == 200 and node.host in order.behind:
-            # This node runs with a different list of pools, so check it against the drives that it
-            # knows itself.
+            # During a rolling change of the pools, this node runs with a different pool list than
+            # its peers. Expect it to use only the drives of its own pool list.
             found += lacking(node.present(*who)[0], {node.host: used}, hosts)
         elif answer.status == 200:
             seen[node.host] = used
-        # Ignore a peer that does not respond at all: it is down, so it serves no clients.
+        # Report a node that returns an HTTP error. Ignore one that does not respond at all: it is
+        # down, so it serves no clients.
         elif answer.status and node.host in hosts - excused:
             found.append(f"{node.host} returns {answer.text}")
     without = order.node.netloc if scope == "others" else ""
@@ -270,7 +285,7 @@ def heal_once(order: Order, deadline: float, timeout: float) -> dict[str, str]:
     def ask(path: str, query: Mapping[str, str], body: Any) -> Any:
         answer = asked[0].heal(*who, path, query, body)
         while body is not None and answer.status in (0, 503) and asked[1:]:
-            # This node is down or waiting for its peers, so start the heal on the next one.
+            # The node is down or not ready (HTTP 503), so ask the next node to start the heal.
             del asked[0]
             answer = asked[0].heal(*who, path, query, body)
         return answer.json()
@@ -306,5 +321,5 @@ def _follow(running: Heal, deadline: float, timeout: float) -> dict[str, str]:
                 f"{status.get('Detail') or status['Summary']}; raise minio_server_heal_timeout, or "
                 "leave healing to the server with minio_server_heal_timeout: 0"
             )
-        # MinIO pauses the heal at 1,000 unread results, so poll without delay while there are any.
+        # MinIO pauses a heal while 1,000 results are unread. So sleep only if this poll was empty.
         time.sleep(0 if items else POLL_INTERVAL)

@@ -20,11 +20,12 @@ from .health import Answer, Node
 
 DIRECTORY = "/var/lib/minio-healer"
 STATUS = "status.json"
-# Name of the file whose mtime is the start time of the last full heal that a playbook ran from this
-# node.
+# Name of a marker file that tells minio-healer about a full heal run by a playbook, so that the
+# service does not repeat it. The file's mtime is the start time of that heal.
 HEALED = "healed"
 PENDING, SINCE, FAILED = (f"x-minio-repair-{name}" for name in ("pending", "since", "failed"))
-# Seconds after which minio-healer's status file is outdated. The service writes it every minute.
+# Age in seconds at which minio-healer's status file means that the service is not running. The
+# service rewrites the file every minute.
 STALE = 300
 SERVER, HEALER, NOBODY = "server", "healer", "none"
 
@@ -64,7 +65,10 @@ class Backlog:
 
 
 def of_server(live: Answer) -> Backlog | None:
-    """Parse the backlog from a liveness response. None if the release has no repair journal."""
+    """Read the pending repairs from the headers of MinIO's /minio/health/live response.
+
+    Returns None for a release without our patches, which does not send these headers.
+    """
     if PENDING not in live.headers:
         return None
     pending, since, failed = (int(live.headers.get(name, 0)) for name in (PENDING, SINCE, FAILED))
@@ -72,7 +76,10 @@ def of_server(live: Answer) -> Backlog | None:
 
 
 def of_healer(directory: str = DIRECTORY) -> Backlog:
-    """Read minio-healer's status file. A stale file counts as a pending repair."""
+    """Read the pending repairs from the status file of the minio-healer service.
+
+    If the service has stopped updating the file, that is reported as one pending repair.
+    """
     try:
         with open(os.path.join(directory, STATUS), encoding="utf-8") as file:
             status = json.load(file)
@@ -93,7 +100,10 @@ def of_healer(directory: str = DIRECTORY) -> Backlog:
 
 
 def of_node(node: Node, directory: str = DIRECTORY) -> Backlog:
-    """Return this node's pending repairs, plus objects that its deep scan could not repair."""
+    """Return this node's pending repairs, as reported by MinIO or else by minio-healer.
+
+    Objects that minio-healer's deep scan could not repair are always included.
+    """
     healer, server = of_healer(directory), of_server(node.live())
     if server is None:
         return healer
@@ -110,7 +120,7 @@ def record_heal(began: float, directory: str = DIRECTORY) -> None:
 
 
 def last_heal(directory: str = DIRECTORY) -> float:
-    """Return the start time that `record_heal` saved, or 0 if there is none."""
+    """Return when the last full heal that a playbook ran from this node started, or 0."""
     try:
         return os.stat(os.path.join(directory, HEALED)).st_mtime
     except FileNotFoundError:

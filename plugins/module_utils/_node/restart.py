@@ -22,11 +22,11 @@ from .health import Answer, Node, find_problems
 # writes a stack trace to MinIO's log.
 GUARD_INTERVAL = 3.0
 POLL_INTERVAL = 1.0
-# Seconds that a restarted node must have run, while it responds but still waits for its peers, to
-# count as joined.
+# Seconds that a restarted MinIO process must have run to count as "joined": it responds to HTTP,
+# but does not serve S3 yet, because it waits for its peers to restart with the same settings.
 JOINED_AFTER = 5.0
-# Automatic restarts by systemd to tolerate while waiting for MinIO. One exit can be a transient
-# error.
+# Number of times that systemd may restart a crashed MinIO before the start counts as failed. One
+# crash can be a transient error.
 RESTARTS_TOLERATED = 1
 
 
@@ -66,18 +66,18 @@ class Order:
 
     @property
     def nodes(self) -> list[Node]:
-        """This node, then its peers."""
+        """HTTP clients for all nodes of the cluster, with the local node first."""
         return [Node(endpoint, self.ca_path) for endpoint in (self.endpoint, *self.peers)]
 
     @property
     def account(self) -> tuple[str, str]:
-        """The credentials for admin requests: the given keys if they are valid, else root's."""
+        """The keys for admin requests: the module's keys if MinIO accepts them, else root's."""
         given = self.access_key or "", self.secret_key or ""
         return given if given[0] and self.node.knows(*given) else process.account(self.unit)
 
 
 def secrets(order: Order, unit: process.Unit) -> list[str]:
-    """Return the secrets to mask, from both the running and the desired environment."""
+    """Return the secrets to mask in logs, from MinIO's process environment and its file on disk."""
     live = (process.read_environ(unit.pid) if unit.pid else None) or {}
     wanted = process.wanted_environment(unit, order.environment_file)
     return envfile.secrets_of(live) + envfile.secrets_of(wanted)
@@ -120,7 +120,7 @@ def with_log(text: str, order: Order, lines: int) -> str:
 
 
 def check_certificates(order: Order) -> None:
-    """Raise RestartRefused if an https endpoint has no certificate, or an http one has one."""
+    """Fail if TLS is on but MinIO's certificate files are missing, or TLS is off but they exist."""
     if not order.certs_dir:
         return
     present = [
@@ -141,7 +141,9 @@ def check_certificates(order: Order) -> None:
 
 
 def try_out(order: Order, unit: process.Unit, lines: int) -> None:
-    """Smoke-test the binary and environment on disk. Raise RestartRefused if the test fails.
+    """Start a temporary MinIO server with the new binary and settings, to see that they work.
+
+    Raises RestartRefused if they do not.
 
     Skipped if the running server already uses them.
     """
@@ -169,7 +171,7 @@ def try_out(order: Order, unit: process.Unit, lines: int) -> None:
 
 
 def prepare_for(order: Order, unit: process.Unit, guarded: bool, lines: int) -> None:
-    """Run all safety checks for a restart. They change nothing on the node."""
+    """Run the checks before a restart: TLS files, a smoke test of new settings, write quorum."""
     check_certificates(order)
     if order.trial:
         try_out(order, unit, lines)
@@ -201,7 +203,8 @@ def guard(order: Order, unit: process.Unit) -> None:
                 return
             said += f"; {'; '.join(wrong)}"
         if time.monotonic() + GUARD_INTERVAL > deadline:
-            # HTTP 412 means lost quorum or healing drives. Only this header tells them apart.
+            # MinIO's maintenance check returns HTTP 412 both if quorum would be lost and if drives
+            # are healing. Only this header tells the two cases apart.
             healing = answer.headers.get("x-minio-healing-drives")
             if healing:
                 raise RestartRefused(
@@ -221,12 +224,12 @@ def guard(order: Order, unit: process.Unit) -> None:
 
 
 def _peers_have_quorum(order: Order) -> bool:
-    """Return whether a peer has write quorum. Used when this server is already stopped."""
+    """Return whether any other node reports that the cluster has write quorum."""
     return any(node.cluster().status == 200 for node in order.nodes[1:])
 
 
 def backlogs(order: Order) -> dict[str, redundancy.Backlog]:
-    """Return the repair backlog by host, for patched nodes that are not initializing."""
+    """Return each node's pending repairs. Skip nodes that are starting or lack our patches."""
     found = {}
     for node in order.nodes:
         live = node.live()
@@ -246,7 +249,7 @@ def is_whole(order: Order) -> bool:
 
 
 def _repairs_must_wait(order: Order) -> bool:
-    """Whether pending repairs cannot finish until this node restarts, so must not block it."""
+    """Whether to restart this node despite pending repairs, which cannot finish until then."""
     if not redundancy.of_server(order.node.live()):
         return False
     return (
@@ -270,7 +273,9 @@ def _only_own_drives_fail(order: Order) -> bool:
 
 
 def _wrong_elsewhere(order: Order) -> list[str]:
-    """Return the node and drive problems, ignoring nodes that are waiting for their peers.
+    """List the cluster's offline nodes and failed drives.
+
+    Nodes that were restarted and are only waiting for their peers are not listed.
 
     Queries this node first, then its peers until one responds.
     """
@@ -293,8 +298,8 @@ def prepare(unit: process.Unit) -> None:
     """Reload systemd, enable the unit and clear its failed state."""
     _systemctl("daemon-reload")
     enable(unit)
-    # reset-failed also clears the restart counter. Ignore its errors: it fails for a unit that was
-    # never loaded.
+    # Clear the unit's failed state and its restart counter. Ignore errors, because the command
+    # fails for a unit that systemd has never loaded.
     process.systemctl("reset-failed", unit.name)
 
 
@@ -348,7 +353,7 @@ def wait(order: Order, before: str | None) -> str:
 
 
 def ended(unit: process.Unit, restarts: int) -> str:
-    """Return why the server has failed for good, or "" if it can still come up.
+    """Return why MinIO's systemd unit has failed to start, or "" if it can still come up.
 
     `restarts` is the number of automatic restarts since the wait began.
     """

@@ -26,7 +26,7 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-# Prefixes of the variables that the smoke test leaves out, each with the reason.
+# Environment variables that are not passed to the temporary test server, as (name prefix, reason).
 NOT_TRIED = (
     ("MINIO_VOLUMES", "the node's real drives; the test uses temporary ones"),
     ("MINIO_ARGS", "an older name of the volume list"),
@@ -59,10 +59,12 @@ NOT_TRIED = (
     ("MINIO_SUBNET_", "talks to the vendor"),
     ("MINIO_CALLHOME_", "talks to the vendor"),
 )
-# In any variable, a value of this form makes MinIO fetch the real value from that URL.
+# Matches an environment value such as env://host/..., which makes MinIO fetch the real value from
+# that URL. The temporary test server does not get such variables.
 _REMOTE_VALUE = re.compile(r"^\s*env(\+tls)?://")
 _STACK = re.compile(r"^\s+\d+: ")
-# Seconds to keep watching after the server reports ready. Its console can still fail in that time.
+# Seconds to keep watching the test server after it reports ready, because MinIO's web console can
+# still fail to start in that time.
 SETTLED = 2.0
 
 
@@ -104,7 +106,7 @@ def volumes(directory: str, drives: Sequence[int]) -> list[str]:
 
 
 def complaints(output: str) -> list[str]:
-    """Return the errors that MinIO logged for invalid settings which it then ignored."""
+    """Find the errors in MinIO's log about invalid settings, which MinIO ignores at startup."""
     found, area = [], ""
     for line in output.splitlines():
         if line.startswith("API: "):

@@ -34,7 +34,10 @@ class Version:
 
 
 def versions(content: bytes) -> list[Version]:
-    """Return the versions that clients can see. Raises ValueError for an unknown format."""
+    """Parse the object versions that S3 clients can see from the content of an xl.meta file.
+
+    Raises ValueError for an unknown format.
+    """
     if content[:6] != _MAGIC or content[6:8] < b"\x03":
         raise ValueError("unknown format; only MinIO's xl.meta format since 2021 is supported")
     try:
@@ -62,7 +65,8 @@ def _header(data: bytes) -> Version | None:
     kind, at = _number(data, at)
     flags, at = _number(data, at)
     if flags & _FREE_VERSION:
-        # A deleted version that still awaits cleanup in a remote tier. Clients do not see it.
+        # Skip what MinIO calls a free version: a deleted version whose data still awaits removal
+        # from a remote tier. Clients do not see it.
         return None
     return Version(not any(identity), nanoseconds // 10**6, kind == _DELETE_MARKER)
 

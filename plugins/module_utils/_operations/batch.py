@@ -150,8 +150,8 @@ def _start(client: Client, params: Mapping[str, Any]) -> Step:
         local = definition["bucket"]
     demand(client, "bucket", local, f"start a job of type {kind}")
     running = _running(client, kind, definition) if params["unless_active"] else None
-    # Get the number of attempts, to tell when a replicate job has ended. MinIO reports it as failed
-    # between attempts, and after a retry may never report an end at all.
+    # MinIO reports a replicate job as failed after each failed attempt, even if it will retry. So
+    # the job has ended only when it has used up this number of attempts.
     attempts = _attempts(definition) if kind == "replicate" else 0
     value = {"action": "start", **(running or _shape("", kind, "", "not started", {}))}
 
@@ -212,7 +212,7 @@ def _listed(client: Client) -> list[dict[str, Any]]:
 
 
 def look(client: Client, name: str, entry: Mapping[str, Any] | None = None) -> dict[str, Any]:
-    """Return one job in the format of the module's RETURN.
+    """Return the state and the object counts of the batch job with the id `name`.
 
     `entry` is the job's item in the server's job list. It is looked up if not given.
     """

@@ -15,7 +15,7 @@ from . import heal, pool
 
 
 def shape(info: Mapping[str, Any]) -> dict[str, Any]:
-    """Convert the admin API's server info to the keys of the module's RETURN."""
+    """Convert the response of MinIO's admin info API to the result of the cluster_info module."""
     backend = info.get("backend") or {}
     drives = [
         _drive(server, drive)
@@ -164,7 +164,8 @@ def _replication(client: Client) -> dict[str, Any]:
             ),
             key=lambda site: site["name"],
         ),
-        # MinIO lists only the items that differ between sites.
+        # Count the buckets, policies, users and groups that are out of sync. MinIO's status lists
+        # only those that differ between the replicated sites.
         "differences": {
             name: len(status.get(key) or {})
             for name, key in (
@@ -187,7 +188,7 @@ def _amount(counter: Mapping[str, Any] | None) -> dict[str, int]:
 
 
 def _site(site: Mapping[str, Any], seen: Mapping[str, Any], own: str) -> dict[str, Any]:
-    """Describe one site. `seen` holds the queried cluster's metrics for that site, if any."""
+    """Describe one site of a site replication. `seen` has the metrics of replication to it."""
     failed = seen.get("failed") or {}
     return {
         "name": site["name"],
@@ -231,7 +232,10 @@ def _targets(client: Client, bucket: str) -> list[dict[str, Any]]:
 
 
 def _bucket_usage(client: Client) -> dict[str, Any]:
-    """Return bucket usage as of the last scan. `updated` is empty before the first scan."""
+    """Return each bucket's size and object counts, as of the last run of MinIO's scanner.
+
+    `updated` is empty before the first run.
+    """
     usage = client.admin("GET", "datausageinfo", attempt="read the bucket usage").json()
     updated = usage.get("lastUpdate") or NEVER
     return {
@@ -250,7 +254,7 @@ def _bucket_usage(client: Client) -> dict[str, Any]:
 
 
 def _tiers(client: Client) -> list[dict[str, Any]]:
-    """Return the remote tiers, without credentials, and their usage as of the last scan."""
+    """List the remote storage tiers with their object counts and sizes, but without credentials."""
     used = client.admin("GET", "tier-stats", attempt="read the tier usage").json()
     stats = {tier["Name"]: tier.get("Stats") or {} for tier in used or []}
     result = []
@@ -275,7 +279,7 @@ def _tiers(client: Client) -> list[dict[str, Any]]:
     return sorted(result, key=lambda tier: tier["name"])
 
 
-# The choices of the `gather` option. Each one costs at least one request.
+# Maps each choice of the module's `gather` option to the function that fetches that information.
 GATHER: dict[str, Callable[[Client], dict[str, Any]]] = {
     "cluster": lambda client: shape(
         client.admin("GET", "info", attempt="read the server's information").json()

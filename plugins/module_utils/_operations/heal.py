@@ -40,11 +40,11 @@ SCAN_MODES = {"normal": 1, "deep": 2}
 MOST_PROBLEMS = 20
 # MinIO's internal bucket, which holds the server configuration, IAM and bucket settings.
 SYSTEM = ".minio.sys"
-# RETRIES: how often to heal failed objects again, because a locked object is reported as failed.
-# MOST_RETRIED: above this many failures, locks are not the cause, so nothing is retried.
+# RETRIES: number of extra heal runs if objects fail, because MinIO also reports a locked object as
+# failed. MOST_RETRIED: with more failures than this, locks are not the cause, so do not retry.
 RETRIES = 2
 MOST_RETRIED = 1000
-# Seconds before a retry.
+# Seconds to wait before repeating a heal in which objects failed, so that their locks can expire.
 PAUSE = 5.0
 NOTHING = {"scanned": 0, "healed": 0, "failed": 0, "removed": 0, "bytes_healed": 0}
 
@@ -138,7 +138,8 @@ def _heal(
     }
 
     def ask(below: str, query: Mapping[str, str], body: Any) -> Any:
-        # Do not retry a poll: each response holds only the results since the previous one.
+        # A request without a body polls the heal. Do not retry it after an error: MinIO sends each
+        # result only once, so the retry would hide that results were lost.
         attempt = "read the heal's progress" if body is None else "start the heal"
         return client.admin(
             "POST", f"heal/{below}", query, body, repeatable=body is not None, attempt=attempt
@@ -184,7 +185,7 @@ def _heal(
 def count(
     counts: dict[str, Any], failed: dict[str, str], item: Mapping[str, Any], dry: bool
 ) -> None:
-    """Add one heal result to `counts`, and its error, if any, to `failed`.
+    """Count one item of MinIO's heal results in `counts`. Record its error, if any, in `failed`.
 
     In a dry run, MinIO reports the same drive states before and after.
     """
@@ -334,8 +335,8 @@ def replaced(info: Mapping[str, Any], wanted: Sequence[str]) -> list[dict[str, A
                 "name": name,
                 "state": state,
                 "used": drive.get("usedspace") or 0,
-                # Estimate of the drive's usage once healed: that of the fullest other drive in its
-                # erasure set.
+                # The used bytes of the fullest other drive in the same erasure set. This estimates
+                # how full the replaced drive will be when it is healed.
                 "used_by_others": max(peers, default=0),
                 "finished": state == "ok" and not drive.get("healing"),
             }

@@ -27,8 +27,8 @@ SPEC: dict[str, dict[str, Any]] = {
 RULES: dict[str, Any] = {
     "required_if": [("action", name, ["pool"]) for name in ("decommission", "cancel_decommission")]
 }
-# Margin for the free space ratio. MinIO does not rebalance a pool that is this close to the
-# cluster's ratio.
+# MinIO rebalances a pool only if its fraction of free space is more than this (5 percentage points)
+# below that of the whole cluster.
 TOLERANCE = 0.05
 
 
@@ -46,7 +46,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
 
 
 def look(client: Client) -> dict[str, Any]:
-    """Return {pools, rebalance}, for the pool module and for cluster_info.
+    """Return the state of each server pool, and of the current or last rebalance.
 
     If a pool was removed after the last rebalance, MinIO's rebalance status fails with
     InternalError (an index out of range in cmd/rebalance-admin.go). Pools are removed only while no
@@ -63,7 +63,7 @@ def look(client: Client) -> dict[str, Any]:
 
 
 def pools(client: Client) -> list[dict[str, Any]]:
-    """Return the pools in the server's order.
+    """Return the server pools with their decommission state, in the order of MINIO_VOLUMES.
 
     Returns [] if the volume list has no {1...n} pattern, because MinIO then has no pools.
     """
@@ -133,7 +133,7 @@ def _decommission(
 
     def act() -> tuple[bool, Mapping[str, Any]]:
         if begin:
-            # Select the pool by name: this server ignores the parameter that selects by index.
+            # Identify the pool by name, because MinIO ignores the parameter for the pool's index.
             client.admin(
                 "POST", "pools/decommission", {"pool": name}, repeatable=False, attempt=attempt
             )
@@ -202,8 +202,9 @@ def _cancel(client: Client, there: dict[str, Any], pool: dict[str, Any]) -> Step
         )
 
     def act() -> tuple[bool, Mapping[str, Any]]:
-        # Repeat the cancel request until the state is "canceled". The stopping worker can overwrite
-        # that state with "failed", and MinIO resumes a failed decommission after a restart.
+        # Repeat the cancel request until the pool's state is "canceled". While MinIO stops the
+        # decommission, it can overwrite that state with "failed", and it would resume a failed
+        # decommission after the next restart.
         for _attempt in range(10):
             client.admin("POST", "pools/cancel", {"pool": name}, repeatable=False, attempt=attempt)
             time.sleep(0.5)
@@ -246,7 +247,7 @@ def rebalance(client: Client) -> dict[str, Any]:
 
 
 def _is_uneven(client: Client) -> bool:
-    """Return whether any pool is fuller than the cluster average by more than TOLERANCE."""
+    """Return whether a rebalance would move data: some pool is clearly fuller than the average."""
     info = client.admin("GET", "info", attempt="read the pool usage").json()
     free: dict[int, int] = {}
     total: dict[int, int] = {}

@@ -18,7 +18,7 @@ Probes = Mapping[str, Mapping[str, Any]]
 
 
 def links(info: Mapping[str, Any]) -> list[str]:
-    """Report online nodes that cannot reach each other."""
+    """Return a message for each online node that cannot reach another online node."""
     online = {one["endpoint"]: one for one in info.get("servers", []) if one["state"] == "online"}
     return [
         f"node {name} cannot reach {peer}, so its writes store no shards on the unreachable node; "

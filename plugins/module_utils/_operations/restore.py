@@ -42,10 +42,12 @@ SPEC: dict[str, dict[str, Any]] = {
     "overwrite": {"type": "bool", "default": False},
 }
 FORMAT = 1
-# Name of the response header that is "true" if a setting took effect without a restart.
+# Name of the header in MinIO's response to a configuration change. It is "true" if the change took
+# effect without a restart.
 APPLIED = "x-minio-config-applied"
 ANY = Callable[[str], Any]
-# The fields of a replication target: (name in the archive, name in the admin API, converter).
+# The fields of a bucket replication target, as (XML element in the backup, JSON key in MinIO's
+# admin API, function that converts the value).
 TARGET: tuple[tuple[str, str, ANY], ...] = (
     ("SourceBucket", "sourcebucket", str),
     ("Endpoint", "endpoint", str),
@@ -64,7 +66,7 @@ TARGET: tuple[tuple[str, str, ANY], ...] = (
 
 @dataclass(frozen=True)
 class Archive:
-    """A decrypted backup: its manifest (`about`) and its files by name."""
+    """A decrypted backup: its metadata from manifest.json (`about`), and its files by name."""
 
     about: Mapping[str, Any]
     files: Mapping[str, bytes]
@@ -187,7 +189,7 @@ def _decrypted_with(path: str, key: str, passphrase: str | None) -> bytes:
 
 
 def occupants(client: Client) -> list[str]:
-    """Describe the existing buckets, users and groups that a restore would affect."""
+    """Count the cluster's existing buckets, users and groups, as texts such as "3 buckets"."""
     listed = elements(client.s3("GET", attempt="list the buckets").body)
     counts = {
         "buckets": len(listed.findall("Buckets/Bucket")),
@@ -265,7 +267,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
 
 
 def _configuration(client: Client, archive: Archive) -> list[str]:
-    """Restore the server configuration, and return the problems.
+    """Restore MinIO's server configuration from the backup. Return a message for each problem.
 
     The configuration is encrypted with the secret key of the account that made the backup. That key
     is in the backup's IAM export.
@@ -287,8 +289,8 @@ def _configuration(client: Client, archive: Archive) -> list[str]:
         .splitlines()
     )
     problems = []
-    # Set one line at a time. A full import would take effect only after a restart, and one invalid
-    # line would fail the whole import.
+    # Restore MinIO's configuration one line at a time. Importing the whole file would take effect
+    # only after a restart, and one invalid line would fail the whole import.
     for line in decrypt(archive.files["config.enc"], known["secretKey"]).decode().splitlines():
         if not line.strip() or line.startswith("#") or line in now:
             continue
@@ -325,7 +327,9 @@ def _identities(client: Client, archive: Archive) -> list[str]:
 
 
 def _statuses(client: Client, identities: Mapping[str, Any]) -> list[str]:
-    """Restore the disabled status, because MinIO's import enables groups and service accounts.
+    """Set each user, group and service account to enabled or disabled, as in the backup.
+
+    MinIO's IAM import enables all groups and service accounts.
 
     This only compares the archive with the server, so a second run completes an interrupted one.
     """
@@ -369,7 +373,10 @@ def _buckets(client: Client, archive: Archive) -> list[str]:
 
 
 def _cors(client: Client, bucket: str, files: Mapping[str, bytes]) -> list[str]:
-    """Write the CORS rules explicitly: a server without CORS skips them silently on import."""
+    """Restore a bucket's CORS rules with a request of their own, so that a failure is reported.
+
+    A server without CORS support skips the rules silently when it imports bucket metadata.
+    """
     facet = FACETS["cors"]
     try:
         if facet.file in files:
@@ -380,7 +387,7 @@ def _cors(client: Client, bucket: str, files: Mapping[str, bytes]) -> list[str]:
 
 
 def _replication(client: Client, bucket: str, files: Mapping[str, bytes]) -> list[str]:
-    """Restore a bucket's replication, which MinIO's import skips.
+    """Restore a bucket's replication targets and rules, which MinIO's metadata import skips.
 
     A recreated target gets a new ARN, so the rules are updated to use it.
     """
@@ -395,8 +402,8 @@ def _replication(client: Client, bucket: str, files: Mapping[str, bytes]) -> lis
                 else kind(target.findtext(there) or "")
                 for there, name, kind in TARGET
             }
-            # The XML uses MinIO's Go field names, except for the credentials, which have their own
-            # element names.
+            # Copy the target's access key and secret key separately, because both the backup's XML
+            # and the admin API nest them in a credentials element.
             body["credentials"] = {
                 "accessKey": target.findtext("Credentials/AccessKeyId") or "",
                 "secretKey": target.findtext("Credentials/SecretAccessKey") or "",

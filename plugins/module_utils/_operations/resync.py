@@ -26,7 +26,10 @@ SHOWN = 5
 
 
 def look(client: Client, buckets: list[str]) -> list[dict[str, Any]]:
-    """Return the current or last resync of each target. An empty list means all buckets."""
+    """Return the state of the latest resync of each replication target of the given buckets.
+
+    An empty list of buckets means all buckets.
+    """
     listed = [target for bucket in buckets or [""] for target in targets(client, bucket)]
     found = []
     for target in listed:
@@ -81,8 +84,8 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
 
     def act() -> tuple[bool, Mapping[str, Any]]:
         for entry in due:
-            # Never retry this request: the resync is then already running, and MinIO rejects a
-            # second one.
+            # Start the resync. If the response is lost, the client's automatic retry fails, because
+            # MinIO rejects a second resync while the first is running.
             client.s3(
                 "PUT",
                 entry["bucket"],
@@ -98,7 +101,8 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
                 "wait for the resync",
                 _progress,
             )
-            # The state "none" is not a failure: a bucket created during the resync needs none.
+            # Fail unless every resync has completed. Also accept "none" (never resynced), the state
+            # of a bucket that was created in the meantime.
             if any(entry["state"] not in ("completed", "none") for entry in now):
                 raise Problem(_progress(now), attempt="finish the resync")
         return bool(due), {"targets": now}

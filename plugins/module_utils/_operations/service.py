@@ -18,8 +18,8 @@ SPEC: dict[str, dict[str, Any]] = {
     "wait_timeout": {"type": "int", "default": 300},
     "probe_timeout": {"type": "float", "default": 5},
 }
-# Minimum uptime before a restart, in seconds. MinIO reports whole seconds, so a shorter uptime
-# could not be told apart from that of the restarted server.
+# Seconds that the servers must have been up before we restart them. A restart is detected by a drop
+# in uptime, which MinIO reports in whole seconds, so a shorter uptime would show no drop.
 OLD_ENOUGH = 4
 # Maximum unfreeze requests to send. MinIO counts freezes, and each one needs its own unfreeze.
 MOST_FREEZES = 50
@@ -69,7 +69,10 @@ def _restart(client: Client, seconds: float) -> Step:
 
 
 def _started(client: Client, before: Mapping[str, int], looked: float) -> list[str]:
-    """Return the servers that restarted since `before` was read, or [] if none responds."""
+    """Return the servers whose uptime shows a restart since the uptimes in `before` were read.
+
+    Returns [] if the cluster does not respond.
+    """
     try:
         now = _uptimes(client)
     except (Unreachable, Rejected):
@@ -118,7 +121,7 @@ def _is_frozen(client: Client, patience: float) -> bool:
 
 
 def _signal(client: Client, action: str, online: Collection[str]) -> None:
-    """Send the action to one server, which forwards it to its peers.
+    """Send restart, freeze or unfreeze to one MinIO server, which forwards it to the others.
 
     Errors from servers that were already offline are ignored.
     """

@@ -121,7 +121,8 @@ def check_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]
     """Check in the server info that all nodes and drives are online and run the right release."""
     servers = {server["endpoint"].rsplit(":", 1)[0]: server for server in info.get("servers", [])}
     if len(servers) == len(expected.nodes) == 1:
-        # A single-node cluster reports the host name from the request, not the node's name.
+        # A single-node MinIO names itself after the request's Host header, so use the node's name
+        # from the inventory instead.
         servers = dict(zip(expected.nodes, servers.values()))
     absent = [
         f"{node} is {servers[node]['state'] if node in servers else 'unknown to the cluster'}"
@@ -140,7 +141,8 @@ def check_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]
     stamps = {
         node: "RELEASE."
         + server.get("version", "").replace(":", "-")
-        # Append the suffix that identifies a patched build. It follows the dot in the commit id.
+        # Our patched builds have a release name that ends in .oracle1.HASH. The server reports that
+        # suffix only in its commit id, so copy it from there.
         + "".join(str(server.get("commitID")).partition(".")[1:])
         for node, server in servers.items()
     }
@@ -163,7 +165,10 @@ def check_protection(
     parity: int | None,
     drained: list[str],
 ) -> list[dict[str, Any]]:
-    """Check for latent faults, which affect no request until a second failure occurs."""
+    """Check for faults that weaken fault tolerance: broken links, wrong parity, a duplicate VIP.
+
+    Nodes that are still drained are reported too.
+    """
     seen = {host: probe for host, probe in probes.items() if probe}
     checks = [
         check(
@@ -187,7 +192,7 @@ def check_protection(
 
 
 def check_accounts(client: Client, release: str = "", runs: bool = True) -> dict[str, Any]:
-    """Report accounts and policies that need attention. This check informs and never fails.
+    """Report accounts whose real permissions differ from their policies. This check never fails.
 
     An unpatched release lets some accounts delete in other buckets, so those accounts are listed.
     If a patched release is selected but not running yet, list the policies that will allow less.
@@ -218,7 +223,8 @@ def round_trip(client: Client, bucket: str, size: int = 6 * 2**20) -> dict[str, 
     problems = []
     connection = client.connection
     with contextlib.suppress(Rejected):
-        # This request only discovers the server's region, so the bucket need not exist.
+        # Send one request so that the client learns the server's region. An error response names
+        # the region too, so the bucket need not exist.
         client.s3("GET", bucket, {"max-keys": "0"}, attempt="look at the bucket")
     for endpoint in connection.endpoint:
         try:
@@ -242,7 +248,8 @@ def _minio(connection: Connection, endpoint: str, region: str) -> Any:
         if connection.ca_path and connection.validate_certs:
             option = "ca_cert_dir" if os.path.isdir(connection.ca_path) else "ca_certs"
             trust[option] = connection.ca_path
-    # A 5 MiB upload takes longer than an admin request, especially on slow drives and links.
+    # Allow at least 120 s, because the test upload takes longer than the admin requests for which
+    # the connection's timeout is meant.
     timeout = urllib3.Timeout(connect=10, read=max(120, connection.timeout))
     pool = urllib3.PoolManager(timeout=timeout, retries=False, **trust)
     pool.pool_classes_by_scheme = pools(connection.proxy_command)
@@ -303,7 +310,7 @@ def _remove(client: Any, bucket: str) -> None:
 
 
 def table(checks: list[dict[str, Any]]) -> list[str]:
-    """The checks as aligned lines of text."""
+    """Format the results of the checks as aligned text lines: ok or FAILED, name, detail."""
     width = max(len(item["name"]) for item in checks)
     return [
         f"{'ok    ' if item['ok'] else 'FAILED'}  {item['name']:<{width}}  {item['detail']}"

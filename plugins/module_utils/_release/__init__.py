@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Turn a release catalogue entry into a verified binary in the controller's cache."""
+"""Download or build the MinIO and mc binaries, verify them, and cache them on the controller."""
 
 from __future__ import annotations

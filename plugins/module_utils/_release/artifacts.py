@@ -75,7 +75,7 @@ def _file_origin(given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def origins(entry: Entry, arch: str, options: Options) -> list[dict[str, Any]]:
-    """Return the possible origins of an artifact (file, download, build), preferred first.
+    """List the ways to get a release's binary (local file, download, build), preferred first.
 
     The origin is saved with the artifact, to tell later whether the cached binary is still valid.
     """
@@ -135,7 +135,10 @@ def _take_file(given: Mapping[str, Any], work: Path) -> Path:
 def _make(
     entry: Entry, arch: str, origin: dict[str, Any], options: Options, work: Path
 ) -> tuple[Path, dict[str, Any]]:
-    """Obtain the binary. Return its path inside `work`, and details for the cache record."""
+    """Copy, download or build the binary, as `origin` says, in the directory `work`.
+
+    Returns the binary's path, and details of how it was made for the cache's artifact.json.
+    """
     given = options.file(entry, arch)
     if origin["source"] == "file" and given:
         return _take_file(given, work), {"file": str(given["path"])}
@@ -166,7 +169,10 @@ def _make(
 def _make_first(
     entry: Entry, arch: str, wanted: list[dict[str, Any]], options: Options, slot: Slot
 ) -> dict[str, Any]:
-    """Try the origins in order. Only an unavailable download falls back to the next origin."""
+    """Get the binary from the first source in `wanted`, then verify and cache it.
+
+    The next source is tried only if a download is unavailable.
+    """
     notes: list[str] = []
     for number, origin in enumerate(wanted, start=1):
         with slot.workspace() as work:
@@ -201,7 +207,7 @@ def _make_first(
 
 
 def ensure(entry: Entry, arch: str, options: Options) -> tuple[dict[str, Any], bool, list[str]]:
-    """Ensure that an artifact is cached. Return (artifact, changed, warnings)."""
+    """Put a release's binary into the cache if needed. Return (its details, changed, warnings)."""
     wanted = origins(entry, arch, options)
     shared, slot = Slot(SHARED, entry, arch), Slot(options.cache, entry, arch)
     if shared.read(wanted):
@@ -225,7 +231,8 @@ def ensure(entry: Entry, arch: str, options: Options) -> tuple[dict[str, Any], b
         return artifact(None), True, []
     try:
         with slot.lock(options.log):
-            # Another run may have created the artifact while this one waited for the lock.
+            # Check the cache again: another playbook run may have added the binary while this run
+            # waited for the lock.
             record = slot.read(wanted)
             if record:
                 return artifact(record), False, []
@@ -243,7 +250,9 @@ def ensure(entry: Entry, arch: str, options: Options) -> tuple[dict[str, Any], b
 def ensure_all(
     wanted: Sequence[Mapping[str, Any]], catalogue: Sequence[Mapping[str, Any]], options: Options
 ) -> tuple[dict[str, dict[str, Any]], bool, list[str]]:
-    """Ensure all wanted artifacts, and return them by component and architecture.
+    """Put all requested binaries into the cache. Return (their details, changed, warnings).
+
+    The details are keyed by component (server or client), then by architecture.
 
     All release and architecture names are validated before the first download or build.
     """

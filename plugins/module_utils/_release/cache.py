@@ -26,13 +26,13 @@ from . import diff
 from .catalogue import Entry, ReleaseError
 
 RECORD = "artifact.json"
-# Free disk space needed to obtain one binary. It is 30 to 120 MB, but unpacking and linking need
-# several times that.
+# Free disk space needed to download or build one binary. The binary has 30 to 120 MB, but unpacking
+# and linking need several times that.
 NEEDED_BYTES = 600 * 1024 * 1024
 
 
 class Slot:
-    """The cache directory of one artifact."""
+    """The cache directory for one binary: one release of MinIO or mc, for one architecture."""
 
     def __init__(self, root: Path, entry: Entry, arch: str) -> None:
         self.root = root
@@ -44,7 +44,7 @@ class Slot:
         self._prefix = f".{arch}."
 
     def read(self, wanted: list[dict[str, Any]]) -> dict[str, Any] | None:
-        """Return the cached artifact's record if its origin is one of `wanted`.
+        """Return the cached binary's metadata, if the binary came from one of the `wanted` sources.
 
         Returns None if the artifact is missing or its checksum is wrong. The same goes for a binary
         built with a different Go version, because it would differ from other controllers' builds.
@@ -63,7 +63,10 @@ class Slot:
 
     @contextmanager
     def lock(self, log: Callable[[str], None]) -> Iterator[None]:
-        """Lock the artifact exclusively. The kernel releases the lock if the process dies."""
+        """Lock this binary's cache directory, so that two playbook runs do not build it at once.
+
+        The kernel releases the lock if the process dies.
+        """
         self._mkdir(self.parent)
         with open(self.parent / f".{self.arch}.lock", "w", encoding="utf-8") as stream:
             try:
@@ -75,7 +78,7 @@ class Slot:
 
     @contextmanager
     def workspace(self) -> Iterator[Path]:
-        """Yield a temporary directory next to the artifact's directory.
+        """Yield a temporary directory in the cache, in which to download or build the binary.
 
         Leftovers from interrupted runs are removed first.
         """

@@ -22,7 +22,8 @@ ARCHITECTURES = {"x86_64": "amd64", "amd64": "amd64", "aarch64": "arm64", "arm64
 # The Go version for builds whose catalogue entry does not specify one.
 GO_VERSION = "1.26.12"
 
-# Prefix of the ids of data integrity faults. All other ids are security advisories.
+# Prefix of the ids of known MinIO bugs that lose or corrupt data, such as DATA-1. Ids without this
+# prefix are security advisories.
 FAULT = "DATA-"
 
 _SHA256 = re.compile(r"[0-9a-f]{64}")
@@ -63,7 +64,7 @@ class Download:
 
 @dataclass(frozen=True)
 class Entry:
-    """One release of one component.
+    """One release of the MinIO server or of the mc client, and where to get its binary.
 
     `version` is the RFC 3339 timestamp that a running server reports. `advisories` lists the
     unfixed vulnerabilities. Integrity faults are in code that all releases share, so a release has
@@ -81,7 +82,7 @@ class Entry:
     fixed_faults: tuple[str, ...] = ()
 
     def is_affected(self, name: str) -> bool:
-        """Return whether this release is affected by an advisory or integrity fault."""
+        """Return whether this release has the vulnerability or data loss bug with this id."""
         return name not in self.fixed_faults if name.startswith(FAULT) else name in self.advisories
 
     @property
@@ -94,7 +95,7 @@ class Entry:
 
 
 def architecture(name: str) -> str:
-    """`x86_64` or `amd64` -> `amd64`."""
+    """Convert an architecture name to Go's spelling, such as `x86_64` to `amd64`."""
     if name not in ARCHITECTURES:
         raise ReleaseError(
             f"architecture '{name}' is not supported; known: {', '.join(ARCHITECTURES)}. Remove "
@@ -192,7 +193,7 @@ def parse_entry(raw: Mapping[str, Any]) -> Entry:
 
 
 def parse(entries: Sequence[Mapping[str, Any]]) -> dict[tuple[str, str], Entry]:
-    """Parse the catalogue into {(component, release): entry}, in order."""
+    """Validate the list of known releases, and key it by ("server" or "client", release name)."""
     parsed = [parse_entry(raw) for raw in entries]
     return {(entry.component, entry.release): entry for entry in parsed}
 
@@ -215,7 +216,9 @@ def describe(
     accepted: Sequence[str] = (),
     exceptions: Iterable[str] = (),
 ) -> list[dict[str, Any]]:
-    """Describe the named advisories or integrity faults, leaving out the accepted ones.
+    """Return the title, severity and mitigations of each named vulnerability or data loss bug.
+
+    Those whose risk the user has `accepted` are left out.
 
     `exceptions` names the load balancer rules from which some clients are exempt.
     """

@@ -38,7 +38,7 @@ from typing import Any
 from . import diff
 from .catalogue import ReleaseError
 
-# Separator in a patched build's release name, between the upstream name and the patches' digest.
+# Separator in the release name of a patched build: UPSTREAM_RELEASE.oracle1.HASH_OF_THE_PATCHES.
 MARK = ".oracle1."
 _HEADER = re.compile(r"([a-z0-9]+): (.+)")
 _EDIT = re.compile(r"(after|replace) (\d+)(?:-(\d+))?")
@@ -58,7 +58,11 @@ class Edit:
 
 @dataclass(frozen=True)
 class Correction:
-    """A parsed patch: the ids that it fully fixes, and its edits by (source file, checksum)."""
+    """One parsed patch file: its edits to MinIO's source, and the ids of the bugs that it fixes.
+
+    `edits` is keyed by (source file, checksum). `closes` leaves out bugs that are only partly
+    fixed.
+    """
 
     name: str
     closes: tuple[str, ...]
@@ -86,7 +90,7 @@ def read(path: Path) -> Correction:
             first, last = int(edit[2]), int(edit[3] or edit[2])
             if edit[1] == "after":
                 first, last = first + 1, first
-            # Read the edit's new text, which ends at a line that contains only a dot.
+            # Read the lines that the patch inserts here. A line with only a dot ends them.
             text = tuple(iter(lambda: next(rest, (0, "."))[1], "."))
             edits[said.get("file", ""), said.get("sha256", "")].append(
                 Edit(first, last, text, path.name)
@@ -124,7 +128,7 @@ def upstream(release: str) -> str:
 
 
 def corrected(source: Sequence[str], edits: Iterable[Edit]) -> list[str]:
-    """Return the source lines with all edits applied, last edit first."""
+    """Apply a patch's edits to source lines. Work bottom-up, so that line numbers stay valid."""
     made, before = list(source), len(source) + 1
     for edit in sorted(edits, reverse=True):
         if not 0 < edit.first <= edit.last + 1 <= before:
@@ -150,7 +154,7 @@ def modules(corrections: Iterable[Correction]) -> dict[str, str]:
 
 
 def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: Path) -> list[str]:
-    """Patch copies of the modules in `work`, and return the `replace` lines for go.mod.
+    """Copy the Go modules into `work` and patch them. Return `replace` lines for go.mod.
 
     `sources` maps each module to its directory. The replace paths are relative, because Go embeds
     them in the binary. All changes are also written to `work` as a unified diff.
@@ -165,7 +169,8 @@ def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: 
         match: Any = _PLACE.fullmatch(place)
         module, copy = match["module"], match["module"].replace("/", "_")
         if module not in copies:
-            # copyfile does not copy the file modes, which are read-only in Go's cache.
+            # Copy with copyfile, which drops the file modes: the files in Go's module cache are
+            # read-only, and the copies must be writable.
             shutil.copytree(sources[module], work / copy, copy_function=shutil.copyfile)
             copies[module] = copy
         target = work / copy / match["path"]
@@ -177,7 +182,8 @@ def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: 
             )
         text = "\n".join(corrected(source.decode().split("\n"), found))
         changes.append(diff.unified(place, source.decode() if target.is_file() else None, text))
-        # copytree keeps the read-only directory modes, but a patch may need to add a file.
+        # Make the directory writable, because a patch may add a file to it. It was copied with the
+        # read-only mode that it has in Go's module cache.
         target.parent.chmod(0o755)
         target.write_text(text, encoding="utf-8")
     (work / diff.NAME).write_text("".join(changes), encoding="utf-8")

@@ -14,7 +14,7 @@ NAME = "patches.diff"
 
 
 def _lines(text: str) -> list[str]:
-    """Split into lines, keeping line endings. Like patch, do not split at form feeds."""
+    """Split text at newlines only, and keep them. str.splitlines would also split at form feeds."""
     *whole, rest = text.split("\n")
     return [f"{line}\n" for line in whole] + ([rest] if rest else [])
 

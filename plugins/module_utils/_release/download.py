@@ -63,7 +63,7 @@ def _status(error: HTTPError) -> str:
 
 
 def _transfer(url: str, target: Path) -> str:
-    """Write the body to target, return its sha256."""
+    """Download the URL to the file `target`, and return the file's sha256."""
     digest, received = hashlib.sha256(), 0
     try:
         with (

@@ -16,7 +16,7 @@ from typing import Any
 
 from .._common.basics import size
 
-# (time, value) in order of time.
+# The data points of one chart series, as (Unix time, value), oldest first.
 Points = Sequence[tuple[float, float]]
 
 WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM = 560, 220, 62, 10, 10, 24
@@ -60,7 +60,7 @@ def _plain(value: float) -> str:
 
 
 def ticks(top: float, binary: bool = False, wanted: int = 4) -> list[float]:
-    """Return round axis tick values from 0 to at least `top`."""
+    """Return evenly spaced, round values for a chart's axis, from 0 to at least `top`."""
     if top <= 0 or math.isinf(top) or math.isnan(top):
         return [0.0, 1.0]
     rough = top / wanted

@@ -69,7 +69,10 @@ class Measured:
         ]
 
     def over_time(self, panel: panels.Panel) -> dict[str, list[tuple[float, float]]]:
-        """Return each series' points by legend. If there are too many, keep the highest ones."""
+        """Run a panel's queries over the report's time range. Return the points by series name.
+
+        If there are too many series for one chart, those with the highest peaks are kept.
+        """
         found: dict[str, list[tuple[float, float]]] = {}
         for legend, query in panel.queries.items():
             asked = (self._expanded(query), self.start, self.end, self.step)
@@ -100,11 +103,11 @@ def severity(panel: panels.Panel, value: float) -> str:
     return STATE.get(colour, "")
 
 
-# -- the parts of the page -------------------------------------------------------------------------
-
-
 def tiles(measured: Measured) -> tuple[str, list[str]]:
-    """Render the overview's health tiles, and list the problems that they show."""
+    """Render the Health panels of the overview dashboard as HTML tiles.
+
+    Also returns a message for each tile that is not green.
+    """
     shown, problems = [], []
     for panel in panels.OVERVIEW.rows["Health"]:
         ((_legend, query),) = panel.queries.items()
@@ -216,14 +219,11 @@ def advisories_table(advisories: Sequence[Mapping[str, Any]]) -> str:
 
 
 def drift_table(drift: Sequence[Mapping[str, Any]], looked: bool) -> str:
-    """Render the table of objects that differ from the manifest."""
+    """Render the drift table: the buckets, users etc. that differ from the manifest."""
     heads = ("Kind", "Name", "What playbooks/configure.yml would do")
     rows = [(item["kind"], item["name"], item["action"]) for item in drift]
     none = "The cluster matches its manifest." if looked else "Drift was not checked."
     return charts.table(heads, rows, none, ["warn"] * len(rows))
-
-
-# -- the page --------------------------------------------------------------------------------------
 
 
 def page(measured: Measured, given: Mapping[str, Any]) -> str:

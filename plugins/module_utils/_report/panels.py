@@ -17,14 +17,16 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
-# Label selectors by scope. $cluster, $node and $bucket are dashboard variables.
+# PromQL label selectors by name. In the queries below, `metric@node` stands for the metric with the
+# selector "node". $cluster, $node and $bucket are Grafana variables.
 SCOPES = {
     "all": 'cluster=~"$cluster"',
     "cluster": 'job="minio-cluster",cluster=~"$cluster"',
-    # Per-server metrics from the cluster-wide scrape. Their `server` label is host:port.
+    # Selects metrics that the cluster-wide scrape reports per server. Their `server` label is
+    # host:port, so the regex allows a port after the node name.
     "server": 'job="minio-cluster",cluster=~"$cluster",server=~"($node)(:[0-9]+)?"',
     "bucket": 'job="minio-bucket",cluster=~"$cluster",bucket=~"$bucket"',
-    # The buckets in minio_prometheus_buckets, scraped from each node.
+    # Selects the request metrics of the buckets that the user lists in minio_prometheus_buckets.
     "named": 'job="minio-bucket-requests",cluster=~"$cluster",bucket=~"$bucket"',
     "node": 'job="minio-node",cluster=~"$cluster",node=~"$node"',
     "resource": 'job="minio-resource",cluster=~"$cluster",node=~"$node"',
@@ -34,8 +36,8 @@ SCOPES = {
 }
 METRIC = re.compile(r"([a-zA-Z_:][a-zA-Z0-9_:]*)@([a-z]+)(?:\{([^}]*)\})?")
 
-# Metrics that do not exist until some event, each with that event. Any other metric that Prometheus
-# does not have is misspelled.
+# Metrics that MinIO or Prometheus creates only after some event, each with that event. The check of
+# the dashboard queries (docs/dashboards.py) does not report these as unknown metrics.
 SELDOM = {
     "minio_s3_requests_5xx_errors_total": "the first 5xx response",
     "minio_s3_requests_canceled_total": "the first request that a client cancels",
@@ -100,7 +102,7 @@ class Board:
 def expand(
     query: str, variables: Mapping[str, str] | None = None, rate: str = "$__rate_interval"
 ) -> str:
-    """Expand the shorthands in a query to plain PromQL.
+    """Convert a panel's query to plain PromQL: expand `metric@scope` and `[rate]`.
 
     `variables` contains values for $cluster, $node and $bucket. Omit it for Grafana, which
     substitutes them itself.
@@ -144,7 +146,7 @@ def quantile(part: str, by: str, query: str) -> str:
 
 
 def busiest(count: int, metric: str, named: str = "") -> str:
-    """Build a query for the `count` buckets with the highest rate.
+    """Build a PromQL query for the `count` buckets in which `metric` has the highest rate.
 
     MinIO exports the metric for the first 100 buckets. The buckets in minio_prometheus_buckets are
     exported under another metric name, `named`.
@@ -163,8 +165,8 @@ FREE, TOTAL = (
     "minio_cluster_capacity_usable_free_bytes@cluster",
     "minio_cluster_capacity_usable_total_bytes@cluster",
 )
-# Query for the free fraction of the capacity. Forecasts use it because the free bytes also drop
-# while a node is down.
+# PromQL for the fraction of the capacity that is free. The forecast uses this fraction instead of
+# the free bytes, which also drop while a node is down.
 LEFT = f"({FREE} / {TOTAL})"
 # Query for the days until the cluster is full. With less than an hour of history, it returns the
 # maximum of 3650.
@@ -1199,7 +1201,8 @@ BALANCER = Board(
             stat(
                 "nginx",
                 "none",
-                # A load balancer whose host is down has no nginx_up metric, so count it as 0.
+                # A host that is down exports no nginx_up metric. Count it as 0 if it had the metric
+                # in the last 7 days, which shows that it is a load balancer.
                 "min(nginx_up@lb or last_over_time(nginx_up@lb[7d]) * 0 and on (cluster, node) "
                 f"up@hosts == 0) * (1 + scalar({SERVING} == bool 1))",
                 steps=((None, "red"), (1, "orange"), (2, "green")),
