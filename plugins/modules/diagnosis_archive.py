@@ -79,7 +79,7 @@ SPEC = {
 
 
 def contents(hosts: dict[str, Any], info: dict[str, Any], summary: list[str]) -> dict[str, str]:
-    """Map each path in the archive to its content."""
+    """Build the files of the diagnosis archive, as a dictionary of path -> text."""
     result = {
         "summary.txt": "\n".join(summary) + "\n",
         "cluster.json": json.dumps(info, indent=1) + "\n",
@@ -98,7 +98,7 @@ def contents(hosts: dict[str, Any], info: dict[str, Any], summary: list[str]) ->
 
 
 def write(path: str, texts: dict[str, str]) -> None:
-    # mkstemp makes the file 0600.
+    # Write to a temporary file first. mkstemp gives it mode 0600, which keeps the archive private.
     handle, draft = tempfile.mkstemp(
         prefix=".diagnosis-", dir=os.path.dirname(os.path.abspath(path))
     )

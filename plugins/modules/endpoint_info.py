@@ -139,7 +139,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node.health import 
 
 
 def probe(url: str, ca_path: str | None, timeout: float) -> dict[str, Any]:
-    """Send one request. The result uses the keys documented in RETURN."""
+    """Send one GET request to the URL. Return its status, certificate expiry and health headers."""
     answer = Node(url, ca_path, timeout).get(urlsplit(url).path or "/")
     result = {
         "ok": answer.status == 200,

@@ -407,7 +407,7 @@ DRIVE = {
     "label": {"type": "str"},
     "format": {"type": "bool", "default": False},
 }
-# Files written by the role minio_server.
+# Paths of MinIO's environment file and configuration file, written by the role minio_server.
 ENVIRONMENT = "/etc/default/minio"
 CONFIGURATION = "/etc/minio/config.yml"
 # Name of the ufw application profile that opens the cluster's ports.
@@ -459,7 +459,8 @@ def main() -> None:
             system.ssh_client() if module.params["admin_networks"] else "",
             module.params["admin_networks"],
         ),
-        # Five seconds cover the TCP retransmissions of a lost SYN after one and three seconds.
+        # The addresses that neither accept nor refuse a TCP connection attempt. The 5 s timeout
+        # leaves time for a lost SYN packet to be resent twice, after 1 s and 3 s.
         "silent": system.silent(module.params["reached"], 5),
         "shared_address": vip.holder(module.params["shared_address"], 1)
         if module.params["shared_address"]

@@ -72,7 +72,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._facts import owners
 
 
 def main() -> None:
-    # Leave out Grafana: the role minio_grafana backs up an existing configuration itself.
+    # The programs whose existing configuration this module can back up and restore. Grafana is left
+    # out, because the role minio_grafana backs up Grafana's configuration itself.
     names = [name for name in ownership.PROGRAMS if name != "grafana-server"]
     module = AnsibleModule(
         argument_spec={

@@ -88,8 +88,8 @@ def main() -> None:
         argument_spec={
             "endpoint": {"type": "str", "required": True},
             "ca_path": {"type": "path"},
-            # Only the action plugin uses this option. It does the waiting, because a module cannot
-            # show progress.
+            # The module accepts wait_timeout but ignores it. The action plugin does the waiting,
+            # because a module cannot print progress.
             "wait_timeout": {"type": "int", "default": 0},
         },
         supports_check_mode=True,

@@ -158,7 +158,8 @@ def main() -> None:
             report.write(params["path"], text)
     except OSError as error:
         module.fail_json(msg=f"report {params['path']}: {error}")
-    # Not returned as "path", because Ansible would then add the file's attributes to the result.
+    # Return the report's location as `file`. If the key were `path`, Ansible would add the file's
+    # owner, mode and size to the result.
     module.exit_json(changed=True, file=params["path"])
 
 

@@ -134,7 +134,7 @@ def main() -> None:
                 "choices": ["binary", "unit"],
                 "default": [],
             },
-            # The environment contains the root credentials.
+            # no_log, because MinIO's environment file contains the root credentials.
             "environment": {"type": "str", "no_log": True},
         },
         supports_check_mode=True,

@@ -273,7 +273,7 @@ def main() -> None:
 
 
 def run(module: AnsibleModule, params: dict) -> dict:
-    """Bring the node into the requested state, and return the module's result."""
+    """Start, restart or wait for MinIO on this node, as `state` requires. Return the result."""
     names = set(params) & set(server.Order.__dataclass_fields__)
     order = server.Order(
         joined=params["wait_for"] == "joined", **{name: params[name] for name in names}
@@ -283,7 +283,8 @@ def run(module: AnsibleModule, params: dict) -> dict:
     try:
         unit = process.show(order.unit)
         action = readiness.action(params["state"], unit.running)
-        # A running server must also be enabled, so that it starts after a reboot.
+        # Whether MinIO's systemd unit is running but disabled. The unit must then be enabled, so
+        # that MinIO starts after a reboot.
         disabled = params["state"] == "serving" and unit.running and not unit.enabled
         if disabled and not module.check_mode:
             server.enable(unit)

@@ -48,7 +48,7 @@ KMS = "/minio/kms/v1/"
 READING = ("GET", "HEAD")
 # Prefixes that identify an HTML response body.
 PAGES = (b"<!doctype html", b"<html")
-# Go's zero time, which means "not set".
+# Timestamp that MinIO returns for a time that is not set (Go's zero time).
 NEVER = "0001-01-01T00:00:00Z"
 
 
@@ -59,7 +59,7 @@ def as_json(value: Any) -> bytes:
 
 @dataclass(frozen=True)
 class Connection:
-    """Endpoints, credentials and TLS settings, named as in the connection doc fragment."""
+    """Connection options of a module: endpoint URLs, credentials, TLS settings and retries."""
 
     endpoint: Sequence[str]
     access_key: str
@@ -74,7 +74,7 @@ class Connection:
 
 @dataclass(frozen=True)
 class Endpoint:
-    """One server URL as configured, with its connection pool and the Host header to sign."""
+    """One MinIO URL from the `endpoint` option, with its connection pool and Host header."""
 
     written: str
     pool: Any = field(repr=False)
@@ -83,7 +83,7 @@ class Endpoint:
 
 @dataclass(frozen=True)
 class Answer:
-    """A successful HTTP response, with the endpoint and operation for use in error messages."""
+    """A successful HTTP response. `endpoint` and `attempt` name the request in error messages."""
 
     status: int
     headers: Mapping[str, str]
@@ -117,7 +117,7 @@ class Answer:
 
 
 class Client:
-    """Sends requests to one endpoint and fails over to the next if it does not respond.
+    """MinIO API client. If an endpoint does not respond, it fails over to the next endpoint.
 
     Raises NotPossible for invalid connection options.
     """
@@ -137,7 +137,8 @@ class Client:
             _endpoint(written, connection, connections) for written in connection.endpoint
         ]
         self._at = 0
-        # Signing region. If the server uses another region, its error response names it.
+        # Region for signing requests. If MinIO uses another region, its error response names that
+        # region, and the client switches to it.
         self.region = "us-east-1"
         self._lock = threading.Lock()
         self._sent = {"reads": 0, "writes": 0}
@@ -164,8 +165,9 @@ class Client:
         headers: Mapping[str, str] | None = None,
         attempt: str = "",
     ) -> Answer:
-        """Send an S3 request. On failure the error message reads "cannot <attempt>".
+        """Send an S3 request.
 
+        attempt: completes the error message "cannot ...", for example "set the tags".
         Raises Rejected, Unreachable, NotMinIO, WriteInCheckMode.
         """
         sent = dict(headers or {})
@@ -283,8 +285,9 @@ class Client:
                 answer = Answer(
                     response.status, response.headers, response.data, endpoint.written, attempt
                 )
-                # An HTML page with a success status did not come from MinIO. An HTML error page is
-                # handled below, where it is quoted, because it often shows why a proxy failed.
+                # MinIO's APIs never return HTML, so reject an HTML page that has no error status.
+                # An HTML error page is instead quoted in the error, because it often shows why a
+                # proxy failed.
                 if answer.status < 400 and answer.is_page:
                     raise answer.foreign()
                 if answer.status < 300:

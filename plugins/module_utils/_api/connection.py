@@ -46,7 +46,10 @@ CONNECTION: dict[str, dict[str, Any]] = {
 
 
 def arguments(module: AnsibleModule) -> dict[str, Any]:
-    """Build the arguments for client.Connection. ca_content is written to a temporary file."""
+    """Convert the module's connection options to keyword arguments for the Connection class.
+
+    The certificates in ca_content are written to a temporary file, which becomes ca_path.
+    """
     found = {
         name: module.params[name] for name in CONNECTION if name not in ("ca_content", "region")
     }
@@ -56,7 +59,7 @@ def arguments(module: AnsibleModule) -> dict[str, Any]:
 
 
 def in_file(module: AnsibleModule, certificates: str) -> str:
-    """Write the certificates to a file that is deleted when the module exits. Return its path."""
+    """Write CA certificates to a temporary file, deleted at module exit. Return its path."""
     path = os.path.join(module.tmpdir, "ca.crt")
     with open(path, "w", encoding="utf-8") as file:
         file.write(certificates)

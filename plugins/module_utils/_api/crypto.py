@@ -44,11 +44,14 @@ class _Readable:
         self._data = b""
 
     def release_conn(self) -> None:
-        """Do nothing: there is no connection to release."""
+        """Do nothing. minio.crypto.decrypt calls this method, but no connection is open."""
 
 
 def encrypt(data: bytes, secret_key: str) -> bytes:
-    """Encrypt non-empty data with secret_key. Raises NotPossible if the library is missing."""
+    """Encrypt an admin API request body, which must not be empty, with the caller's secret key.
+
+    Raises NotPossible if the Python package Crypto (installed with minio) is missing.
+    """
     try:
         from Crypto.Cipher import AES
     except ImportError:
@@ -70,7 +73,10 @@ def encrypt(data: bytes, secret_key: str) -> bytes:
 
 
 def decrypt(data: bytes, secret_key: str) -> bytes:
-    """Decrypt a response body with secret_key. Raises NotPossible if the library is missing."""
+    """Decrypt an admin API response body with the caller's secret key.
+
+    Raises NotPossible if the Python library minio is missing.
+    """
     try:
         from minio import crypto
     except ImportError:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Error types. Each message names the object, the attempted operation and the reason."""
+"""Error types. A message names the resource, the attempted operation and the reason."""
 
 from __future__ import annotations
 
@@ -46,11 +46,11 @@ class NotMinIO(Problem):
 
 
 class NotKept(Problem):
-    """The server accepted a write, but reading the object back shows a different state."""
+    """MinIO accepted a configuration change, but still returns a different value afterwards."""
 
 
 class Unfinished(Problem):
-    """Waiting for an operation timed out. The operation continues on the server."""
+    """The wait for a long operation, such as a heal, timed out. MinIO continues the operation."""
 
 
 class WriteInCheckMode(Problem):
@@ -86,7 +86,10 @@ def rejected(status: int, body: bytes, attempt: str = "") -> Rejected:
 
 @contextlib.contextmanager
 def about(subject: str) -> Iterator[None]:
-    """Set the subject of any Problem raised in this block that does not have one yet."""
+    """Prefix errors raised in this `with` block with a resource name, such as "bucket logs".
+
+    Applies only to a Problem that has no subject yet.
+    """
     try:
         yield
     except Problem as problem:

@@ -1,7 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Start a heal and read its results. Standard library only, because it also runs on nodes.
+"""Start a heal (MinIO's repair of damaged objects) and read its results.
+
+Standard library only, because this code also runs on the nodes.
 
 The server buffers 1000 results and then pauses the heal until they are read, for up to a day.
 During that time, starting a heal on the same path returns the old heal with its old options, and a
@@ -22,19 +24,23 @@ from typing import Any, Callable
 
 from .errors import Problem, Rejected
 
-# Maximum number of conflicting heals to stop before giving up.
+# Maximum number of running heals on overlapping paths that are stopped so that a new heal can
+# start.
 MOST_ENDED = 10
-# FORGOTTEN: seconds until the server discards a stopped heal. UNDISTURBED: if our heal finishes
-# within this many seconds, no other client can have stopped it.
+# Two times in seconds. FORGOTTEN: the wait until MinIO has discarded a heal that was stopped.
+# UNDISTURBED: a heal that finishes this quickly is assumed not to have been stopped by another
+# client.
 FORGOTTEN, UNDISTURBED = 1.5, 0.2
 NEVER = "0001-01-01T00:00:00Z"
 IN_THE_WAY = re.compile(r"overlaps with an existing heal path: (.*)")
-# Characters not allowed in a heal prefix, because the server does not URL-decode it.
+# Matches characters that are not allowed in the object prefix of a heal request, because MinIO does
+# not URL-decode that prefix.
 NOT_IN_PREFIX = re.compile(r"[^A-Za-z0-9/_.~-]")
 REPAIRABLE = ("missing", "corrupt")
 GONE = ("Object not found", "Version not found")
 
-# Callback that POSTs to heal/<path> with a query and a body, and returns the parsed response.
+# Type of the callback that sends a heal request. It takes the bucket and prefix, the query and the
+# body, and returns the parsed response.
 Ask = Callable[[str, Mapping[str, str], Any], Any]
 
 
@@ -43,7 +49,9 @@ class Interrupted(Problem):
 
 
 class Heal:
-    """Starts a heal. path is empty (whole cluster), a bucket, or a bucket and a prefix.
+    """One heal (repair) run on MinIO, started by the constructor.
+
+    path is empty (whole cluster), a bucket, or a bucket and a prefix.
 
     With force=False, a conflicting heal raises Problem instead of being stopped. The server must
     then run on this host, because its start time is compared with the local clock.
@@ -70,7 +78,10 @@ class Heal:
                 ask(other[1], {"forceStop": ""}, {})
 
     def read(self) -> tuple[Sequence[Mapping[str, Any]], Mapping[str, Any]]:
-        """Return the new results and the server's status summary. Raises Interrupted."""
+        """Return the objects that the heal has scanned since the last call, and the heal's status.
+
+        Raises Interrupted.
+        """
         status = self._status()
         items = status.get("Items") or []
         if items:
@@ -101,7 +112,7 @@ class Heal:
 
 
 def end(ask: Ask, path: str, token: str) -> None:
-    """Stop the heal that has this client token, if it still runs. Other heals continue."""
+    """Stop the heal that MinIO identifies by `token`, if that heal is still running."""
     try:
         if ask(path, {"clientToken": token}, None)["Summary"] == "running":
             ask(path, {"forceStop": ""}, {})
@@ -121,7 +132,10 @@ def _states(item: Mapping[str, Any], when: str) -> set[str]:
 
 
 def is_broken(item: Mapping[str, Any], when: str) -> bool:
-    """Whether any drive had a missing or corrupt copy. when is "before" or "after" the heal."""
+    """Whether a heal result shows a missing or corrupt copy of the object on any drive.
+
+    when: "before" or "after" the heal.
+    """
     return not _states(item, when).isdisjoint(REPAIRABLE)
 
 

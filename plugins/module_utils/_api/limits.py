@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Size and count limits that the server enforces, each with its location in the source code.
+"""Size and count limits that MinIO enforces, each with the MinIO source file that sets it.
 
 Byte limits count UTF-8 bytes, as the server does. Source paths refer to the MinIO server unless
 they name another repository.
@@ -14,7 +14,7 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class Limit:
-    """One limit: the measured item, its unit, minimum and maximum, and the source reference."""
+    """A size or count limit of MinIO. `source` names the upstream file that sets the limit."""
 
     what: str
     unit: str
@@ -23,7 +23,10 @@ class Limit:
     source: str
 
     def problem(self, measured: str | bytes | int) -> str | None:
-        """Return an error message if the limit is violated. Takes a string, bytes or a count."""
+        """Return an error if the value is outside this limit, else None.
+
+        measured: a count, or a string or bytes whose length is checked.
+        """
         count = measured
         if isinstance(count, str):
             count = count.encode() if self.unit == "bytes" else count
@@ -42,8 +45,9 @@ _TAGS, _STORED = "minio-go, pkg/tags/tags.go", "cmd/xl-storage.go"
 # -- identities ------------------------------------------------------------------------------------
 
 POLICY = Limit("a policy", "bytes", 0, 20 * 1024, "cmd/bucket-policy-handlers.go")
-# Length limits of IAM names, per slash-separated segment. The server stores names as file names,
-# and a group's file has a longer suffix, so group names must be shorter.
+# Length limits for the names of policies, users and groups. MinIO stores a name as a file path, so
+# the limit applies to each part between slashes. Group names must be shorter, because MinIO appends
+# a longer suffix to them.
 NAMES = {
     "policy": Limit("a policy name", "bytes", 1, 255, _STORED),
     "user": Limit("a user name", "bytes", 1, 255, _STORED),

@@ -98,6 +98,7 @@ def sign(
         f"AWS4-HMAC-SHA256 Credential={access_key}/{scope}, SignedHeaders={names}, "
         f"Signature={signature}"
     )
-    # Python encodes headers as Latin-1, but the server reads the access key as UTF-8.
+    # Pass the header's UTF-8 bytes through Python's Latin-1 header encoding unchanged, so that
+    # MinIO can read an access key with non-ASCII characters.
     signed["authorization"] = credential.encode().decode("latin-1")
     return signed

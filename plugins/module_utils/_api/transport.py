@@ -11,7 +11,8 @@ import socket
 import subprocess
 from typing import Any
 
-# Ignore a missing urllib3 here: _engine/run.py reports it to the user.
+# Let this file be imported without urllib3, so that _engine/run.py can report the missing library
+# with a clear error.
 with contextlib.suppress(ImportError):
     import urllib3
 
@@ -37,7 +38,7 @@ def pools(command: str | None) -> dict[str, Any]:
 
 
 def _through(direct: Any, command: str) -> Any:
-    """Return a subclass of the connection class that connects through the proxy command."""
+    """Subclass a urllib3 connection class, so that it connects through the proxy command."""
 
     class Through(direct):
         def connect(self) -> None:
@@ -65,7 +66,7 @@ def _through(direct: Any, command: str) -> Any:
             return ours
 
         def _reason(self) -> Exception | None:
-            """Return an error with the proxy command's stderr, or None if it is still running."""
+            """Return the proxy command's stderr as an error, or None if the command still runs."""
             try:
                 _output, said = self._process.communicate(timeout=1)
             except (AttributeError, subprocess.TimeoutExpired):

@@ -17,7 +17,7 @@ from typing import Any
 
 NAME = re.compile(r"^[A-Za-z_][A-Za-z0-9_]*$")
 # Matches the names of MinIO's environment variables. Lower case is allowed because some names end
-# in a user-chosen target name.
+# in a name that the user chose, as in MINIO_NOTIFY_WEBHOOK_ENABLE_app.
 OWN = re.compile(r"^_?MINIO_[A-Za-z0-9_]+$")
 _PLAIN = re.compile(r"^[A-Za-z0-9_/:.,@%+={}~^-]+$")
 _WHITESPACE = " \t\r"
@@ -27,7 +27,10 @@ _NOT_SECRET = re.compile(r"_(FILE|KEY_NAME|KEYFILE)$")
 
 
 class UnwritableError(ValueError):
-    """A variable cannot be written. The message names the variable but never shows its value."""
+    """A variable cannot be written to MinIO's environment file.
+
+    The message names the variable but never shows its value.
+    """
 
 
 def parse_systemd(text: str) -> dict[str, str]:
@@ -59,7 +62,9 @@ def _skip_comment(text: str, position: int) -> int:
 
 
 def _systemd_value(text: str, position: int) -> tuple[str, int]:
-    """Parse the value that starts at `position`. Return it and the position of the next line.
+    """Parse one value of an environment file, starting at `position`, as systemd does.
+
+    Return the value and the position of the next line.
 
     This is the state machine of systemd's env-file.c.
     """
@@ -114,7 +119,7 @@ def _unescape(text: str, position: int, out: list[str]) -> int:
 
 
 def parse_server(text: str) -> dict[str, str]:
-    """Parse an environment file the way MinIO does for MINIO_CONFIG_ENV_FILE."""
+    """Parse an environment file as MinIO does when MINIO_CONFIG_ENV_FILE points to that file."""
     found: dict[str, str] = {}
     for line in text.split("\n"):
         entry = line.strip()
@@ -139,8 +144,9 @@ def text_of(value: Any) -> str:
 def lines(
     own: Mapping[str, Any], settings: Mapping[str, Any] | None = None, problems: Iterable[str] = ()
 ) -> list[str]:
-    """Render the role's variables (`own`) and the user's settings as environment file lines.
+    """Render the lines of MinIO's environment file.
 
+    own: the variables that the role sets. settings: the user's minio_server_settings.
     Raises one ValueError that lists every invalid setting with its fix, plus the errors that the
     caller passed in `problems`.
     """
@@ -164,7 +170,7 @@ def render(variables: Mapping[str, Any]) -> list[str]:
 
 
 def fault(name: str, value: Any) -> str:
-    """Return the reason why the variable cannot be written, or "" if it is valid."""
+    """Return why the variable cannot be written to an environment file, or "" if it can."""
     try:
         _line(name, text_of(value))
     except UnwritableError as error:
@@ -197,7 +203,7 @@ def is_secret(name: str) -> bool:
 
 
 def secrets_of(variables: Mapping[str, str]) -> list[str]:
-    """Return the values to mask in output, longest first. This includes the root user's name."""
+    """Return the values of secret variables and of MINIO_ROOT_USER, longest first, for masking."""
     secret = {
         value
         for name, value in variables.items()

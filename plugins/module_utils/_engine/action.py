@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Shared code for modules that run an operation, such as a heal, instead of managing an object."""
+"""Shared code for Ansible modules that run a one-time operation, such as a heal."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from .run import connect, start
 
 @dataclass(frozen=True)
 class Step:
-    """A planned operation, prepared with read-only requests.
+    """An operation, such as a heal, that has been checked and planned but not yet started.
 
     changed and value are the module's result in check mode, or if there is nothing to do (act is
     None). Otherwise act() runs the operation and returns the actual changed and value.
@@ -64,7 +64,10 @@ def perform(
     prepare: Callable[[Client, Mapping[str, Any]], Step],
     **rules: Any,
 ) -> None:
-    """Run a module that performs an operation. rules are keyword arguments for AnsibleModule."""
+    """Run an Ansible module for a one-time operation, such as a heal, and exit with its result.
+
+    rules: keyword arguments for AnsibleModule.
+    """
     module = start(spec, **rules)
     try:
         client = connect(module)

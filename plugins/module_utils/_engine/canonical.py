@@ -59,7 +59,8 @@ def passwords(value: Any) -> list[str]:
         if "@" not in value and "assword" not in value:
             return []
         return [found.strip("'") for form in _PASSWORDS for found in form.findall(value)]
-    # Test for dict, not Mapping: that check would dominate the run time on large manifests.
+    # Test for dict, because the slower isinstance(value, Mapping) would dominate the run time on
+    # large manifests.
     if isinstance(value, dict):
         value = value.values()
     elif not isinstance(value, (list, tuple)):
@@ -75,7 +76,7 @@ def text(value: Any) -> str:
 
 
 class Digits(str):
-    """A string converted from an integer that was given for a string-only option.
+    """Marks a string that came from an unquoted YAML integer, so that the user can be warned.
 
     YAML reads 00123 as 83, so the original text is lost. digits() finds these values for a warning.
     """
@@ -105,8 +106,12 @@ def words(value: Any) -> str:
 
 
 def digits(value: Any, place: str = "") -> Iterator[str]:
-    """Yield the key path and value of each integer that was converted to a string."""
-    # For a bucket's rule list (rules.Wish), search the rules to keep, not the ids to remove.
+    """Find the unquoted integers that were converted to strings in a nested option value.
+
+    Yield each one with its key path, for a warning.
+    """
+    # A bucket's lifecycle, notification and replication options are objects that hold their list of
+    # rules in the attribute `rules`. Search that list.
     value = getattr(value, "rules", value)
     if isinstance(value, Digits):
         yield f"{place} {value}"
@@ -119,7 +124,7 @@ def digits(value: Any, place: str = "") -> Iterator[str]:
 
 
 def located(place: object, function: Callable[..., Any], *arguments: Any) -> Any:
-    """Call the function. If it raises NotPossible, prefix the message with `place`."""
+    """Call the function, and prefix any NotPossible error with `place`, such as "rule 2"."""
     try:
         return function(*arguments)
     except NotPossible as problem:
@@ -134,7 +139,7 @@ def only_keys(value: Mapping[Any, Any], known: Collection[str]) -> None:
 
 
 def tags(value: Mapping[str, Any] | None) -> dict[str, str | None]:
-    """Validate bucket tags with the server's rules. A null value means: remove the tag."""
+    """Validate bucket tags as MinIO does. A tag whose value is null is marked for removal."""
     given = value or {}
     filled = tag_texts({name: item for name, item in given.items() if item is not None})
     result = {**{text(name): None for name, item in given.items() if item is None}, **filled}
@@ -160,7 +165,7 @@ def names(value: Any) -> list[str]:
 
 
 def stored_name(name: str) -> str:
-    """Normalize a policy, user, group or access key name as the server does, like a file path.
+    """Normalize an IAM name as MinIO does: drop leading, trailing and repeated slashes.
 
     For example, /team and team are the same policy. The server rejects names that contain "..".
     """
@@ -260,7 +265,7 @@ def _check(statement: Any, principals: bool) -> None:
         raise NotPossible("every Statement of a bucket policy needs a Principal (* for everyone)")
     if isinstance(statement.get("Principal"), Mapping):
         located("Principal", only_keys, statement["Principal"], ["AWS"])
-    # Normalizing the statement also validates its values.
+    # Discard the result: the call only serves to raise an error for invalid values.
     _statement(statement, principals)
 
 
@@ -286,7 +291,7 @@ def _statement(statement: Mapping[str, Any], principals: bool) -> dict[str, Any]
 
 
 def _texts(statement: Mapping[str, Any], name: Any, convert: Callable[[Any], str] = words) -> Any:
-    """Return statement[name] as a sorted list of strings. Errors are prefixed with the key."""
+    """Return the value of a policy key, such as Action, as a sorted list of strings."""
     value = statement.get(name)
     if value is None:
         return []
@@ -323,7 +328,7 @@ def _condition(value: Any) -> dict[str, dict[str, list[str]]]:
 
 
 def _compared(operator: str, keys: Any) -> dict[str, list[str]]:
-    """Normalize the keys and values under one condition operator."""
+    """Normalize the keys and values of one policy Condition operator, such as StringEquals."""
     if not isinstance(keys, Mapping) or not keys:
         raise NotPossible(
             "an operator in the policy's Condition has no keys: indent the condition keys under "
@@ -338,7 +343,10 @@ def _compared(operator: str, keys: Any) -> dict[str, list[str]]:
 
 
 def _converter(operator: str) -> tuple[Callable[[Any], str], bool]:
-    """Return the normalizer for an operator's values, and whether it takes only one value."""
+    """Return the function that normalizes the values of a policy Condition operator.
+
+    Also return whether the operator takes only one value.
+    """
     plain = operator.rpartition(":")[2]
     if plain.startswith("Date"):
         return _instant, True

@@ -15,9 +15,10 @@ from .._api.errors import NotPossible
 
 _TYPE = r"[A-Za-z][A-Za-z0-9-]*|\d+(?:\.\d+)+"
 _ESCAPED = r'\\[0-9A-Fa-f]{2}|\\[ "#+,;<=>\\]'
-# Matches an attribute type, its trimmed value and the next separator (+ within an RDN, or a comma).
+# Matches one type=value pair of an LDAP DN, such as cn=alice, and the separator after the pair.
 _PAIR = re.compile(rf" *({_TYPE}) *= *((?:{_ESCAPED}|[^\\,;+])*?) *([,;+]|\Z)")
-# Matches a separator and attribute type in a DN as the server lists it: lowercase, without a space.
+# Matches the start of a later pair, such as ",ou=", in a DN that MinIO returns. MinIO writes the
+# attribute type in lower case, with no space before it.
 _LISTED = re.compile(rf"([,+])({_TYPE.replace('A-Z', '')})=")
 _USUAL = frozenset(("cn", "uid", "ou", "dc", "o", "c", "l", "st"))
 
@@ -52,12 +53,15 @@ def _rdns(name: str) -> list[str]:
 
 
 def normal(name: str) -> str:
-    """Normalize a DN's attribute type case, spacing and escaping. Raises NotPossible."""
+    """Normalize an LDAP DN: lower-case attribute types, uniform spacing and escaping.
+
+    Raises NotPossible.
+    """
     return ",".join(_rdns(name))
 
 
 def stored(name: str) -> str:
-    """Hex-escape a normalized DN as the server stores it.
+    """Hex-escape the non-ASCII and control bytes of an LDAP DN, as MinIO does when storing it.
 
     Only this form finds entries that have been deleted from the LDAP directory.
     """
@@ -69,7 +73,7 @@ def _folded(text: str) -> str:
 
 
 def comparable(entity: str) -> str:
-    """Return a comparison key that is equal for equivalent ldap_user:DN or ldap_group:DN names.
+    """Normalize ldap_user:DN or ldap_group:DN, so that spellings of the same DN compare equal.
 
     Other names are returned unchanged.
     """
@@ -87,7 +91,9 @@ def is_below(name: str, bases: Iterable[str]) -> bool:
 
 
 def readings(listed: str) -> list[str]:
-    """Return the normalized DNs that a name listed by the server may mean, most likely first.
+    """Return the possible readings of an LDAP DN that MinIO listed without its escapes.
+
+    The readings are normalized, and the most likely one comes first.
 
     The server lists DNs without backslashes, so cn=a,b=c could be one RDN or two.
     """

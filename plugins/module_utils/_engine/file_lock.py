@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""File lock that serializes writes to the same server record from one machine.
+"""File lock that keeps parallel Ansible tasks from writing the same MinIO resource at once.
 
 The server has no conditional writes (compare-and-swap) for its configuration. Ansible starts one
 module process per host, usually all on the controller, so a local lock prevents lost updates.
@@ -18,13 +18,16 @@ import tempfile
 import time
 from collections.abc import Iterator
 
-# Seconds to wait for the lock. Limited, because its holder may be waiting for a server that hangs.
+# Maximum seconds to wait for the lock. The wait is limited because the process that holds the lock
+# can be stuck on an unresponsive server.
 PATIENCE = 30.0
 
 
 @contextlib.contextmanager
 def turn(record: str) -> Iterator[None]:
-    """Lock a server record by name, across all clusters. On timeout, continue without the lock.
+    """Hold a local file lock, named after the MinIO resource to write, during a `with` block.
+
+    The same name is the same lock for all clusters. On timeout, the block runs without the lock.
 
     The lock is released if its process dies. The holder deletes the lock file.
     """
@@ -48,7 +51,8 @@ def _take(path: str) -> int | None:
     file = os.open(path, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)
     with contextlib.suppress(BlockingIOError, FileNotFoundError):
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        # The previous holder may have deleted the file since we opened it.
+        # Check that the locked file is still the file at `path`: the process that held the lock
+        # before deletes the file when it finishes.
         if os.path.samestat(os.fstat(file), os.stat(path)):
             return file
     os.close(file)

@@ -1,7 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Re-exports the engine's data types, so that other code imports them from one place."""
+"""Data types for the desired state, current state, plan and result of a MinIO resource.
+
+Most are defined in other files and re-exported here, so that callers need only one import.
+"""
 
 from __future__ import annotations
 
@@ -29,13 +32,19 @@ __all__ = [
 
 
 def everything_of(resource: Resource, name: str) -> Wanted:
-    """Build a desired state that changes nothing, but makes read() fetch every field."""
+    """Build the argument for Resource.read() that fetches all settings of the named resource.
+
+    It is a desired state that requests no change.
+    """
     return Wanted(resource, name, present=True, values={}, options={}, all_fields=True)
 
 
 @dataclass
 class Outcome:
-    """The result for one object. notes are extra result keys, such as restart_needed."""
+    """The plan and result for one resource, such as a bucket.
+
+    notes: extra result keys, such as restart_needed.
+    """
 
     wanted: Wanted
     plan: Plan
@@ -54,6 +63,6 @@ class Outcome:
 
     @property
     def value(self) -> dict[str, Any]:
-        """The object's managed fields after the run, without its secret."""
+        """The resource's settings after the run, without its secret, for the module's result."""
         secret = self.wanted.resource.secret
         return {name: content for name, content in self.plan.after.items() if name != secret}

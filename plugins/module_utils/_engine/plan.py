@@ -103,7 +103,10 @@ def _refusal(wanted: Wanted, attempt: str, reason: str) -> NotPossible:
 def _with_secret(
     wanted: Wanted, observed: Observed | None, before: dict[str, Any], after: dict[str, Any]
 ) -> Plan:
-    """Build the plan. If a secret will be sent, the diff shows a placeholder for it."""
+    """Build the Plan, and decide whether to send the resource's secret, such as a secret key.
+
+    If the secret will be sent, the diff shows a placeholder for it.
+    """
     resource, name = wanted.resource, wanted.resource.secret
     if name is None:
         return Plan(before, after)

@@ -35,7 +35,7 @@ class Progress:
         self._what, self._total, self._done, self._told = "", 0, 0, time.monotonic()
 
     def begin(self, what: str, total: int) -> None:
-        """Start a new count. `what` is the last word of each line, such as "read" or "written".
+        """Reset the progress counter for a new phase, such as "read" or "written" (`what`).
 
         Raises NotPossible if the file cannot be written.
         """
@@ -48,7 +48,7 @@ class Progress:
             ) from None
 
     def counted(self, function: Callable[[Any], None]) -> Callable[[Any], None]:
-        """Wrap the function so that each completed call is counted."""
+        """Wrap the function, so that each completed call advances the progress counter by one."""
 
         def call(item: Any) -> None:
             function(item)
@@ -72,7 +72,7 @@ class Progress:
 
 
 class Lines:
-    """Rate-limited writer of progress lines to an optional file. The first line is not delayed."""
+    """Appends progress lines to a file, if one is given, and drops lines that come too soon."""
 
     def __init__(self, path: str | None, clock: Callable[[], float] = time.monotonic) -> None:
         self._path, self._clock = path, clock
@@ -80,7 +80,7 @@ class Lines:
         self._next = self._began
 
     def tell(self, text: str) -> None:
-        """Write the line if the interval has passed.
+        """Append a progress line to the file, unless the previous line was written too recently.
 
         Raises NotPossible if the first line cannot be written. Later write errors are ignored.
         """
@@ -116,7 +116,8 @@ class Pace:
         while len(self._seen) > 1 and now - self._seen[0][0] > WINDOW:
             self._seen.popleft()
         self._seen.append((now, done))
-        # The total may be out of date, so show at most 99 % until the server reports completion.
+        # The estimated total size can be too low: raise it to the bytes done so far. The percentage
+        # is capped at 99, because only MinIO knows when the transfer is complete.
         total = max(total, done) if total else 0
         parts = (
             [f"{min(done * 100 // total, 99)} %", f"{size(done)} of {size(total)}"]

@@ -14,7 +14,10 @@ from .source import Source
 def _answered(
     command: str, option: str, absent: str, **query: str
 ) -> Callable[[Source, str], bool]:
-    """Build an existence check from an admin command and its "not found" error code."""
+    """Build a function that looks up a name with an admin API command, to see if it exists.
+
+    absent: the error code that means "not found".
+    """
 
     def exists(source: Source, name: str) -> bool:
         try:
@@ -71,7 +74,7 @@ def _kms_key_exists(source: Source, name: str) -> bool:
     return not status.get("encryption-error") and not status.get("decryption-error")
 
 
-# The existence check for each kind of object that can be referenced.
+# For each resource type, the function that checks whether a resource exists on the server.
 EXISTS: dict[str, Callable[[Source, str], bool]] = {
     "policy": _answered("info-canned-policy", "name", "XMinioAdminNoSuchPolicy", v="2"),
     "user": _answered("user-info", "accessKey", "XMinioAdminNoSuchUser"),
@@ -87,6 +90,6 @@ EXISTS: dict[str, Callable[[Source, str], bool]] = {
 
 
 def demand(source: Source, kind: str, name: str, attempt: str) -> None:
-    """Raise NotPossible if an object that an operation requires does not exist."""
+    """Raise NotPossible if the named resource, such as a bucket, does not exist on the server."""
     if not EXISTS[kind](source, name):
         raise NotPossible(f"{kind} {name} does not exist", attempt=attempt)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Base class for all kinds of objects (bucket, user, policy, ...), and their desired state.
+"""Base class for MinIO resource types (bucket, user, ...), and the desired state of a resource.
 
 See _resources/policy.py for an example. `make module NAME=...` generates a new kind.
 """
@@ -20,8 +20,9 @@ from .state import Field, Observed, Plan, filled
 
 @dataclass(frozen=True)
 class Wanted:
-    """The desired state of one object. values holds the canonical values of the given fields.
+    """The desired state of one resource, such as a bucket.
 
+    values: the normalized values of the options that the user set.
     all_fields: no change is requested, and every field should be read from the server.
     """
 
@@ -35,16 +36,16 @@ class Wanted:
 
     @property
     def subject(self) -> str:
-        """The object's name in messages, for example "bucket logs"."""
+        """The resource's type and name for use in messages, for example "bucket logs"."""
         return f"{self.resource.kind} {self.name}"
 
     def reads(self, name: str) -> bool:
-        """Whether this field must be read from the server."""
+        """Whether to read this setting from MinIO: the user set it, or all settings are read."""
         return self.all_fields or name in self.values
 
 
 class Resource:
-    """Defines one kind of object: its managed fields, and the API calls that read and write it.
+    """Base class for a resource type, such as bucket: its settings and its API calls.
 
     A subclass sets kind and fields, and implements read, write, remove and names. Everything else
     has a default. The engine handles comparison, planning, results and check mode.
@@ -52,38 +53,43 @@ class Resource:
 
     # -- declaration -------------------------------------------------------------------------------
 
-    # Name of the kind in results and messages, for example "policy".
+    # Name of the resource type in results and messages, for example "policy".
     kind: str
-    # The managed properties of an object.
+    # The settings that this resource type manages, such as a bucket's quota and tags.
     fields: Sequence[Field] = ()
-    # The option that holds the object's name, and extra argument spec settings for that option.
+    # Name of the module option that identifies a resource. key_spec adds to that option's argument
+    # spec.
     key: str = "name"
     key_spec: Mapping[str, Any] = {}
-    # Argument specs of options that control the run and are not stored on the object.
+    # Argument specs of options that control the run and are not stored in MinIO, such as `force`.
     options: Mapping[str, dict[str, Any]] = {}
-    # Maps a manifest option to its name in the module, where the manifest's name would clash with a
-    # connection option (endpoint becomes tier_endpoint).
+    # Options that have a different name in the module than in a manifest, because the manifest's
+    # name would clash with a connection option. Example: {"endpoint": "tier_endpoint"}.
     renamed: Mapping[str, str] = {}
-    # Kinds that must be written before this kind when a manifest is applied.
+    # Resource types to write before this type when a manifest is applied. For example, policies
+    # come before users.
     after: Sequence[str] = ()
-    # True if the server updates this kind without a lock, so concurrent writes can be lost. The
-    # engine then reads the object again after a short delay, and rewrites it if necessary.
+    # True if MinIO updates this resource type without locking, so that concurrent writes can
+    # overwrite each other. Each write is then checked after a short delay, and repeated if it was
+    # lost.
     unlocked: bool = False
 
     # -- secret (optional) -------------------------------------------------------------------------
 
-    # The option that holds the secret, and its argument spec.
+    # Name of the option that holds the resource's secret, such as secret_key. secret_spec is that
+    # option's argument spec.
     secret: str | None = None
     secret_spec: Mapping[str, Any] = {"type": "str"}
-    # Whether the secret is required to create the object.
+    # Whether creating the resource requires its secret, such as a user's secret key.
     secret_needed: bool = True
-    # Choices for update_secret. Add "when_different" only if read() can test the secret.
+    # Allowed values of the update_secret option. A subclass adds "when_different" only if its
+    # read() can detect that the secret on the server differs.
     secret_sent: Sequence[str] = ("on_create", "always")
 
     # -- required methods --------------------------------------------------------------------------
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
-        """Return the object's current state, or None if it does not exist.
+        """Read the resource's current state from MinIO. Return None if it does not exist.
 
         Fields for which wanted.reads(name) is false may be omitted.
         """
@@ -92,7 +98,7 @@ class Resource:
     def write(
         self, client: Client, wanted: Wanted, observed: Observed | None, plan: Plan, secret: Any
     ) -> None:
-        """Create the object if observed is None, otherwise update it.
+        """Create the resource if its current state (`observed`) is None, otherwise update it.
 
         plan.after is the target state, and plan.changes(name) tells whether a field differs. secret
         is None unless it must be sent.
@@ -100,29 +106,32 @@ class Resource:
         raise NotImplementedError
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
-        """Remove the object."""
+        """Delete the resource from the server."""
         raise NotImplementedError
 
     def names(self, source: Source) -> list[str]:
-        """List the names of all objects of this kind, for export and pruning."""
+        """List the names of all resources of this type on the server."""
         raise NotImplementedError
 
     # -- optional methods --------------------------------------------------------------------------
 
     def canonical_name(self, name: str) -> str:
-        """Return one canonical spelling for object names that the server treats as equal."""
+        """Normalize a resource name, so that names that MinIO treats as equal compare equal."""
         return name
 
     def record(self, name: str) -> str:
-        """Return the lock name for this object. Objects with one lock name are written in turn."""
+        """Return the name of the lock to hold while this resource is written.
+
+        Resources with the same lock name are written one at a time.
+        """
         return f"{self.kind} {name}"
 
     def complete(self, wanted: Wanted, observed: Observed | None) -> Mapping[str, Any]:
-        """Return the desired field values, plus values that follow from them, such as defaults."""
+        """Return the settings that the user gave, plus defaults and values derived from them."""
         return wanted.values
 
     def problem(self, values: Mapping[str, Any]) -> str | None:
-        """Validate the desired fields without the current state. Return an error or None.
+        """Validate the user's settings without querying MinIO. Return an error or None.
 
         Fields that the user did not set are missing from values.
         """
@@ -131,21 +140,27 @@ class Resource:
     def refuse(
         self, wanted: Wanted, observed: Observed | None, after: Mapping[str, Any]
     ) -> str | None:
-        """Return why the planned change is not possible, or None. after is {} for a removal."""
+        """Return why the planned change is not possible, or None if it is possible.
+
+        after: the planned settings, or {} for a removal.
+        """
         return None
 
     def references(
         self, before: Mapping[str, Any], after: Mapping[str, Any]
     ) -> Sequence[tuple[str, str]]:
-        """Return (kind, name) of each object that must exist first, such as a user's policies."""
+        """Return (type, name) of each resource that this one needs, such as a user's policies."""
         return ()
 
     def finds(self, source: Source, kind: str, name: str) -> bool:
-        """Whether a referenced object exists on the server."""
+        """Whether a resource that this one needs, such as a policy, exists on the server."""
         return EXISTS[kind](source, name)
 
     def holders(self, source: Source, wanted: Wanted) -> Sequence[str]:
-        """List the objects that use this object and so block its removal, as kind:name."""
+        """List the resources that block this resource's removal, because they still use it.
+
+        Each entry has the form kind:name, such as user:alice.
+        """
         return ()
 
     def secret_due(self, wanted: Wanted, observed: Observed) -> bool:
@@ -155,21 +170,27 @@ class Resource:
     def notes(
         self, source: Source, wanted: Wanted, observed: Observed | None, plan: Plan
     ) -> Mapping[str, Any]:
-        """Return extra result keys, such as restart_needed. Check mode must return them too."""
+        """Return extra keys for the module's result, such as restart_needed.
+
+        The keys must also be returned in check mode.
+        """
         return {}
 
     def describe(self, name: str, observed: Observed) -> Mapping[str, Any] | None:
-        """Return the object as a manifest entry for export, or None to omit it."""
+        """Convert the resource's current state to a manifest entry, or None to skip its export."""
         return filled(observed.values)
 
     def withheld(self, observed: Observed) -> Sequence[str]:
-        """List the options that an export omits because they hold secrets."""
+        """List the options that are left out of an exported manifest because they hold secrets."""
         return ()
 
     # -- derived from the declaration --------------------------------------------------------------
 
     def spec(self, renamed: bool = False) -> dict[str, dict[str, Any]]:
-        """Return the argument spec for one object. renamed: use the module's option names."""
+        """Return the Ansible argument spec for this resource type.
+
+        renamed: use the module's option names instead of the manifest's.
+        """
         result: dict[str, dict[str, Any]] = {
             self.key: {"type": "str", "required": True, "no_log": False, **self.key_spec},
             "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Entry point for modules that manage one object, and setup shared by all cluster modules."""
+"""Entry point for modules that manage one MinIO resource, and setup for all API modules."""
 
 from __future__ import annotations
 
@@ -41,20 +41,23 @@ class Module(AnsibleModule):
         super()._load_params()
         self.params, problems = self._read(self.params)
         if problems:
-            # Hide all options from the result, because Ansible has not masked secrets yet.
+            # Return empty module_args with the error: at this point Ansible has not yet registered
+            # the no_log values, and would print secrets.
             self.fail_json(msg="; ".join(problems), invocation={"module_args": {}})
 
 
 def start(
     spec: Mapping[str, Any], kind: type[AnsibleModule] = AnsibleModule, **rules: Any
 ) -> AnsibleModule:
-    """Create the module with the connection options. rules are passed on to AnsibleModule.
+    """Create an AnsibleModule with the options in `spec` plus the MinIO connection options.
+
+    rules: keyword arguments for AnsibleModule.
 
     Fails the module if urllib3 is missing.
     """
     module = kind(argument_spec={**CONNECTION, **spec}, supports_check_mode=True, **rules)
-    # Mask a password in an endpoint URL in the logged module arguments. The client rejects such a
-    # URL, but only later.
+    # Collect any user:password part of the endpoint URLs, so that Ansible masks it. The client
+    # rejects such a URL, but the error result would still show the module's arguments.
     in_endpoints = [
         written.rpartition("@")[0] for written in module.params["endpoint"] if "@" in written
     ]
@@ -70,7 +73,10 @@ def start(
 
 
 def connect(module: AnsibleModule, connections: int = 8) -> Client:
-    """Create the module's client, which rejects writes in check mode. Raises Problem."""
+    """Create the MinIO API client from the module's options. In check mode it rejects writes.
+
+    Raises Problem.
+    """
     return Client(Connection(**arguments(module)), module.check_mode, connections)
 
 
@@ -87,7 +93,7 @@ def warn_of_numbers(module: AnsibleModule, wishes: Iterable[Wanted]) -> None:
 
 
 def run(resource: Resource) -> None:
-    """Run a module that manages one object of this kind."""
+    """Run the Ansible module for a resource type, such as bucket: read, plan, write, verify."""
     read = partial(understood, resource, renamed=True)
     module = start(resource.spec(renamed=True), kind=Module, read=read)
     names = {new: old for old, new in resource.renamed.items()}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The read-only interface through which resources query the server."""
+"""The read-only interface for querying MinIO, either live or from a downloaded export."""
 
 from __future__ import annotations
 
@@ -12,7 +12,10 @@ from .._api.client import Answer, Client
 
 
 class Source(Protocol):
-    """A Client, or a Snapshot that serves the same queries from a bulk export."""
+    """Interface for read requests to MinIO.
+
+    Client sends them to the server. Snapshot answers them from a downloaded export.
+    """
 
     def s3(
         self,
@@ -41,4 +44,4 @@ class Source(Protocol):
         """Send a GET request to the KMS API. Takes the arguments of Client.kms."""
 
     def like(self, **changes: Any) -> Client:
-        """Return a client with some connection options changed, as Client.like does."""
+        """Return an API client with some connection options changed, such as the credentials."""

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Data types that do not depend on a kind of object: fields, current state and plans."""
+"""Data types for all MinIO resource types: a setting, the current state and a planned change."""
 
 from __future__ import annotations
 
@@ -9,13 +9,17 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Callable
 
-# Placeholders in diffs for an existing secret and for a secret that this run sets.
+# Placeholders that diffs show in place of a secret. UNSEEN stands for the old secret, and SENT for
+# the secret that this run sets.
 UNSEEN = "(not shown)"
 SENT = "(not shown, newly set)"
 
 
 def unmarked(value: Any) -> Any:
-    """Remove the placeholders for secrets from a nested value, to compare it with the server's."""
+    """Drop placeholders such as "(not shown)" from a nested value, so that it can be compared.
+
+    The server's state never contains these placeholders for secrets.
+    """
     if isinstance(value, Mapping):
         return {
             name: unmarked(content)
@@ -40,8 +44,9 @@ def _wanted(observed: Any, wanted: Any, options: Mapping[str, Any]) -> Any:
 
 @dataclass(frozen=True)
 class Field:
-    """A managed property. Its name is the module option and the key in diff, result and manifest.
+    """One setting of a resource, such as a bucket's quota.
 
+    Its name is the module option, and the key in the diff, the result and the manifest.
     translate: converts other tools' formats, before argument spec validation.
     canonical: normalizes the value for comparison.
     merge(observed, wanted, options): returns the target value, for additive fields.
@@ -60,8 +65,9 @@ class Field:
 
 @dataclass(frozen=True)
 class Observed:
-    """The current state of an object: canonical field values, plus facts to validate or write it.
+    """The current state of a resource, such as a bucket, as read from MinIO.
 
+    values: its normalized settings. facts: other data that is needed to validate or write it.
     gone: the object does not exist, and only the facts are meaningful.
     """
 
@@ -77,7 +83,7 @@ def existing(observed: Observed | None) -> Observed | None:
 
 @dataclass(frozen=True)
 class Plan:
-    """An object's state before and after the run, as shown in the diff. {} means absent."""
+    """A resource's settings before and after the run, as shown in the diff. {} means absent."""
 
     before: Mapping[str, Any]
     after: Mapping[str, Any]
@@ -88,7 +94,7 @@ class Plan:
         return self.before != self.after
 
     def changes(self, name: str) -> bool:
-        """Whether this field must be written."""
+        """Whether the plan changes the named setting."""
         return name in self.after and self.after[name] != self.before.get(name)
 
     @property

@@ -24,7 +24,7 @@ from .resource import Resource
 
 
 class Loose(str):
-    """The argument spec type "str", for an option that also accepts a number or a date."""
+    """Marks an option of type "str" that also accepts an unquoted number or date."""
 
 
 VALUE = Loose("str")
@@ -33,7 +33,9 @@ VALUE = Loose("str")
 def understood(
     resource: Resource, written: Mapping[str, Any], renamed: bool = False
 ) -> tuple[dict[str, Any], list[str]]:
-    """Validate one object's raw options. Return the cleaned options and a list of errors.
+    """Validate a resource's options before Ansible converts their types.
+
+    Return the cleaned options and a list of errors.
 
     Each error names the object. renamed: the options use the module's names, not the manifest's.
     """
@@ -53,7 +55,10 @@ def understood(
 
 
 def _given(spec: Mapping[str, Any], found: dict[str, Any]) -> list[tuple[str, Any]]:
-    """Return (name, spec) of each given option. Optional null options are deleted from `found`."""
+    """Return the name and argument spec of each option that the user set in `found`.
+
+    Optional options that are null are deleted from `found`.
+    """
     others = {name: option for option in spec.values() for name in option.get("aliases", ())}
     options = [(name, option) for name, option in {**spec, **others}.items() if name in found]
     for name, option in options:
@@ -63,7 +68,10 @@ def _given(spec: Mapping[str, Any], found: dict[str, Any]) -> list[tuple[str, An
 
 
 def _option(value: Any, option: Mapping[str, Any], exact: bool = False) -> Any:
-    """Validate a value against its spec. exact: the value names the object, so reject numbers."""
+    """Validate one option value against its argument spec.
+
+    exact: reject unquoted numbers, because the value is a name that must keep all its digits.
+    """
     kind, inner = option.get("type", "str"), option.get("options")
     exact = exact or bool(option.get("no_log"))
     if value is None:
@@ -81,7 +89,8 @@ def _option(value: Any, option: Mapping[str, Any], exact: bool = False) -> Any:
         return value
     if isinstance(value, (Mapping, list, tuple)):
         raise NotPossible("expected a single value, got a list or a dictionary")
-    # Use isinstance: Ansible wraps values from YAML files in its own subclasses.
+    # Whether the value is a whole number. isinstance is needed because Ansible wraps YAML numbers
+    # in subclasses of int and float.
     whole = (isinstance(value, int) and not isinstance(value, bool)) or (
         isinstance(value, float) and value.is_integer()
     )
@@ -104,7 +113,10 @@ def _word(value: Any, exact: bool) -> str:
 
 
 def _dictionary(value: Any, options: Mapping[str, Any] | None, exact: bool) -> Any:
-    """Validate a dictionary with these suboptions, or a free-form one. exact: it holds secrets."""
+    """Validate the value of a dictionary option, and its suboptions if it has any.
+
+    exact: the values are secrets, so reject unquoted numbers.
+    """
     if isinstance(value, str):
         text = decoded(value).strip()
         with contextlib.suppress(ValueError):
@@ -112,7 +124,8 @@ def _dictionary(value: Any, options: Mapping[str, Any] | None, exact: bool) -> A
         try:
             value = check_type_dict(text)
         except TypeError:
-            # Parse it as JSON to report the syntax error.
+            # The string is not a valid dictionary. If it looks like JSON, parse it again to raise
+            # an error that locates the syntax mistake.
             value = from_json(text) if text[:1] == "{" else None
     if not isinstance(value, Mapping):
         raise NotPossible("expected a dictionary: check the indentation")
@@ -154,7 +167,8 @@ def decoded(text: str) -> str:
     content = text.encode("utf-8", "surrogateescape")
     for mark, encoding, size in _ENCODINGS:
         if re.match(mark, content, re.DOTALL):
-            # Ansible strips the final newline byte, which may be part of a multi-byte character.
+            # Restore the last byte of a multi-byte character if it was 0x0A: Ansible's file lookup
+            # strips that byte as a trailing newline.
             whole = content + b"\n" * (-len(content) % size)
             return whole.decode(encoding, "replace").removeprefix("\ufeff")
     line = text.count("\n", 0, foreign.start()) + 1
@@ -164,8 +178,8 @@ def decoded(text: str) -> str:
     )
 
 
-# Pattern for the start of the file (a BOM, or a NUL next to the first letter), encoding, and bytes
-# per character. UTF-32 comes first because its BOM starts with the UTF-16 BOM.
+# Encodings to detect, as (pattern of the file's first bytes, encoding, bytes per character). UTF-32
+# comes first because its byte order mark starts with that of UTF-16.
 _ENCODINGS = (
     (rb"\xff\xfe\0\0", "utf-32-le", 4),
     (rb"\0\0\xfe\xff", "utf-32-be", 4),
@@ -184,8 +198,9 @@ def _distinct(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
 
 
 def unwrapped(value: Any, key: str, beside: Sequence[str] = ()) -> Any:
-    """Extract the rule list from another tool's export, {key: [...]}. Other values pass through.
+    """Extract the list of rules from JSON that mc or the AWS CLI exported: {"Rules": [...]}.
 
+    key: the key that holds the list. A value without that key is returned unchanged.
     beside: other top-level keys that the export may have.
     """
     if not isinstance(value, Mapping) or key not in value:

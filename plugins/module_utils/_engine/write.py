@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check, write and verify planned changes, retrying if a concurrent writer overwrites them."""
+"""Write a planned change to MinIO and verify it. Retry if another client overwrites the change."""
 
 from __future__ import annotations
 
@@ -23,17 +23,17 @@ from .source import Source
 # Delays in seconds between the reads that verify a write. Behind a load balancer, a read may reach
 # a node that has not seen the write yet.
 LOOKS = (0, 0.1, 0.3, 0.6, 1, 2)
-# Seconds to wait before verifying a write that the server does not lock. By then, a concurrent
-# writer that read the old state has finished, and may have overwritten our change.
+# Seconds to wait before verifying a write to a resource that MinIO updates without locking. The
+# wait lets concurrent writers finish, so that an overwritten change is detected.
 MOMENT = 0.5
-# TRIES: maximum write attempts when concurrent writers keep overwriting our change. APART: the
-# step, in seconds, of the random backoff between attempts.
+# Maximum number of write attempts when other clients keep overwriting the change. The random delay
+# between attempts grows by up to APART seconds each time.
 TRIES = 10
 APART = 0.2
 
 
 def observe(source: Source, wanted: Wanted) -> Observed | None:
-    """Read the object's current state. Raises Problem."""
+    """Read a resource's current state from MinIO. Errors are prefixed with the resource's name."""
     with about(wanted.subject):
         return wanted.resource.read(source, wanted)
 
@@ -41,7 +41,7 @@ def observe(source: Source, wanted: Wanted) -> Observed | None:
 def missing_reference(
     source: Source, wanted: Wanted, planned: Plan, promised: Collection[tuple[str, str]]
 ) -> NotPossible | None:
-    """Return an error if a planned write references an object that does not exist.
+    """Return an error if the change refers to a missing resource, such as an unknown policy.
 
     promised: (kind, name) of the objects that the same manifest creates.
     """
@@ -59,7 +59,7 @@ def missing_reference(
 def blocked_removal(
     source: Source, wanted: Wanted, planned: Plan, released: Collection[str] = ()
 ) -> NotPossible | None:
-    """Return an error if an object that is planned for removal is still in use.
+    """Return an error if a resource to remove is still in use, such as an attached policy.
 
     released: users of the object that the same run detaches first, as kind:name in the form of
     dn.comparable().
@@ -78,13 +78,15 @@ def blocked_removal(
 def write(
     client: Client, wanted: Wanted, observed: Observed | None, planned: Plan
 ) -> tuple[Observed | None, Plan]:
-    """Create, update or remove the object. Return its state before the write, and the final plan.
+    """Create, update or remove one resource, such as a bucket, while holding its file lock.
 
+    Return the resource's state before the write, and the final plan.
     Raises Problem.
     """
     with turn(wanted.resource.record(wanted.name)), about(wanted.subject):
         if existing(observed) is not None:
-            # Read again under the lock: another run may have changed the object.
+            # Read the resource again now that the file lock is held: a parallel task can have
+            # changed it since the first read.
             observed = wanted.resource.read(client, wanted)
             planned = plan(wanted, observed)
         if not planned.changed:
@@ -94,8 +96,9 @@ def write(
         except Rejected as error:
             if error.status >= 500:
                 raise
-            # The write failed, but the object may be correct anyway: a concurrent run may have made
-            # the change, or a retried request was applied twice. So read it again.
+            # MinIO rejected the write, but the resource can already be in the desired state: a
+            # parallel task made the same change, or a retried request arrived twice. Read the
+            # resource again to find out.
             now = wanted.resource.read(client, wanted)
             again = plan(wanted, now)
             if again == planned:
@@ -119,7 +122,10 @@ def _send(client: Client, wanted: Wanted, observed: Observed | None, planned: Pl
 
 
 def settle(wishes: Iterable[Wanted]) -> None:
-    """If the server updates any of these objects without a lock, wait for other writers."""
+    """Pause before verifying writes, if MinIO updates any of these resources without locking.
+
+    The pause lets concurrent writers finish, so that an overwritten change is detected.
+    """
     if any(wanted.resource.unlocked for wanted in wishes):
         time.sleep(MOMENT)
 
@@ -127,7 +133,9 @@ def settle(wishes: Iterable[Wanted]) -> None:
 def verify(
     source: Source, client: Client, wanted: Wanted, observed: Observed | None, planned: Plan
 ) -> Plan:
-    """Verify that the write took effect, and return the actual change. Call settle() first.
+    """Read the resource back to verify that a write took effect. Return the actual change.
+
+    Call settle() first.
 
     The first read uses source, later reads use client. If a concurrent writer overwrote the change,
     plan and write again from the new state. Raises NotKept if the server still shows a different
@@ -151,11 +159,12 @@ def verify(
         unchanged = unmarked(shown.after) == unmarked(expected.after)
         if not unlocked or (unchanged and alone):
             break
-        # A concurrent writer can still overwrite our change, so check again until the object stays
-        # unchanged.
+        # Another client is changing the same resource and could still overwrite this change. Keep
+        # checking until the resource stops changing.
         expected, alone = shown, unchanged
     if shown is not None:
-        # Keep the secret's placeholder in the diff, even if only the first attempt sent the secret.
+        # If the first write attempt set a secret, keep "(not shown, newly set)" in the diff, even
+        # if a retry did not send the secret again.
         after = {**shown.after, **_secret_mark(wanted, planned)}
         return Plan(planned.before, after, planned.send_secret or shown.send_secret)
     if unlocked:
@@ -174,8 +183,8 @@ def wait_until_shown(
     Raises NotKept on timeout.
     """
     resource = wanted.resource
-    # Fill in the desired values from the state before the write, because the object may have been
-    # removed since.
+    # Derive default values from the state that was read before the write, because another client
+    # can have removed the resource since then.
     values = resource.complete(wanted, existing(observed))
     options = {**wanted.options, "update_secret": "on_create"}
     expected = replace(wanted, values=values, options=options)
@@ -189,7 +198,8 @@ def wait_until_shown(
         if not missing and unmarked(left.before) == unmarked(left.after):
             if unmarked(left.after) == unmarked(planned.after):
                 return planned
-            # A concurrent writer also changed the object. Report the combined result.
+            # The desired settings are in place, but another client also changed the resource. Show
+            # both changes in the diff.
             after = {**left.after, **_secret_mark(wanted, planned)}
             return Plan(planned.before, after, planned.send_secret)
     raise NotKept(

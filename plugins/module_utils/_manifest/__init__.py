@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reconcile many objects in one call, and export a cluster's configuration as a manifest."""
+"""Apply or export a manifest: one document that lists buckets, users, policies and more."""
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Apply a whole manifest in one module call.
+"""The `apply` module: converge all buckets, users and other resources of a manifest in one task.
 
 Reads all objects, plans all changes, then writes them. Kinds are written in dependency order, and
 objects of the same kind in parallel.
@@ -34,14 +34,15 @@ from .restart import hold_back
 from .snapshot import Snapshot
 
 NOTHING = Plan({}, {})
-# Minimum number of objects for which one bulk export is faster than reading each object.
+# Minimum number of buckets, or of IAM resources, at which downloading MinIO's export of all of them
+# is faster than reading each one.
 MANY = 3
 
 
 def survey(
     client: Client, wishes: Sequence[Wanted], how: str, pruned: Sequence[str] = ()
 ) -> Snapshot:
-    """Return a Snapshot to read the current state from, with bulk exports loaded where faster.
+    """Return a reader for MinIO's current state. It downloads bulk exports if that is faster.
 
     how: auto, bulk (always use exports) or single (read each object separately).
     pruned: manifest keys to prune, for which all objects must be read anyway.
@@ -66,7 +67,9 @@ def reconcile(
     progress: Progress,
     pruning: Pruning | None = None,
 ) -> tuple[list[Outcome], Snapshot]:
-    """Apply the desired states. Return the outcomes and the Snapshot that was read.
+    """Read, plan and write all resources of a manifest.
+
+    Return the result for each resource, and the Snapshot of the state before the writes.
 
     Outcomes are in input order, followed by the pruned objects. For `how`, see survey(). Check mode
     stops after planning.
@@ -113,14 +116,17 @@ def reconcile(
 
 
 def _postpone(outcomes: Sequence[Outcome], waiting: Sequence[Outcome]) -> None:
-    """Defer objects that need LDAP or a new notification target until after the restart."""
+    """Set restart_needed on resources that cannot be written until MinIO restarts.
+
+    They depend on LDAP or on a notification target, which MinIO only loads at startup.
+    """
     postpone(outcomes)
     for outcome in waiting:
         outcome.notes = {**outcome.notes, "restart_needed": True}
 
 
 def assume_empty(wishes: Sequence[Wanted]) -> list[Outcome]:
-    """Plan all objects as if the server were empty."""
+    """Plan the manifest as if the server were empty, for check mode before the first install."""
     outcomes = [Outcome(wanted, NOTHING) for wanted in wishes]
     for outcome in outcomes:
         _plan(None, outcome)
@@ -128,7 +134,10 @@ def assume_empty(wishes: Sequence[Wanted]) -> list[Outcome]:
 
 
 def _rounds(outcomes: Sequence[Outcome]) -> Iterator[list[Outcome]]:
-    """Yield batches to write in parallel. Dependencies are created first and removed last."""
+    """Yield batches of resources to write in parallel, in dependency order.
+
+    A dependency, such as a user's policy, is created first and removed last.
+    """
     order = levels(MANIFEST.values())
     rounds = [(True, kinds) for kinds in order] + [(False, kinds) for kinds in reversed(order)]
     for present, kinds in rounds:
@@ -149,7 +158,7 @@ def _is_due(outcome: Outcome) -> bool:
 
 
 def _plan(source: Source | None, outcome: Outcome) -> None:
-    """Read and plan one object. Without a source, assume that the object does not exist."""
+    """Read one resource and plan its change. If source is None, plan as if it did not exist."""
     if outcome.error:
         return
     try:
@@ -164,19 +173,20 @@ def _check_references(source: Source, promised: set[tuple[str, str]], outcome: O
 
 
 def _check_removals(source: Source, outcomes: Sequence[Outcome]) -> None:
-    """In check mode, report the removals that would fail because the object is still in use."""
+    """In check mode, report the removals that would fail, such as a policy still attached."""
     due = [outcome for outcome in outcomes if _is_due(outcome)]
     released = set()
     for outcome in due:
         kind, name = outcome.wanted.resource.kind, outcome.wanted.name
-        # A policy attachment's name already has the form user:NAME or group:NAME.
+        # Record the changed resource as kind:name, so that it does not count as blocking a removal.
+        # A policy attachment's name already has that form, such as user:alice.
         released.add(comparable(name) if kind == "policy_attachment" else f"{kind}:{name}")
     for outcome in due:
         _stop_if(outcome, partial(blocked_removal, source, outcome.wanted, outcome.plan, released))
 
 
 def _stop_if(outcome: Outcome, obstacle: Callable[[], Problem | None]) -> None:
-    """Mark the object as failed and unchanged if obstacle() returns or raises an error."""
+    """Run a check. If it returns or raises an error, record the error and cancel the change."""
     try:
         problem = obstacle()
     except Problem as error:
@@ -203,7 +213,7 @@ def _verify(source: Source, client: Client, outcome: Outcome) -> None:
 
 
 def _fail(client: Client, outcome: Outcome, problem: Problem) -> None:
-    """Record the error, and read the object again so that the diff shows any partial change."""
+    """Record a failed write, and read the resource again to show any partial change in the diff."""
     before = outcome.plan.before
     outcome.error, outcome.plan = problem, Plan(before, before)
     try:
@@ -238,7 +248,7 @@ def _read(params: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
 
 
 class Reconciling(Module):
-    """A module that writes only the number of objects to syslog, not the whole manifest."""
+    """The AnsibleModule of `apply`. It logs the number of resources, not the whole manifest."""
 
     def __init__(self, **rules: Any) -> None:
         self._validating = True
@@ -246,16 +256,14 @@ class Reconciling(Module):
         self._validating = False
 
     def fail_json(self, msg: str, **result: Any) -> None:
-        """Replace Ansible's validation errors for manifest entries with errors that name the
-        object.
-        """
+        """Fail the module. Argument errors are reworded to name the invalid manifest entry."""
         if self._validating and "invocation" not in result:
             msg = "; ".join(validated(self.params.get("manifest") or {})[1]) or msg
         super().fail_json(msg, **result)
 
     def _log_invocation(self) -> None:
-        # Log only the number of objects. Ansible's default would log megabytes, and first search
-        # them for each of hundreds of secrets.
+        # Log only the number of manifest entries. By default, Ansible would log the whole manifest,
+        # which can be megabytes, after searching it for each of hundreds of secrets.
         manifest = self.params["manifest"] or {}
         self.log(f"Invoked with {sum(map(len, manifest.values()))} objects")
 
@@ -280,7 +288,7 @@ def options() -> dict[str, dict[str, Any]]:
 
 
 def run() -> None:
-    """Run the apply module."""
+    """Entry point of the Ansible module `apply`."""
     module = start(options(), kind=Reconciling, read=_read)
     params = module.params
     pruning = Pruning(
@@ -316,8 +324,8 @@ def run() -> None:
     except Problem as problem:
         module.fail_json(msg=str(problem))
     result = report(outcomes)
-    # Replace the manifest in the echoed options with its object count: returning a large manifest
-    # would take most of the run time.
+    # In the result's `invocation`, replace the manifest with its number of entries: returning a
+    # large manifest would take most of the run time.
     shown = {**params, "manifest": f"{len(outcomes)} objects"}
     result["invocation"] = {"module_args": shown}
     result["observation"] = observation(source)
@@ -342,13 +350,14 @@ def _wishes(params: dict[str, Any]) -> list[Wanted]:
     if not 1 <= params["concurrency"] <= 16:
         raise NotPossible(f"concurrency must be from 1 to 16, not {params['concurrency']}")
     if params["manifest"] is None:
-        # The action plugin has already loaded manifest_file into the manifest option.
+        # If manifest_file was given, the action plugin has loaded it into the manifest option. So
+        # an unset manifest means that neither option was given.
         raise NotPossible("either manifest or manifest_file is required")
     return wishes_of(params["manifest"])
 
 
 def _narrow_secrets(module: AnsibleModule, shown: Any) -> None:
-    """Reduce no_log_values to the secrets that occur in the output, usually none.
+    """Speed up Ansible's masking: keep only the no_log values that occur in the result.
 
     Ansible searches every result string for every secret, which is slow with hundreds of secrets
     and thousands of strings.
@@ -364,7 +373,10 @@ def _as_json(value: Any) -> str:
 
 
 def observation(source: Snapshot | None) -> dict[str, Any]:
-    """Report how the current state was read, and why a bulk export failed, if one did."""
+    """Report whether buckets and IAM data came from bulk exports or from single requests.
+
+    The notes say why an export failed, if one did.
+    """
     if source is None:
         return {"buckets": "assumed_empty", "identities": "assumed_empty", "notes": []}
     return {
@@ -375,7 +387,7 @@ def observation(source: Snapshot | None) -> dict[str, Any]:
 
 
 def report(outcomes: Sequence[Outcome]) -> dict[str, Any]:
-    """Build the module result: changed, counts and one entry per object."""
+    """Build the result of the `apply` module: changed, counts and one entry per resource."""
     counts = {name: 0 for name in ("created", "updated", "removed", "unchanged", "failed")}
     results = [_entry(outcome) for outcome in outcomes]
     for entry in results:
@@ -388,7 +400,6 @@ def report(outcomes: Sequence[Outcome]) -> dict[str, Any]:
 
 
 def _entry(outcome: Outcome) -> dict[str, Any]:
-    """Build the result entry for one object."""
     wanted = outcome.wanted
     entry = {
         "kind": wanted.resource.kind,

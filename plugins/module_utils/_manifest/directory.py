@@ -33,7 +33,8 @@ from .._resources.user import USER
 # Deny-all statement for the access key of a user without policies. An access key without a policy
 # would inherit all permissions of its owner, the administrator.
 NOTHING = {"Effect": "Deny", "Action": ["s3:*"], "Resource": ["arn:aws:s3:::*"]}
-# Policy variables that the server resolves to an access key's owner, not to the key's own name.
+# IAM policy variables that hold the user's name. For a request with an access key, MinIO fills in
+# the name of the key's owner.
 _NAME_KEYS = ("aws:username", "aws:userid", "ldap:username")
 _TYPE_KEY = "aws:principaltype"
 _BASES = {"ldap_user": "user_dn_search_base_dn", "ldap_group": "group_search_base_dn"}
@@ -50,7 +51,9 @@ def _enables(wanted: Wanted) -> bool:
 
 
 def _purges(openid: Mapping[str, Any]) -> bool:
-    """Whether this OpenID setup makes MinIO delete access key owners unknown to Keycloak.
+    """Whether these OpenID settings make MinIO delete users that Keycloak does not know.
+
+    Only users that own access keys are affected.
 
     The server looks up every owner in Keycloak, including its own built-in users.
     """
@@ -60,7 +63,10 @@ def _purges(openid: Mapping[str, Any]) -> bool:
 
 
 def contradictions(wishes: Sequence[Wanted]) -> list[str]:
-    """Return an error for each manifest entry that conflicts with its SSO settings. No I/O."""
+    """Return an error for each manifest entry that conflicts with the manifest's LDAP or OpenID.
+
+    Sends no requests.
+    """
     present = [wanted for wanted in wishes if wanted.present]
     users = {wanted.name for wanted in present if wanted.resource is USER}
     problems = _spelt_twice(wishes) + _harmed_by_lookup(present, users)
@@ -71,8 +77,8 @@ def contradictions(wishes: Sequence[Wanted]) -> list[str]:
     for wanted in present:
         remedy = None
         if wanted.resource is USER:
-            # Use a dummy secret and no server-side policies: during preflight, secret keys are not
-            # derived yet and the server is not queried.
+            # Substitute a dummy for a missing secret key. This validation also runs in the
+            # preflight checks, before secret keys are derived from the master secret.
             known = replace(wanted, secret=wanted.secret or "a derived secret")
             problems += _unfit(known, policies, lambda _name: [])
         elif wanted.resource is POLICY_ATTACHMENT and wanted.name.startswith("ldap_"):
@@ -93,7 +99,10 @@ def contradictions(wishes: Sequence[Wanted]) -> list[str]:
 
 
 def _harmed_by_lookup(present: Sequence[Wanted], users: Collection[str]) -> list[str]:
-    """Return errors for setups where MinIO's hourly Keycloak lookup deletes users or crashes."""
+    """Return errors for Keycloak settings that make MinIO delete users or crash.
+
+    Both happen when MinIO looks up its users in Keycloak, which it does every hour.
+    """
     providers = [
         wanted
         for wanted in present
@@ -116,7 +125,10 @@ def _harmed_by_lookup(present: Sequence[Wanted], users: Collection[str]) -> list
 
 
 def _spelt_twice(wishes: Sequence[Wanted]) -> list[str]:
-    """Return errors for attachments that spell one DN differently and would undo each other."""
+    """Return errors for policy attachments that spell the same LDAP DN in two ways.
+
+    Only pairs in which one entry would detach the other's policies are errors.
+    """
     problems = []
     seen: dict[str, Wanted] = {}
     for wanted in (wanted for wanted in wishes if wanted.resource is POLICY_ATTACHMENT):
@@ -131,7 +143,7 @@ def _spelt_twice(wishes: Sequence[Wanted]) -> list[str]:
 
 
 def _out_of_reach(attachment: Wanted, ldap: Wanted) -> list[str]:
-    """Return an error if the attachment's DN is outside the LDAP search bases.
+    """Return an error if a policy is attached to a DN outside the configured LDAP search bases.
 
     The server would only report that the user or group does not exist.
     """
@@ -151,7 +163,10 @@ def _out_of_reach(attachment: Wanted, ldap: Wanted) -> list[str]:
 
 
 def translate(source: Source, outcomes: Iterable[Outcome]) -> None:
-    """If the server uses LDAP, convert the manifest's users to access keys of the caller."""
+    """With LDAP, MinIO has no built-in users: convert the manifest's users to access keys.
+
+    The keys belong to the account that runs the task. Without LDAP, nothing changes.
+    """
     outcomes = list(outcomes)
     users = [outcome for outcome in outcomes if outcome.wanted.resource is USER]
     if not users or not _has_directory(source):
@@ -178,7 +193,10 @@ def _has_directory(source: Source) -> bool:
 
 
 def _policies(wishes: Iterable[Wanted]) -> dict[str, Statements]:
-    """Return each manifest policy's statements, with the Deny statements that we add to it."""
+    """Map each policy in the manifest to its statements.
+
+    They include the Deny statements that this collection adds against known vulnerabilities.
+    """
     return {
         wanted.name: guarded({"guard": True, **wanted.values})["Statement"]
         for wanted in wishes
@@ -192,7 +210,8 @@ def _stored(source: Source, name: str) -> Statements:
     answer = look_up(source, "info-canned-policy", query, ["XMinioAdminNoSuchPolicy"])
     if answer is None:
         raise NotPossible(f"policy {name} does not exist", attempt="resolve a reference")
-    # Add BEYOND, which denies keys such as ../other/key. No legitimate request uses such a key.
+    # Append the Deny statement (BEYOND) for object keys such as ../other/key, through which a bulk
+    # delete could reach another bucket.
     return [*canonical.policy(answer["Policy"], principals=False)["Statement"], BEYOND]
 
 
@@ -202,7 +221,7 @@ def _access_key(
     policies: Mapping[str, Statements],
     stored: Callable[[str], Statements],
 ) -> Wanted:
-    """Build the desired state of an access key with the user's name, secret and permissions.
+    """Convert a manifest user to an access key with the same name, secret key and permissions.
 
     stored: reads a policy from the server if it is not in `policies`.
     """
@@ -269,7 +288,7 @@ def _unfit(
 
 
 def guard_switch(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) -> None:
-    """Block enabling LDAP or Keycloak's user lookup if an existing account would lose access.
+    """Fail the step that enables LDAP or Keycloak if an existing account would lose access.
 
     outcomes: the planned changes, including pruning. keep: accounts that other tasks manage.
     """
@@ -334,7 +353,7 @@ def _losses(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) 
 
 
 def _deletions(source: Source, outcomes: Sequence[Outcome]) -> Iterator[str]:
-    """Yield an error for each user that MinIO would delete because Keycloak does not know it."""
+    """Yield an error for each built-in user that MinIO would delete once Keycloak is enabled."""
     for name, owner in _owned(source, outcomes, _remaining(source, outcomes, USER)).items():
         yield _DELETED.format(account=name, user=owner)
 
@@ -342,7 +361,10 @@ def _deletions(source: Source, outcomes: Sequence[Outcome]) -> Iterator[str]:
 def _remaining(
     source: Source, outcomes: Sequence[Outcome], resource: Resource
 ) -> dict[str, Mapping[str, Any]]:
-    """Return the server's objects of a kind that this run keeps, with their planned values."""
+    """Return the existing resources of one type, such as users, that this run does not remove.
+
+    Each name maps to the settings that the resource will have after the run.
+    """
     planned = {item.wanted.name: item for item in outcomes if item.wanted.resource is resource}
     found: dict[str, Mapping[str, Any]] = {}
     for name in resource.names(source):
@@ -366,7 +388,10 @@ def _owned(source: Source, outcomes: Sequence[Outcome], users: Collection[str]) 
 
 
 def postpone(outcomes: Sequence[Outcome]) -> None:
-    """Defer failed policy attachments and service accounts if LDAP still awaits a restart."""
+    """Turn errors into restart_needed if LDAP is configured but MinIO has not restarted yet.
+
+    Only policy attachments and service accounts are affected, because they can need LDAP.
+    """
     if not any(
         outcome.wanted.resource is LDAP
         and outcome.wanted.present

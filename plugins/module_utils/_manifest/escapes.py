@@ -1,7 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Escape manifest text that Ansible would evaluate as a template: `{\\{` means `{{`.
+"""Escape Jinja markers in an exported manifest, so that Ansible does not evaluate them.
+
+A backslash goes after the marker's first character: `{\\{` means `{{`.
 
 Ansible trusts every string in a variables file, and to_yaml and to_json do not write `!unsafe`. So
 an export is only safe to store if none of its strings contains a template.
@@ -13,14 +15,14 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-# Matches the first character of {{, {%, {# and the #jinja2: header. It also matches if backslashes
-# follow that character, so that unescaping always restores the original text.
+# Matches the first character of a Jinja marker: {{, {%, {# or the #jinja2: header. A marker that
+# already contains backslashes also matches, so that escaping is always reversible.
 _OPENING = r"(\{(?=\\*[{%#])|\A#(?=\\*jinja2:))"
 _PLAIN, _ESCAPED = re.compile(_OPENING), re.compile(_OPENING + r"\\")
 
 
 def escaped(value: Any) -> Any:
-    """Escape the template markers in all strings and keys of a nested value."""
+    """Escape Jinja markers such as {{ in all strings and keys of a nested value."""
     if isinstance(value, str):
         return _PLAIN.sub(r"\1\\", value)
     if isinstance(value, Mapping):
@@ -29,7 +31,9 @@ def escaped(value: Any) -> Any:
 
 
 def unescaped(value: Any, spec: Mapping[str, Any] | None = None) -> Any:
-    """Reverse escaped(). spec: the argument spec of the dictionary, or of the list's entries.
+    """Restore the escaped Jinja markers, such as {{, in a nested value of a manifest.
+
+    spec: the argument spec of the dictionary, or of the list's entries.
 
     Secrets are not unescaped: exports contain none, and a random secret may look like an escape.
     """

@@ -18,7 +18,9 @@ from .._api.errors import NotPossible
 from .._engine.model import Wanted
 
 OPTION = "buckets"
-# Manifest keys whose entries get a generated policy attached, and keys whose entries embed it.
+# Manifest sections whose entries accept the `buckets` shorthand for permissions. In ATTACHING
+# sections, the shorthand becomes a separate, attached policy. In EMBEDDING sections, it becomes the
+# entry's own policy document.
 ATTACHING = ("users", "groups")
 EMBEDDING = ("policies", "service_accounts")
 KEYS = (*ATTACHING, *EMBEDDING)
@@ -31,7 +33,7 @@ ARN = "arn:aws:s3:::"
 
 @dataclass(frozen=True)
 class Access:
-    """The S3 actions of an access level, without the "s3:" prefix.
+    """The S3 actions that an access level such as read-only allows, without the "s3:" prefix.
 
     whole_bucket: actions that reveal object keys and cannot be limited to a prefix.
     """
@@ -55,8 +57,8 @@ _WRITE = ("AbortMultipartUpload", "ListMultipartUploadParts", "PutObject")
 # rule expire an object.
 _CHANGE = ("DeleteObject", "DeleteObjectTagging", "PutObjectTagging")
 _WATCH, _UPLOADS = "ListenBucketNotification", "ListBucketMultipartUploads"
-# S3 actions that clients use on startup to probe a bucket. With HeadBucket, they need no ListBucket
-# on the whole bucket.
+# S3 actions that every access level allows, because clients use them at startup to check a bucket.
+# With HeadBucket allowed, a client needs no ListBucket on the whole bucket for that check.
 _PROBE = (
     "GetBucketLocation",
     "GetBucketObjectLockConfiguration",
@@ -69,15 +71,18 @@ LEVELS = {
     "read-write": Access((*_READ, *_WRITE, *_CHANGE), (_WATCH, _UPLOADS)),
     "append-only": Access((*_READ, *_WRITE), (_WATCH, _UPLOADS)),
 }
-# Placeholder statement for an account without buckets, because a policy cannot be empty. It has no
-# effect: the Deny statements that _resources/iam.py adds to policies cover its resource.
+# Placeholder statement for an account that is granted no buckets, because a policy cannot be empty.
+# It denies only the object key "..", which this collection's policies deny anyway.
 _NO_BUCKETS = {"Sid": "NoBuckets", "Effect": "Deny", "Action": "s3:*", "Resource": f"{ARN}*/.."}
 _BUCKET = re.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")
 
 
 @dataclass(frozen=True)
 class Grant:
-    """An access level on a bucket. prefix is empty, or a folder with a trailing slash."""
+    """Access, such as read-only, to a bucket or to one folder in it.
+
+    prefix is empty, or a folder with a trailing slash.
+    """
 
     bucket: str
     prefix: str
@@ -85,7 +90,10 @@ class Grant:
 
 
 def parse(written: Mapping[str, Any]) -> list[Grant]:
-    """Parse the buckets option into grants. Raises NotPossible."""
+    """Parse a `buckets` option, such as {backups: read-write}, into one Grant per entry.
+
+    Raises NotPossible.
+    """
     return [_grant(str(place), level) for place, level in written.items()]
 
 
@@ -111,7 +119,7 @@ def _grant(place: str, level: Any) -> Grant:
 
 
 def document(grants: Sequence[Grant]) -> dict[str, Any]:
-    """Build one IAM policy that allows all of these grants.
+    """Build one IAM policy that gives the listed access levels on buckets and folders.
 
     Resources with the same actions share a statement, because service account policies are limited
     to 4 KiB.
@@ -140,8 +148,9 @@ def document(grants: Sequence[Grant]) -> dict[str, Any]:
 def expand(
     key: str, kind: str, entry: Mapping[str, Any]
 ) -> tuple[Mapping[str, Any], dict[str, Any] | None]:
-    """Expand an entry's `buckets` option. Return the entry and its generated policy, if any.
+    """Convert a manifest entry's `buckets` option, such as {logs: read-only}, to an IAM policy.
 
+    Return the changed entry, and the policy if it is a separate resource.
     Raises NotPossible.
     """
     if entry.get(OPTION) is None:
@@ -157,7 +166,10 @@ def expand(
 
 
 def unprotected(entry: Mapping[str, Any], wishes: Sequence[Wanted]) -> list[str]:
-    """Return an error for each append-only grant on a bucket that is not fully versioned."""
+    """Return an error for each bucket with append-only access that is not fully versioned.
+
+    Without versioning, a client could destroy an object by overwriting it.
+    """
     if entry.get("state") == "absent":
         return []
     appended = {

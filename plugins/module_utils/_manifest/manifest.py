@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The manifest: a declaration of all objects that should exist.
+"""The manifest: one document that lists the desired buckets, users, policies and settings.
 
 Defines the manifest's keys, merges its parts, and validates it.
 """
@@ -35,7 +35,7 @@ from . import grants
 from .directory import contradictions
 from .escapes import unescaped
 
-# The manifest's keys, in the order in which results are listed.
+# Maps each top-level key of a manifest to its resource type. Results are listed in this order.
 MANIFEST: dict[str, Resource] = {
     "config": CONFIG,
     "ldap": LDAP,
@@ -50,14 +50,15 @@ MANIFEST: dict[str, Resource] = {
     "site_replication": SITE_REPLICATION,
     "buckets": BUCKET,
 }
-# IAM kinds. With many objects, they are read together in one bulk export.
+# The IAM resource types. MinIO can export all of them in one request, which is faster for a large
+# manifest.
 IDENTITIES = frozenset(("policy", "user", "group", "policy_attachment", "service_account"))
 MAX_OBJECTS = 60_000
 TOO_MANY = f"a manifest may have at most {MAX_OBJECTS:,} objects: split it, and apply each part"
 
 
 def arguments() -> dict[str, dict[str, Any]]:
-    """Return the argument spec of a manifest: one list per kind.
+    """Return the argument spec of a manifest: one list per resource type, such as buckets.
 
     The lists themselves are not no_log, although some options of their entries are.
     """
@@ -74,7 +75,10 @@ def arguments() -> dict[str, dict[str, Any]]:
 
 
 def _spec(key: str) -> dict[str, Any]:
-    """Return the spec of a manifest entry: its module's options, plus the `buckets` option."""
+    """Return the argument spec for the entries of one manifest section, such as users.
+
+    It has the options of the section's module, plus `buckets` where that shorthand is allowed.
+    """
     short = {grants.OPTION: {"type": "dict"}} if key in grants.KEYS else {}
     return {**MANIFEST[key].spec(), **short}
 
@@ -84,7 +88,10 @@ def _subject(key: str, entry: Mapping[str, Any]) -> str:
 
 
 def wishes_of(manifest: Mapping[str, Any]) -> list[Wanted]:
-    """Convert manifest entries to desired states. Raises NotPossible with all errors."""
+    """Convert each manifest entry to the desired state of a resource.
+
+    Raises one NotPossible that lists all invalid entries.
+    """
     wishes, problems = _wishes(manifest)
     if problems:
         raise NotPossible("; ".join(problems))
@@ -113,7 +120,10 @@ def _wishes(manifest: Mapping[str, Any]) -> tuple[list[Wanted], list[str]]:
 
 
 def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, Any]]], list[str]]:
-    """Turn each `buckets` option into a policy. Return the manifest and a list of errors."""
+    """Convert each `buckets` option, such as {logs: read-only}, to an IAM policy.
+
+    Return the resulting manifest and a list of errors.
+    """
     expanded: dict[str, list[Mapping[str, Any]]] = {key: [] for key in MANIFEST}
     written = {entry["name"] for entry in manifest.get("policies") or []}
     problems = []
@@ -136,7 +146,7 @@ def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, 
 
 
 def _contradictions(wishes: Sequence[Wanted]) -> list[str]:
-    """Return an error for each reference to an object that the same manifest removes."""
+    """Return an error for each entry that needs a resource which the manifest sets to absent."""
     removed = {
         (wanted.resource.kind, wanted.name): wanted for wanted in wishes if not wanted.present
     }
@@ -153,16 +163,20 @@ def _contradictions(wishes: Sequence[Wanted]) -> list[str]:
 
 
 def _references(wanted: Wanted) -> list[tuple[str, str]]:
-    """List the objects that a desired state references, ignoring the current state."""
+    """List the resources that a manifest entry needs, such as a user's policies."""
     after = {wanted.resource.key: wanted.name}
     for name, value in wanted.values.items():
-        # For a bucket's rule list (rules.Wish), use the rules to keep, not the ids to remove.
+        # A bucket's lifecycle, notification and replication options are objects that hold their
+        # list of rules in the attribute `rules`. Use that list.
         after[name] = getattr(value, "rules", value)
     return [(kind, stored_name(name)) for kind, name in wanted.resource.references({}, after)]
 
 
 def levels(resources: Iterable[Resource]) -> list[list[str]]:
-    """Sort the kinds into dependency levels. Kinds of the same level are written in parallel."""
+    """Group the resource types in dependency order, for example policies before users.
+
+    The types in one group can be written in parallel.
+    """
     left = {resource.kind: set(resource.after) for resource in resources}
     left = {kind: after & set(left) for kind, after in left.items()}
     result = []
@@ -174,7 +188,9 @@ def levels(resources: Iterable[Resource]) -> list[list[str]]:
 
 
 def merge(parts: Mapping[str, Any]) -> dict[str, list[dict[str, Any]]]:
-    """Merge several manifests into one. The keys of parts are their names in error messages.
+    """Merge several manifests into one.
+
+    parts: maps a label, which is used in error messages, to each manifest.
 
     An object may appear in several parts, unless they set an option to different values. Raises
     NotPossible with all conflicts. Messages never quote a value, because it may be a secret.
@@ -186,14 +202,15 @@ def merge(parts: Mapping[str, Any]) -> dict[str, list[dict[str, Any]]]:
 
 
 def _merged(parts: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
-    """Merge several manifests into one. Return it and a list of errors."""
+    """Merge several manifests. Return the merged manifest and a list of errors."""
     problems = [
         f"{part}: {problem}" for part, manifest in parts.items() for problem in _misshapen(manifest)
     ]
     if problems:
         return {}, problems
     result: dict[str, list[dict[str, Any]]] = {}
-    # Maps (key, name) to the first part that defines the object, and its merged entry.
+    # Resources found so far: (manifest section, resource name) -> (label of the first manifest that
+    # lists the resource, its merged entry).
     seen: dict[tuple[str, Any], tuple[str, dict[str, Any]]] = {}
     entries = [
         (part, key, entry)
@@ -206,7 +223,8 @@ def _merged(parts: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], 
         name = entry.get(resource.key)
         home, first = seen.get((key, name), (part, None))
         if first is None or home == part:
-            # Keep an object that one manifest lists twice, so that _wishes() reports it.
+            # Add a new resource. A duplicate within the same manifest is added too, not merged, so
+            # that later validation reports the duplicate.
             result.setdefault(key, []).append(dict(entry))
             seen[key, name] = part, result[key][-1]
             continue
@@ -266,7 +284,7 @@ def read(manifest: Any) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
 
 
 def problems_of(parts: Mapping[str, Any]) -> list[str]:
-    """Return all errors in these manifest parts that can be found without a server."""
+    """Merge and validate the manifests. Return all errors that can be found without a server."""
     manifest, problems = _merged(parts)
     if problems:
         return problems
@@ -276,7 +294,7 @@ def problems_of(parts: Mapping[str, Any]) -> list[str]:
 
 
 def validated(manifest: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
-    """Check entries against their argument spec. Return the valid entries and a list of errors."""
+    """Check each manifest entry against its argument spec. Return valid entries and errors."""
     problems = []
     sound: dict[str, list[dict[str, Any]]] = {}
     for key, resource in MANIFEST.items():

@@ -1,7 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Export a cluster's configuration as a manifest. Applying the export changes nothing."""
+"""Export a cluster's buckets, users, policies and settings as a manifest for the `apply` module.
+
+Applying the export to the same cluster changes nothing.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +28,7 @@ from .snapshot import Snapshot
 def describe(
     resource: Resource, source: Source, name: str
 ) -> tuple[dict[str, Any] | None, list[str]]:
-    """Return an object's manifest entry, and the secret options that were omitted from it.
+    """Export one resource. Return its manifest entry and the secret options left out of it.
 
     The entry is None if the object no longer exists or needs no entry.
     """
@@ -49,7 +52,7 @@ def _contains(value: Any, secrets: Collection[str]) -> bool:
 
 
 def _check_secrets(manifest: Mapping[str, Sequence[Any]], secrets: Collection[str]) -> None:
-    """Raise NotPossible if Ansible's no_log masking would corrupt an exported object.
+    """Fail the export if it contains the text of a secret, which Ansible would mask with stars.
 
     Ansible masks the caller's secrets everywhere in a result, even if a secret is a common word.
     """
@@ -69,7 +72,6 @@ def _check_secrets(manifest: Mapping[str, Sequence[Any]], secrets: Collection[st
 
 
 def run() -> None:
-    """Run the manifest_info module."""
     every = list(MANIFEST)
     kinds = {"type": "list", "elements": "str", "choices": every, "default": every}
     module = start({"kinds": kinds})

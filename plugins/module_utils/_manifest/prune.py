@@ -1,7 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pruning: find objects that are not in the manifest, and remove them unless they are in use.
+"""Pruning: remove buckets, users and other resources that the manifest does not list.
+
+Resources that are still in use are kept.
 
 Only the kinds in PRUNABLE are pruned. Server configuration, KMS keys and site replication must be
 reset or removed by name.
@@ -34,22 +36,24 @@ PRUNABLE = (
     "service_accounts",
     "buckets",
 )
-# For each kind that can be pruned, the kinds that can depend on it.
+# For each resource type that can be pruned, the types that can use it. A resource that is still in
+# use, such as a user's policy, is not pruned.
 _NEEDED_BY: Mapping[str, Sequence[str]] = {
     "policies": ("users", "groups", "policy_attachments", "openid", "config"),
     "users": ("service_accounts", "groups", "policy_attachments"),
     "groups": ("policy_attachments",),
     "tiers": ("buckets",),
 }
-# The only config subsystem that references policies.
+# The only subsystem of the server configuration that refers to IAM policies, which pruning must
+# then keep.
 _PLUGIN = "identity_plugin"
-# (kind, name)
+# Identifies a resource by type and name, such as ("user", "alice").
 Object = tuple[str, str]
 
 
 @dataclass
 class Pruning:
-    """Pruning options: which objects to remove if they are not in the manifest.
+    """Selects the resources to remove because the manifest does not list them.
 
     kinds: the manifest keys to prune.
     empty: keys that may be pruned even if the manifest has no entries for them.
@@ -65,7 +69,10 @@ class Pruning:
     kept: list[dict[str, str]] = field(default_factory=list)
 
     def check(self, wishes: Iterable[Wanted], session_token: str | None) -> None:
-        """Raise NotPossible if pruning could lock out the caller or wipe a kind by mistake."""
+        """Raise NotPossible if pruning could lock out the caller, or remove a whole resource type.
+
+        Removing all resources of a type must be confirmed with prune_empty.
+        """
         if self.kinds and session_token:
             raise NotPossible(
                 "with a session_token the account that runs this task cannot be identified, so "
@@ -91,7 +98,7 @@ class Pruning:
         outcomes: Sequence[Outcome],
         each: Callable[..., Iterable[Any]],
     ) -> list[Wanted]:
-        """Return a desired state "absent" for each object to prune.
+        """Return the resources to prune, each as a desired state with `state: absent`.
 
         outcomes: the plans for the manifest's objects.
         each: a map() function that runs the reads in parallel.
@@ -118,7 +125,8 @@ class Pruning:
             )
         needs = self._needs(source, planned, each)
         while True:
-            # Keep the dependencies of kept objects, transitively.
+            # Do not prune a resource that a remaining resource needs, such as a user's policy.
+            # Repeat, because each resource that is kept can need others.
             needed_by = {
                 needed: needy
                 for needy in sorted(needs)
@@ -133,7 +141,10 @@ class Pruning:
     def _candidates(
         self, source: Source, planned: Mapping[Object, Outcome]
     ) -> dict[Object, Wanted]:
-        """Return the server's objects of the pruned kinds that are not in the manifest."""
+        """Return the resources that exist on the server but not in the manifest.
+
+        Only the types selected for pruning are listed.
+        """
         result = {}
         keep = {*map(comparable, self.keep), *map(stored_name, self.keep)}
         for key in [key for key in MANIFEST if key in self.kinds]:
@@ -152,7 +163,10 @@ class Pruning:
         planned: Mapping[Object, Outcome],
         each: Callable[..., Iterable[set[Object]]],
     ) -> dict[Object, set[Object]]:
-        """Map each object that may depend on a pruned kind to its dependencies."""
+        """Map each resource to the resources that it needs, such as a user to its policies.
+
+        Only resources that can need a pruned type are read.
+        """
         keys = {needy for key in self.kinds for needy in _NEEDED_BY.get(key, ())}
         asked = [(key, name) for key in keys for name in _all_names(source, key, planned)]
         needs = each(lambda item: _needs(source, item[0], item[1], planned), asked)
@@ -161,8 +175,8 @@ class Pruning:
             for (key, name), found in zip(asked, needs)
         }
         for who, outcome in planned.items():
-            # With LDAP, a manifest user is an access key whose policy is rebuilt from the user's
-            # policies on every run. So those policies must not be pruned.
+            # Do not prune the policies of a manifest user that was converted to an access key for
+            # LDAP: every run rebuilds the key's embedded policy from those policies.
             for policy in outcome.wanted.options.get("built_from", ()):
                 result.setdefault(who, set()).add(("policy", policy))
         return result
@@ -179,12 +193,15 @@ class Pruning:
 
 
 def _loosely(who: Object) -> Object:
-    """Return a comparison key that ignores case and surrounding spaces in the name."""
+    """Normalize a (type, name) pair for comparison: ignore case and surrounding spaces."""
     return who[0], who[1].strip().casefold()
 
 
 def _own(client: Client, kinds: Sequence[str]) -> set[str]:
-    """Return the caller's access key and its parent account, if any IAM kind is pruned."""
+    """Return the access key that runs this task and the key's owner, which must not be pruned.
+
+    Returns an empty set if no IAM resources are pruned.
+    """
     if not {MANIFEST[key].kind for key in kinds} & IDENTITIES:
         return set()
     answer = client.admin("GET", "accountinfo", attempt="identify the calling account")
@@ -200,7 +217,7 @@ def _own(client: Client, kinds: Sequence[str]) -> set[str]:
 
 
 def _is_own(source: Source, wanted: Wanted, own: set[str]) -> bool:
-    """Whether the object is the calling account, or a group that the account belongs to."""
+    """Whether the resource is the account that runs this task, or one of that account's groups."""
     if wanted.resource.kind == "group" and own:
         observed = observe(source, everything_of(wanted.resource, wanted.name))
         return observed is not None and bool(own & set(observed.values["members"]))
@@ -208,14 +225,17 @@ def _is_own(source: Source, wanted: Wanted, own: set[str]) -> bool:
 
 
 def _names(source: Source, key: str, planned: Mapping[Object, Outcome]) -> list[str]:
-    """List the server's objects of a kind, using the manifest's spelling of equivalent names."""
+    """List the names of the server's resources of one type, such as all users.
+
+    An LDAP DN that is also in the manifest gets the manifest's spelling.
+    """
     resource = MANIFEST[key]
     spelt = {comparable(name): name for kind, name in planned if kind == resource.kind}
     return [spelt.get(comparable(name), name) for name in resource.names(source)]
 
 
 def _all_names(source: Source, key: str, planned: Mapping[Object, Outcome]) -> list[str]:
-    """List all objects of a kind that are on the server or in the manifest."""
+    """List the names of all resources of one type that are on the server or in the manifest."""
     resource = MANIFEST[key]
     listed = [_PLUGIN] if key == "config" else _names(source, key, planned)
     there = map(resource.canonical_name, listed)
@@ -223,7 +243,7 @@ def _all_names(source: Source, key: str, planned: Mapping[Object, Outcome]) -> l
 
 
 def _needs(source: Source, key: str, name: str, planned: Mapping[Object, Outcome]) -> set[Object]:
-    """Return the dependencies that an object will have after the manifest is applied."""
+    """Return what a resource will need after the run, such as a user's policies."""
     resource = MANIFEST[key]
     outcome = planned.get((resource.kind, name))
     if outcome is not None and not outcome.wanted.present:
@@ -246,8 +266,8 @@ def _needs(source: Source, key: str, name: str, planned: Mapping[Object, Outcome
     if key == "policy_attachments":
         kind, _colon, holder = name.partition(":")
         return needed | {(kind, holder)}
-    # A group protects a member from pruning only if the manifest lists that member in the group.
-    # Other members can be pruned, and then leave the group.
+    # A group's members are protected from pruning only if the manifest lists them under the group.
+    # Members that exist only on the server can be pruned.
     named = outcome.wanted.values.get("members") or [] if outcome is not None else []
     return needed | {("user", member) for member in named}
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Defer notification rules until a restart, because the server only loads targets on startup."""
+"""Defer a bucket's notification rules until MinIO has restarted and loaded their new target."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from .._resources.config.resource import CONFIG
 
 
 def hold_back(source: Source, outcomes: Sequence[Outcome]) -> list[Outcome]:
-    """Replan buckets without their notification rules if a rule's target is not loaded yet.
+    """Skip a bucket's notification rules in this run if their target needs a MinIO restart.
 
     Returns these buckets. The next run after the restart writes their rules.
     """
@@ -44,7 +44,7 @@ def hold_back(source: Source, outcomes: Sequence[Outcome]) -> list[Outcome]:
 
 
 def _awaits_restart(source: Source, outcome: Outcome) -> bool:
-    """Whether this is a notification target that the server will load at its next start."""
+    """Whether the manifest entry is a notification target that MinIO loads only after a restart."""
     wanted = outcome.wanted
     if wanted.resource is not CONFIG or not wanted.name.startswith("notify_"):
         return False
@@ -53,5 +53,6 @@ def _awaits_restart(source: Source, outcome: Outcome) -> bool:
     try:
         return not BUCKET.finds(source, "notification_target", target_arn(wanted.name))
     except Problem:
-        # Ignore the error here: it is reported later, when each bucket's targets are checked.
+        # The lookup of the notification target failed. Ignore that here: the lookup is repeated for
+        # each bucket that uses the target, and the error is reported on the bucket.
         return False

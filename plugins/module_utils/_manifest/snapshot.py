@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read all buckets and IAM objects with two bulk exports.
+"""Read all bucket settings and IAM data in two requests, through MinIO's export APIs.
 
 export-bucket-metadata and export-iam return zip archives. Snapshot serves the resources' normal
 read requests from these archives and forwards all others to the server, so both paths use the same
@@ -24,13 +24,14 @@ from .._api.errors import Problem, Rejected
 from .._resources.bucket.facets import FACETS
 
 _BY_QUERY = {facet.query: facet for facet in FACETS.values()}
-# Admin commands whose response is the same for every object, and is therefore cached.
+# Admin API commands whose responses are cached, because many resources of a manifest send the same
+# request.
 _ONCE = frozenset(("tier", "healthinfo", "help-config-kv", "list-config-history-kv"))
 _SECRETS = frozenset(("secretKey", "sessionToken"))
 
 
 class Incomplete(Problem):
-    """The export is truncated, corrupt or not a zip archive."""
+    """An export downloaded from MinIO is truncated, corrupt or not a zip archive."""
 
 
 def unpack(archive: bytes) -> dict[str, bytes]:
@@ -46,7 +47,8 @@ def unpack(archive: bytes) -> dict[str, bytes]:
             raise Incomplete(f"expected a zip archive, got {came!r}")
         with zipfile.ZipFile(io.BytesIO(archive)) as table:
             entries = table.infolist()
-        # ZipFile.open() is ten times slower per file, and there may be tens of thousands of files.
+        # Decompress the entries directly: ZipFile.open() is ten times slower per file, and an
+        # export can have tens of thousands of files.
         for entry in entries:
             magic, name, extra = struct.unpack_from("<4s22xHH", archive, entry.header_offset)
             start = entry.header_offset + 30 + name + extra
@@ -70,7 +72,7 @@ def _without_secrets(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
 
 @dataclass
 class Snapshot:
-    """Serves read requests from bulk exports instead of querying the server.
+    """Answers read requests from MinIO's bucket and IAM exports, to avoid a request per resource.
 
     buckets: bucket name -> file name -> content.
     identities: file name -> parsed JSON.
@@ -84,7 +86,7 @@ class Snapshot:
     remembered: dict[str, Answer] = field(default_factory=dict)
 
     def take_buckets(self) -> None:
-        """Load the bulk export of all buckets. On failure, add the reason to notes."""
+        """Download the settings of all buckets. On failure, record the reason in self.notes."""
         files = self._archive("export-bucket-metadata")
         if files is None:
             return
@@ -94,7 +96,7 @@ class Snapshot:
             self.buckets.setdefault(bucket, {})[name] = content
 
     def take_identities(self) -> None:
-        """Load the bulk export of all identities and policies.
+        """Download all users, groups, service accounts and policies.
 
         On failure, add the reason to notes.
         """
@@ -116,7 +118,7 @@ class Snapshot:
     def s3(
         self, method: str, bucket: str = "", query: Mapping[str, str] | None = None, **more: Any
     ) -> Answer:
-        """Like Client.s3, but served from the bucket export where possible."""
+        """Answer an S3 request from the downloaded bucket settings, or else send it to MinIO."""
         facet = _BY_QUERY.get(next(iter(query or {}), ""))
         if self.buckets is None or method != "GET" or (bucket and facet is None):
             return self.client.s3(method, bucket, query, **more)
@@ -136,7 +138,7 @@ class Snapshot:
     def admin(
         self, method: str, command: str, query: Mapping[str, str] | None = None, **more: Any
     ) -> Answer:
-        """Like Client.admin, but served from the exports where possible."""
+        """Answer an admin API request from the downloaded exports, or else send it to MinIO."""
         if method != "GET":
             return self.client.admin(method, command, query, **more)
         if command in _ONCE:
@@ -150,20 +152,21 @@ class Snapshot:
         return Answer(200, {}, json.dumps(found).encode())
 
     def kms(self, command: str, query: Mapping[str, str] | None = None, **more: Any) -> Answer:
-        """Forward a KMS request to the server: the exports contain no KMS data."""
+        """Send a KMS request to MinIO, because the downloaded exports contain no KMS data."""
         return self.client.kms(command, query, **more)
 
     def like(self, **changes: Any) -> Client:
-        """Return a client with some connection options changed. It does not use the exports."""
+        """Return a live API client with some connection options changed, such as credentials."""
         return self.client.like(**changes)
 
     def _known(self, command: str, query: Mapping[str, str]) -> Any:
-        """Return an admin API response from the exports, or None if the server must be queried."""
+        """Build an admin API response from the downloaded exports. None means: query MinIO."""
         files = (self.buckets or {}).get(query.get("bucket", ""))
         if files is not None and command == "get-bucket-quota":
             return json.loads(files.get("quota.json", b"{}"))
         if files is not None and command == "list-remote-targets":
-            # The export shows whether there are replication targets, but not all their details.
+            # MinIO's bucket export lacks some details of replication targets. So use it only to
+            # report that a bucket has none, and otherwise query the server.
             has_targets = b"<Targets>" in files.get("bucket-targets.json", b"<Targets>")
             return None if has_targets else []
         answer = _IDENTITIES.get(command)
@@ -213,7 +216,8 @@ def _service_account(
 
 def _group(identities: Mapping[str, Any], query: Mapping[str, str]) -> dict[str, Any] | None:
     group = identities["groups.json"].get(query["group"])
-    # The server reports a disabled group's policies differently, so query it directly.
+    # Return None, so that the server is queried, for an unknown or disabled group. MinIO's group
+    # API omits the policies of a disabled group, but the IAM export includes them.
     if group is None or group["status"] != "enabled":
         return None
     return {

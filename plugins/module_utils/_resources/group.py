@@ -54,7 +54,7 @@ class Group(Resource):
             raise NotPossible(FROM_LDAP, attempt="read it")
         policies = sorted(filter(None, (group.get("policy") or "").split(",")))
         if group["status"] == "disabled":
-            # The group info omits the policies of a disabled group, so query them separately.
+            # MinIO's response for a disabled group omits its policies, so query them separately.
             policies = attached(source, "group", wanted.name)
         members = sorted(group.get("members") or [])
         return Observed({"status": group["status"], "members": members, "policies": policies})

@@ -43,14 +43,15 @@ def look_up(
 
 
 def adding(authoritative: str) -> Callable[[Any, Any, Mapping[str, Any]], list[str]]:
-    """Build the Field.merge function for a list of names that adds to the existing names.
+    """Build the function that adds the desired names to an existing list, such as group members.
 
     If the option named by `authoritative` is true, the desired names replace the existing ones.
     """
 
     def merge(observed: Any, wanted: list[str], options: Mapping[str, Any]) -> list[str]:
         there = observed or []
-        # Keep the server's spelling of equivalent names.
+        # If a desired name equals an existing one after normalization (/team and team), keep the
+        # existing spelling, so that no change is reported.
         spelt = {canonical.stored_name(name): name for name in there}
         names = {spelt.get(name, name) for name in map(canonical.stored_name, wanted)}
         return sorted(names if options.get(authoritative) else names.union(there))
@@ -61,13 +62,13 @@ def adding(authoritative: str) -> Callable[[Any, Any, Mapping[str, Any]], list[s
 def new_names(
     kind: str, field: str, before: Mapping[str, Any], after: Mapping[str, Any]
 ) -> list[tuple[str, str]]:
-    """Return (kind, name) references for the names that a change adds to a field."""
+    """Return (kind, name) for each name that a change adds to a list, such as a user's policies."""
     there = before.get(field) or []
     return [(kind, name) for name in after.get(field) or [] if name not in there]
 
 
 def misnamed(kind: str, name: str) -> str | None:
-    """Return an error if the server would reject the name. It stores names as file paths."""
+    """Return an error if MinIO would reject this name for a user, group or policy."""
     if not name or name != name.strip() or set(name) & set("," if kind == "policy" else "=,"):
         equals = "" if kind == "policy" else "an equals sign or "
         return f"a {kind} name must not contain {equals}a comma, or start or end with a space"
@@ -76,11 +77,12 @@ def misnamed(kind: str, name: str) -> str | None:
 
 # -- policy documents ------------------------------------------------------------------------------
 
-# Deny statements (the "guard") that are added to policies to block two vulnerabilities. BEYOND: in
-# Silo before 2026-11 and in MinIO, a bulk delete can reach other buckets through keys
-# such as ../other/key (advisory SN-2026-020). No legitimate request uses such a key. REPLICAS:
-# s3:ReplicateObject lets a client mark an upload as a replica and so replace a locked version
-# (advisory SN-2026-016). A policy must name this action; `s3:*` is not meant to grant it.
+# Two Deny statements that the `guard` option adds to policies, against known vulnerabilities.
+# BEYOND denies object keys such as ../other/key, through which a bulk delete can reach other
+# buckets in MinIO, and in its fork Silo before 2026-11 (security advisory SN-2026-020). No
+# legitimate request uses such a key.
+# REPLICAS denies s3:ReplicateObject where only a wildcard such as `s3:*` grants it. That action
+# lets a client replace a locked object version (security advisory SN-2026-016).
 BEYOND, REPLICAS = canonical.policy(
     {
         "Statement": [
@@ -107,7 +109,9 @@ def _guard(statements: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
 
 
 def unguarded(document: Mapping[str, Any]) -> dict[str, Any]:
-    """Split a policy from the server into the user's policy and the `guard` flag.
+    """Strip the Deny statements that this collection adds from a policy read from MinIO.
+
+    Return the module options `policy` and `guard`.
 
     guard is true if the policy has all the Deny statements that we add against vulnerabilities. An
     incomplete set, such as version 1.0.0 wrote, stays part of the user's policy.
@@ -120,7 +124,10 @@ def unguarded(document: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def guarded(values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the policy to send, with our protective Deny statements if `guard` is true."""
+    """Return the policy to send to MinIO.
+
+    If the `guard` option is true, Deny statements against known vulnerabilities are appended.
+    """
     document = dict(values.get("policy") or {})
     if document and values.get("guard"):
         document["Statement"] = [*document["Statement"], *_guard(document["Statement"])]
@@ -130,7 +137,7 @@ def guarded(values: Mapping[str, Any]) -> dict[str, Any]:
 def too_large(
     limit: limits.Limit, values: Mapping[str, Any], written: Callable[[Any], bytes] = as_json
 ) -> str | None:
-    """Return an error if the policy, with the Deny statements that we add, is too large."""
+    """Return an error if the policy exceeds the size limit, counting the added Deny statements."""
     problem = limit.problem(written(guarded(values)))
     if problem and not limit.problem(written(guarded({**values, "guard": False}))):
         problem += (
@@ -141,7 +148,9 @@ def too_large(
 
 
 def with_guard(values: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Default the `guard` option to true, and normalize the policy as if read from the server.
+    """Default the `guard` option (extra Deny statements against vulnerabilities) to true.
+
+    The policy is then normalized as if it had been read from the server.
 
     The user's policy may already contain the Deny statements that `guard` adds.
     """
@@ -152,7 +161,10 @@ def with_guard(values: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def without_guard(values: Mapping[str, Any]) -> dict[str, Any]:
-    """Omit the `guard` option from an export if it has its default or there is no policy."""
+    """Drop the `guard` option from an exported entry if it is true (the default) or unused.
+
+    The option adds Deny statements to a policy, so it is unused without a policy.
+    """
     if values["guard"] or not values["policy"]:
         return {name: value for name, value in values.items() if name != "guard"}
     return dict(values)
@@ -161,7 +173,8 @@ def without_guard(values: Mapping[str, Any]) -> dict[str, Any]:
 # -- accounts --------------------------------------------------------------------------------------
 
 
-# update_secret choices for accounts: at creation, when a test login fails, or on every run.
+# Values of the update_secret option for users and service accounts. They set the secret key only at
+# creation, when a test login with it fails, or on every run.
 SECRET_SENT = ("on_create", "when_different", "always")
 
 
@@ -209,8 +222,9 @@ def disabled(kind: str) -> str:
 
 
 def _provider(kind: str, name: str) -> tuple[str, str, str]:
-    """Return the identity provider, "user" or "group", and the name to send to the API.
+    """Split a type such as ldap_user into the API's provider ("ldap") and holder ("user").
 
+    Also return the name in the form that the API expects.
     kind: user, group, ldap_user or ldap_group.
     """
     if kind.startswith("ldap_"):
@@ -259,14 +273,18 @@ def attachments(source: Source, policy: str | None = None) -> dict[str, list[str
 
 
 def _entity(source: Source, kind: str, listed: str) -> str:
-    """Resolve a listed name to kind:name. The server lists LDAP DNs without their escapes."""
+    """Format a user or group that MinIO listed as kind:name, such as user:alice.
+
+    MinIO lists LDAP DNs without their escapes. If a DN is ambiguous, use the reading that has
+    policies attached.
+    """
     names = dn.readings(listed) if kind.startswith("ldap_") else [listed]
     found = (name for name in names if len(names) == 1 or attached(source, kind, name))
     return f"{kind}:{next(found, names[0])}"
 
 
 def reaching_further(source: Source) -> list[str]:
-    """List the users and groups whose bulk deletes could reach other buckets via ../ keys.
+    """List the users and groups whose bulk deletes could reach other buckets via ../ in a key.
 
     They are allowed to delete objects in some buckets, and none of their policies denies such keys.
     The vulnerability is advisory SN-2026-020.
@@ -311,6 +329,7 @@ def attach(client: Client, kind: str, name: str, there: set[str], wished: set[st
                 attempt=f"{operation} {', '.join(policies)}",
             )
         except Rejected as error:
-            # A concurrent run made the same change, or a retried request had already succeeded.
+            # Ignore "already applied": a parallel task attached or detached the same policies, or a
+            # retried request had already succeeded.
             if error.code != "XMinioAdminPolicyChangeAlreadyApplied":
                 raise

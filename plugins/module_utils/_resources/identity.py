@@ -27,7 +27,7 @@ from .config.notation import understood
 from .config.resource import CONFIGURATION
 from .iam import new_names
 
-# Name of the default (unnamed) configuration.
+# The name that MinIO gives to its default (unnamed) LDAP or OpenID configuration.
 DEFAULT_NAME = "_"
 ENABLE = "enable"
 
@@ -45,7 +45,7 @@ class Setting:
     separator: str = ""
 
     def translate(self, written: Any) -> Any:
-        """Split a string of DNs at semicolons, because commas are part of a DN."""
+        """Split a string that lists LDAP DNs at semicolons. Commas are part of a DN."""
         if self.separator == ";" and isinstance(written, str):
             return [item.strip() for item in written.split(";") if item.strip()]
         return written
@@ -110,7 +110,7 @@ def encode(values: Mapping[str, str]) -> str:
 
 @dataclass(frozen=True)
 class Stored:
-    """The configuration that the server will use after its next restart.
+    """The LDAP or OpenID settings that MinIO will use after its next restart.
 
     environment: the keys that are set by environment variables.
     differs: whether the running configuration is different.
@@ -125,11 +125,12 @@ class Provider(Resource):
     """Base class for the LDAP and OpenID resources, which differ mainly in their settings."""
 
     key_spec = {"required": False, "default": DEFAULT_NAME}
-    # The config subsystem, and its keys other than enable and the secret.
+    # Name of the provider's subsystem in MinIO's configuration, such as identity_ldap. `settings`
+    # lists the subsystem's keys, except `enable` and the secret.
     subsystem: str
     settings: Sequence[Setting]
-    # Keys required when the provider is enabled. If enable is unset, the first of these keys
-    # decides whether the provider counts as enabled.
+    # Configuration keys that an enabled LDAP or OpenID provider requires. If `enable` is unset, the
+    # provider counts as enabled when the first key in this list has a value.
     needed: Sequence[str]
     secret: str
     unlocked = True
@@ -143,7 +144,7 @@ class Provider(Resource):
             ),
         ]
         self._by_key = {item.key: item for item in self.settings}
-        # The server's default for each key.
+        # MinIO's default value for each configuration key of this identity provider.
         self.defaults = {
             ENABLE: "",
             **{item.key: item.default for item in self.settings},
@@ -208,15 +209,17 @@ class Provider(Resource):
         self._store(client, wanted.name, settings, "store it")
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
-        # Reset the provider to its defaults before deleting it. Unlike a deletion, a reset appears
-        # in the configuration history, where runs before the next restart can see it.
+        # Write the default settings before deleting the provider. MinIO records a write in its
+        # configuration history, but not a deletion. Until MinIO restarts, that history is the only
+        # way for a later run to see the removal.
         self._store(client, wanted.name, self.defaults, "remove it")
         if wanted.name == DEFAULT_NAME:
             return
         try:
             client.admin("DELETE", self._path(wanted.name), attempt="remove it")
         except Rejected as error:
-            # The configuration was created after the last restart, so the server has not loaded it.
+            # Ignore "no such target": MinIO returns that error for a provider that was added after
+            # its last restart and was never loaded.
             if error.code != "XMinioAdminNoSuchConfigTarget":
                 raise
 
@@ -249,7 +252,7 @@ class Provider(Resource):
     # -- format conversion -------------------------------------------------------------------------
 
     def decoded(self, values: Mapping[str, str]) -> dict[str, Any]:
-        """Convert a complete set of server keys to canonical fields."""
+        """Convert all of a provider's settings from MinIO's strings to module option values."""
         settings = {
             item.key: item.decode(values[item.key] or item.default) for item in self.settings
         }
@@ -259,7 +262,7 @@ class Provider(Resource):
         return {"enabled": enabled, **settings}
 
     def _encoded(self, values: Mapping[str, Any]) -> dict[str, str]:
-        """Convert the given canonical fields to server keys and strings."""
+        """Convert module option values to MinIO's configuration keys and strings."""
         result = {}
         if "enabled" in values:
             result[ENABLE] = "on" if values["enabled"] else "off"
@@ -269,7 +272,7 @@ class Provider(Resource):
         return result
 
     def _whole(self, observed: Observed | None, after: Mapping[str, Any]) -> dict[str, Any]:
-        """Return all fields as they will be after the change."""
+        """Return all of the provider's settings after the change, including unchanged ones."""
         there = observed.values if observed else {**self.decoded(self.defaults), "enabled": True}
         return {**there, **{name: value for name, value in after.items() if name in there}}
 
@@ -298,7 +301,10 @@ class Provider(Resource):
 
 
 def _stored(source: Source, provider: Provider, name: str) -> Stored:
-    """Return the running configuration, updated with the changes stored since startup."""
+    """Return the LDAP or OpenID settings that MinIO will use after its next restart.
+
+    They are the running settings, plus the changes saved since MinIO started.
+    """
     shown = _shown(source, provider, name)
     live = {
         **provider.defaults,
@@ -308,8 +314,9 @@ def _stored(source: Source, provider: Provider, name: str) -> Stored:
     values, secret_waits = dict(live), False
     entries = _entries(source, provider, name)
     started = _started(source) if entries else datetime.now(timezone.utc)
-    # Uptime has a resolution of one second, so start one second early. Replaying a change that is
-    # already loaded is harmless, but missing a pending change is not.
+    # Tolerance for comparing a configuration change's time with MinIO's start time, which is only
+    # known to the second. In doubt, a change counts as made after the start: counting a loaded
+    # change again is harmless, but missing a pending one is not.
     second = timedelta(seconds=1)
     for moment, written in entries:
         if moment < started - second:
@@ -325,7 +332,7 @@ def _stored(source: Source, provider: Provider, name: str) -> Stored:
 
 
 def _shown(source: Source, provider: Provider, name: str) -> list[dict[str, Any]]:
-    """Return the provider's running configuration."""
+    """Return the LDAP or OpenID settings that the running MinIO has loaded."""
     path = f"idp-config/{provider.kind}/{name}"
     try:
         answer = source.admin("GET", path, decrypted=True, attempt="read it")
@@ -337,7 +344,7 @@ def _shown(source: Source, provider: Provider, name: str) -> list[dict[str, Any]
 
 
 def _history(source: Source) -> list[dict[str, Any]]:
-    """Return the server's configuration history."""
+    """Return MinIO's history of configuration changes."""
     query, attempt = {"count": "0"}, "read the configuration history"
     answer = source.admin("GET", "list-config-history-kv", query, decrypted=True, attempt=attempt)
     return answer.json() or []
@@ -346,7 +353,7 @@ def _history(source: Source) -> list[dict[str, Any]]:
 def _entries(
     source: Source, provider: Provider, name: str
 ) -> list[tuple[datetime, dict[str, str]]]:
-    """Return (time, settings) for each write to this configuration, oldest first."""
+    """Return (time, settings) for each past change to this LDAP or OpenID setup, oldest first."""
     head = provider.subsystem if name == DEFAULT_NAME else f"{provider.subsystem}:{name}"
     entries = []
     for entry in _history(source):
@@ -454,7 +461,8 @@ class OpenID(Provider):
         _text("redirect_uri"),
         _flag("redirect_uri_dynamic"),
         _text("vendor", choices=["", "keycloak"]),
-        # no_log=False: Ansible would take the keycloak_* options for secrets because of "key".
+        # no_log=False tells Ansible that the keycloak_* options are not secrets, although their
+        # names contain "key".
         _text("keycloak_realm", no_log=False),
         _text("keycloak_admin_url", no_log=False),
     )
@@ -489,7 +497,7 @@ class OpenID(Provider):
         return new_names("policy", "role_policy", before, after)
 
     def names(self, source: Source) -> list[str]:
-        """List the running configurations, and the stored ones that are waiting for a restart."""
+        """List the OpenID configurations, including those that await a MinIO restart."""
         attempt = "list the OpenID configurations"
         answer = source.admin("GET", "idp-config/openid", decrypted=True, attempt=attempt)
         names = {item["name"] for item in answer.json() or []}

@@ -14,7 +14,8 @@ from .._engine.model import Observed, Plan, Wanted
 from .._engine.resource import Resource
 from .._engine.source import Source
 
-# Texts that identify KMS errors. The server passes these errors on without an error code.
+# Error texts of the KMS for a missing key and for an existing key. They are matched by text because
+# MinIO passes them on without an error code.
 _ABSENT = "key with given key ID does not exist"
 _PRESENT = "(key with given key ID already exits)"
 
@@ -55,18 +56,19 @@ class KmsKey(Resource):
         try:
             client.admin("POST", "kms/key/create", {"key-id": wanted.name}, attempt="create it")
         except Rejected as error:
-            # A concurrent run created the key, or a retried request had already succeeded.
+            # Ignore "key already exists": a parallel task created the key, or a retried request had
+            # already succeeded.
             if not error.reason.endswith(_PRESENT):
                 raise
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
-        """Never called, because refuse() rejects every removal."""
+        """Never called: MinIO cannot delete KMS keys, so `state: absent` fails earlier."""
 
     def names(self, source: Source) -> list[str]:
         try:
             listed = source.kms("key/list", {"pattern": ""}, attempt="list the KMS keys")
         except Rejected as error:
-            # The server has no KMS.
+            # NotImplemented means that no KMS is configured, so there are no keys.
             if error.code == "NotImplemented":
                 return []
             raise

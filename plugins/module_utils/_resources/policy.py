@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""IAM policies."""
+"""Read, write and remove IAM policies on a MinIO server."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from .iam import (
     without_guard,
 )
 
-# MinIO's built-in policies, with the actions of each statement.
+# MinIO's built-in policies: name -> the list of actions in each of the policy's statements.
 BUILT_IN = {
     "consoleAdmin": (["admin:*"], ["kms:*"], ["s3:*"]),
     "diagnostics": (
@@ -66,7 +66,7 @@ class Policy(Resource):
         return with_guard(wanted.values)
 
     def canonical_name(self, name: str) -> str:
-        # The server also strips whitespace from the name when it looks up a policy.
+        # Strip surrounding whitespace, as MinIO does when it looks up a policy by name.
         return canonical.stored_name(name.strip())
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
@@ -107,7 +107,7 @@ class Policy(Resource):
         return sorted(listed or {})
 
     def describe(self, name: str, observed: Observed) -> Mapping[str, Any] | None:
-        """Export the policy, unless it is an unmodified built-in policy."""
+        """Return the policy's manifest entry, or None for an unmodified built-in policy."""
         statements = observed.values["policy"].get("Statement", ())
         actions = sorted(sorted(statement["Action"]) for statement in statements)
         if name in BUILT_IN and actions == sorted(map(sorted, BUILT_IN[name])):

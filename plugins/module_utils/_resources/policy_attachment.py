@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Policy attachments of built-in or LDAP users and groups."""
+"""Attach IAM policies to users and groups, either MinIO's own or from LDAP."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ NO_LDAP = (
 
 
 def entity(written: str) -> str:
-    """Normalize an entity name of the form type:name.
+    """Validate and normalize the `entity` option, such as user:alice or ldap_group:DN.
 
     The type is included because a user and a group can have the same name. DN values keep their
     case, so compare names with dn.comparable().
@@ -54,14 +54,17 @@ class PolicyAttachment(Resource):
     after = ("policy", "user", "group")
 
     def record(self, name: str) -> str:
-        """Use the same lock as the user or group that the policies are attached to."""
+        """Return the lock name of the user or group, because its own module writes policies too."""
         return name.replace(":", " ", 1)
 
     def canonical_name(self, name: str) -> str:
         return entity(name)
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
-        """Read the attached policies. With state: absent and a policy list, return only those."""
+        """Read the policies attached to the user or group.
+
+        With state: absent and a `policies` option, return only the policies listed there.
+        """
         kind, name = _parts(wanted)
         status = "enabled"
         if kind in ("user", "group"):
@@ -94,7 +97,8 @@ class PolicyAttachment(Resource):
     ) -> Sequence[tuple[str, str]]:
         kind, _colon, name = after["entity"].partition(":")
         policies = new_names("policy", "policies", before, after)
-        # No API checks whether an LDAP group exists. The attach request fails if it does not.
+        # Leave an LDAP group out of the resources that must exist: MinIO has no API to look one up.
+        # A missing group makes the attach request fail instead.
         return policies if kind == "ldap_group" else [(kind, name), *policies]
 
     def write(
@@ -113,7 +117,10 @@ class PolicyAttachment(Resource):
         attach(client, *_parts(wanted), set(observed.values["policies"]), set())
 
     def names(self, source: Source) -> list[str]:
-        """List LDAP entities only. Built-in users and groups have their own policies option."""
+        """List the LDAP users and groups that have policies attached.
+
+        Built-in users and groups are left out, because they have their own `policies` option.
+        """
         return [name for name in attachments(source) if name.startswith("ldap_")]
 
 

@@ -31,9 +31,9 @@ from .iam import (
     without_guard,
 )
 
-# The expiration value that makes an update request remove the expiry date.
+# The expiration date that tells MinIO, in an update request, that a service account never expires.
 NEVER = "1970-01-01T00:00:00Z"
-# The account that the server creates for site replication.
+# Access key of the service account that MinIO itself creates for site replication.
 SITE_REPLICATOR = "site-replicator-0"
 _NAME = re.compile("[A-Za-z]")
 _LONGEST = {"name": limits.ACCOUNT_NAME, "description": limits.ACCOUNT_DESCRIPTION}
@@ -44,7 +44,7 @@ def _document(document: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _user(name: str) -> str:
-    """Normalize a user name like a path, unless it is an LDAP distinguished name."""
+    """Drop redundant slashes from a user name, as MinIO does. An LDAP DN is left unchanged."""
     return name if "=" in name else canonical.stored_name(name)
 
 
@@ -128,7 +128,7 @@ class ServiceAccount(Resource):
         return [("user", after["user"])] if "user" in after and not before else []
 
     def finds(self, source: Source, kind: str, name: str) -> bool:
-        """Whether the parent user exists: a built-in user, the root user or an LDAP user.
+        """Whether the service account's owner exists, as a built-in, root or LDAP user.
 
         The server treats a disabled user as missing. If the caller may not query users, return true
         and let the server validate the write.
@@ -214,7 +214,10 @@ def _refuse_size(wanted: Wanted, there: Mapping[str, Any], after: Mapping[str, A
 
 
 def _stored(document: Mapping[str, Any]) -> bytes:
-    """Return the policy padded to its stored size: Go escapes <, > and & to 6 bytes in JSON."""
+    """Return the policy as JSON, padded to the size that MinIO counts against its limit.
+
+    Go's JSON encoder escapes each of <, > and & to 6 bytes.
+    """
     return re.sub("[<>&\u2028\u2029]", "......", as_json(document).decode()).encode()
 
 
@@ -225,7 +228,7 @@ def _is_possible(expiration: str) -> bool:
 
 
 def _parent(source: Source, wanted: Wanted, shown: str) -> str:
-    """Return the account's parent user, spelled as in the desired state if it is the same user.
+    """Return the service account's owner, using the user's spelling if both name the same user.
 
     For an LDAP user, the options have the login name but the server returns the DN.
     """
@@ -254,7 +257,7 @@ def _in_directory(source: Source, name: str) -> dict[str, Any] | None:
 
 
 def _everybody(source: Source) -> Collection[str]:
-    """List all users including the root user, which no other request returns."""
+    """List all users, including the root user, which MinIO's list-users API omits."""
     return source.admin(
         "GET",
         "list-access-keys-bulk",
@@ -286,9 +289,9 @@ def _create(client: Client, name: str, after: Mapping[str, Any], secret: str) ->
 def _update(
     client: Client, name: str, changes: Mapping[str, Any], policy: Mapping[str, Any] | None
 ) -> None:
-    # Always send the embedded policy. If it is omitted, upstream MinIO removes the policy, which
-    # gives the account all permissions of its user (the maintained fork keeps it). Both treat an
-    # empty statement list as "no policy".
+    # Always send the service account's policy, even if unchanged. If an update omits it, MinIO
+    # removes the policy, and the account gains all permissions of its owner (the fork Silo keeps
+    # the policy). An empty statement list means "no policy".
     body = {**changes, "newPolicy": policy or {"Statement": []}}
     query = {"accessKey": name}
     client.admin("POST", "update-service-account", query, body, encrypted=True, attempt="change it")

@@ -35,7 +35,7 @@ WRONG_CREDENTIALS = ("SignatureDoesNotMatch", "InvalidAccessKeyId", "AccessDenie
 
 
 def _sites(sites: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
-    """Return the endpoints of the desired sites by name, and the names of the sites to remove."""
+    """Split the `sites` option into sites to keep (name -> endpoint) and names to remove."""
     wanted, removed = {}, []
     for site in sites:
         name, endpoint = site["name"], site.get("endpoint") or ""
@@ -86,8 +86,8 @@ class SiteReplication(Resource):
         Field("sites", SITES, _sites, _merge, needed=True),
         Field("replicate_ilm_expiry", {"type": "bool"}),
     )
-    # `sites` is also a run option, so that write() can read the sites' credentials. The `sites`
-    # field, which appears in diffs, omits them.
+    # `sites` is declared twice. As an option here, it gives write() each site's credentials. As a
+    # field above, it appears in diffs without the credentials.
     options = {"sites": SITES, "sites_authoritative": {"type": "bool", "default": False}}
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
@@ -96,8 +96,8 @@ class SiteReplication(Resource):
         if wanted.present:
             _check_new_sites(source, wanted, {site["name"] for site in sites})
         if not sites:
-            # An earlier removal may have left bucket replication rules that still need to be
-            # deleted.
+            # Site replication is off. For state: absent, still look for the bucket replication
+            # rules that it created, because an earlier removal can have left some behind.
             left = not wanted.present and _linked_buckets(source)
             return Observed({"sites": []}, {"name": wanted.name}) if left else None
         return Observed(
@@ -164,8 +164,8 @@ class SiteReplication(Resource):
             try:
                 _link(client, wanted, after, expiry)
             except Problem as problem:
-                # Adding sites failed. Name the sites already removed in the error, because that
-                # cannot be rolled back: a site with buckets cannot be added again.
+                # Adding sites failed. If this run has already removed other sites, name them in the
+                # error. Their removal cannot be undone: a site with buckets cannot be added again.
                 if not removed:
                     raise
                 gone = ", ".join(removed)
@@ -180,8 +180,8 @@ class SiteReplication(Resource):
                     "deploymentID": observed.facts["ids"][name],
                 }
                 _send(client, "edit", site, "change an endpoint", encrypted=True)
-        # Skip if a site was just added with lifecycle expiry replication: that enabled it on all
-        # sites, and enabling it again would fail.
+        # Switch the replication of lifecycle expiry rules on or off. Skip that if adding a site has
+        # just enabled it on all sites, because enabling it twice fails.
         if plan.changes("replicate_ilm_expiry") and not (added and expiry):
             switch = "enableILMExpiryReplication" if expiry else "disableILMExpiryReplication"
             attempt = "set replicate_ilm_expiry"
@@ -221,7 +221,7 @@ def _info(source: Source) -> dict[str, Any]:
 
 
 def _linked_buckets(source: Source) -> dict[str, replication.There]:
-    """Return the replication state of each bucket that has a site replication rule.
+    """Find the buckets that have replication rules created by site replication.
 
     These rules can outlive site replication, because one node's healing may restore them while
     another node removes the sites.
@@ -260,7 +260,10 @@ def _send(
     query: Mapping[str, str] | None = None,
     **how: bool,
 ) -> None:
-    """Send a site replication request. Check the body, because partial failures also return 200."""
+    """Send a site replication request. Raise an error if the response body reports a failure.
+
+    MinIO returns HTTP 200 even for a partial failure.
+    """
     answer = client.admin(
         "PUT",
         f"site-replication/{command}",
@@ -305,7 +308,8 @@ def _check_new_sites(source: Source, wanted: Wanted, there: set[str]) -> None:
         try:
             reason = _obstacle(own, _state(peer))
         except Unreachable:
-            # The controller may have no route to the site. Only the servers need one.
+            # Skip the check for a site that the controller cannot reach. Replication only needs the
+            # MinIO servers to reach each other.
             continue
         except Rejected as error:
             if error.code not in WRONG_CREDENTIALS:
@@ -316,7 +320,10 @@ def _check_new_sites(source: Source, wanted: Wanted, there: set[str]) -> None:
 
 
 def _state(site: Source) -> dict[str, Any]:
-    """Read the facts that decide whether a site can join the replication."""
+    """Read a site's deployment ID, bucket count, replication state and identity providers.
+
+    They decide whether the site can join the replication.
+    """
     buckets = site.s3("GET", attempt="list the buckets of a site").body.count(b"<Bucket>")
     info = site.admin("GET", "info", attempt="read the deployment ID of a site").json()
     links = site.admin(

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find policies that lose permissions on a patched server, which evaluates them as AWS does."""
+"""Find IAM policies that lose permissions when security patches make MinIO as strict as AWS."""
 
 from __future__ import annotations
 
@@ -11,9 +11,10 @@ from typing import Any
 
 from .._engine import canonical
 
-# The security advisories whose patches make policy evaluation stricter.
+# IDs of the two security advisories whose patches make MinIO evaluate IAM policies more strictly.
 CLOSED = ("SN-2026-004", "SN-2026-010")
-# Bucket-level actions that a grant on `bucket/*` no longer allows after patching.
+# Bucket-level S3 actions that unpatched MinIO wrongly allows to a policy whose resource is only
+# `bucket/*`. Patched MinIO requires the bucket's own ARN.
 _CHANGES = (
     "DeleteBucket ForceDeleteBucket PutBucketPolicy DeleteBucketPolicy PutBucketVersioning "
     "PutBucketObjectLockConfiguration PutLifecycleConfiguration PutReplicationConfiguration "

@@ -19,10 +19,10 @@ from .._engine.resource import Resource
 from .._engine.source import Source
 
 RESERVED = ("STANDARD", "REDUCED_REDUNDANCY")
-# The key of each tier type's section in the server's JSON.
+# Maps each tier type to the key that holds the tier's settings in MinIO's admin API JSON.
 SECTION = {"minio": "MinIO", "s3": "S3", "azure": "Azure", "gcs": "GCS"}
 _PLACE = ("type", "endpoint", "bucket", "prefix", "region")
-# The allowed options (OPTIONS) and required options (NEEDED) of each tier type.
+# The module options that each tier type allows. NEEDED, below, lists the required ones.
 OPTIONS: dict[str, tuple[str, ...]] = {
     "minio": (*_PLACE, "access_key"),
     "s3": (*_PLACE, "storage_class", "access_key"),
@@ -39,7 +39,7 @@ NEEDED: dict[str, tuple[str, ...]] = {
 AZURE_CLASSES = frozenset(
     "archive cold cool hot premium p4 p6 p10 p15 p20 p30 p40 p50 p60 p70 p80".split()
 )
-# The JSON key of each option in the admin API.
+# Maps each option of a remote tier to its JSON key in MinIO's admin API.
 _KEYS = {
     "endpoint": "Endpoint",
     "bucket": "Bucket",
@@ -62,7 +62,7 @@ def _endpoint(value: str) -> str:
 
 
 def _prefix(kind: str, value: str) -> str:
-    """Strip a trailing slash from the prefix, as the server does for all types except gcs."""
+    """Strip a trailing slash from a tier's prefix, as MinIO does for all tier types except gcs."""
     return value if kind == "gcs" else value.removesuffix("/")
 
 
@@ -75,7 +75,7 @@ def _fixed(name: str, **more: Any) -> Field:
 
 
 class Tier(Resource):
-    """A remote bucket and the credentials to access it."""
+    """A remote tier: the bucket that lifecycle rules move objects to, with its credentials."""
 
     kind = "tier"
     fields = (
@@ -92,8 +92,8 @@ class Tier(Resource):
     )
     options = {"force": {"type": "bool", "default": False}}
     secret = "secret_key"
-    # The type is jsonarg because Ansible turns the content of a GCS credentials.json into a
-    # dictionary.
+    # Argument spec of the tier's secret. Its type is jsonarg, not str, because Ansible turns the
+    # content of a Google Cloud credentials.json into a dictionary.
     secret_spec = {"type": "jsonarg", "aliases": ["account_key", "client_secret", "credentials"]}
     renamed = {
         "endpoint": "tier_endpoint",
@@ -179,7 +179,7 @@ def _tiers(source: Source) -> list[dict[str, Any]]:
 
 
 def _values(tier: Mapping[str, Any]) -> dict[str, Any]:
-    """Convert a tier from the server's list to canonical fields."""
+    """Convert a tier from MinIO's admin API format to module option values."""
     kind = tier["Type"]
     section = tier[SECTION[kind]]
     principal = section.get("SPAuth") or {}

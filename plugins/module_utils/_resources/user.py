@@ -33,7 +33,7 @@ from .iam import (
 
 
 def _policies(names: Any) -> list[str]:
-    """Normalize policy names as the server does. With LDAP they are looked up in the manifest."""
+    """Normalize policy names as MinIO does, so that they match the manifest's policy names."""
     return sorted({canonical.stored_name(name) for name in canonical.names(names)})
 
 

@@ -36,7 +36,8 @@ UNSUPPORTED = (
     "(minio_release_corrections: [all]), or remove cors and set cluster-wide origins with "
     "MINIO_API_CORS_ALLOW_ORIGIN"
 )
-# The XML element for each list option. The AWS CLI's JSON uses the plural of these names.
+# Maps each list option of a CORS rule to its XML element. The AWS CLI's JSON uses the plural of the
+# element name, such as AllowedOrigins.
 _LISTS = {
     "allowed_origins": "AllowedOrigin",
     "allowed_methods": "AllowedMethod",
@@ -49,7 +50,8 @@ _FROM_AWS = {
     **{f"{element}s": option for option, element in _LISTS.items()},
 }
 _HEADER = r"[\w!#$%&'+.^`|~-]"
-# For each list option: the pattern of a valid entry, and the hint shown for an invalid one.
+# Validation of a CORS rule's list options: option -> (regex for a valid entry, hint for the error
+# message).
 _FORMS = {
     "allowed_origins": (
         r"(?!.*\*.*\*)([^\s/]+://[^\s/]+|[^\s/]*\*[^\s/]*|null)",
@@ -66,7 +68,8 @@ _FORMS = {
 
 def translated(written: Any) -> Any:
     """Convert rules in the AWS CLI's format to module options."""
-    # Treat any empty value as "no rules", for compatibility with earlier versions.
+    # Accept JSON text and the AWS CLI's {"CORSRules": [...]}. Any empty value means "no rules", as
+    # it did in earlier versions of this collection.
     written = unwrapped(from_json(written), "CORSRules") if written else []
     if not isinstance(written, list):
         return written
@@ -103,7 +106,7 @@ def _rule(entry: shared.Rule) -> shared.Rule:
 
 
 def _filled(rule: shared.Rule) -> dict[str, Any]:
-    """Drop unset options. A max age of 0 counts as unset, because the server does not store it."""
+    """Drop the unset options of a CORS rule, and max_age_seconds: 0, which MinIO does not store."""
     return filled(
         {name: names(rule.get(name)) if name in _LISTS else rule.get(name) for name in SPEC}
     )

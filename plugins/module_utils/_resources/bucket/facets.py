@@ -20,7 +20,7 @@ from .rules import elements, quoted
 
 @dataclass(frozen=True)
 class Facet:
-    """A bucket sub-resource: a document on the server that corresponds to one module option.
+    """One S3 bucket sub-resource, such as ?tagging or ?lifecycle, and how to read and write it.
 
     query: its S3 query parameter.
     file: its file name in the export-bucket-metadata archive.
@@ -41,11 +41,12 @@ class Facet:
     encode: Callable[[Any, bytes | None], bytes] | None = None
     # Whether the sub-resource supports DELETE. If not, it is cleared by writing an empty document.
     removable: bool = True
-    # Error message for HTTP 501, for a sub-resource that only some MinIO releases support.
+    # Error message to show if MinIO returns 501 Not Implemented. Set only for sub-resources that
+    # some MinIO releases lack, such as CORS.
     unsupported: str = ""
 
     def read(self, source: Source, bucket: str) -> bytes | None:
-        """Return the document, or None if it is not configured."""
+        """Return this sub-resource's XML or JSON for the bucket, or None if it is not set."""
         try:
             answer = source.s3("GET", bucket, {self.query: ""}, attempt=f"read the {self.name}")
         except Rejected as error:
@@ -57,9 +58,9 @@ class Facet:
         return answer.body
 
     def write(self, client: Client, bucket: str, value: Any, there: bytes | None) -> None:
-        """Write the value, or delete the document if the value is empty.
+        """Set this sub-resource, such as the tags, on the bucket. An empty value clears it.
 
-        there: current document.
+        there: the current document on the server.
         """
         query = {self.query: ""}
         try:
@@ -129,8 +130,8 @@ FACETS = {
             decode=lifecycle.decode,
             encode=lifecycle.encode,
         ),
-        # The object-lock document holds the default retention, and also whether object lock is
-        # enabled, which cannot be changed.
+        # The object-lock sub-resource. Only its default retention can be changed: whether object
+        # lock is enabled is fixed when the bucket is created.
         Facet(
             "default_retention",
             "object-lock",
@@ -175,7 +176,7 @@ FACETS = {
 }
 
 
-# -- operations that do not map one option to one document -----------------------------------------
+# -- versioning, quota and other bucket operations that need their own functions -------------------
 
 
 def decode_versioning(document: bytes) -> dict[str, Any]:
@@ -209,7 +210,8 @@ def read_quota(source: Source, name: str) -> dict[str, Any]:
 
 
 def write_quota(client: Client, name: str, size: int, there: Mapping[str, Any]) -> None:
-    # Send both fields: the server enforces "size", but its metrics read "quota".
+    # Send the limit as both "size" and "quota": MinIO enforces "size", but its metrics read
+    # "quota".
     body = {
         "rate": there.get("rate", 0),
         "requests": there.get("requests", 0),

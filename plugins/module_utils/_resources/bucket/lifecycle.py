@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Convert lifecycle rules between module options, canonical rules and the server's XML.
+"""Validate bucket lifecycle rules, and convert them between module options and S3 XML.
 
 A canonical rule is a dictionary of the module options that are set, and always has id and enabled.
 The XML of unmanaged rules is preserved. The validation follows the server's
@@ -145,7 +145,8 @@ def _date(value: Any) -> str:
             f"{written!r} is not midnight UTC, which the server requires: use the format 2030-01-31"
         )
     if parsed.year < 1970:
-        # The server treats the year 1 as "no date" and would drop it.
+        # Reject dates before 1970 as mistakes. MinIO would silently drop a date in the year 1,
+        # which it reads as "no date".
         raise NotPossible(f"{written!r} is before 1970")
     return parsed.date().isoformat()
 
@@ -196,10 +197,12 @@ def _translated(rule: Mapping[str, Any]) -> dict[str, Any]:
 
 
 _ABORT = "AbortIncompleteMultipartUpload"
-# A key that the AWS CLI exports next to Rules. It only affects transitions.
+# A top-level key in the AWS CLI's lifecycle JSON that MinIO does not support. It is ignored unless
+# a rule transitions objects to a tier.
 _MINIMUM = "TransitionDefaultMinimumObjectSize"
 _PREDICATES = ("Prefix", "Tag", "Tags", "ObjectSizeGreaterThan", "ObjectSizeLessThan")
-# Allowed keys of each dictionary in a JSON rule. Keys not listed here hold a scalar.
+# For each dictionary in a lifecycle rule in JSON (from mc or the AWS CLI), the keys that it may
+# contain. A name that has no entry here holds a single value.
 _KEYS = {
     "Rule": (
         "ID",
@@ -235,7 +238,8 @@ _KEYS = {
     "NoncurrentVersionTransition": ("NoncurrentDays", "StorageClass"),
     _ABORT: ("DaysAfterInitiation",),
 }
-# JSON keys whose XML element has a different name: lists, and keys from older mc exports.
+# Maps JSON keys of a lifecycle rule to XML element names, where the two differ: plural keys of
+# lists, and keys that older versions of mc export.
 _ELEMENTS = {
     "Tags": "Tag",
     "Transitions": "Transition",
@@ -243,7 +247,7 @@ _ELEMENTS = {
     "DeleteMarker": "ExpiredObjectDeleteMarker",
     "MaxNoncurrentVersions": "NewerNoncurrentVersions",
 }
-# Older versions of mc export Go's zero time for a rule without a date.
+# The date that older versions of mc export for a lifecycle rule without a date (Go's zero time).
 _NO_DATE = "0001-01-01T00:00:00Z"
 
 
@@ -282,7 +286,10 @@ def _leaf(name: str, value: Any) -> str:
 
 
 def _check_filter(rule: ElementTree.Element) -> None:
-    """Reject filters that would lose a condition and then match more objects than intended."""
+    """Reject a lifecycle filter with conflicting conditions, such as two different prefixes.
+
+    One condition would be lost, and the rule would match more objects than intended.
+    """
     scopes = shared.scopes(rule)
     for name in ("Prefix", *_SIZES.values()):
         if len({inner(scope, name) for scope in scopes} - {""}) > 1:
@@ -300,7 +307,10 @@ def decode(document: bytes | None) -> list[shared.Rule]:
 
 
 def encode(rules: Sequence[Mapping[str, Any]], there: bytes | None = None) -> bytes:
-    """Serialize the rules as a lifecycle configuration. there: the current XML document."""
+    """Serialize the rules as a lifecycle configuration in XML.
+
+    there: the bucket's current XML, from which unchanged rules are copied.
+    """
     pieces = shared.rewritten(_elements(there), rules, _decode_rule, _encode_rule)
     return f"<LifecycleConfiguration>{''.join(pieces)}</LifecycleConfiguration>".encode()
 
@@ -309,7 +319,8 @@ def _elements(document: bytes | None) -> list[ElementTree.Element]:
     return shared.elements(document).findall("Rule") if document else []
 
 
-# The XML path of each action option. The server requires the elements in this order.
+# Maps each expiration and transition option to its XML path in a lifecycle rule. MinIO requires the
+# elements in this order.
 _PLACES = {
     "expire_days": ("Expiration", "Days"),
     "expire_date": ("Expiration", "Date"),
@@ -362,7 +373,8 @@ def _decode_rule(element: ElementTree.Element) -> dict[str, Any]:
     for option, path in _PLACES.items():
         found[option] = _decode_value(option, inner(element, *path))
     if not found["noncurrent_expire_newer_versions"]:
-        # Older servers call the element MaxNoncurrentVersions.
+        # Older MinIO releases name this element MaxNoncurrentVersions instead of
+        # NewerNoncurrentVersions.
         older = inner(element, "NoncurrentVersionExpiration", "MaxNoncurrentVersions")
         found["noncurrent_expire_newer_versions"] = int(older or 0)
     rule = {

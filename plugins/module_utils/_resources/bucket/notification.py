@@ -86,12 +86,15 @@ def canonical(rule: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def without_region(arn: str) -> str:
-    """Remove the region from a target ARN. The server adds its region, but does not require it."""
+    """Remove the region from a notification target's ARN, so that ARNs compare equal.
+
+    MinIO adds its region to the ARN, but does not require it.
+    """
     return _ARN.sub(r"arn:minio:sqs::\1", arn)
 
 
 def target_arn(config: str) -> str:
-    """Return the ARN of a target from its config name, such as notify_webhook:app."""
+    """Convert a notification target's config name, such as notify_webhook:app, to its ARN."""
     kind, _colon, name = config.removeprefix("notify_").partition(":")
     return f"arn:minio:sqs::{name or '_'}:{'postgresql' if kind == 'postgres' else kind}"
 
@@ -102,7 +105,10 @@ def decode(document: bytes | None) -> list[shared.Rule]:
 
 
 def encode(rules: Sequence[Mapping[str, Any]], there: bytes | None = None) -> bytes:
-    """Serialize the rules as a notification configuration. there: the current XML document."""
+    """Serialize the rules as a notification configuration in XML.
+
+    there: the bucket's current XML, from which unchanged rules are copied.
+    """
     pieces = shared.rewritten(_elements(there), rules, _decode_rule, _encode_rule)
     return f"<NotificationConfiguration>{''.join(pieces)}</NotificationConfiguration>".encode()
 

@@ -43,7 +43,7 @@ def retention(value: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def decode_lock(document: bytes | None) -> tuple[bool, dict[str, Any]]:
-    """Parse the object lock XML. Return whether it is enabled, and the default retention."""
+    """Parse object lock XML. Return whether object lock is enabled, and the default retention."""
     if document is None:
         return False, {}
     root = elements(document)

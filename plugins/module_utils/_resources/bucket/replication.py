@@ -60,7 +60,7 @@ SPEC: dict[str, dict[str, Any]] = {
     "storage_class": {"type": "str", "choices": ["STANDARD", "REDUCED_REDUNDANCY"]},
     "target": {"type": "dict", "options": _TARGET},
 }
-# Optional target settings and their defaults.
+# Default values for the optional settings of a replication target (the remote bucket).
 ATTRIBUTES: dict[str, Any] = {
     "region": "",
     "sync": False,
@@ -69,7 +69,8 @@ ATTRIBUTES: dict[str, Any] = {
     "health_check_seconds": 0,
     "proxy": True,
 }
-# The query parameter that updates each target setting. Region and bucket cannot be updated.
+# Maps each setting of a replication target to the admin API query parameter that updates it. Region
+# and bucket are missing because MinIO cannot update them.
 _UPDATES = {
     "sync": "sync",
     "bandwidth": "bandwidth",
@@ -91,13 +92,13 @@ _SECOND = 1_000_000_000
 
 @dataclass(frozen=True)
 class There:
-    """The current replication state: the rules as XML, if any, and the remote targets."""
+    """A bucket's current replication: its rules as XML, if any, and its remote targets."""
 
     document: bytes | None
     targets: Sequence[Mapping[str, Any]]
 
     def rules(self) -> list[Rule]:
-        """Return the rules in canonical form, each with its target."""
+        """Parse the replication rules into module options, each with its remote target."""
         return shared.in_order([_decode(item, self.targets) for item in _elements(self.document)])
 
 
@@ -152,7 +153,7 @@ def _canonical(entry: Rule) -> dict[str, Any]:
 
 
 def _wanted_target(option: Mapping[str, Any]) -> dict[str, Any]:
-    """Validate the target option and return only the settings that the user gave."""
+    """Validate a replication rule's `target` option. Return only the settings that are set."""
     parts = urlsplit(option["endpoint"])
     is_address = parts.scheme in ("http", "https") and bool(parts.hostname)
     if not is_address or parts.path.strip("/") or parts.query or "@" in parts.netloc:
@@ -186,17 +187,20 @@ def _endpoint(netloc: str, secure: bool) -> str:
 
 
 def _place(target: Mapping[str, Any]) -> str:
-    """Return the target's name for messages: endpoint/bucket."""
+    """Format a replication target as ENDPOINT/BUCKET, for messages."""
     return f"{target['endpoint']}/{target['bucket']}"
 
 
 def _host(target: Mapping[str, Any]) -> str:
-    """Return the target's host and port, which identify it among a bucket's targets."""
+    """Return a replication target's host and port. A bucket has only one target per host:port."""
     return target.get("endpoint", "").partition("://")[2]
 
 
 def complete(wanted: Wish, there: There | None) -> Wish:
-    """Fill in unset settings of replication targets, and mark those whose secret must be sent."""
+    """Fill in the unset settings of each replication target, from the server or the defaults.
+
+    Also mark the targets whose secret key must be sent.
+    """
     known = {_host(target): target for target in map(_target, there.targets)} if there else {}
     rules = []
     for rule in wanted.rules:
@@ -212,7 +216,7 @@ def complete(wanted: Wish, there: There | None) -> Wish:
 
 
 def _is_another(target: Mapping[str, Any], now: Mapping[str, Any]) -> bool:
-    """Whether the target must be recreated, because its bucket or region changes."""
+    """Whether a replication target must be recreated, because its bucket or region changes."""
     return any(target[name] != now[name] for name in ("bucket", "region"))
 
 
@@ -239,7 +243,7 @@ def _unmarked(target: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def problem(after: Sequence[Rule], wanted: Wish) -> str | None:
-    """Validate the merged rules. Return an error message or None."""
+    """Validate the replication rules that the bucket will have. Return an error or None."""
     priorities: dict[int, str] = {}
     targets: dict[str, Mapping[str, Any]] = {}
     for rule in after:
@@ -267,7 +271,10 @@ def problem(after: Sequence[Rule], wanted: Wish) -> str | None:
 
 
 def read(source: Source, bucket: str, new_rules: bool) -> There:
-    """Read the rules and targets. new_rules: read the targets even if no rules exist yet."""
+    """Read a bucket's replication rules and remote targets.
+
+    new_rules: read the targets even if no rules exist yet.
+    """
     document = FACETS["replication"].read(source, bucket)
     needed = new_rules or document is not None
     return There(document, targets(source, bucket) if needed else [])
@@ -311,7 +318,8 @@ def _elements(document: bytes | None) -> list[ElementTree.Element]:
         return []
     root = shared.elements(document)
     rules = root.findall("Rule")
-    # Older clients store the ARN of their single target in the Role element.
+    # Some older S3 clients put the replication target's ARN in the top-level Role element. Copy
+    # that ARN into each rule's destination.
     if inner(root, "Role").startswith("arn:minio:replication:"):
         for place in (rule.find("Destination/Bucket") for rule in rules):
             if place is not None:
@@ -341,7 +349,7 @@ def _decode(element: ElementTree.Element, targets: Sequence[Mapping[str, Any]]) 
 def write(
     client: Client, bucket: str, there: There, after: Sequence[Rule], secrets: Mapping[str, str]
 ) -> None:
-    """Write the targets, then the rules that refer to them, then remove unused targets."""
+    """Write a bucket's replication: create targets, write the rules, remove unused targets."""
     if not after:
         _write_rules(client, bucket, there, [], {})
         return
@@ -352,8 +360,8 @@ def write(
             wanted[host] = rule["target"]
     wanted.pop("", None)
     listed = {_host(_target(item)): item for item in there.targets}
-    # Find the targets to recreate because their bucket or region changes. The server allows one
-    # target per endpoint, so the old one must be removed first.
+    # Replication targets that must be recreated because their bucket or region changes. MinIO
+    # allows one target per endpoint, so the old target must be removed first.
     outdated = {
         host: item
         for host, item in listed.items()
@@ -389,15 +397,16 @@ def write(
 def _probe(
     client: Client, bucket: str, listed: Mapping[str, Any], target: Mapping[str, Any], secret: str
 ) -> None:
-    """Have the server validate a replacement target before the old one is removed.
+    """Have MinIO validate a new replication target before the target it replaces is removed.
 
     The server checks the credentials, the bucket and its versioning before it reports that the
     endpoint already has a target. Raises Problem.
     """
     now = _target(listed)
     if all(target[name] == now[name] for name in ("endpoint", "bucket", "access_key")):
-        # The new target differs only in its region, so the server would not test its credentials.
-        # Test the secret key on the old target instead: a rollback needs it to work.
+        # Only the region changes, so MinIO would reject the new target as a duplicate without
+        # testing its credentials. Test the secret key by updating the existing target instead,
+        # because a rollback needs a working key.
         _set_target(client, bucket, listed, {**now, "secret_key": SENT}, secret)
         return
     try:
@@ -415,12 +424,16 @@ def _remove_outdated(
     ready: Sequence[Rule],
     arns: Mapping[str, str],
 ) -> None:
-    """Remove the outdated targets and their rules. ready: desired rules with a target in arns."""
+    """Remove the replication targets that must be recreated, and the rules that use them.
+
+    ready: the desired rules whose target already exists, with its ARN in `arns`.
+    """
     gone = {item["arn"] for item in outdated.values()}
     rules = _elements(there.document)
     kept = [_decode(rule, there.targets) for rule in rules if _arn(rule) not in gone]
     if len(kept) < len(rules):
-        # Keep at least one rule: deleting the last rule also deletes all targets, even new ones.
+        # Write the remaining rules, or else the new rules whose targets exist. Avoid an empty list:
+        # deleting the last rule also deletes all targets, even new ones.
         _write_rules(client, bucket, there, kept or ready, arns)
     for item in targets(client, bucket):
         if item["arn"] in gone:
@@ -436,7 +449,9 @@ def _restoring(
     wanted: Mapping[str, Mapping[str, Any]],
     secrets: Mapping[str, str],
 ) -> Iterator[None]:
-    """Roll back the replaced targets and all rules on failure, and add the result to the error.
+    """If replacing a replication target fails, restore the old targets and rules.
+
+    The error then says whether the rollback succeeded.
 
     The server never reveals a target's secret, so restored targets use the new credentials.
     """
@@ -458,14 +473,15 @@ def _restoring(
             )
         else:
             fate = "was restored"
-        # Do not raise Rejected: the engine would retry, and report only the second error.
+        # Raise a plain Problem: after a Rejected error, _engine/write.py would retry the write, and
+        # the message about the rollback would be lost.
         raise Problem(f"{problem}. The replication to {places} {fate}") from None
 
 
 def _restore_target(
     client: Client, bucket: str, old: Mapping[str, Any], new: Mapping[str, Any], secret: str
 ) -> str:
-    """Recreate the old target in place of its replacement. Return its ARN."""
+    """Roll back: remove the new replication target, recreate the old one, and return its ARN."""
     target = {**_target(old), "access_key": new["access_key"], "secret_key": SENT}
     for item in targets(client, bucket):
         if item["arn"] == old["arn"]:
@@ -476,7 +492,10 @@ def _restore_target(
 
 
 def _restore_rules(client: Client, bucket: str, there: There, arns: Mapping[str, str]) -> None:
-    """Restore the original rules. arns maps each restored target's old ARN to its new ARN."""
+    """Roll back to the original replication rules, pointing them at the recreated targets.
+
+    arns: maps each recreated target's old ARN to its new ARN.
+    """
     rules = _elements(there.document)
     for rule in rules:
         for place in rule.findall("Destination/Bucket"):
@@ -492,7 +511,10 @@ def _arn(rule: ElementTree.Element) -> str:
 def _write_rules(
     client: Client, bucket: str, there: There, rules: Sequence[Rule], arns: Mapping[str, str]
 ) -> None:
-    """Write the rules, or delete all if there are none. arns maps target hosts to ARNs."""
+    """Write a bucket's replication rules. An empty list deletes the replication configuration.
+
+    arns: maps each target's host to its ARN.
+    """
     if rules:
         pieces = shared.rewritten(
             _elements(there.document),
@@ -505,7 +527,8 @@ def _write_rules(
     try:
         client.s3("DELETE", bucket, {"replication": ""}, attempt="remove the replication")
     except Rejected as error:
-        # The server deletes the targets with the rules, and returns this error if there are none.
+        # Deleting the replication configuration also deletes the remote targets. MinIO returns this
+        # error if there were no targets, which is harmless.
         if error.code != "XMinioAdminRemoteTargetNotFoundError":
             raise
 
@@ -522,7 +545,7 @@ def _set_target(
     target: Mapping[str, Any],
     secret: str | None,
 ) -> str:
-    """Create or update a target. Return its ARN."""
+    """Create or update a replication target (the remote bucket). Return its ARN."""
     query, body = {"bucket": bucket}, _body(bucket, listed, target, secret)
     if listed:
         now = _target(listed)
@@ -539,7 +562,10 @@ def _set_target(
 def _body(
     bucket: str, listed: Mapping[str, Any] | None, target: Mapping[str, Any], secret: str | None
 ) -> dict[str, Any]:
-    """Build the admin API body for a target. An existing target keeps its endpoint spelling."""
+    """Build the admin API request body that creates or updates a replication target.
+
+    An existing target keeps its endpoint exactly as MinIO stored it.
+    """
     body = {
         "sourcebucket": bucket,
         "type": "replication",

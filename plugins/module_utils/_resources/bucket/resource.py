@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The bucket resource. Sub-resources that the options do not mention are not read or written."""
+"""Read and write a bucket. Settings that the user did not specify are left untouched."""
 
 from __future__ import annotations
 
@@ -28,7 +28,8 @@ _WRITE = [
     "s3:ListMultipartUploadParts",
     "s3:PutObject",
 ]
-# For each canned access level: the anonymous actions on the bucket, and those on its objects.
+# Maps each value of the `access` option to the S3 actions that anonymous clients get: (actions on
+# the bucket, actions on its objects).
 CANNED = {
     "private": None,
     "public-objects": ([], _READ),
@@ -42,14 +43,14 @@ CANNED = {
         [*_READ, *_WRITE],
     ),
 }
-# Options that exclude objects from versioning, with the values that exclude nothing.
+# The two options that exclude objects from versioning, each with its "exclude nothing" value.
 EXCLUSIONS = {"versioning_excluded_prefixes": [], "versioning_exclude_folders": False}
 FLAG = {"type": "bool", "default": False}
 NAME = (
     "a bucket name must have 3 to 63 lowercase letters, digits, dots and hyphens, and start and "
     "end with a letter or digit"
 )
-# Maximum number of entries for each list or dictionary option.
+# MinIO's limit on the number of entries in each of these bucket options.
 _MOST = {
     "tags": limits.TAGS,
     "lifecycle": limits.LIFECYCLE,
@@ -60,7 +61,7 @@ _MOST = {
 
 
 def canned(access: str, bucket: str) -> dict[str, Any]:
-    """Return the canonical bucket policy for a canned access level."""
+    """Build the bucket policy for a value of the `access` option, such as public-read."""
     actions = CANNED[access]
     if actions is None:
         return {}
@@ -81,7 +82,7 @@ def canned(access: str, bucket: str) -> dict[str, Any]:
 
 
 def access_of(policy: Mapping[str, Any], bucket: str) -> str:
-    """Return the canned access level that equals this policy, or "custom"."""
+    """Return the `access` value, such as public-read, that yields this policy, or "custom"."""
     return next((name for name in CANNED if canned(name, bucket) == policy), "custom")
 
 
@@ -111,7 +112,10 @@ def _merge_tags(
 
 
 def _rules(name: str, kind: Any, **more: Any) -> Field:
-    """Build a Field for a list of rules. kind: the Python module with SPEC and canonical()."""
+    """Declare a bucket option that holds a list of rules, such as `lifecycle`.
+
+    kind: the Python module with the rules' SPEC and canonical().
+    """
     spec = {"type": "list", "elements": "dict", "options": kind.SPEC}
     return Field(
         name,
@@ -123,7 +127,7 @@ def _rules(name: str, kind: Any, **more: Any) -> Field:
 
 
 class Bucket(Resource):
-    """A bucket with its sub-resources."""
+    """An S3 bucket with its settings: versioning, quota, tags, policy, lifecycle and so on."""
 
     kind = "bucket"
     fields = (
@@ -183,8 +187,8 @@ class Bucket(Resource):
         try:
             return self._read(source, wanted)
         except Rejected as error:
-            # NoSuchBucket can come from any of the requests, if a concurrent run removes the
-            # bucket.
+            # The bucket does not exist. Any of the read requests can report that, because another
+            # client can remove the bucket between two requests.
             if error.code == "NoSuchBucket":
                 return None
             if error.code == "InvalidBucketName":
@@ -224,7 +228,8 @@ class Bucket(Resource):
         if "access" in result:
             result.setdefault("policy", canned(result["access"], wanted.name))
         if result.get("versioning") == "suspended" and observed is not None:
-            # Suspending versioning clears the exclusions, so show that in the diff.
+            # Suspending versioning makes MinIO clear the prefixes and folders excluded from
+            # versioning. Add that to the plan, so that the diff shows it.
             for name, nothing in EXCLUSIONS.items():
                 if observed.values.get(name):
                     result.setdefault(name, nothing)
@@ -293,7 +298,7 @@ class Bucket(Resource):
         facts = observed.facts if observed else {}
 
         def due(facet: str) -> bool:
-            """Whether a sub-resource must be written. Empty values are skipped for a new bucket."""
+            """Whether to write this bucket setting. Empty values are skipped for a new bucket."""
             return plan.changes(facet) and (observed is not None or bool(after[facet]))
 
         def replicate() -> None:
@@ -303,7 +308,8 @@ class Bucket(Resource):
 
         if observed is None:
             facets.create(client, name, bool(after.get("object_lock")))
-        # Replication needs versioning: remove it before versioning changes, and add it afterwards.
+        # Replication requires versioning. So remove replication before versioning is changed, and
+        # add replication only after that change.
         if due("replication") and not after["replication"]:
             replicate()
         if any(map(due, ("versioning", *EXCLUSIONS))):
@@ -327,7 +333,8 @@ class Bucket(Resource):
 
     def describe(self, name: str, observed: Observed) -> Mapping[str, Any] | None:
         result = dict(observed.values)
-        # Export a canned policy as access, and any other policy as policy.
+        # Export only one of the two options: `access` if the bucket policy equals a predefined
+        # level such as public-read, otherwise `policy`.
         del result["access" if result["access"] == "custom" else "policy"]
         if result.get("access") == "private":
             del result["access"]
@@ -343,15 +350,15 @@ def _read_facet(source: Source, wanted: Wanted, facet: facets.Facet) -> bytes | 
     try:
         return facet.read(source, wanted.name)
     except Rejected as error:
-        # An export skips CORS if access is denied: accounts created by collection versions before
-        # 1.2.0 can lack s3:GetBucketCors.
+        # When exporting a manifest, skip the CORS rules if reading them is denied: accounts created
+        # by this collection before 1.2.0 can lack s3:GetBucketCors.
         if facet.name == "cors" and wanted.all_fields and error.code == "AccessDenied":
             return None
         raise
 
 
 def _removal_facts(source: Source, name: str) -> dict[str, Any]:
-    """Read the bucket's state that can block its removal."""
+    """Read whether the bucket is empty, locked or replicated, which can block its removal."""
     empty = facets.is_empty(source, name)
     locked, _retention = facets.read_lock(source, name)
     replicates = not empty and replication.in_force(FACETS["replication"].read(source, name))
@@ -359,7 +366,10 @@ def _removal_facts(source: Source, name: str) -> dict[str, Any]:
 
 
 def _named_principals(after: Mapping[str, Any], observed: Observed | None) -> list[str]:
-    """List the principals other than * in a bucket policy, or none if the policy is unchanged."""
+    """List the principals other than * in a new or changed bucket policy.
+
+    MinIO ignores them, because it applies bucket policies only to anonymous requests.
+    """
     document = after.get("policy") or {}
     if observed is not None and document == observed.values.get("policy"):
         return []
@@ -404,7 +414,7 @@ def _refuse_versioning(
 
 
 def _refuse_size(after: Mapping[str, Any], observed: Observed | None) -> str | None:
-    """Return an error if a changed value exceeds one of the server's limits."""
+    """Return an error if a changed bucket setting exceeds MinIO's size or count limits."""
     there = observed.values if observed else {}
     due = {name: value for name, value in after.items() if value and value != there.get(name)}
     measured = [limit.problem(len(due[name])) for name, limit in _MOST.items() if name in due]
@@ -431,7 +441,7 @@ def _needs_no_lock(rule: Mapping[str, Any]) -> bool:
 
 
 def _depends_on_lock(wanted: Wanted) -> bool:
-    """Whether the object lock state must be read, to compare it or to validate other options."""
+    """Whether the given bucket options make it necessary to read the object lock configuration."""
     values = wanted.values
     if wanted.reads("object_lock") or wanted.reads("default_retention"):
         return True

@@ -39,7 +39,10 @@ class Wish:
 
 
 def wish(entries: Sequence[Rule], canonical: Callable[[Rule], Rule]) -> Wish:
-    """Build the desired state from a module's rule list. Raises NotPossible for a duplicate id."""
+    """Split a bucket's rule option into the rules to ensure and the ids of rules to remove.
+
+    Raises NotPossible for a duplicate id.
+    """
     ids = [entry["id"] for entry in entries if entry["id"]]
     doubled = sorted(name for name, count in Counter(ids).items() if count > 1)
     if doubled:
@@ -51,7 +54,10 @@ def wish(entries: Sequence[Rule], canonical: Callable[[Rule], Rule]) -> Wish:
 
 
 def merging(option: str) -> Callable[[Any, Wish, Mapping[str, Any]], list[Rule]]:
-    """Build the Field.merge function for a rule list. If `option` is true, it drops other rules."""
+    """Build the function that merges the desired rules with a bucket's existing rules.
+
+    option: the name of the module option that, if true, removes unlisted rules.
+    """
 
     def merge_wish(
         observed: Sequence[Rule] | None, wanted: Wish, options: Mapping[str, Any]
@@ -120,7 +126,7 @@ def rewritten(
     decode: Callable[[ElementTree.Element], Rule],
     encode: Callable[[Rule], str],
 ) -> list[str]:
-    """Serialize the rules as XML. there: the current rule elements on the server.
+    """Serialize the rules as XML, and reuse the server's XML (`there`) for unchanged rules.
 
     Unchanged rules keep their original XML, including elements that this collection does not know.
     """
@@ -147,7 +153,10 @@ def encode_filter(rule: Rule, further: Sequence[str] = ()) -> str:
 
 
 def scopes(rule: ElementTree.Element) -> list[ElementTree.Element]:
-    """Return the elements that may hold filter conditions. The legacy API uses the rule itself."""
+    """Return the XML elements that can hold a rule's filter conditions: Rule, Filter and And.
+
+    The legacy S3 format puts the prefix directly in Rule.
+    """
     outer = rule.find("Filter")
     return [rule] if outer is None else [rule, outer, *outer.findall("And")]
 
@@ -167,7 +176,10 @@ def tags_of(value: Mapping[str, Any]) -> dict[str, str]:
 
 
 def problem(rule: Rule, texts: Sequence[str] = ()) -> str | None:
-    """Validate a canonical rule's id, its filter and the extra `texts`. Return an error or None."""
+    """Check a bucket rule's id, prefix and tags for invalid characters and excess length.
+
+    texts: other strings of the rule to check for invalid characters. Returns an error or None.
+    """
     tags = rule.get("tags", {})
     written = [rule["id"], rule.get("prefix", ""), *tags, *tags.values(), *texts]
     if any(map(_NOT_XML.search, written)):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Types, defaults and secrecy of the server's configuration keys."""
+"""The types and defaults of MinIO's configuration keys, and which keys hold secrets."""
 
 from __future__ import annotations
 
@@ -11,20 +11,23 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-# Subsystems that apply changes immediately. All other subsystems need a restart.
+# MinIO configuration subsystems whose changes take effect immediately. All other subsystems need a
+# restart.
 DYNAMIC = frozenset(
     "api audit_kafka audit_webhook batch browser callhome compression drive heal ilm "
     "logger_webhook scanner storage_class subnet".split()
 )
-# Keys whose whole value is a secret.
+# MinIO configuration keys whose whole value is a secret.
 SECRET = frozenset(
     ("auth_token", "client_secret", "lookup_bind_password", "password", "sasl_password", "token")
 )
-# Keys whose value may contain a secret, or is a secret that the server does not redact.
+# Configuration keys that are left out of an exported manifest, because MinIO returns their values
+# in plain text although they can contain a secret.
 REVEALING = frozenset(("api_key", "connection_string", "dsn_string", "license"))
 # Matches a URL with embedded credentials.
 USERINFO = re.compile(r"//\S*@")
-# Subsystems that the ldap and openid resources manage.
+# Configuration subsystems that the `config` export skips, because the `ldap` and `openid` modules
+# manage them.
 OTHER_KINDS = frozenset(("identity_ldap", "identity_openid"))
 
 _WEBHOOK = {
@@ -45,8 +48,8 @@ _KAFKA = {
 }
 _NOTIFY = {"enable": "off", "queue_limit": "0"}
 _DATABASE = {**_NOTIFY, "format": "namespace"}
-# Default values that the server's help output omits. A key without a default in the help or in this
-# table defaults to "".
+# Default values of configuration keys, by subsystem, for which MinIO's help API (help-config-kv)
+# gives no default. Any other key without a default is treated as "".
 DEFAULTS: dict[str, dict[str, str]] = {
     "api": {"requests_max": "0", "replication_max_lrg_workers": "10", "gzip_objects": "off"},
     "audit_kafka": {**_KAFKA, "queue_size": "100000"},
@@ -120,14 +123,16 @@ _SPAN = re.compile(r"(\d+(?:\.\d+)?)(ns|us|µs|ms|s|m|h)")
 
 @dataclass(frozen=True)
 class Help:
-    """The server's help for a subsystem. targets: whether it supports named targets."""
+    """The types and defaults of a configuration subsystem's keys, from MinIO's help API.
+
+    targets: whether the subsystem supports named targets, such as notify_webhook:app.
+    """
 
     types: Mapping[str, str]
     defaults: Mapping[str, str]
     targets: bool
 
     def default(self, key: str) -> str:
-        """Return the key's default value."""
         return self.defaults.get(key, "")
 
     def same(self, key: str, one: str, other: str) -> bool:
@@ -137,7 +142,10 @@ class Help:
 
 
 def meaning(kind: str, value: str) -> Any:
-    """Parse a value for comparison. kind: the key's type from the server's help."""
+    """Parse a configuration value, so that equivalent values such as 60s and 1m compare equal.
+
+    kind: the key's type from MinIO's help API.
+    """
     text = value.strip()
     if kind in ("on|off", "boolean", "bool"):
         return "on" if text.lower() in _ON else "off" if text.lower() in _OFF else text

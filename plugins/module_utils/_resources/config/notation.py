@@ -12,8 +12,9 @@ from typing import Any
 from ..._api.errors import NotPossible
 from ..._engine import canonical
 
-# Matches one key=value pair. The server quotes values that contain a space, but escapes nothing. So
-# the value is quoted, unquoted, or quoted with a quote in its first word.
+# Matches one key=value pair in MinIO's configuration output. MinIO quotes a value that contains a
+# space, but does not escape quotes inside it. The three alternatives match a quoted value, an
+# unquoted value, and a quoted value with a quote in its first word.
 _PAIR = re.compile(r'(\w+)=(?:"([^"]*\s.*?)"|(\S*)|"(.*?\s.*?)") (?=\w+=|$)')
 
 
@@ -45,7 +46,7 @@ def _text(key: str, value: Any) -> str:
 
 
 def command(name: str, values: Mapping[str, str]) -> str:
-    """Format a subsystem's settings for set-config-kv.
+    """Format settings as the key=value line that MinIO's set-config-kv API expects.
 
     The server strips one pair of double quotes and then one pair of single quotes from each value.
     """
@@ -69,7 +70,10 @@ def understood(text: str, keys: Iterable[str]) -> dict[str, str]:
 
 
 def printed(text: str) -> tuple[dict[str, dict[str, str]], dict[str, dict[str, str]]]:
-    """Parse a get-config-kv response into stored values and environment overrides, per target.
+    """Parse MinIO's configuration output (get-config-kv) into two dictionaries.
+
+    Both are keyed by subsystem or target: the values, and the environment variables that override
+    them.
 
     The variable names are returned without the MINIO_ prefix.
     """
@@ -90,7 +94,7 @@ def printed(text: str) -> tuple[dict[str, dict[str, str]], dict[str, dict[str, s
 
 
 def unwritable(values: Mapping[str, str], keys: Iterable[str]) -> str | None:
-    """Return an error if a value cannot be represented, because the syntax has no escaping."""
+    """Return an error if MinIO would misread a value: its key=value syntax has no escapes."""
     for key, value in values.items():
         sent = command("x", {key: value}).partition(" ")[2]
         if understood(sent, keys) != {key: value} or not _readable(key, value):
@@ -102,6 +106,6 @@ def unwritable(values: Mapping[str, str], keys: Iterable[str]) -> str | None:
 
 
 def _readable(key: str, value: str) -> bool:
-    """Whether printed() can parse this value back from the server's response."""
+    """Whether this value could be parsed back unchanged from MinIO's configuration output."""
     shown = f'"{value}"' if re.search(r"\s", value) else value
     return printed(f"x {key}={shown} next=1 ")[0]["x"] == {key: value, "next": "1"}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The config resource: one subsystem of the server's configuration, or one of its targets.
+"""Read and write one section of MinIO's configuration, such as `api` or `notify_webhook:app`.
 
 get-config-kv returns the running configuration, but most subsystems only load stored changes on
 restart. So the stored configuration is also read, from the health report. Values that the report
@@ -24,8 +24,8 @@ from ..._engine.source import Source
 from .keys import DEFAULTS, DYNAMIC, OTHER_KINDS, REVEALING, SECRET, USERINFO, Help
 from .notation import command, printed, texts, understood, unwritable
 
-# Lock name shared by all subsystems, because the server stores its whole configuration as one
-# record.
+# Name of the file lock for all configuration writes. One lock is shared because MinIO stores its
+# whole configuration as one document.
 CONFIGURATION = "configuration"
 # Placeholder for a value that is set but not shown by the server.
 HIDDEN = "(hidden)"
@@ -46,7 +46,10 @@ def _settings(values: Mapping[str, Any]) -> dict[str, str | None]:
 
 
 class Config(Resource):
-    """The settings of one subsystem. See _facts() for the contents of Observed.facts."""
+    """The settings of one MinIO configuration subsystem, such as `api`.
+
+    See _facts() for the contents of Observed.facts.
+    """
 
     kind = "config"
     fields = (Field("settings", {"type": "dict"}, _settings),)
@@ -93,8 +96,8 @@ class Config(Resource):
         wish = wanted.values["settings"]
         settings: dict[str, str] = {}
         if observed is None:
-            # The target does not exist yet: skip the keys to reset (None), and enable it by
-            # default.
+            # A new target, such as notify_webhook:app, has nothing to reset, so skip null values.
+            # The target is enabled unless the user sets `enable`.
             given = {key: value for key, value in wish.items() if value is not None}
             settings = {"enable": "on", **given} if wish else {}
         else:
@@ -142,8 +145,8 @@ class Config(Resource):
         """Whether any secret must be added, changed or removed on the server."""
         there = observed.facts["values"]
         for key, value in texts(wanted.secret).items():
-            # The server hides some secrets, so they cannot be compared. Such a secret counts as
-            # different only if it must be removed.
+            # MinIO does not return some secrets, so their values cannot be compared. Such a secret
+            # counts as changed only if the user asks to remove it (null).
             if there[key] != (value or "") and (value is None or there[key] != HIDDEN):
                 return True
         return False
@@ -157,7 +160,8 @@ class Config(Resource):
         if setting:
             attempt = f"set {', '.join(sorted(setting))}"
             if "enable" not in changes and "enable" in there:
-                # Send the current enable value, or the server would enable the subsystem.
+                # Resend the current value of `enable`: if a write omits that key, MinIO turns a
+                # disabled subsystem on.
                 setting["enable"] = there["enable"]
             _send(client, "PUT", "set-config-kv", command(wanted.name, setting), attempt)
         if observed is None:
@@ -174,7 +178,7 @@ class Config(Resource):
         _send(client, "DELETE", "del-config-kv", wanted.name, "reset it")
 
     def names(self, source: Source) -> list[str]:
-        """List all targets, and all subsystems with non-default settings."""
+        """List subsystems with non-default settings, and named targets like notify_webhook:app."""
         stored = _all_stored(source)
         result = []
         for subsystem in _subsystems(source):
@@ -237,7 +241,7 @@ def _help(source: Source, subsystem: str) -> Help:
 
 
 def _facts(source: Source, wanted: Wanted, help_: Help) -> tuple[bool, dict[str, Any]]:
-    """Return whether the subsystem or target exists, and these facts about it.
+    """Read the state of a configuration subsystem or target. Return (exists, facts).
 
     help: the server's help for the subsystem.
     known: the subsystem's keys.
@@ -271,7 +275,7 @@ def _facts(source: Source, wanted: Wanted, help_: Help) -> tuple[bool, dict[str,
 
 
 def _mentioned(wanted: Wanted, known: Sequence[str]) -> set[str]:
-    """Return the keys in the desired state. Raises NotPossible for an unknown key."""
+    """Return the configuration keys that the user set. Raises NotPossible for an unknown key."""
     if not wanted.present:
         return set()
     if wanted.all_fields:
@@ -290,7 +294,7 @@ def _mentioned(wanted: Wanted, known: Sequence[str]) -> set[str]:
 def _running(
     source: Source, name: str, help_: Help
 ) -> tuple[dict[str, str] | None, dict[str, tuple[str, str]]]:
-    """Return the running values and the environment overrides.
+    """Return a subsystem's running settings, and the environment variables that override them.
 
     The values are None if the target does not exist. Overrides map key -> (variable, value).
     """
@@ -307,7 +311,8 @@ def _running(
     values = every.get(name)
     if not values:
         return None, overridden
-    # The server omits enable=on, empty values and secrets.
+    # Fill in the keys that MinIO leaves out of its response: `enable` when it is on, keys with
+    # empty values, and secrets.
     for key in (*help_.types, *help_.defaults):
         unseen = HIDDEN if key in SECRET else ""
         values.setdefault(key, "on" if key == "enable" else unseen)
@@ -315,14 +320,14 @@ def _running(
 
 
 def _stored(source: Source, name: str) -> dict[str, str] | None:
-    """Return the stored values, or None if the target does not exist."""
+    """Return MinIO's saved settings for a subsystem or target, or None if it has none."""
     subsystem, _colon, target = name.partition(":")
     pairs = _all_stored(source).get(subsystem, {}).get(target or "_")
     return None if pairs is None else {pair["key"]: pair["value"] for pair in pairs}
 
 
 def _all_stored(source: Source) -> dict[str, dict[str, list[dict[str, str]] | None]]:
-    """Return the whole stored configuration: subsystem -> target -> key/value pairs."""
+    """Return MinIO's whole saved configuration: subsystem -> target -> key/value pairs."""
     attempt = "read the stored configuration"
     answer = source.admin("GET", "healthinfo", {"minioconfig": "true"}, attempt=attempt)
     report = json.loads(answer.body.decode().strip().splitlines()[-1])["minio"]["config"]
@@ -333,7 +338,7 @@ def _all_stored(source: Source) -> dict[str, dict[str, list[dict[str, str]] | No
 
 
 def _set_last(source: Source, name: str, keys: Sequence[str]) -> dict[str, str]:
-    """Return the last value of each key in the server's configuration history."""
+    """Return the most recent value of each key from MinIO's history of configuration changes."""
     answer = source.admin(
         "GET",
         "list-config-history-kv",
@@ -353,7 +358,10 @@ def _set_last(source: Source, name: str, keys: Sequence[str]) -> dict[str, str]:
 def _unredacted(
     source: Source, name: str, stored: Values, running: Values, mentioned: set[str]
 ) -> dict[str, str]:
-    """Replace redacted stored values with values from the history or the running configuration."""
+    """Recover the settings that MinIO's health report shows as *redacted*.
+
+    Their values come from the configuration history or the running configuration.
+    """
     redacted = {key for key, value in stored.items() if value == _REDACTED}
     needed = redacted & mentioned - SECRET
     last = _set_last(source, name, list(stored)) if needed else {}
@@ -364,7 +372,7 @@ def _unredacted(
 
 
 def _differ(stored: Values | None, running: Values | None) -> bool:
-    """Whether the stored configuration differs from the running configuration."""
+    """Whether MinIO's saved settings differ from its running settings, so a restart is pending."""
     if stored is None or running is None:
         return stored is not running
     return any(value != running.get(key, "") for key, value in stored.items())
@@ -375,14 +383,17 @@ def _is_default(help_: Help, pairs: Sequence[Mapping[str, str]]) -> bool:
 
 
 def _in_force(facts: Mapping[str, Any], key: str) -> str:
-    """Return a key's effective value (environment, else stored), hidden if it has a password."""
+    """Return a configuration key's value: from MinIO's environment if set there, else as saved.
+
+    A value that contains a password is replaced with HIDDEN.
+    """
     overridden = facts["overridden"]
     value = overridden[key][1] if key in overridden else facts["values"][key]
     return HIDDEN if canonical.has_password(value) else value
 
 
 def _chosen(facts: Mapping[str, Any], is_target: bool) -> dict[str, str]:
-    """Return the non-default settings that are not overridden by the environment."""
+    """Return the settings to export: not at their default, and not set by environment variables."""
     help_, values, overridden = facts["help"], facts["values"], facts["overridden"]
     chosen = {
         key: value
@@ -397,7 +408,7 @@ def _chosen(facts: Mapping[str, Any], is_target: bool) -> dict[str, str]:
 
 
 def _reveals(key: str, value: str, known: Sequence[str]) -> bool:
-    """Whether an export must omit the value, because it may be secret or cannot be sent back."""
+    """Whether an export must omit the setting, as a possible secret or an unwritable value."""
     if key in SECRET or key in REVEALING or value in (HIDDEN, _REDACTED):
         return True
     return USERINFO.search(value) is not None or unwritable({key: value}, known) is not None
@@ -407,7 +418,7 @@ def _reveals(key: str, value: str, known: Sequence[str]) -> bool:
 
 
 def _enables(values: Mapping[str, Any], facts: Mapping[str, Any]) -> bool:
-    """Whether to add enable=on: the subsystem is newly configured and enable is not given.
+    """Whether to add enable=on, for a subsystem's first settings if the user omitted `enable`.
 
     Without it, the new settings would have no effect.
     """
