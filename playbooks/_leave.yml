@@ -30,6 +30,6 @@
           tags: [always]
       when:
         - __minio_leaver is not defined
-        # Run with the tag of any service, but not if --tags selects only steps that open no ports, such as preflight. prepare.yml has the details.
+        # Skip this task if --tags selects only preflight, release, configure or verify: those steps change no service and no firewall rule.
         - ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0
       tags: [always]

@@ -8,7 +8,7 @@
 - name: Prepare the hosts
   ansible.builtin.import_playbook: prepare.yml
 
-# Runs only with --tags release, to download the binaries in advance. Otherwise they are downloaded when a node needs them.
+# This play runs only with --tags release, to download MinIO's binaries in advance. Otherwise they are downloaded when a node needs them.
 - name: Download the release
   hosts: minio_server
   strategy: linear

@@ -17,7 +17,7 @@
           Nothing was changed. Run this playbook with --check --diff, and with callbacks_enabled = oracle1.minio.drift in ansible.cfg
           or ANSIBLE_CALLBACKS_ENABLED=oracle1.minio.drift.
         quiet: true
-      # Must also run with --tags: without this check the imported plays could make real changes.
+      # Check for --check and --diff even with --tags. Otherwise the imported site.yml could make real changes.
       tags: [always]
 
 - name: Compare the hosts and the cluster with the inventory

@@ -16,13 +16,13 @@
   any_errors_fatal: true
   tasks:
     - name: Prepare the host
-      # Run with the tag of any service, but not if --tags selects only steps that open no ports, such as preflight. prepare.yml has the details.
+      # Skip this block if --tags selects only preflight, release, configure or verify: those steps need no open port and no certificate.
       when: ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0
-      # The tag `always` keeps this step running with --skip-tags grafana.
+      # The tag `always` makes sure that ports are opened and certificates installed even with --skip-tags grafana.
       tags: [always]
       block:
-        # Install certificates only if this run has not imported deploy.yml, which defines __minio_host_state even when it is skipped. So this task never
-        # replaces certificates in the middle of a CA rotation (rotate_ca.yml).
+        # Skip this task if the run has imported deploy.yml, which manages the certificates itself (__minio_host_state is then defined). During a CA rotation,
+        # this task would otherwise replace certificates too early.
         - name: Open the ports, and install certificates
           ansible.builtin.include_role:
             name: oracle1.minio.minio_tls

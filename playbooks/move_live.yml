@@ -19,7 +19,8 @@
         name: oracle1.minio.minio_operations
         tasks_from: move_live
 
-# During site replication, MinIO disables a user who has the same name as the other site's root user.
+# Do not create the old cluster's root user as an ordinary user yet. During site replication, MinIO disables a user who has the
+# same name as the other site's root user.
 - name: Apply the manifest without the old cluster's root user
   ansible.builtin.import_playbook: configure.yml
   vars:

@@ -21,7 +21,7 @@
     - role: oracle1.minio.minio_preflight
       tags: [preflight, always]
 
-# This import has an effect only with --skip-tags preflight. Otherwise the role minio_preflight has already locked the cluster.
+# Lock the cluster against concurrent runs even with --skip-tags preflight. Without that option, the play above has already taken the lock.
 - name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:

@@ -10,9 +10,8 @@
   become: true
   any_errors_fatal: true
   vars:
-    # Whether --tags selects a service, such as the load balancer. Firewall and certificates are then updated too, so that a changed port is opened. If the two
-    # roles carried the service tags instead, --skip-tags for one service would skip the certificates of all services. Unknown tags count as service tags,
-    # because an importing playbook may have added them.
+    # Whether to update the firewall and the certificates: true unless --tags selects only steps that need neither. So `--tags lb` also opens a changed port.
+    # This is a condition because, with service tags on the two roles, `--skip-tags lb` would skip the certificates of all services.
     __minio_prepares: "{{ ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0 }}"
   roles:
     - role: oracle1.minio.minio_host

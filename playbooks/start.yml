@@ -37,5 +37,5 @@
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml
-  # With --limit, other nodes may still be stopped, so verification would fail.
+  # Skip the verification with --limit: other nodes might still be stopped, and it would fail.
   when: ansible_limit is not defined

@@ -1,5 +1,5 @@
 ---
-# Shared by all scenarios. A scenario differs by its hosts and variables (molecule/NAME/lab.json and vars.yml).
+# Settings that all Molecule scenarios share. Each scenario sets only its own hosts and variables (molecule/NAME/lab.json and vars.yml).
 prerun: false
 dependency:
   name: galaxy

@@ -1,9 +1,9 @@
 ---
-# The host that makes the scheduled backups. The default is a node, because nodes already have the root credentials, so the backup account adds no
-# exposure.
+# The host that makes the scheduled backups. The default is a MinIO node: it has the root credentials anyway, so storing the
+# backup account's key there adds no risk.
 minio_backup_host: "{{ minio_server_hosts | first }}"
 
-# Directory for the backups on that host.
+# Directory on minio_backup_host in which the backups are stored.
 minio_backup_dir: /var/backups/minio
 
 # Backup schedule, in systemd's OnCalendar format.
@@ -20,8 +20,8 @@ minio_backup_paths: [/etc/default/minio, /etc/minio/config.yml]
 # host). Empty means no copy.
 minio_backup_offsite: {}
 
-# Certificate (PEM) that backups are encrypted to. By default its key is derived from the master secret. If you use your own and store its key
-# offline, you can still restore after losing the vault.
+# Certificate (PEM) whose public key encrypts the backups. By default the key pair is derived from the master secret. With your own certificate, and its private
+# key stored offline, you can restore even after losing the master secret.
 minio_backup_recipient: "{{ lookup('oracle1.minio.authority', 'backup').certificate }}"
 
 # Options of restore.yml: the backup (a path on the controller, or a file name in minio_backup_dir), the private key that decrypts it (PEM), the

@@ -36,8 +36,8 @@ from urllib.parse import urlsplit
 import signature
 
 FORMAT = 1
-# The cluster exports in a backup: file name in the archive -> the admin API call that produces it. MinIO encrypts config.enc with the caller's secret key. That
-# key is in iam.zip, so the archive is self-contained.
+# The data that a backup exports from MinIO, as {file name in the archive: admin API call}. MinIO encrypts config.enc with the backup account's secret key.
+# iam.zip contains that key, so a restore needs nothing but the archive.
 CLUSTER = {"iam.zip": "export-iam", "buckets.zip": "export-bucket-metadata", "config.enc": "config"}
 ADMIN = "/minio/admin/v3/"
 TIMEOUT = 120
@@ -116,7 +116,7 @@ def serving(settings: t.Mapping[str, t.Any]) -> str:
 
 
 def whole(name: str, content: bytes) -> bytes:
-    """Return the export if it is complete. MinIO can write an error into the middle of an archive after status 200."""
+    """Return a file that MinIO exported, or raise Failed if it is empty or damaged. MinIO can send status 200 and then write an error into the ZIP file."""
     if not content:
         raise Failed(f"MinIO's export {name} is empty")
     if not name.endswith(".zip"):
@@ -132,7 +132,7 @@ def whole(name: str, content: bytes) -> bytes:
 
 
 def collect(settings: t.Mapping[str, t.Any]) -> dict[str, bytes]:
-    """The contents of the archive, by file name."""
+    """Gather the data to back up, as {name in the archive: content}: MinIO's IAM data, bucket settings and configuration, and the listed local files."""
     found = {}
     if settings.get("endpoints"):
         where = {**settings, "endpoint": serving(settings)}
@@ -168,8 +168,7 @@ def pack(contents: t.Mapping[str, bytes], about: t.Mapping[str, t.Any]) -> bytes
 
 
 def encrypt(plain: bytes, recipient: str) -> bytes:
-    # AES-256-GCM produces CMS AuthEnvelopedData, so a modified backup fails to decrypt. The plaintext is passed through
-    # a pipe.
+    # AES-256-GCM is authenticated, so a modified backup fails to decrypt. openssl reads the plaintext from a pipe, so it never reaches the disk.
     done = subprocess.run(
         ["openssl", "cms", "-encrypt", "-binary", "-aes-256-gcm", "-outform", "DER", recipient],
         input=plain,
@@ -198,7 +197,7 @@ def write(path: str, content: bytes, mode: int = 0o600) -> None:
 
 
 def said(path: str) -> dict[str, t.Any]:
-    """Read a backup's metadata file (NAME.json). Returns {} if the file is not one."""
+    """Read a backup's metadata file (NAME.json). Returns {} if the file is unreadable or is other JSON."""
     try:
         with open(path, encoding="utf-8") as stream:
             about = json.load(stream)
@@ -241,7 +240,7 @@ def prune(settings: t.Mapping[str, t.Any], now: float) -> None:
         about = path.replace(SUFFIX, ".json")
         if archive in gone:
             os.unlink(about)
-        # Wait a day before deleting an archive without metadata: a copy from another host may be in progress.
+        # An archive without its metadata file (NAME.json) is deleted only after a day, because it might still be arriving from another host.
         if archive in gone or not os.path.exists(about) and os.path.getmtime(path) < now - 86400:
             os.unlink(path)
 
@@ -288,7 +287,7 @@ def described(about: t.Mapping[str, t.Any]) -> bytes:
 
 
 def metrics(settings: t.Mapping[str, t.Any], failed: bool) -> str:
-    """Metrics for node_exporter. The last success is read from the directory, so a failed run does not reset it."""
+    """Backup metrics for node_exporter. The time of the last success comes from the newest stored backup, so a failed run does not reset it."""
     newest = next(
         iter(backups(settings["directory"]).get(settings["name"], [])), {"created": 0, "size": 0}
     )

@@ -1,6 +1,6 @@
 ---
-# By default, use the cluster's first node, regardless of the current inventory order. hostvars has no role defaults, so it shows whether the
-# inventory sets minio_backup_host.
+# The host that makes the backups: minio_backup_host if the user set it (hostvars has no role defaults). Otherwise the node that was first at installation, so
+# that reordering the inventory does not move the backups.
 __minio_backup_host: >-
   {{ minio_backup_host if 'minio_backup_host' in hostvars[inventory_hostname] or minio_backup_host != minio_server_hosts | first
   else __minio_nodes | select('in', minio_server_hosts) | first | default(minio_backup_host) }}
@@ -33,7 +33,8 @@ __minio_backup_metrics_dir: /var/lib/prometheus/node-exporter
 __minio_backup_fetched: >-
   {{ minio_release_cache_dir | default('~/.cache/oracle1.minio') }}/backups/{{ minio_cluster_name }}/{{ minio_backup_restore_archive | basename }}
 
-# The backup account and its policy. It needs admin:ConfigUpdate, because MinIO has no read-only permission for its configuration.
+# The MinIO user that makes the backups, and its policy. The policy includes admin:ConfigUpdate, because MinIO has no read-only
+# permission for its configuration.
 __minio_backup_account: oracle1-backup
 __minio_backup_policy:
   Version: "2012-10-17"

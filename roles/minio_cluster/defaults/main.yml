@@ -76,12 +76,12 @@ minio_lb_address: ""
 # (docs/tls.md).
 minio_domain: ""
 
-# URL path of the load balancer's health check. A bucket with that name (here `health`) cannot be listed through the load balancer.
+# URL path of the load balancer's health check. It hides a bucket of the same name: with /health, a bucket `health` cannot be listed through the load balancer.
 minio_lb_health_path: /health
 
 # --- Firewall (docs/firewall.md) ---------------------------------------------------------------------------------------
 
-# `enforce` blocks untrusted clients from the cluster's ports. `record` only records them, as a dry run. `none` installs no rules.
+# Firewall mode. `enforce` blocks untrusted clients from the cluster's ports. `record` only records them, as a dry run. `none` installs no rules.
 minio_firewall: enforce
 
 # CIDRs that are allowed to use the consoles, the admin API, Prometheus, Alertmanager and Grafana. The cluster's own hosts are always allowed.
@@ -117,11 +117,12 @@ minio_tls_shared_name: "{{ minio_cluster_name }}.minio.internal"
 minio_release: RELEASE.2026-02-12T20-18-48Z
 minio_release_client: RELEASE.2025-03-13T08-02-18Z
 
-# Patches to build the server with: `all` that the collection has for this release, `1.1.0` for those of that collection version, patch names, or
-# paths of your own patch files or directories. [] builds the unpatched upstream source (docs/releases.md).
+# Patches to build MinIO with. Each entry is `all` (every patch that the collection has for the release), a collection version such as `1.1.0` (the patches it
+# shipped), a patch name, or the path of your own patch file or directory. [] builds the unpatched source (docs/releases.md).
 minio_release_corrections: [all]
 
-# Additional entries for the release catalogue. An entry replaces a built-in one with the same component and release name.
+# Your own additions to the catalogue of installable MinIO releases (files/releases.yml). An entry replaces a built-in one with
+# the same component and release name.
 minio_release_extra: []
 
 # For air-gapped hosts: path on the controller of a bundle of OS packages (docs/offline.md).

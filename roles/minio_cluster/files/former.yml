@@ -35,7 +35,7 @@ renamed:
   minio_prometheus_backup_hours: minio_prometheus_limits
   minio_prometheus_drift_hours: minio_prometheus_limits
 
-# Old variables that still work. They locate the private CA, the secrets and the backup key of a cluster that collection version 0.1.0 installed.
+# Variables of collection version 0.1.0 that still work. They say where that version stored a cluster's private CA, secrets and backup key.
 kept:
   - minio_configure_secrets_dir
   - minio_tls_ca_dir

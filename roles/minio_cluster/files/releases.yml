@@ -252,9 +252,8 @@ catalogue:
         member: mcli
     advisories: []
 
-# Details of the advisories above. SN numbers are the Silo fork's IDs for vulnerabilities without a CVE.
-# fixed_in: the first release known to have the fix.
-# covered_by: the mitigations in this collection. The load balancer's rules are in roles/minio_lb/files/rules.yml.
+# Details of the security advisories that the releases above refer to. IDs that begin with SN come from the MinIO fork Silo, for vulnerabilities without a CVE.
+# fixed_in: the first release known to have the fix. covered_by: this collection's mitigations, such as the nginx rules in roles/minio_lb/files/rules.yml.
 advisories:
   - id: CVE-2025-62506
     aliases: [GHSA-jjjj-jwhf-8rgr]
@@ -461,10 +460,9 @@ advisories:
     fixed_in: [silo RELEASE.2026-09-03T13-18-01Z or earlier]
     covered_by: []
 
-# Bugs that make a server lose acknowledged data or return wrong data. The DATA numbers are this collection's own.
-# A fault affects every release that does not list it in fixed_faults. A patch adds the faults in its "closes" header to that list.
-# Silo's entries follow its release notes and were not tested. Partial fixes do not count.
-# covered_by: mitigations that make a fault rarer or shorter, but do not remove it.
+# Bugs that make MinIO lose acknowledged data or return wrong data. This collection assigns their IDs (DATA-n). A bug affects every release that does not list
+# it in fixed_faults, unless a patch names it in its "closes" header. Partial fixes do not count. The entries for the fork Silo follow its release notes and
+# were not tested. covered_by: mitigations that make a bug rarer or shorter, but do not remove it.
 integrity_faults:
   - id: DATA-1
     severity: critical

@@ -7,15 +7,16 @@ ansible_interpreter_python_fallback: [/usr/bin/python3, python3]
 # their services on every run.
 __minio_managed: Ansible managed
 
-# Generated files must not depend on inventory order, so groups are sorted, and an existing cluster keeps its node order.
+# The hosts of each inventory group, sorted so that reordering the inventory changes no generated file.
 __minio_servers: "{{ groups['minio_server'] | default([]) | sort }}"
 __minio_balancers: "{{ groups['minio_lb'] | default([]) | sort }}"
 __minio_monitors: "{{ groups['minio_monitoring'] | default([]) | sort }}"
 __minio_hosts: "{{ (__minio_servers + __minio_balancers + __minio_monitors) | unique }}"
-# The pools, with their hosts in the existing cluster's order. minio_preflight/tasks/members.yml reads that order into __minio_run.
+# minio_server_pools, with the hosts in the order of the first installation, even if the inventory was reordered since. Preflight
+# reads that order from the hosts.
 __minio_pools: "{{ minio_server_pools | oracle1.minio.ordered_pools(__minio_run.order | default([])) }}"
 __minio_down: "{{ __minio_run.down | default([]) }}"
-# True while a node is down. MinIO's configuration is then left unchanged on all nodes.
+# Whether changes to MinIO's configuration are postponed on all nodes because a node is down. minio_server_allow_down overrides this.
 __minio_is_frozen: "{{ __minio_run.frozen | default(false) and not minio_server_allow_down | default(false) | bool }}"
 __minio_nodes: "{{ __minio_pools | map(attribute='hosts') | flatten | unique }}"
 __minio_is_server: "{{ inventory_hostname in groups['minio_server'] | default([]) }}"
@@ -40,14 +41,14 @@ __minio_ca_file: "{{ minio_tls_dir }}/CAs/ca.crt"
 __minio_ca: >-
   {{ __minio_tls_authority.bundle if minio_tls_source == 'private_ca'
   else lookup('ansible.builtin.file', minio_tls_ca_file | expanduser | realpath, rstrip=false) if __minio_tls and minio_tls_ca_file else '' }}
-# The certificates that this run has read from each host. They show which CA versions are trusted, and which one signs.
+# The TLS certificates that this run has read from each host. During a CA rotation, they show which CAs a host trusts and which CA signed its certificate.
 __minio_tls_hosts: "{{ __minio_hosts | oracle1.minio.host_certificates(hostvars) }}"
 # The private CA: its key, its certificate and the bundle to trust. During a CA rotation, rotate_ca.yml sets __minio_tls_phase to the current step.
 __minio_tls_authority: "{{ lookup('oracle1.minio.authority', hosts=__minio_tls_hosts, phase=__minio_tls_phase | default('keep')) }}"
 
 # Connection options for all modules that call the S3 or admin API.
 __minio_api:
-  # Fail before the first request if the inventory has unsupported variables. This also covers playbooks without preflight.
+  # The API endpoint. If the inventory sets a variable that is no longer supported, undef() fails the task, even in playbooks that skip preflight.
   endpoint: "{{ undef(hint=__minio_refused) if __minio_refused else minio_api_endpoint }}"
   access_key: "{{ minio_api_access_key }}"
   secret_key: "{{ minio_api_secret_key }}"
@@ -56,7 +57,8 @@ __minio_api:
   proxy_command: "{{ minio_api_proxy_command }}"
 # Error message about variables of collection version 0.1.0 that are no longer supported. Empty if the inventory has none.
 __minio_refused: "{{ query('ansible.builtin.varnames', '^minio_') | oracle1.minio.refused_variables }}"
-# Admin credentials for modules that run on the nodes. Empty for root: those modules read root's password from the running process.
+# MinIO admin credentials for modules that run on the nodes. Empty if the admin is MinIO's root user: the modules then read the
+# root credentials from the running MinIO process.
 __minio_administrator: >-
   {{ {} if minio_api_access_key == minio_server_root_user else {'access_key': minio_api_access_key, 'secret_key': minio_api_secret_key} }}
 
@@ -74,8 +76,8 @@ __minio_entries: >-
 __minio_entry_port: "{{ minio_lb_port if __minio_balancers else minio_server_api_port }}"
 # Seconds that a client can be idle during an upload or a download before its connection is closed.
 __minio_client_timeout: 120
-# Loopback port on which nginx exposes its counters to the metrics collector. Load balancers with a VIP also use this port number, over UDP, to tell each other
-# their client connections, which are reset after a failover.
+# Loopback TCP port of nginx's status page, which the metrics collector reads. The same port number on UDP lets load balancers exchange their lists of client
+# connections, so that the new holder of the VIP can reset those connections after a failover.
 __minio_lb_status_port: 9145
 # Loopback port of the helper service that makes nginx pause client requests while all nodes restart at once.
 __minio_lb_hold_port: 9147
@@ -125,13 +127,13 @@ __minio_architecture: >-
 
 # Directory of the MinIO binaries on the nodes. Each release has its own subdirectory, which allows a rollback.
 __minio_server_install_dir: /opt/minio
-# Directory in which the service minio-healer keeps its state. The metrics collector reads the healer's status from it.
+# State directory of minio-healer, the service that heals objects after an outage. The metrics collector reads the healer's status there.
 __minio_healer_state_dir: /var/lib/minio-healer
 
-# The release catalogue, from files/releases.yml.
+# The MinIO releases that the collection can install, with their known vulnerabilities and bugs (files/releases.yml).
 __minio_releases: "{{ 'releases.yml' | oracle1.minio.table }}"
 __minio_release_entries: "{{ __minio_releases.catalogue + minio_release_extra }}"
-# The catalogue including patched builds (`entries`), and the build that the nodes get (`release`).
+# `entries`: the installable MinIO releases, including patched builds. `release`: the name of the build to install on the nodes.
 __minio_release_builds: >-
   {{ __minio_release_entries | oracle1.minio.release_builds(minio_release, minio_release_corrections, minio_release_source | default('auto'),
   minio_release_files | default({})) }}

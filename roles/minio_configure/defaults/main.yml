@@ -17,9 +17,9 @@ minio_configure_prune: []
 minio_credentials: root
 minio_credentials_file: ""
 
-# A folder on the controller in which credentials.yml writes S3 client configuration files for that account (docs/applications.md).
+# A folder on the controller in which credentials.yml writes S3 client configuration files for the account in minio_credentials (docs/applications.md).
 minio_credentials_dir: ""
-# The folder's path on the clients, if you copy it elsewhere. Its files refer to each other by absolute paths.
+# The path that minio_credentials_dir will have on the clients, if you copy it elsewhere. It is needed because the files refer to each other by absolute paths.
 minio_credentials_install_dir: ""
-# The endpoint URL in the client files. Empty: the virtual IP, or else the first load balancer or node.
+# The S3 endpoint URL that credentials.yml writes into the client configuration files. Empty: the virtual IP, or else the first load balancer or node.
 minio_credentials_endpoint: ""

@@ -1,13 +1,12 @@
 ---
-# The variables that are merged into the manifest: their names, and their values by name.
+# The names of all minio_configure_manifest* variables, and then their values by name. They are merged into one manifest.
 __minio_configure_names: "{{ query('ansible.builtin.varnames', '^minio_configure_manifest(?!_file$)') }}"
 __minio_configure_parts: "{{ dict(__minio_configure_names | zip(query('ansible.builtin.vars', *__minio_configure_names))) }}"
 
 # Whether the run changed a setting that MinIO reads only at startup.
 __minio_configure_restart: "{{ __minio_configure_applied.results | selectattr('restart_needed', 'defined') | selectattr('restart_needed') | length > 0 }}"
 
-# The credentials that credentials.yml can show. Values set in the inventory or the manifest are shown unchanged,
-# except that ansible-core 2.22 and later prints $REDACTED$ for values from a vault.
+# The credentials that credentials.yml can show. With ansible-core 2.22 and later, a secret key that is set from a vault is printed as $REDACTED$.
 __minio_configure_accounts: "{{ __minio_configure_parts | combine(__minio_manifest_file) | oracle1.minio.manifest_accounts }}"
 __minio_configure_logins:
   ca: "{{ __minio_ca }}"

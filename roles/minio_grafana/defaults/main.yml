@@ -19,7 +19,7 @@ minio_grafana_settings: {}
 # URL of the Prometheus data source. The default is the Prometheus that minio_prometheus runs on the same host.
 minio_grafana_prometheus_url: "{{ __minio_grafana_own_prometheus }}"
 
-# CA certificate (PEM text) that verifies Prometheus. The default is the cluster's CA. Empty uses the trust store of Grafana's host.
+# CA certificate (PEM text) with which Grafana verifies Prometheus's certificate. The default is the cluster's CA. Empty uses the trust store of Grafana's host.
 minio_grafana_prometheus_authority: "{{ __minio_ca }}"
 
 # Directories for the provisioning files and dashboards, the group that may read them, and the unit to restart after a change (empty for no restart).

@@ -35,7 +35,7 @@
   check_mode: false
   # The next task decides whether an unreachable repository is an error.
   failed_when: __minio_grafana_repository.status is not defined
-  # Run only if Grafana is missing or grafana_version is set. Otherwise upgrades are left to the host's normal package updates.
+  # Probe the package repository only if Grafana is missing or grafana_version is set. Otherwise Grafana is upgraded by the host's normal package updates.
   when: not __minio_grafana_found.stat.exists or grafana_version is defined
 
 - name: find | Require Grafana or its packages

@@ -16,11 +16,12 @@
   vars:
     # The header line of grafana.ini. It must be constant: with a date in it, every run would restart Grafana.
     ansible_managed: "{{ __minio_managed }}"
-    # Merge our settings with the defaults of grafana.grafana.grafana here, because setting grafana_ini overrides that role's own merge.
+    # Merge our grafana.ini settings into the defaults of the role grafana.grafana.grafana. Setting grafana_ini would otherwise replace those defaults.
     grafana_ini: "{{ grafana_ini_default | combine(__minio_grafana_ini, minio_grafana_settings, recursive=true) }}"
     # grafana.grafana.grafana needs an existing dashboard directory on the controller. Give it one without dashboards: provision.yml installs ours.
     grafana_dashboards_dir: "{{ role_path }}/tasks"
-    # grafana.grafana.grafana defaults the two RHSM variables to "" and uses them as conditions, which ansible-core 2.19 and later rejects.
+    # The role grafana.grafana.grafana uses its Red Hat subscription variables as conditions, with the default "". ansible-core
+    # 2.19 and later requires booleans.
     grafana_rhsm_subscription: "{{ hostvars[inventory_hostname].grafana_rhsm_subscription | default(false) }}"
     grafana_rhsm_repo: "{{ hostvars[inventory_hostname].grafana_rhsm_repo | default(false) }}"
 

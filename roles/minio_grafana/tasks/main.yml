@@ -10,7 +10,7 @@
   ansible.builtin.include_tasks: provision.yml
   when: __minio_grafana_state.available
 
-# In check mode, the remaining steps are skipped if the package is not installed yet.
+# In check mode on a host without Grafana, this task and the following ones are skipped, because they need the package.
 - name: Install and configure Grafana
   ansible.builtin.include_tasks: install.yml
   when: minio_grafana_install | bool and __minio_grafana_state.present
@@ -19,7 +19,7 @@
   ansible.builtin.include_tasks: service.yml
   when: __minio_grafana_state.present
 
-# Skipped for a Grafana that this role did not install, because its credentials are unknown.
+# The check logs in to Grafana, so it is skipped if this role did not install Grafana and does not know its admin password.
 - name: Check the data source
   ansible.builtin.include_tasks: source.yml
   when: minio_grafana_install | bool and __minio_grafana_state.present and not ansible_check_mode

@@ -1,5 +1,6 @@
 ---
-# Grafana applies admin_password only at its first start. The reset runs before the password file is written, so that an interrupted run repeats it.
+# Grafana reads admin_password only at its first start, so a changed password needs a reset. The password file is updated after
+# the reset, so the next run repeats an interrupted one.
 - name: provision | Reset the admin password
   ansible.builtin.command:
     argv: [runuser, -u, grafana, --, "{{ __minio_grafana_binary }}", cli, admin, reset-admin-password, --password-from-stdin]

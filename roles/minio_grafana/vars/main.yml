@@ -1,16 +1,15 @@
 ---
-# URL that is probed to check that the package repository is reachable. The mirror variables belong to grafana.grafana.grafana.
+# URL of the signing key of Grafana's package repository. It is probed to check that the repository is reachable. The grafana_* variables select a mirror.
 __minio_grafana_repository_key:
   Debian: "{{ grafana_apt_key | default('https://apt.grafana.com/gpg.key') }}"
   RedHat: "{{ grafana_yum_key | default('https://rpm.grafana.com/gpg.key') }}"
 __minio_grafana_binary: /usr/sbin/grafana
-# Which steps of this role can run on this host (plugins/plugin_utils/_grafana.py): it depends on whether Grafana is installed and its package repository is
-# reachable.
+# Whether Grafana is installed or can be installed from its package repository. Later tasks are skipped if not (plugins/plugin_utils/_grafana.py).
 __minio_grafana_state: >-
   {{ minio_grafana_install | bool
   | oracle1.minio.grafana_state(__minio_grafana_found | default({}), __minio_grafana_repository | default({}), ansible_check_mode) }}
 
-# Paths to delete on uninstall. Includes the file names that Ubuntu 22.04 uses for the repository and its key.
+# Grafana's files and directories to delete on uninstall, including the names that its APT source and key have on Ubuntu 22.04.
 __minio_grafana_places:
   - {path: /etc/apt/sources.list.d/grafana.sources, state: absent}
   - {path: /etc/apt/sources.list.d/apt_grafana_com.list, state: absent}
@@ -26,7 +25,7 @@ __minio_grafana_password_file: /etc/grafana/minio_admin_password
 __minio_grafana_sources: "{{ minio_grafana_provisioning_dir }}/datasources/minio.yml"
 __minio_grafana_provider: "{{ minio_grafana_provisioning_dir }}/dashboards/minio.yml"
 
-# The files that this role writes for Grafana. Their modes match those that the package sets below /etc/grafana on every install or upgrade.
+# The files that this role writes for Grafana. They have the modes that Grafana's package sets on each upgrade, so that an upgrade causes no drift.
 __minio_grafana_own_files:
   - {path: "{{ __minio_grafana_sources | dirname }}", state: directory}
   - {path: "{{ __minio_grafana_provider | dirname }}", state: directory}
@@ -58,7 +57,7 @@ __minio_grafana_own_prometheus: >-
 __minio_grafana_api: "{{ __minio_grafana_ini.server | combine(minio_grafana_settings.server | default({})) | oracle1.minio.grafana_api_url }}"
 # HTTP statuses that mean the admin login no longer works: password changed in Grafana, SSO only, or a redirect to another domain.
 __minio_grafana_no_login: [301, 302, 401, 403]
-# Health check attempts, two seconds apart. After a start, Prometheus replays its write-ahead log before it responds.
+# Attempts of the data source's health check, two seconds apart. Many are needed, because a restarted Prometheus first replays its write-ahead log.
 __minio_grafana_source_retries: 60
 
 # Our settings for grafana.ini. Grafana expands $__file{} itself, so the admin password never passes through the tasks of grafana.grafana.grafana.

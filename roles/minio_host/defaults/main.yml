@@ -1,3 +1,3 @@
 ---
-# This role has no variables of its own. It uses minio_firewall, minio_vpn and minio_packages of the role minio_cluster.
+# This file is empty because the variables that this role uses (minio_firewall, minio_vpn, minio_packages) are shared, and defined in the role minio_cluster.
 {}

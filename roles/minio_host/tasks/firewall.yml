@@ -20,5 +20,5 @@
     state: "{{ 'stopped' if minio_firewall == 'none' else 'reloaded' }}"
     enabled: "{{ minio_firewall != 'none' }}"
     daemon_reload: true
-  # In check mode systemd does not know the unit of a new host yet.
+  # Skip this task in check mode: on a new host the firewall's unit file has not been written, so systemd would fail.
   when: not ansible_check_mode

@@ -1,5 +1,5 @@
 ---
-# For hosts that run firewalld, which blocks every port that is not opened explicitly.
+# These tasks open the cluster's ports on hosts that run firewalld, which would otherwise block them.
 - name: firewalld | Define a firewalld service with the cluster's ports
   oracle1.minio.host:
     owner: root
@@ -8,13 +8,14 @@
       - path: /etc/firewalld/services/{{ __minio_firewalld_service }}.xml
         content: "{{ lookup('oracle1.minio.template', 'firewalld.xml.j2') }}"
 
-# Decide on a reload from the ports that firewalld has loaded, not from this run's changes. This also catches a reload that an interrupted run missed.
+# firewalld is reloaded if the ports that it has loaded differ from the wanted ones. Unlike a handler, this also catches a reload
+# that an interrupted run missed.
 - name: firewalld | Read the ports of the loaded firewalld service
   ansible.builtin.command:
     argv: [firewall-cmd, "--info-service={{ __minio_firewalld_service }}"]
   register: __minio_firewalld_known
   changed_when: false
-  # Exit status 101: the service is not loaded yet.
+  # firewall-cmd exits with 101 if it has not loaded our service definition yet. That is not an error.
   failed_when: __minio_firewalld_known.rc not in [0, 101]
   check_mode: false
 

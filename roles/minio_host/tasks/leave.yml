@@ -3,7 +3,7 @@
 - name: leave | Read the member record to confirm the host's identity
   oracle1.minio.member_info:
   register: __minio_leaver
-  # If the host is unreachable, the end of the run reports which services it still has.
+  # Continue if the host is unreachable. The end of the run then lists the services that are still installed on it.
   ignore_unreachable: true
   ignore_errors: true
   any_errors_fatal: false

@@ -27,7 +27,7 @@
       apt-get update -q -o Dir::Etc::sourcelist={{ __minio_packages_source }} -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0
       && touch /var/lib/apt/lists
   register: __minio_packages_read
-  # Automatic updates may hold the APT lock for a while.
+  # Retry, because unattended upgrades can hold the APT lock for a while.
   until: __minio_packages_read.rc == 0
   retries: 60
   delay: 2

@@ -62,7 +62,7 @@
         files:
           - {path: "{{ __minio_ufw_application }}", state: absent}
 
-# The member record (/etc/oracle1-minio-members.json) identifies the host as ours. It goes last, so that the next run can finish an interrupted removal.
+# /etc/oracle1-minio-members.json marks the host as a member of the cluster. It is deleted last, so that the next run can finish an interrupted removal.
 - name: remove | Remove the member record
   oracle1.minio.host:
     files:

@@ -1,5 +1,5 @@
 ---
-# For hosts with ufw installed. If ufw is disabled, the rules take effect when it is enabled.
+# These tasks open the cluster's ports on hosts that have ufw installed. If ufw is disabled, the rules take effect when it is enabled.
 - name: ufw | Define a ufw application profile with the cluster's ports
   oracle1.minio.host:
     owner: root
@@ -24,7 +24,7 @@
     loop_var: __minio_ufw_version
     label: before{{ __minio_ufw_version }}.rules
 
-# `ufw allow` comes last, because later runs skip this task file once that rule exists. An interrupted run is then repeated in full.
+# `ufw allow` must be the last step: later runs skip this file once that rule exists, and would never finish the steps after it.
 - name: ufw | Open the ports
   ansible.builtin.command:
     argv: "{{ ['ufw'] + __minio_ufw_command | split }}"

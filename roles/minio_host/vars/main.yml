@@ -28,7 +28,7 @@ __minio_ufw_application: /etc/ufw/applications.d/{{ __minio_firewalld_service }}
 # Allow rules of the nftables firewall, and the hosts whose address is unknown.
 __minio_firewall: >-
   {{ __minio_firewall_addresses | oracle1.minio.host_firewall(__minio_host_services, minio_lb_address, minio_server_networks, minio_admin_networks) }}
-# Nodes that the role minio_server adds to /etc/hosts later, after the firewall is loaded.
+# Node names that the firewall cannot expect to resolve yet, because the role minio_server adds them to /etc/hosts only after the firewall is loaded.
 __minio_firewall_written: "{{ groups['minio_server'] | default([]) if __minio_names_are_written else [] }}"
 __minio_firewall_addresses: "{{ __minio_hosts | oracle1.minio.host_addresses(hostvars, __minio_host_state.facts.peers, __minio_firewall_written) }}"
 __minio_firewall_text: "{{ lookup('oracle1.minio.template', 'firewall.nft.j2') }}"
@@ -62,7 +62,7 @@ __minio_vpn_hosts: "{{ __minio_hosts | oracle1.minio.vpn_hosts(hostvars, __minio
 __minio_packages_folder: /var/cache/oracle1-minio
 __minio_packages_source: /etc/apt/sources.list.d/oracle1-minio.list
 
-# Options of oracle1.minio.host_facts: the host names to resolve, and the facts that preflight has already read.
+# Arguments for the module oracle1.minio.host_facts: the host names to resolve, and the facts from preflight that it need not gather again.
 __minio_host_query: "{{ __minio_hosts | oracle1.minio.host_facts_query(hostvars, __minio_preflight_host.facts | default({})) }}"
 
 # File in which every host stores the list of the cluster's hosts, so that a later run can find hosts that were removed from the inventory.

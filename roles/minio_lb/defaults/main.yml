@@ -15,7 +15,7 @@ minio_lb_exceptions: {}
 # from all other sources.
 minio_lb_trusted_proxies: []
 
-# Seconds that nginx waits for data from a node during a request. A short timeout makes the effects of a hung node worse.
+# Seconds that nginx waits for data from a node during a request. Keep it long: with a short timeout, a hung node does more harm to clients.
 minio_lb_read_timeout: 120
 
 # PUT bodies up to this size in KiB are buffered in memory, so that nginx can retry on another node if one fails. Larger bodies are streamed and

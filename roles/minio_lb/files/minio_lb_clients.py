@@ -26,10 +26,11 @@ from typing import NamedTuple
 INTERVAL = 0.5
 # Seconds for which a client connection is remembered after another load balancer last reported it.
 FRESH = 5.0
-# How often the ACKs that trigger the resets are sent. Just after a failover, the network may still route the VIP to the failed load balancer.
+# Number of times that each client of a failed load balancer is sent the ACK that resets its connection. One is not enough: just after a failover, the network
+# can still route the VIP to the failed host.
 TIMES = 4
 ESTABLISHED = "01"
-# Connections per datagram, few enough to avoid IP fragmentation.
+# Number of client connections that are reported to another load balancer in one UDP datagram. It is small enough to avoid IP fragmentation.
 CONNECTIONS = 15
 
 
@@ -42,7 +43,7 @@ class Connection(NamedTuple):
 
 
 def holds(address: str) -> bool:
-    """Whether this host holds the address. Only then does the kernel pick it as the source for traffic to it."""
+    """Whether this host currently has the IP address. If so, a socket that connects to the address gets it as its source address too."""
     with socket.socket(family(address), socket.SOCK_DGRAM) as probe, contextlib.suppress(OSError):
         probe.connect((address, 9))
         return ipaddress.ip_address(probe.getsockname()[0]) == ipaddress.ip_address(address)
@@ -92,7 +93,7 @@ def datagrams(address: str, found: list[Connection]) -> Iterator[bytes]:
 
 
 def hear(link: socket.socket, others: Collection[str]) -> Iterator[Connection]:
-    """The connections that other load balancers have reported since the last call."""
+    """The client connections that other load balancers have reported over UDP since the last call."""
     with contextlib.suppress(BlockingIOError):
         while True:
             text, sender = link.recvfrom(65535, socket.MSG_DONTWAIT)
@@ -115,7 +116,7 @@ def remind(address: str, known: Collection[Connection]) -> None:
     with socket.socket(family(address), socket.SOCK_RAW, socket.IPPROTO_TCP) as raw:
         raw.bind((address, 0))
         for connection in known:
-            # An unreachable client must not block the others.
+            # Ignore a send error, so that one unreachable client does not keep the other clients' connections from being reset.
             with contextlib.suppress(OSError):
                 raw.sendto(segment(address, connection), (connection.client, 0))
 
@@ -145,7 +146,8 @@ def main() -> None:
             elif held:
                 for text in datagrams(address, connections(address)):
                     for other in others:
-                        # Keep running during a short network outage.
+                        # Ignore a send error, so that a short network outage does not end this service. The list of connections
+                        # is sent again in the next cycle.
                         with contextlib.suppress(OSError):
                             link.sendto(text, (other, port))
             time.sleep(INTERVAL)

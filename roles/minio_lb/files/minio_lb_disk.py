@@ -34,7 +34,7 @@ def main(path: str) -> None:
     settings = json.loads(pathlib.Path(path).read_text(encoding="utf-8"))
     if rotate(settings["logs"], settings["log_mib"]):
         subprocess.run(["systemctl", "kill", "--kill-who=main", "-sUSR1", "nginx"], check=False)
-    # While this file exists, nginx streams large bodies instead of buffering them on disk for a retry.
+    # Marker file for a nearly full disk. While it exists, nginx streams large request bodies instead of buffering them on disk for a retry.
     mark = pathlib.Path(settings["disk_full"])
     if shutil.disk_usage(next(filter(os.path.isdir, BODIES))).free < NEEDED_MIB * MIB:
         mark.touch()

@@ -49,7 +49,7 @@ async def hold(switch: str, port: int, seconds: float) -> None:
         ready()
     with contextlib.suppress(asyncio.TimeoutError):
         await asyncio.wait_for(over.wait(), seconds)
-    # Delete the switch file, so that nginx stops pausing new requests. Keep listening briefly for requests that have already seen the file.
+    # nginx pauses new requests only while the file `switch` exists. After deleting it, keep listening briefly for requests that have already seen the file.
     os.unlink(switch)
     over.set()
     await asyncio.sleep(0.2)

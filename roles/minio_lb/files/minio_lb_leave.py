@@ -19,7 +19,8 @@ import time
 
 from minio_lb_clients import connections, holds
 
-# Seconds to wait for running requests, and the nftables table of the drop rule. The unit deletes the table after keepalived exits.
+# LIMIT: seconds to wait for running requests. TABLE: the nftables table that drops new connections to the VIP. keepalived's
+# systemd unit deletes that table after keepalived exits.
 LIMIT = 20.0
 TABLE = "inet minio_lb_leave"
 PID = "/run/nginx.pid"

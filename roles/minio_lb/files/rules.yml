@@ -77,7 +77,7 @@
   expressions:
     - "(?i)[?&](sourceip|username|userid|principaltype|securetransport|currenttime|epochtime|useragent|referer)(=|&|$)"
     - "(?i)[?&](signatureversion|authtype|signatureage|groups(?!=true(&|$))|locationconstraint|(existing|request)objecttag[^=&]*)(=|&|$)"
-    # Block unusual spellings of the query parameters below. Legitimate clients send each one once, and with exactly this capitalization.
+    # Block the query parameters prefix, delimiter, max-keys and versionId in any other capitalization, and a repeated prefix. Legitimate clients send neither.
     - "[?&](?!(prefix|delimiter|max-keys|versionId)(=|&|$))(?i:prefix|delimiter|max-keys|versionid)(=|&|$)"
     - "[?&]prefix=.*&prefix="
     # A percent-encoded parameter name, such as %41 for A, would bypass the expressions above.

@@ -1,5 +1,6 @@
 ---
-# systemd_service would only start an inactive socket, which systemd rejects while nginx runs. systemctl restart restarts both units.
+# Use systemctl, which restarts the socket unit and nginx together. If the socket unit is inactive, the module systemd_service
+# would only start it, and systemd rejects that while nginx runs.
 - name: Reopen the load balancer's ports # noqa: command-instead-of-module
   ansible.builtin.command:
     argv: [systemctl, restart, "{{ __minio_lb_socket_unit }}"]
@@ -19,7 +20,7 @@
     - __minio_lb_reloaded is failed
     - not ansible_check_mode
 
-# If nginx cannot bind a port during a reload, it keeps the old configuration and still reports success.
+# Check that nginx listens on its port. If it cannot bind a port during a reload, it keeps the old configuration and still reports success.
 - name: Wait until the load balancer responds
   ansible.builtin.uri:
     url: "{{ __minio_scheme }}://127.0.0.1:{{ minio_lb_port }}{{ minio_lb_health_path }}"
@@ -45,7 +46,7 @@
     label: "{{ item.unit }}"
   listen: minio_lb reload
   register: __minio_lb_address_reloaded
-  # In check mode on a new host, the unit does not exist yet.
+  # Ignore a failure in check mode: on a new host, keepalived's systemd unit does not exist yet.
   failed_when:
     - __minio_lb_address_reloaded is failed
     - not ansible_check_mode

@@ -1,8 +1,8 @@
 ---
-# With --limit, preflight has not read the release of every node. For an unknown release nginx would need all exploit-blocking rules, and those also block some
-# legitimate requests.
+# nginx blocks exploits depending on the nodes' MinIO release, and with --limit preflight has not read every node's release. For an unknown release nginx would
+# get all blocking rules, and some of them also reject legitimate requests.
 - name: configure | Read the MinIO release of nodes that preflight skipped
-  # Prints the paths of the installed binary and the running binary. Exit status 1 means that one of them is missing.
+  # Print the paths of the installed MinIO binary and of the running one, which contain the release name. Exit status 1 means that one of them is missing.
   ansible.builtin.command:
     argv: [sh, -c, 'readlink /usr/local/bin/minio "/proc/$(systemctl show --value --property MainPID minio)/exe"']
   delegate_to: "{{ __minio_lb_node }}"

@@ -9,8 +9,8 @@
 - name: Configure nginx, and keepalived if there is a VIP
   ansible.builtin.import_tasks: configure.yml
 
-# This task is not in configure.yml, because that file also runs before a rolling restart. It would then resume nodes that an interrupted restart left drained
-# and that are not ready.
+# Keep this task out of configure.yml, which also runs before a rolling restart. There it would send requests to a node that an
+# interrupted restart left drained and that is not ready yet.
 - name: Drain the nodes in minio_lb_drained and resume all others
   oracle1.minio.lb_drain:
     nodes: "{{ minio_lb_drained }}"

@@ -8,7 +8,7 @@
     name: "{{ __minio_lb_boolean }}"
     state: true
     persistent: true
-  # Debian's SELinux policy has no keepalived module.
+  # Set keepalived's SELinux boolean only on the Red Hat family, because Debian's policy does not have it.
   loop: "{{ ['httpd_can_network_connect'] + (['keepalived_connect_any'] if minio_lb_address and ansible_facts.os_family == 'RedHat' else []) }}"
   loop_control:
     loop_var: __minio_lb_boolean

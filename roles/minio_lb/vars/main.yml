@@ -58,8 +58,8 @@ __minio_lb_rules: >-
   {{ lookup('ansible.builtin.file', role_path ~ '/files/rules.yml') | from_yaml
   | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_node_status.up, hostvars,
   __minio_lb_asked.results | default([])) }}
-# Whether nginx completes a request after its client disconnects. Needed for releases with the bug DATA-1, in which a cancelled write can destroy the object
-# that it overwrites.
+# Whether nginx completes a request after its client disconnects. It is needed for MinIO releases in which a cancelled write can destroy the object that it
+# overwrites (bug DATA-1 in docs/releases.md).
 __minio_lb_ignore_client_abort: >-
   {{ [{'closes': ['DATA-1']}]
   | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_node_status.up, hostvars,
@@ -97,7 +97,7 @@ __minio_lb_disk_full_mark: /run/nginx_minio_disk_full
 __minio_lb_stopped_mark: /etc/nginx/minio_lb_stopped
 __minio_lb_retry_after: 60
 
-# The service that pauses new client requests while all nodes restart at once. While it runs, nginx sends it a blocking subrequest for each request.
+# The systemd unit that pauses new client requests while all nodes restart at once. nginx sends it a subrequest for each request, and waits for the response.
 __minio_lb_hold_unit: minio-lb-hold.service
 __minio_lb_hold_program: /usr/local/lib/minio_lb_hold.py
 __minio_lb_hold_switch: /run/nginx_minio_hold/on

@@ -11,7 +11,7 @@
   block:
     - name: awx | Look up this cluster's existing AWX objects
       ansible.builtin.set_fact:
-        # Search all organisations, to detect objects of the same name in another one.
+        # The lookups are not limited to our AWX organisation, so that they also find objects of the same name in another organisation.
         __minio_awx_found:
           organizations: "{{ query('awx.awx.controller_api', 'organizations', query_params={'name': minio_awx_organization}) }}"
           projects: "{{ query('awx.awx.controller_api', 'projects', query_params={'name': __minio_awx_name}) }}"

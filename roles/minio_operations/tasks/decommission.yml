@@ -21,8 +21,8 @@
 
 - name: decommission | Find objects that MinIO would damage
   ansible.builtin.include_tasks: pools/refuse_damage.yml
-  # Skip this check if the decommission is already running, because some objects have moved. Also skip it while clients still write, which only check mode
-  # allows.
+  # The search for objects at risk needs pools that do not change. So skip it if the decommission is already running, or if
+  # clients still write (possible only in check mode).
   when:
     - minio_topology_writes_stopped | bool
     - not minio_topology_stop | bool

@@ -4,7 +4,7 @@
     bucket: "{{ __minio_heal_bucket or omit }}"
     scan_mode: "{{ minio_heal_scan }}"
     wait_timeout: "{{ __minio_operations_timeout }}"
-  # Only a heal of the whole cluster includes its configuration, IAM and bucket settings.
+  # If no buckets are listed, '' heals the whole cluster. Only that also heals MinIO's configuration, IAM data and bucket settings.
   loop: "{{ __minio_heal_buckets or [''] }}"
   loop_control:
     loop_var: __minio_heal_bucket

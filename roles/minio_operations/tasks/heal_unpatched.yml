@@ -16,7 +16,7 @@
     secret_key: "{{ __minio_administrator.secret_key | default(omit) }}"
   register: __minio_heal_content
   become: true
-  # Ignore a missing drive here: verify.yml reports it.
+  # Do not fail if a drive is missing (it has no format.json). playbooks/verify.yml reports missing drives.
   failed_when:
     - __minio_heal_content is failed
     - "'format.json' not in __minio_heal_content.msg"

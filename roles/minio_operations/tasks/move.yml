@@ -1,5 +1,6 @@
 ---
-# A marker file exists on each node from the first copy until the cutover. While it exists, the systemd unit does not start MinIO.
+# Copies an existing cluster's data to the new nodes. From the first copy until the cutover, a marker file on each new node keeps
+# MinIO from starting on incomplete data.
 - name: move | Require a copy source for every drive
   ansible.builtin.assert:
     that: (minio_move_from.drives | default({})).keys() | sort == __minio_move_drives | sort

@@ -60,7 +60,8 @@
     loop_var: __minio_move_site
     label: "{{ __minio_move_site }}"
   register: __minio_move_ended
-  # Tolerate an unreachable source cluster: it may be shut down already. If it still runs, the next task closes the port that it replicates to.
+  # Do not fail if the old cluster is unreachable: it might be shut down already. If it still runs, it stops replicating when the
+  # next task closes the replication port.
   failed_when:
     - __minio_move_ended is failed
     - __minio_move_site == 'new' or 'no answer from' not in __minio_move_ended.msg

@@ -27,7 +27,7 @@
   vars:
     __minio_topology_motion: rebalance
     __minio_topology_leaving: "{{ __minio_nodes }}"
-  # Skip the comparison of the pools' objects while clients still write, which only check mode allows. Writes would invalidate the result.
+  # The search for objects at risk needs pools that do not change. So skip it if clients still write (possible only in check mode).
   when:
     - minio_topology_writes_stopped | bool
     - __minio_topology_uneven.pool.uneven | default(false)

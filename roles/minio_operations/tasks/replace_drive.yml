@@ -39,7 +39,7 @@
     - minio_topology_healthy | bool
     - __minio_topology_replacement.unmount
 
-# The previous heal may have taken hours, and other drives may have failed since.
+# The heal in the previous task can take hours, and another drive might have failed in that time.
 - name: replace_drive | Check again that the drive is safe to remove
   when: __minio_topology_replacement.unmount
   block:

@@ -21,7 +21,7 @@
     tasks_from: node
   vars:
     __minio_server_action: started
-    # One node heals the whole cluster. If all nodes were stopped, nothing was written and no heal is needed.
+    # The node that runs the heal; one is enough for the whole cluster. None if all nodes were stopped, because then no node missed a write.
     __minio_server_round: {nodes: "{{ [] if __minio_power_whole else ansible_play_hosts[:1] }}"}
 
 - name: start | Wait until every node is healthy and sees all drives

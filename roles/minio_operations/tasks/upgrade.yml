@@ -48,7 +48,7 @@
 
 - name: upgrade | Install the release, with rollback on failure
   vars:
-    # A non-empty reason makes minio_server restart all nodes at once.
+    # The reason why all nodes must restart at once, or '' for a rolling restart. A migration to another MinIO distribution, such as Silo, cannot be rolling.
     __minio_server_together: "{{ 'nodes of different distributions cannot form a cluster' if __minio_upgrade_migrate | default(false) else '' }}"
   block:
     - name: upgrade | Run a rolling upgrade
@@ -67,7 +67,7 @@
         tasks_from: switch
       vars:
         __minio_server_release_dir: "{{ __minio_server_install_dir }}/{{ __minio_upgrade_plan.previous }}"
-        # Roll back all hosts of the play. ansible_play_hosts cannot be used: a failure on one node fails all hosts, and it then lists only the first.
+        # The hosts to roll back: all hosts of the play. After a failure on one node, ansible_play_hosts lists only the first host, so it cannot be used.
         __minio_server_present: "{{ ansible_play_hosts_all }}"
       when: __minio_upgrade_plan.previous | length > 0
 

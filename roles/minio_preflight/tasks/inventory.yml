@@ -2,7 +2,8 @@
 - name: inventory | Check the version of Ansible
   ansible.builtin.import_tasks: version.yml
 
-# Ansible evaluates a task name in its main process, so all forked workers inherit the plugins that the preload filter imports.
+# The filter `preload` in the task name imports our plugins, to speed up later tasks. Ansible evaluates task names in its main
+# process, so the workers that it forks inherit the imports.
 - name: "inventory | Count the nodes: {{ groups['minio_server'] | default([]) | length | oracle1.minio.preload }}"
   ansible.builtin.assert:
     that: groups['minio_server'] | default([]) | length > 0

@@ -1,5 +1,5 @@
 ---
-# Needs a separate play, because Ansible counts a host created by add_host as a host of the current play.
+# Run this file in a play of its own: Ansible treats a host from add_host as a host of the current play, so later tasks of that play would include it.
 - name: leavers | Add hosts that were removed from a group to minio_leaving
   ansible.builtin.add_host:
     name: "{{ __minio_preflight_leaver.key }}"

@@ -1,5 +1,6 @@
 ---
-# Lock two nodes, so that concurrent runs share at least one lock even if a node is down. The fixed order prevents deadlocks.
+# Take the lock on the first two reachable nodes, so that two concurrent playbook runs compete for at least one lock even if one
+# cannot reach a node. The fixed order prevents deadlocks.
 - name: lock | Take the run lock
   oracle1.minio.run_lock:
     path: /run/oracle1-minio/{{ minio_cluster_name }}.lock

@@ -3,7 +3,7 @@
   oracle1.minio.member_info:
   become: true
   register: __minio_member
-  # members.yml decides whether an unreachable host stops the run.
+  # Do not stop at an unreachable host here. members.yml decides later whether the playbook can run without that host.
   ignore_unreachable: true
   ignore_errors: true
   any_errors_fatal: false

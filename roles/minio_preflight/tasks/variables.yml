@@ -18,7 +18,7 @@
   no_log: true
 
 - name: variables | Check the variables
-  # set_fact runs the checks once. An ordinary variable would run them again at each use.
+  # Store the result with set_fact, so that the variable checks run only once. Ansible would evaluate an ordinary variable again at each use.
   ansible.builtin.set_fact:
     __minio_preflight_problems: >-
       {{ __minio_preflight_variables.problems + dict(__minio_preflight_parts | zip(query('ansible.builtin.vars', *__minio_preflight_parts)))

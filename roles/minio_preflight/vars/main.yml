@@ -1,17 +1,18 @@
 ---
-# Which hosts must be reachable: all, quorum, any or api (see meta/argument_specs.yml). Read-only playbooks leave __minio_needs unset.
+# Which hosts the playbook needs to be reachable: `all`, `quorum`, `any` or `api` (see meta/argument_specs.yml). Playbooks that make changes set __minio_needs.
 __minio_preflight_needs: "{{ __minio_needs | default('all') }}"
-# Whether to check which hosts are reachable. That happens once per run, and again if the earlier check was for a read-only or API-only playbook.
+# Whether this run still has to find out which hosts are reachable. It does so once, and again only if a playbook that changes
+# hosts follows a read-only or API-only one.
 __minio_preflight_is_due: >-
   {{ __minio_run is not defined or (__minio_needs is defined and __minio_run.needs not in ['all', 'quorum', 'any', __minio_needs]) }}
 # Whether this run can change hosts, and so must lock the cluster against concurrent runs.
 __minio_preflight_changes: >-
   {{ __minio_needs is defined and not ansible_check_mode and ansible_run_tags | difference(['preflight', 'release', 'verify']) | length > 0 }}
-# The VIP to check for conflicts. Empty while a load balancer is being removed, because it may still hold the VIP.
+# The VIP, for the check that no other machine uses it. Empty (no check) while a load balancer is being removed, because that host might still hold the VIP.
 __minio_preflight_address: >-
   {{ '' if 'load_balancer' in __minio_run.leaving.values() | map(attribute='parts') | flatten else minio_lb_address }}
 
-# The release names in the catalogue. The next variables hold the unpatched vulnerabilities and data integrity bugs of the chosen release.
+# The names of all installable releases of the MinIO server and of the client mc.
 __minio_preflight_known:
   server: "{{ __minio_release_builds.entries | selectattr('component', 'eq', 'server') | map(attribute='release') }}"
   client: "{{ __minio_release_entries | selectattr('component', 'eq', 'client') | map(attribute='release') }}"
@@ -25,19 +26,19 @@ __minio_preflight_faults: >-
 __minio_preflight_advice: >-
   To hide an entry, add its ID to minio_preflight_accept_advisories. For mitigations, see docs/releases.md, "Known flaws".
 
-# Per-host inputs and facts, in the order of the play's hosts.
+# Lists with one entry per host of the play, in the same order: its inventory variables, its secrets, and the facts gathered from it.
 __minio_preflight_all_inputs: "{{ ansible_play_hosts | map('extract', hostvars, '__minio_preflight_inputs') | list }}"
 __minio_preflight_all_secrets: "{{ ansible_play_hosts | map('extract', hostvars, '__minio_preflight_secrets') | list }}"
 __minio_preflight_all_hosts: "{{ ansible_play_hosts | map('extract', hostvars, '__minio_preflight_host') | list }}"
 
-# Result of the variable checks: problems, warnings, the topology plan and the desired encryption.
+# Result of validating the inventory's variables: problems, warnings, the planned erasure sets and the encryption settings.
 __minio_preflight_variables: >-
   {{ __minio_preflight_all_inputs
   | oracle1.minio.preflight_variables(__minio_preflight_all_secrets, groups, minio_preflight_allow_node_loss_unsafe | bool) }}
-# Names of the variables that contain parts of the manifest.
+# Names of all minio_configure_manifest* variables, which together declare the buckets, users and policies.
 __minio_preflight_parts: "{{ query('ansible.builtin.varnames', '^minio_configure_manifest(?!_file$)') }}"
 
-# Results of the host checks.
+# Results of preflight's checks of the hosts, which compare each host's facts with the inventory.
 __minio_preflight_compared: >-
   {{ __minio_preflight_all_hosts | oracle1.minio.preflight(__minio_preflight_all_inputs, groups,
   __minio_preflight_variables.plan if __minio_pools == minio_server_pools else __minio_topology,
@@ -51,21 +52,22 @@ __minio_preflight_ca_problems: >-
 __minio_preflight_peers: >-
   {{ groups['minio_server']
   | oracle1.minio.preflight_peers(hostvars, ansible_play_hosts, [minio_server_api_port, minio_watchdog_vote_port], minio_vpn | bool) }}
-# The ports that must be free on this host. An existing Grafana may keep its port.
+# The ports that must be free on this host. Grafana's port is left out if the user runs their own Grafana (minio_grafana_install: false).
 __minio_preflight_needed_ports: >-
   {{ __minio_open_ports | difference([] if minio_grafana_install | default(true) | bool else [minio_grafana_port | int])
   + ([__minio_lb_status_port, __minio_lb_hold_port] if __minio_is_balancer else []) }}
 
-# Values from other roles and from playbooks that the host checks need. This role's own variables reach the checks without an entry here.
+# Settings of other roles and of playbooks that preflight's host checks read. The minio_preflight_* variables are passed separately, by a lookup.
 __minio_preflight_options:
   firewall: "{{ minio_firewall }}"
   manage_hosts_file: "{{ __minio_names_are_written }}"
-  # Set by the playbooks that append or remove a pool, or replace drives (host:path).
+  # The change that the playbook intends, so that preflight accepts it: a pool that is appended or removed, and the drives (host:path) that are replaced.
   pools_change: "{{ __minio_preflight_pools_change | default('') }}"
   replaced_drives: "{{ __minio_preflight_replaced_drives | default([]) }}"
   encryption: "{{ __minio_preflight_variables.encryption }}"
   release: "{{ minio_release }}"
-  # An empty catalogue turns off the downgrade and distribution checks, for migrate_to_silo.yml.
+  # The known MinIO releases, for the checks that reject a downgrade or a switch to another distribution. migrate_to_silo.yml
+  # turns those checks off with an empty list.
   releases: "{{ [] if __minio_upgrade_migrate | default(false) else __minio_release_entries }}"
   allow_downgrade: "{{ minio_upgrade_allow_downgrade | default(false) | bool }}"
   shared_address: "{{ __minio_preflight_address }}"
@@ -74,10 +76,10 @@ __minio_preflight_options:
   node_at: "{{ __minio_preflight_peers.node_at }}"
   router_id: "{{ hostvars[__minio_balancers[0]].minio_lb_router_id | default(51) | int if __minio_balancers else 0 }}"
   adopted: "{{ __minio_is_adopted }}"
-  # hostvars excludes role defaults, so these are the names that the user has set.
+  # The names of the variables that the user has set for the first node. hostvars does not include role defaults.
   inventory_variables: "{{ hostvars[groups['minio_server'][0]] | list }}"
   grafana_install: "{{ __minio_monitors | map('extract', hostvars) | map(attribute='minio_grafana_install', default=true) }}"
-  # Each port by its variable, so that the error about a port in use can name the variable to change.
+  # Port numbers by variable name, so that the error about a port in use can say which variable to change.
   ports:
     minio_server_api_port: "{{ minio_server_api_port }}"
     minio_server_console_port: "{{ minio_server_console_port }}"

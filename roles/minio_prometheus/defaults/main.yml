@@ -25,7 +25,7 @@ minio_prometheus_buckets: []
 # Scrape interval in seconds.
 minio_prometheus_interval: 15
 
-# Multiplier for all scrape, rule and notification durations. Keep 1 in production. Tests use less to run faster.
+# Factor by which all scrape intervals, alert durations and notification delays are multiplied. Keep 1 in production. Tests use a smaller value to run faster.
 minio_prometheus_pace: 1.0
 
 # Alertmanager receivers: a list of {name, email, webhook, slack, pagerduty}. The first one gets the alerts that match no route.

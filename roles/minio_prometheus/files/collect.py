@@ -28,13 +28,15 @@ import urllib.request
 from urllib.parse import urlsplit
 
 TIMEOUT = 3
-# Age in seconds of minio-healer's status after which the healer counts as stopped. Keep equal to module_utils/_node/redundancy.py.
+# Seconds after which the service minio-healer counts as stopped if it has not updated its status file. Keep it equal to the value
+# in module_utils/_node/redundancy.py.
 STALE = 300
-# Validity of an X.509 certificate: a sequence of two times, each UTCTime (0x17) or GeneralizedTime (0x18).
+# Matches the validity period in a DER certificate: two times, each UTCTime (0x17) or GeneralizedTime (0x18). The groups capture the expiry.
 VALIDITY = re.compile(
     rb"\x30[\x1e-\x22](?:\x17\x0d\d{12}Z|\x18\x0f\d{14}Z)(?:\x17\x0d(\d{12}Z)|\x18\x0f(\d{14}Z))"
 )
-# Matches the MINIO_* variables that the checksum of the environment leaves out, because a weak secret could be brute-forced from it.
+# Matches the names of MINIO_* variables that can contain secrets. They are left out of the checksum of MinIO's environment, which
+# is published as a metric and could be brute-forced.
 SECRET = re.compile(r"PASS|SECRET|KEY|TOKEN|ROOT_USER|MINIO_OPTS")
 HELP = {
     "oracle1_minio_certificate_expiry_timestamp_seconds": "Expiry of the certificate, as a Unix timestamp.",
@@ -146,7 +148,7 @@ def places(config: dict) -> list[tuple[str, dict, float]]:
 
 
 def repairs(config: dict) -> list[tuple[str, dict, float]]:
-    """Pending and failed repairs, from the patched server's headers or else from minio-healer's status file."""
+    """Metrics of pending and failed object repairs: from the response headers of a patched MinIO, or else from the status file of the service minio-healer."""
     answer = fetch(config["minio"] + "minio/health/live", config["ca_file"], config["server_name"])
     found = {
         name.lower(): float(value)
@@ -213,7 +215,7 @@ def environment(unit: str) -> str:
 
 
 def samples(config: dict) -> list[tuple[str, dict, float]]:
-    """All samples that CONFIG asks for, as (metric, labels, value)."""
+    """Collect all metrics that the configuration file enables, as (metric, labels, value)."""
     found: list[tuple[str, dict, float]] = []
     for reader, wanted in ((served, config["served"]), (in_file, config["files"])):
         for endpoint, place in wanted.items():

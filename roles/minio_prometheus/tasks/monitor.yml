@@ -23,5 +23,5 @@
     owner: root
     group: prometheus
     mode: "0640"
-  # In check mode on a new host, the token's group and directory do not exist yet.
+  # Skip this task in check mode on a new host, where the group and the directory of the token file do not exist yet.
   when: not (ansible_check_mode and __minio_prometheus_prepared is changed)

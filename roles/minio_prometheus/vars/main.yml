@@ -27,7 +27,7 @@ __minio_prometheus_archives:
     programs: [node_exporter]
     amd64: becb950ee80daa8ae7331d77966d94a611af79ad0d3307380907e0ec08f5b4e8
     arm64: 848f139986f63232ced83babe3cad1679efdbb26c694737edc1f4fbd27b96203
-# Packages, archives and units for this host (plugins/plugin_utils/_monitoring.py).
+# How to install the monitoring services on this host: the packages or release archives, and the systemd units (plugins/plugin_utils/_monitoring.py).
 __minio_prometheus_plan: >-
   {{ ansible_facts | oracle1.minio.prometheus_plan(__minio_is_monitor, __minio_prometheus_packages, __minio_prometheus_archives, __minio_prometheus_paths) }}
 __minio_prometheus_paths:
@@ -72,7 +72,8 @@ __minio_prometheus_stamps: /run/oracle1-monitoring
 # The MinIO user that Prometheus scrapes as. It may only read metrics.
 __minio_prometheus_account: prometheus
 __minio_prometheus_account_secret: "{{ lookup('oracle1.minio.secret', 'user:' ~ __minio_prometheus_account) }}"
-# The bcrypt hash of the web password. The salt has 22 characters and ends in O, because bcrypt accepts only a few characters in the last position.
+# The bcrypt hash of the password for the web interfaces of Prometheus and Alertmanager. Its salt ends in the letter O, because bcrypt accepts only a few
+# characters in the 22nd (last) position.
 __minio_prometheus_web_hash: >-
   {{ minio_prometheus_web_password | oracle1.minio.bcrypt(lookup('oracle1.minio.secret', 'prometheus-salt', length=21) ~ 'O') }}
 
@@ -127,7 +128,7 @@ __minio_prometheus_alertmanager_inputs:
   group_interval: "{{ minio_prometheus_group_interval }}"
   repeat_interval: "{{ minio_prometheus_repeat_interval }}"
 
-# The file entry for alertmanager.yml. Alertmanager 0.23 (Ubuntu 22.04) needs some secrets inline; the whole file is then hidden from diffs.
+# The path and content of alertmanager.yml. For Alertmanager 0.23 (Ubuntu 22.04) the file must contain some secrets, and is then hidden from --diff.
 __minio_prometheus_alertmanager_file: >-
   {{ {'path': __minio_prometheus_dir ~ '/alertmanager.yml', 'group': 'prometheus', 'mode': '0640',
   'validate': __minio_prometheus_bin ~ '/amtool check-config %s',
@@ -192,7 +193,8 @@ __minio_prometheus_exporter_service:
     - --collector.textfile.directory={{ __minio_prometheus_textfiles }}
     # Turn off the systemd collector, which Debian's package enables. It takes most of the scrape time, and no rule or dashboard uses it.
     - --no-collector.systemd
-  # An empty `writes` turns off systemd's ProtectSystem=, under which node_exporter would report every file system as read-only.
+  # node_exporter gets no writable directory here, which also turns off ProtectSystem= in its unit. With that option it would
+  # report every file system as read-only.
   writes: ""
 __minio_prometheus_collector_units: [/etc/systemd/system/oracle1-minio-collect.service, /etc/systemd/system/oracle1-minio-collect.timer]
 # The files that this role installs on every host of the cluster.
@@ -220,7 +222,8 @@ __minio_prometheus_secret_files:
     mode: "0640"
     validate: "{{ __minio_prometheus_bin }}/promtool check web-config %s"
   - "{{ __minio_prometheus_alertmanager_file if __minio_prometheus_plan.secrets_inside else [] }}"
-# Other files on monitoring hosts. prometheus.yml comes after the rules and secrets, because promtool checks that they exist.
+# The files without secrets that this role installs on the monitoring hosts. prometheus.yml comes after the alert rules, because
+# its validation (promtool) requires the files that it refers to.
 __minio_prometheus_monitor_files:
   - {path: /etc/systemd/system/prometheus.service.d, state: directory}
   - path: /etc/systemd/system/prometheus.service.d/oracle1_minio.conf

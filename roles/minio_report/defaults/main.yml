@@ -16,20 +16,20 @@ minio_verify_report: ""
 minio_report_path: "{{ inventory_dir }}/.reports/{{ minio_cluster_name }}.html"
 minio_report_hours: 24
 
-# Whether the report includes configuration drift. This reads every object that the manifest lists from the cluster.
+# Whether the report includes configuration drift. To find it, every bucket, user and policy of the manifest is read from the cluster.
 minio_report_drift: true
 
 # --- diagnose.yml ------------------------------------------------------------------------------------------------------
 
-# Path of the archive on the controller (overwritten by every run), and the hours of logs to collect.
+# Path of diagnose.yml's support bundle on the controller (overwritten by every run), and the hours of logs to collect.
 minio_diagnose_path: "{{ inventory_dir }}/.reports/{{ minio_cluster_name }}-diagnosis.tar.gz"
 minio_diagnose_hours: 24
 
-# Whether the playbook fails after it has written the archive. In an AWX workflow it always fails: it runs after a failed step, and
-# its success would mark the whole workflow as successful.
+# Whether diagnose.yml fails after it has written the support bundle. In an AWX workflow it always fails: it runs after a failed step, and its success would
+# mark the whole workflow as successful.
 minio_diagnose_fail: false
 
 # --- report.yml and diagnose.yml ---------------------------------------------------------------------------------------
 
-# A directory on the hosts for a copy of the report and the archive, because AWX deletes a job's files. Empty: keep them only on the controller.
+# A directory on the hosts for a copy of the HTML report and the support bundle, because AWX deletes a job's files. Empty: keep them only on the controller.
 minio_report_keep_dir: "{{ '/var/lib/oracle1-minio/reports' if awx_job_id is defined else '' }}"

@@ -7,7 +7,7 @@
     peers: "{{ __minio_nodes if __minio_is_server and __minio_nodes | length > 1 else [] }}"
     vip: "{{ minio_lb_address if __minio_is_balancer else '' }}"
   register: __minio_verify_probe
-  # The result table lists unreachable hosts next to the health of the others.
+  # Continue if a host is unreachable. The table of results at the end lists it.
   ignore_unreachable: true
   any_errors_fatal: false
   when: not ansible_check_mode
@@ -15,7 +15,7 @@
 - name: verify | Wait for pending repairs
   ansible.builtin.import_tasks: redundancy.yml
   vars:
-    # Do not wait for healing while a node is down, because it cannot finish.
+    # Seconds to wait for pending repairs. 0 while a node is down, because repairs cannot finish without it.
     __minio_report_repair_timeout: "{{ minio_verify_repair_timeout if __minio_report_all_serve else 0 }}"
   when: not ansible_check_mode
 

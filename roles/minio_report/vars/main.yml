@@ -1,5 +1,5 @@
 ---
-# On a node, probe MinIO directly. On a dedicated load balancer, probe the health endpoint of nginx.
+# The health check URL of this host: MinIO's own on a node, and nginx's on a host that is only a load balancer.
 __minio_report_probe_url: >-
   {{ (inventory_hostname if __minio_is_server else '127.0.0.1') | oracle1.minio.url(__minio_scheme,
   minio_server_api_port if __minio_is_server else minio_lb_port) ~ ('/minio/health/cluster' if __minio_is_server else minio_lb_health_path) }}
@@ -13,5 +13,5 @@ __minio_report_names: "{{ query('ansible.builtin.varnames', '^minio_configure_ma
 __minio_report_parts: "{{ dict(__minio_report_names | zip(query('ansible.builtin.vars', *__minio_report_names))) }}"
 __minio_report_manifest_file: "{{ minio_configure_manifest_file | default('') }}"
 
-# Whether to copy the report or archive to the hosts. Check mode writes no file to copy.
+# Whether to copy the HTML report or the support bundle to minio_report_keep_dir on the hosts. Never in check mode, which writes no file to copy.
 __minio_report_kept: "{{ minio_report_keep_dir | length > 0 and not ansible_check_mode }}"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decide which drives a MinIO server may use while it starts. Runs as root on the node.
+"""Keep empty or replaced drives away from MinIO until it has started, so that it does not load empty settings from them. Runs as root.
 
     minio_drives.py before USER GROUP PATH...   before the server starts (run by the unit)
     minio_drives.py after  USER GROUP PATH...   when the server is ready (run by the unit)
@@ -42,7 +42,7 @@ def mounts(mountinfo: str) -> dict[str, str]:
 
 
 def new_drives() -> list[str]:
-    """Drives of pools that have never held data."""
+    """The mount points of a new pool's drives, which MinIO is allowed to use at startup although they are empty."""
     try:
         with open(NEW, encoding="utf-8") as file:
             return file.read().splitlines()
@@ -57,17 +57,17 @@ def has_settings(tracker: bytes) -> bool:
     """
     healed = tracker.partition(b"HealedBuckets")[2].partition(b"HealID")[0]
     return (
-        # No list of healed buckets was found, so the file's format is unknown. Do not block the drive.
+        # A progress file without the list HealedBuckets has an unknown format. Assume that the drive has the settings, so that MinIO can use it.
         not healed
         or b"Finished\xc3" in tracker
-        # A retry count above 0 means that MinIO has already gone through the whole drive once.
+        # RetryAttempts above 0 means that MinIO has already healed the whole drive once, including the settings.
         or b"RetryAttempts\x00" not in tracker
         or (b".minio.sys/config" in healed and b".minio.sys/buckets" in healed)
     )
 
 
 def is_healing(path: str) -> bool:
-    """Whether MinIO has started to heal the drive, but has not restored its settings yet."""
+    """Whether MinIO has started to heal the drive, but has not yet restored the bucket and cluster settings on it."""
     try:
         with open(os.path.join(path, HEALING), "rb") as file:
             return not has_settings(file.read())
@@ -99,13 +99,13 @@ def fail_fast(number: str) -> None:
 
 
 def before(path: str, number: str | None, user: str, group: str) -> str:
-    """Prepare a drive for MinIO's start, and return a log message or "".
+    """Before MinIO starts, give it the drive, unless the drive is unmounted or lacks the cluster's settings. Return a log message or "".
 
     `number`: the device number, or None if the drive is not mounted.
     """
     if number is None:
-        # Data written here would fill the root file system, and be hidden once the drive is mounted. The role has made
-        # the directory immutable if the file system supports that.
+        # Keep MinIO from writing into the bare mount point, which would fill the root file system. This fails harmlessly if the
+        # role has already made the directory immutable.
         with contextlib.suppress(PermissionError):
             withhold(path)
         return "is not mounted, so MinIO starts without this drive"
@@ -137,7 +137,7 @@ def main(action: str, user: str, group: str, *paths: str) -> None:
         action == "now"
         and subprocess.run(["systemctl", "is-active", "--quiet", UNIT], check=False).returncode
     ):
-        # MinIO is not running. The unit handles the drives at the next start.
+        # MinIO is not running, so there is nothing to do: its systemd unit runs this script again at the next start.
         return
     if action == "before" and os.path.exists(MOVING):
         sys.exit(
@@ -151,7 +151,7 @@ def main(action: str, user: str, group: str, *paths: str) -> None:
         try:
             said = (before if action == "before" else after)(path, mounted.get(path), user, group)
         except OSError as error:
-            # The drive has failed, or the mount point is immutable.
+            # Log the error and go on with the other drives. This drive has failed, or its mount point is immutable.
             said = f"was skipped: {error.strerror}"
         if said:
             print(f"drive {path} {said}", flush=True)

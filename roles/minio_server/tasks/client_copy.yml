@@ -21,7 +21,7 @@
     mode: "0755"
   register: __minio_client_copied
   changed_when: __minio_client_copied is changed or __minio_client_copied is failed
-  # In check mode before the first installation, the directory does not exist.
+  # Ignore a failure in check mode before the first installation, when mc's directory does not exist yet.
   failed_when:
     - __minio_client_copied is failed
     - not (ansible_check_mode and __minio_client_directory is changed)

@@ -1,5 +1,5 @@
 ---
-# Finds the differences between the running server and the inventory that need a restart. Requires preflight.
+# Compares the running MinIO server with the inventory, to find out whether it needs a restart. Preflight must have run before.
 - name: compare | Read the state of the host
   ansible.builtin.import_tasks: facts.yml
   vars:

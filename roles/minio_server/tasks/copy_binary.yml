@@ -14,7 +14,7 @@
         dest: "{{ __minio_server_fetched }}"
         flat: true
       delegate_to: "{{ __minio_server_majority.holders | first | default(inventory_hostname) }}"
-      # With become, fetch would transfer the whole binary as base64 in the module result.
+      # Turn become off. With become, the module fetch would transfer the whole MinIO binary as base64 in its result.
       vars:
         ansible_become: false
       throttle: 1

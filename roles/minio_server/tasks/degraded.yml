@@ -1,6 +1,6 @@
 ---
-# Runs in preflight while a node is down. Restarts are then postponed to a later run. This file rejects changes that cannot wait for a restart, because other
-# roles would apply them at once.
+# Preflight runs this file while a node is down, when restarts of MinIO are postponed. It rejects changes that other roles would apply at once but MinIO only
+# after a restart, such as new root credentials.
 - name: degraded | Compare the running server with the inventory
   ansible.builtin.import_tasks: compare.yml
 

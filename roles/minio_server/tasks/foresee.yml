@@ -1,5 +1,6 @@
 ---
-# Runs instead of prepare.yml while a node is down. It only reports changes, because a server that restarted with new files could not rejoin the cluster.
+# While a node is down, this file runs instead of prepare.yml and only reports which of MinIO's files would change. They are not written, because a server that
+# then restarted would have other settings than its peers and could not rejoin.
 - name: foresee | Read mounts, devices, CA certificates and installed releases
   ansible.builtin.import_tasks: facts.yml
   vars:

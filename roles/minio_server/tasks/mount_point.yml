@@ -14,8 +14,8 @@
     mode: "0000"
 
 - name: mount_point | Make the directory immutable if the file system allows it
-  # Use chattr, because the file module fails where the immutable flag is unsupported, as in some containers. Mode 0000 alone already keeps MinIO out. Exit
-  # status 2 means that chattr is not installed, as on a minimal Debian 13.
+  # Use chattr, because the file module fails where the immutable flag is unsupported, as in some containers. The flag is optional: mode 0000 already keeps
+  # MinIO from writing into the bare mount point. Exit status 2 means that chattr is not installed.
   ansible.builtin.command:
     argv: [chattr, +i, "{{ __minio_server_drive.path }}"]
   environment:

@@ -1,11 +1,11 @@
 ---
-# One step of a rolling restart. All hosts run every step, which keeps the steps in sequence.
+# One step of a rolling restart: drain, restart and resume the nodes in __minio_server_round. All hosts include this file, so none starts the next step early.
 - name: round | Show which node is next
   ansible.builtin.debug:
     msg: "{{ __minio_server_round.text }}"
   run_once: true
 
-# Another run may have taken the lock while this controller was disconnected.
+# Another playbook run could have taken the cluster's lock if this controller lost its connection during an earlier step.
 - name: round | Check that this run still has the lock
   ansible.builtin.include_role:
     name: oracle1.minio.minio_preflight
@@ -35,7 +35,8 @@
     - inventory_hostname == __minio_server_round.nodes[0]
 
 - name: round | Create missing buckets in the new pool
-  # After a pool is added, create the buckets that it lacks: those that clients made through nodes that did not know the pool yet. Objects are not healed.
+  # After a pool is added, create the buckets that clients made during the restart through nodes that did not know the new pool
+  # yet. `recursive: false` heals only buckets, not objects.
   oracle1.minio.heal:
     recursive: false
   module_defaults:
@@ -54,7 +55,7 @@
     - inventory_hostname in __minio_server_round.nodes
     - minio_server_maintenance_tasks | length > 0
 
-# Draining and the maintenance tasks can take long, so the first check may be out of date.
+# Repeat the quorum check before a reboot. Draining and the user's maintenance tasks can take long, and another node might have failed since.
 - name: round | Check again that the node is safe to stop
   ansible.builtin.import_tasks: node.yml
   vars:

@@ -1,6 +1,6 @@
 ---
-# All nodes must run an identical binary, and two builds of one release can differ. So nodes keep their binary, a node without it gets a copy from its
-# peers, and the controller builds or downloads a release only if no node has it.
+# All nodes must run an identical MinIO binary, but two builds of one release can differ. So a node that lacks the release gets a copy from another node. The
+# controller builds or downloads the release only if no node has it.
 - name: stage | Read the checksums of the binaries on all nodes
   # Exit status 1: the binary is missing, or does not match its stored checksum.
   ansible.builtin.command:

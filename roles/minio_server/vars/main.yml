@@ -8,18 +8,18 @@ __minio_server_account:
   name: "{{ minio_server_user }}"
   group: "{{ minio_server_group }}"
   groups: "{{ [__minio_tls_group] if __minio_tls else [] }}"
-# systemd's start and stop timeouts, in seconds. In an upgrade the first node becomes ready only after the second has restarted, and that waits until
-# the first is healed. A shorter start timeout would kill the first node just when the second needs its drives.
+# systemd's start and stop timeouts for MinIO, in seconds. The start timeout is longer than a heal: in an upgrade, the first node becomes ready only after the
+# second has restarted, and that restart waits for the first node's heal.
 __minio_server_start_timeout: "{{ [2 * minio_server_heal_timeout | int, 600] | max }}"
 __minio_server_stop_timeout: 120
 
-# Seconds to wait after a node's start, because MinIO reconnects its peers' drives only every 15 seconds (the patched server needs 2). The wait
-# applies only if the admin API denies our query for the connected drives. 0 disables both the query and the wait.
+# Seconds to wait after a node starts, so that MinIO can reconnect to its peers' drives (it tries every 15 seconds, a patched build every 2). This fixed wait is
+# the fallback if the admin API refuses to list the connected drives. 0 disables both the query and the wait.
 __minio_server_settle_seconds: 17
 # Seconds to wait until the node can stop without losing quorum.
 __minio_server_guard_timeout: 120
 
-# CPU architectures of the nodes whose facts are known. If there are none, the controller's architecture is used.
+# The CPU architectures for which MinIO binaries are needed: those of the nodes whose facts are known. If it is empty, the controller's architecture is used.
 __minio_release_architectures: "{{ groups['minio_server'] | default([]) | map('extract', hostvars, ['ansible_facts', 'architecture']) | select('defined') }}"
 __minio_release_wanted:
   - {component: server, release: "{{ __minio_release }}", architectures: "{{ __minio_release_architectures }}"}
@@ -33,8 +33,7 @@ __minio_server_release_binary: "{{ __minio_server_release_dir }}/minio"
 
 # The MinIO binary that most nodes have: its `checksum`, and those nodes as `holders`. Both are empty if no node has the release.
 __minio_server_majority: "{{ ansible_play_hosts | oracle1.minio.server_binary(hostvars) }}"
-# The expected checksum of the MinIO binary, as a line of sha256sum. It is that of the binary on most nodes, else that of the controller's binary, which might
-# not exist yet in check mode.
+# The expected checksum of the MinIO binary, as a line of sha256sum. It is taken from the binary that most nodes have, or else from the controller's binary.
 __minio_server_checksum: >-
   {{ __minio_server_majority.checksum or (__minio_server_artifact.sha256 | default('', true)) ~ '  ' ~ __minio_server_release_binary }}
 __minio_server_lacks_binary: "{{ __minio_server_found.results[0].stdout | default('') != __minio_server_checksum }}"
@@ -54,7 +53,7 @@ __minio_server_config:
   pools: "{{ __minio_topology.config_pools }}"
 __minio_server_uses_config: "{{ __minio_topology.style == 'file' }}"
 
-# Checksums of the trusted CA files. In check mode, before they are installed, the checksum that ca.crt will have.
+# Checksums of the CA files that MinIO trusts on this node. In check mode on a new host, this is the checksum that ca.crt would have.
 __minio_server_trusted: >-
   {{ (__minio_server_seen.facts.certificates.authorities
   or ([__minio_ca | hash('sha1')] if ansible_check_mode and __minio_ca else [])) if __minio_tls else [] }}
@@ -81,22 +80,22 @@ __minio_server_own:
   # Always set the parity here, because the environment overrides `mc admin config set storage_class`.
   MINIO_STORAGE_CLASS_STANDARD: "{{ 'EC:' ~ __minio_topology.parity if __minio_topology.drives > 1 else none }}"
   MINIO_STORAGE_CLASS_INLINE_BLOCK: "{{ none if minio_server_inline_objects is not none and minio_server_inline_objects | bool else '0' }}"
-  # Only builds with our patch for stale inline data (DATA-5) read this variable. They then ignore MINIO_STORAGE_CLASS_INLINE_BLOCK=0, which keeps inline
-  # objects off after a rollback to an unpatched build.
+  # `on` makes a build with our patch for outdated inline data (bug DATA-5 in docs/releases.md) ignore MINIO_STORAGE_CLASS_INLINE_BLOCK=0 and store small
+  # objects inline. Unpatched builds do not read this variable, so a rollback to one turns inline objects off.
   ORACLE1_INLINE_OBJECTS: "{{ 'on' if minio_server_inline_objects is none or minio_server_inline_objects | bool else 'off' }}"
   MINIO_KMS_SECRET_KEY_FILE: "{{ __minio_server_key_file if __minio_server_has_key else none }}"
   MINIO_KMS_AUTO_ENCRYPTION: >-
     {{ 'on' if minio_server_encryption == 'all' and 'MINIO_KMS_AUTO_ENCRYPTION' not in minio_server_settings else none }}
   MINIO_DOMAIN: "{{ minio_domain if minio_domain and 'MINIO_DOMAIN' not in minio_server_settings else none }}"
-  # Longer than nginx's client timeout, so that only nginx ends an idle transfer. MinIO's default is 30 seconds.
+  # MinIO's idle timeout (30 seconds by default) is set above nginx's client timeout, so that only nginx ends an idle transfer.
   MINIO_IDLE_TIMEOUT: "{{ none if 'MINIO_IDLE_TIMEOUT' in minio_server_settings else (__minio_client_timeout | int + 30) ~ 's' }}"
   MINIO_UPDATE: "off"
-  # MinIO ignores this variable. It records in the process which version of the configuration file was loaded.
+  # Checksum of MinIO's configuration file. MinIO ignores this variable; the role reads it from the running process to see whether a restart is needed.
   ORACLE1_CONFIG_REVISION: "{{ __minio_server_config | to_json | hash('sha256') if __minio_server_uses_config else none }}"
-  # MinIO ignores this variable. It records which CA certificates were loaded, which happens only at startup.
+  # Checksum of the trusted CA certificates, which MinIO loads only at startup. The role reads it from the running process to see whether a restart is needed.
   ORACLE1_CA_REVISION: "{{ __minio_server_trusted | join | hash('sha256') if __minio_server_trusted else none }}"
 
-# The files that would change, in check mode. They count as changed, so that check mode shows the restarts that a real run would make.
+# In check mode, the paths of MinIO's files that a real run would change. They let check mode show the restarts that a real run would make.
 __minio_server_foreseen: "{{ (__minio_server_kept | default({})).paths | default([]) if ansible_check_mode else [] }}"
 __minio_server_pending: >-
   {{ (['binary'] if __minio_server_binary in __minio_server_foreseen or __minio_server_copy | default({}) is changed else [])
@@ -141,7 +140,7 @@ __minio_server_verbs:
   restarted: Restart MinIO once the node is safe to stop
   serving: Wait until MinIO is healthy and sees all drives
 
-# The files of a node, in the order in which they are written. Tasks flatten the list.
+# The files that this role writes on a node, in that order. The list is nested; the tasks flatten it.
 __minio_server_files:
   - "{{ __minio_server_names }}"
   - "{{ __minio_server_drive_files }}"
@@ -157,7 +156,7 @@ __minio_server_files:
     validate: >-
       sh -c 'd=$(mktemp -d) && cp %s $d/{{ __minio_server_unit }} && systemd-analyze verify $d/{{ __minio_server_unit }};
       r=$?; rm -r $d; exit $r'
-# MinIO's configuration file. MinIO must own it, because it opens it with O_NOATIME. It still cannot change it: the unit makes /etc read-only.
+# MinIO's configuration file. The MinIO user must own the file, because the server opens it with O_NOATIME. The systemd unit still makes /etc read-only.
 __minio_server_config_files:
   - {path: "{{ __minio_server_config_file | dirname }}", state: directory}
   - path: "{{ __minio_server_config_file }}"
@@ -174,7 +173,7 @@ __minio_server_key_files:
     mode: "0400"
     # Never overwrite the key, or the encrypted objects become unreadable.
     validate: test ! -e {{ __minio_server_key_file }}
-# Names of the nodes in /etc/hosts.
+# The block in /etc/hosts that lists the names of the nodes.
 __minio_server_name_block:
   path: /etc/hosts
   state: block
@@ -182,9 +181,10 @@ __minio_server_name_block:
 __minio_server_names: >-
   {{ [__minio_server_name_block | combine({'content': lookup('oracle1.minio.template', 'hosts.j2')})]
   if minio_server_manage_hosts_file | bool else [__minio_server_name_block | combine({'content': ''})] if __minio_server_block_is_unused else [] }}
-# With minio_server_manage_hosts_file off, the block is removed once every node's name resolves without it.
+# Whether our block in /etc/hosts can be removed, because every node name also resolves without it. Used only with minio_server_manage_hosts_file off.
 __minio_server_block_is_unused: "{{ __minio_preflight_host.facts.only_in_block | default(none) == [] }}"
-# Files that destroy.yml removes. The unit marks the installation as ours and goes last, so that the next run can complete an interrupted one.
+# Files that destroy.yml removes. The systemd unit marks MinIO as installed by this collection. It is removed last, so that the
+# next run can finish an interrupted removal.
 __minio_server_removed:
   - "{{ __minio_server_name_block | combine({'content': ''}) }}"
   - {path: "{{ __minio_server_environment_file }}", state: absent}
@@ -217,12 +217,12 @@ __minio_healer_settings:
   endpoint: "{{ inventory_hostname | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}"
   peers: "{{ __minio_nodes | reject('eq', inventory_hostname) | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) | list }}"
   ca_path: "{{ __minio_ca_file if __minio_tls else none }}"
-  # The healer tries both accounts: root access may be disabled, and the other admin account may not exist yet.
+  # The credentials that the service minio-healer tries in turn: the admin account, which might not exist yet, and root, which might be disabled.
   accounts: "{{ [[minio_api_access_key, minio_api_secret_key], [minio_server_root_user, minio_server_root_password]] | unique }}"
   repair: "{{ minio_server_auto_heal | bool }}"
   scrub_days: "{{ __minio_healer_scrub_days | int }}"
   scrub_mib_per_second: "{{ [minio_server_scrub_mib_per_second | int, 1] | max }}"
-# The healer consists of these files from plugins/module_utils.
+# The files from plugins/module_utils that are copied to each node as the code of the service minio-healer.
 __minio_healer_sources:
   - _api/errors.py
   - _api/heals.py
@@ -243,7 +243,7 @@ __minio_healer_files:
   - "{{ __minio_healer_sources | oracle1.minio.healer_files(__minio_healer_package) }}"
   - {path: "{{ __minio_healer_settings_file }}", secret: "{{ (__minio_healer_settings | to_nice_json ~ '\n') | string }}", mode: "0600"}
   - {path: "{{ __minio_healer_unit_file }}", content: "{{ lookup('oracle1.minio.template', 'minio-healer.service.j2') }}"}
-# The healer restarts when one of these files changes.
+# The files that the service minio-healer loads at startup. It is restarted when one of them changes.
 __minio_healer_read: >-
   {{ [__minio_healer_settings_file, __minio_healer_unit_file] + [__minio_healer_package] | product(__minio_healer_sources) | map('join', '/') }}
 __minio_healer_removed:

@@ -1,5 +1,5 @@
 ---
-# The files are copied as bytes, because comments before a certificate may have any encoding.
+# Copy the user's key and certificate with `src`, and do not read them as text: comments in a PEM file can have any encoding.
 - name: files | Install the private key
   ansible.builtin.copy:
     src: "{{ minio_tls_key_file | expanduser | realpath }}"

@@ -9,7 +9,7 @@
     mode: "0640"
   register: __minio_tls_key
   changed_when: __minio_tls_key is changed or __minio_tls_key is failed
-  # In check mode on a new host, the cryptography library and the directory do not exist yet.
+  # Ignore a failure in check mode on a new host, where the cryptography library and the certificate directory do not exist yet.
   failed_when:
     - __minio_tls_key is failed
     - not (ansible_check_mode and __minio_tls_prepared is changed)

@@ -1,5 +1,5 @@
 ---
-# Runs before the old CA is removed. MinIO checks for a new certificate every ten seconds, starting one minute after its start.
+# A CA rotation waits here before it removes the old CA. MinIO loads a new certificate within ten seconds, but not in the first minute after it starts.
 - name: served | Wait until every service uses a certificate of the new CA
   community.crypto.get_certificate:
     host: "{{ __minio_tls_service | split(':') | first }}"

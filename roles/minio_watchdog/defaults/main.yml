@@ -3,5 +3,6 @@
 # server until it is ready. false uninstalls it.
 minio_watchdog_enabled: true
 
-# Whether to also fence (block connections to) a server that does not respond although its host still accepts TCP connections (docs/resilience.md).
+# Whether the watchdog also blocks connections to a hung MinIO server whose host is still up. If false, it does so only for
+# unreachable hosts (docs/resilience.md).
 minio_watchdog_fence: false

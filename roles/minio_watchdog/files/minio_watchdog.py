@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Kill or fence a hung MinIO server. A cluster stalls while one server hangs, but works on when that server is dead.
+"""Kill a hung MinIO server, or block connections to it. A cluster stalls while one server hangs, but keeps working once that server is dead.
 
 The watchdog runs on every node and load balancer, and probes the liveness of every server on a separate connection.
 Five times a second, the watchdogs on the nodes also publish their view: the servers that they cannot reach.
@@ -66,15 +66,17 @@ from email.utils import parsedate_to_datetime
 from typing import Any, NamedTuple
 
 INTERVAL = 1.0
-# REST: minimum seconds between two kills of the local server. GRACE: seconds after a server became ready in which it is not killed, because a new process can
-# be busy starting and has no stale writes.
+# REST: minimum seconds between two kills of the local MinIO server. GRACE: seconds after MinIO's start during which the watchdog
+# does not kill it, because a new process can be slow to respond.
 REST = 60.0
 GRACE = 20.0
-# Consecutive probe cycles in which a server must fail to reach a peer before nginx stops using it. Other nodes can be slower to notice a lost host.
+# Number of consecutive probe cycles in which a MinIO server must fail to reach a peer before nginx stops using it. The delay
+# gives the other nodes time to notice that the peer itself is down.
 PARTED = 3
-# PATCHED_SETTLE: consecutive good probes after which a patched MinIO gets requests again. PATCHED: the response header that identifies a patched MinIO.
+# PATCHED: the response header that identifies a MinIO build with this collection's patches. PATCHED_SETTLE: the number of consecutive successful probes after
+# which such a server gets requests again.
 PATCHED_SETTLE, PATCHED = 5, b"\nx-minio-repair-pending:"
-# Probes per connection. A TLS handshake costs forty times as much as a probe, but the number must be small, to detect a
+# Maximum number of probes on one keep-alive connection. Reuse saves TLS handshakes, which cost forty times as much as a probe. Reconnecting regularly detects a
 # server that accepts no new connections.
 QUESTIONS = 10
 # Number of probe cycles that run without a pause once a host stops accepting TCP connections.
@@ -83,7 +85,8 @@ URGENT = 5
 PULSE = 0.2
 # Maximum number of clients on the port on which this watchdog reports to the others. It must be below the limit on open files.
 LISTENERS = 500
-# Seconds (two probe cycles) for which a node's report of unreachable servers is valid. It expires because a node that was frozen first sends a stale one.
+# Seconds (two probe cycles) for which another node's list of unreachable servers stays valid. The limit is needed because a node
+# that wakes from a freeze first sends an outdated list.
 FRESH = 7.0
 LIVE, CLUSTER = "/minio/health/live", "/minio/health/cluster"
 TABLE = "inet minio_watchdog"
@@ -130,7 +133,7 @@ class Track:
     patched: bool | None = None
 
     def has_answered(self, times: int) -> bool:
-        """Whether the server passed `times` consecutive probes. The patched server needs fewer."""
+        """Whether the server passed `times` consecutive probes. A build with this collection's patches needs at most PATCHED_SETTLE."""
         return self.good >= (min(times, PATCHED_SETTLE) if self.patched else times)
 
 
@@ -159,7 +162,10 @@ class Watch:
     links: dict[str, list[Link]] = field(default_factory=lambda: defaultdict(list))
 
     def note(self, answers: Mapping[str, Answer], drained: Collection[str] = ()) -> None:
-        """Record the results of one probe cycle. A drained server is never marked as unhealthy: the playbook that drained it waits for its recovery."""
+        """Update each server's counters with one cycle of probe results, and mark the unhealthy servers for nginx to avoid.
+
+        A drained server is never marked: the playbook that drained it waits for its recovery.
+        """
         quiet = [name for name, answer in answers.items() if answer.kind != ANSWERS]
         self.spared = self.spared and self.settings["own"] in quiet
         self.astray = astray(answers, self.settings["clock"])
@@ -170,10 +176,12 @@ class Watch:
                 track.patched = answer.patched
             track.silent = track.silent + 1 if answer.kind in (SILENT, GONE) else 0
             track.gone = track.gone + 1 if answer.kind == GONE else 0
-            # Count a timeout only while all other servers respond. Otherwise this host could be the isolated one.
+            # `alone` counts consecutive timeouts of this server while all other servers respond. If several time out, this host
+            # itself could be cut off from the network.
             track.alone = track.alone + 1 if track.silent and quiet == [name] else 0
             track.good = track.good + 1 if answer.status == 200 and name != self.astray else 0
-            # Repeated timeouts also count as down: a host without power refuses no connection, and can be back before any probe is refused.
+            # A server is down if it refuses connections or times out repeatedly. Timeouts must count, because a host that lost
+            # power never refuses a connection.
             down = answer.kind == REFUSES or track.silent >= self.settings["kill_after"]
             if (down or name == self.astray) and name not in drained:
                 self.away.add(name)
@@ -185,7 +193,7 @@ class Watch:
 
     @property
     def unreachable(self) -> list[str]:
-        """The servers that this host reports as unreachable. A fenced server counts until the fence is lifted."""
+        """The servers that this host reports to the other watchdogs as unreachable. A server stays listed while this host blocks it."""
         return [
             name
             for name, track in self.tracks.items()
@@ -194,7 +202,7 @@ class Watch:
 
     @property
     def urgent(self) -> bool:
-        """Whether a host has just stopped accepting connections. Probes then run without a pause, because clients can stall until the host is fenced."""
+        """Whether a host has just stopped accepting connections. Probes then run without a pause, because clients stall until the host is blocked."""
         return any(0 < track.gone < URGENT for track in self.tracks.values())
 
     def ripe(self, track: Track) -> bool:
@@ -237,7 +245,10 @@ class Watch:
                 track.good = 0
 
     def returning(self, drained: Collection[str], groups: Collection[Collection[str]]) -> set[str]:
-        """The unhealthy servers that nginx should avoid: the largest set for which it has an upstream group. Empty if no other server is healthy."""
+        """The unhealthy servers that nginx should send no requests to. Empty if no healthy server would remain.
+
+        nginx has upstream groups only for some combinations of excluded servers, so the largest combination that fits is chosen.
+        """
         kept = set(drained)
         if not any(
             track.good for name, track in self.tracks.items() if name not in self.away | kept
@@ -247,12 +258,12 @@ class Watch:
         return max(fitting, key=len, default=kept) - kept
 
     def decide(self, now: float) -> tuple[str, str]:
-        """Return the next action and its server: ("kill" | "fence" | "lift" | "", name). Has no side effects."""
+        """Return (action, server) without acting. The action is `kill`, `fence` (block connections to the server), `lift` (unblock them) or "" for none."""
         own = self.settings["own"]
         if self.fenced:
             track = self.tracks[self.fenced]
-            # Nodes lift the fence early in two cases. The server refuses connections: it is dead, and will need its
-            # peers to start. Or the majority is lost: a minority must not partition the cluster.
+            # A node unblocks the server early in two cases. The server refuses connections: its process is dead, and needs its peers to start again. Or most
+            # nodes can reach the server: a minority must not partition the cluster.
             needless = own and (
                 track.last == REFUSES or self.doubted >= self.settings["lift_after"]
             )
@@ -277,7 +288,7 @@ class Watch:
 
 
 def astray(answers: Mapping[str, Answer], limit: float) -> str | None:
-    """The one server whose clock differs from every other's by more than `limit` seconds while the others, two or more, agree."""
+    """The server whose clock is more than `limit` seconds off from all others, or None. At least two other servers must agree on the time."""
     clocks = {name: answer.ahead for name, answer in answers.items() if answer.ahead is not None}
     for name, ahead in clocks.items():
         others = [clock for other, clock in clocks.items() if other != name]
@@ -347,7 +358,7 @@ def ask(
         return answer
     if link:
         link.close()
-    # The server may only have closed this keep-alive connection, so retry on a new one.
+    # If a reused keep-alive connection gave no response, the server might just have closed it. Retry the probe on a new connection.
     again = asked and not answer.status and answer.kind != SILENT
     return ask(server, deadline - time.monotonic(), path, tls, kept) if again else answer
 
@@ -360,7 +371,7 @@ def connect(server: Mapping[str, Any], deadline: float, tls: bool) -> socket.soc
     link = socket.socket(family, kind, protocol)
     try:
         with contextlib.suppress(OSError):
-            # Ignore a kernel without SO_MARK (an emulated host), so that the probe does not fail. Such a kernel cannot block servers either.
+            # SO_MARK fails on some emulated hosts. The probe then goes on without the mark, because such a kernel cannot block servers either.
             link.setsockopt(socket.SOL_SOCKET, socket.SO_MARK, MARK)
         link.settimeout(left(deadline))
         link.connect(address)
@@ -420,7 +431,8 @@ class Peer(threading.Thread):
         try:
             link = socket.create_connection(self.address, timeout=PULSE)
         except OSError as error:
-            # A refused connection proves that the host is up, and a DNS failure proves nothing.
+            # Count only timeouts and unreachable errors as signs that the host is down. A refused connection proves that it is
+            # up, and a DNS failure proves nothing.
             timeout = isinstance(error, (socket.timeout, TimeoutError))
             self.missed = self.missed + 1 if timeout or error.errno in UNREACHABLE else 0
             return
@@ -445,7 +457,8 @@ class Voice(threading.Thread):
     def __init__(self, port: int) -> None:
         super().__init__(daemon=True)
         both = socket.has_dualstack_ipv6()
-        # Keep the listen backlog small. With a large one the kernel accepts connections while all processes are frozen, and the host still looks alive.
+        # Use a large listen backlog. If this host's processes freeze, the kernel then keeps accepting connections, so the other
+        # watchdogs do not take the host for dead.
         self.socket = socket.create_server(
             ("", port),
             family=socket.AF_INET6 if both else socket.AF_INET,
@@ -476,12 +489,12 @@ class Voice(threading.Thread):
                 json.dumps({**self.view, "age": min(1e6, time.monotonic() - self.since)}).encode()
                 + b"\n"
             )
-            # Keep only the newest LISTENERS connections. A watchdog that is dropped reconnects.
+            # Keep at most LISTENERS connections from other watchdogs, and drop the oldest. A watchdog that is dropped reconnects.
             listeners = (listeners + [link for link in told if heard(link, line)])[-LISTENERS:]
 
 
 def heard(link: socket.socket, line: bytes) -> bool:
-    """Whether the line could be sent without waiting."""
+    """Send a line on a non-blocking socket, and return whether all of it was sent."""
     try:
         return link.send(line) == len(line)
     except OSError:
@@ -564,7 +577,7 @@ def at_work(process: int) -> bool:
                 contextlib.suppress(OSError),
                 open(path, encoding="utf-8", errors="replace") as stream,
             ):
-                # The command name in parentheses may contain any character.
+                # In /proc/PID/stat the thread's state follows the command name. Split at the last ")", because the name can contain any character.
                 if stream.read().rpartition(")")[2].split()[0] in ("R", "D"):
                     return True
         time.sleep(0.05)
@@ -572,7 +585,10 @@ def at_work(process: int) -> bool:
 
 
 def kill(unit: str, watch: Watch, fenced: bool = False) -> bool:
-    """Kill the server unless it has just started or is busy, and return whether it was killed. A fenced server is killed even if busy."""
+    """Kill the local MinIO unless it has just started or is busy, and return whether it was killed.
+
+    `fenced`: another node has blocked this server, so it is killed even if busy.
+    """
     done = subprocess.run(
         [
             "systemctl",
@@ -624,7 +640,7 @@ def main() -> None:
     with open(sys.argv[1], encoding="utf-8") as stream:
         settings = json.load(stream)
     servers, before = settings["servers"], versions()
-    # Restore the servers that nginx was avoiding before the script re-executed itself.
+    # Read the marker files of the servers that nginx avoids, so that this state survives when the script restarts itself.
     away = set(os.listdir(settings["returning"]))
     watch, voice = Watch(settings, away=away, left_out=set(away)), speak(settings)
     peers = {
@@ -637,7 +653,7 @@ def main() -> None:
     lift()
     signal.signal(signal.SIGTERM, lambda *_arguments: sys.exit(0))
     try:
-        # A probe of an unreachable host may still be pending when the next round starts.
+        # Three threads per server, because a probe of an unreachable host can still be running when the next probe cycle starts.
         with ThreadPoolExecutor(3 * len(servers)) as pool:
             while versions() == before:
                 begin = time.monotonic()
@@ -646,7 +662,7 @@ def main() -> None:
     finally:
         if watch.fenced:
             lift()
-    # Use exec to keep the PID. To systemd, an exit and restart would look like a crash.
+    # The script or its settings changed, so restart with exec, which keeps the PID. To systemd, an exit would look like a crash.
     os.execv(sys.executable, [sys.executable, *sys.argv])
 
 
@@ -662,7 +678,7 @@ def speak(settings: Mapping[str, Any]) -> Voice | None:
     try:
         voice = Voice(port)
     except OSError as error:
-        # Keep running without the port, so that a hung local server is still killed. The other nodes only lose this node's vote on blocking a server.
+        # Keep running although the port cannot be opened, so that a hung local MinIO is still killed. This node then cannot vote on blocking another server.
         say(
             f"cannot listen on port {port} to tell the other watchdogs which servers this node cannot reach: {error}. Free the port or set minio_watchdog_vote_port"
         )
@@ -695,7 +711,7 @@ def look(
 
     asked = {name: pool.submit(question, name) for name in servers}
     watch.note({name: answered(future, peers.get(name)) for name, future in asked.items()}, drained)
-    # Report the unreachable servers before acting, because the other nodes may be about to vote on blocking one.
+    # Send the list of unreachable servers to the other watchdogs first, because they might be waiting for this node's vote to block one.
     tell(watch.unreachable, watch.fenced)
     views = {name: peer.says("unreachable") for name, peer in peers.items()}
     if balancer:
@@ -705,7 +721,7 @@ def look(
             drained,
         )
     leave_out(watch, watch.returning(drained, balancer["groups"]) if balancer else set())
-    # Kill the local server if another node has fenced it, since its pending writes are stale. Such a node also refuses our probes.
+    # Kill the local MinIO if another node has blocked it as hung (that node then also refuses our probes). Its pending writes could overwrite newer data.
     if own and any(
         own in (peer.says("fenced") or [])
         for name, peer in peers.items()
@@ -747,7 +763,10 @@ def described(path: str | None) -> dict[str, Any] | None:
 
 
 def leave_out(watch: Watch, wanted: set[str]) -> None:
-    """Write a marker file for each server to avoid. nginx checks them on each request, without a reload. systemd removes them on exit."""
+    """Make nginx avoid exactly the servers in `wanted`, with one marker file for each.
+
+    nginx checks the files on each request, without a reload. systemd removes them when the watchdog exits.
+    """
     for name in sorted(wanted - watch.left_out):
         with open(os.path.join(watch.settings["returning"], name), "w", encoding="utf-8"):
             pass
@@ -786,7 +805,7 @@ def act(watch: Watch, verb: str, name: str) -> None:
         watch.fenced = None
         lift()
         if watch.settings["balancer"]:
-            # Unblock the server at once for the local MinIO, but keep client requests away from it until it is healthy.
+            # The local MinIO can connect to the unblocked server at once, but nginx sends it no client requests until it is healthy.
             watch.away.add(name)
         say(
             f"lifted the fence: connections to server {name} are allowed, because "

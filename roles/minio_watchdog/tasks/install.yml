@@ -1,5 +1,5 @@
 ---
-# A running watchdog restarts itself when its script or settings change.
+# No handler is needed: a running watchdog restarts itself when its script or settings change.
 - name: install | Install the watchdog's packages, files and systemd unit
   oracle1.minio.host:
     packages: "{{ __minio_watchdog_packages }}"

@@ -11,17 +11,17 @@ __minio_watchdog_packages: [nftables, "{{ {'RedHat': 'iproute'}[ansible_facts.os
 __minio_watchdog_limits:
   # Timeout of a liveness probe in seconds. Each server is probed once a second, and again at once after a timeout.
   timeout: 1.5
-  # Consecutive failed TCP connections to a host, at five a second, before the other hosts fence its server (block connections to it).
+  # Number of consecutive failed TCP connections to a host (five attempts a second) after which the other hosts block connections to its MinIO server.
   gone_after: 5
-  # Consecutive probe timeouts before the server's own node kills it.
+  # Number of consecutive probe timeouts after which the watchdog kills the MinIO server on its own node.
   kill_after: 3
-  # Consecutive probe timeouts before the other hosts fence the server, with minio_watchdog_fence.
+  # Number of consecutive probe timeouts after which the other hosts block connections to a hung MinIO server, if minio_watchdog_fence is true.
   fence_after: 4
-  # Consecutive successful probes before a node unblocks a fenced server. Higher than kill_after, so that the server is killed first. Hosts that are only load
-  # balancers use `settle` instead.
+  # Number of consecutive successful probes after which a node allows connections to a blocked MinIO server again. It is above kill_after, so that the hung
+  # process is killed first. Hosts that are only load balancers use `settle` instead.
   lift_after: 5
-  # Consecutive probes, one a second, in which a returning server must report write quorum before load balancers use it again.
-  # For the patched server 5 are enough.
+  # Number of consecutive probes (one a second) in which a MinIO server that was down must report write quorum before load balancers use it again. A build with
+  # this collection's patches needs only 5.
   settle: 17
   # Clock skew in seconds, against all other servers, at which load balancers stop using a server. 0 disables the check.
   # Use at least 5: the Date header has whole seconds, and responses can be late.

@@ -26,7 +26,8 @@ minio_awx_ssh_key_file: ""
 # The credential in AWX (of the type Vault) with which jobs decrypt files, such as TLS keys. Empty for none.
 minio_awx_vault_credential: ""
 
-# Whether to overwrite the secrets stored in AWX, including those of the notification. AWX never returns secrets, so changes cannot be detected.
+# Whether to overwrite the secrets stored in AWX, including those in minio_awx_notification. Set it after changing a secret: AWX
+# never returns secrets, so the playbook cannot detect the change.
 minio_awx_update_secrets: false
 
 # Notification for failed jobs and for upgrades that await approval, in the format of awx.awx.notification_template:

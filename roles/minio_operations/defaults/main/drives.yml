@@ -5,5 +5,5 @@
 minio_topology_host: ""
 minio_topology_drive: ""
 
-# Allow replacing a healthy drive. The old drive is unmounted, but not wiped.
+# Whether replace_drive.yml is allowed to replace a drive that still works. The old drive is unmounted, but not wiped.
 minio_topology_healthy: false

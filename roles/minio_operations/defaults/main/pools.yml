@@ -10,9 +10,10 @@ minio_topology_fill_limit: 85
 # Cancel a running decommission or rebalance instead of starting one.
 minio_topology_stop: false
 
-# Confirm that no client writes. Writes can be lost while MinIO moves objects (docs/topology.md). Reads can continue.
+# Set to true to confirm that all clients have stopped writing. Writes can be lost while MinIO moves objects between pools
+# (docs/topology.md). Reads can continue.
 minio_topology_writes_stopped: false
 
-# Whether to move an outdated copy of an object to .minio.sys/superseded on its drive if another pool has a newer copy. Otherwise MinIO would bring the outdated
-# copy back when it moves the pool's objects.
+# Whether to move an object's outdated copy out of the way (to .minio.sys/superseded on its drive) if another pool has a newer copy. Otherwise a decommission or
+# rebalance would bring the outdated copy back.
 minio_topology_set_aside: false

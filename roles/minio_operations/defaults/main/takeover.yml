@@ -19,7 +19,7 @@ minio_move_switch: false
 # is online (`resume`).
 minio_move_tasks: ""
 
-# For move_live.yml: the old cluster's URL as seen from the new hosts, which must stay valid after clients have moved; and whether to
-# remove the site replication.
+# For move_live.yml. minio_move_old_endpoint: the URL at which the new hosts reach the old cluster, even after clients have switched to the new one.
+# minio_move_unlink: whether to end the site replication between the two clusters.
 minio_move_old_endpoint: ""
 minio_move_unlink: false

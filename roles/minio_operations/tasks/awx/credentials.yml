@@ -33,7 +33,7 @@
     update_secrets: "{{ minio_awx_update_secrets | bool }}"
   when: minio_awx_ssh_key_file | length > 0
   vars:
-    # Keep inputs that users entered in AWX, such as a become password.
+    # The inputs that the SSH credential already has in AWX. They are kept, because users might have added some, such as a become password.
     __minio_awx_ssh_known: >-
       {{ __minio_awx_found.credentials | selectattr('name', 'eq', __minio_awx_name ~ ' SSH') | map(attribute='inputs') | first | default({}) }}
     __minio_awx_ssh:

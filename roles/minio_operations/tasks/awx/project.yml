@@ -22,7 +22,7 @@
         scm_branch: "{{ minio_awx_project_branch }}"
         credential: "{{ minio_awx_project_credential or omit }}"
         scm_update_on_launch: true
-        # Sync now: AWX accepts only playbooks that it found in the last project sync.
+        # Sync the project from Git now, because a job template can use only playbooks that AWX found in the last sync.
         update_project: "{{ not ansible_check_mode }}"
         default_environment: "{{ __minio_awx_name if minio_awx_image else omit }}"
 
@@ -33,7 +33,8 @@
         kind: ""
 
     - name: awx | project | Point jobs at the inventory's files
-      # This AWX group passes the inventory's path to the inventory plugin awx_project. Inventory syncs do not delete it.
+      # This group exists only to carry a variable: the inventory's path, which our inventory plugin awx_project reads.
+      # Inventory syncs do not delete the group.
       awx.awx.group:
         name: awx_project
         description: Jobs read hosts and variables from this path in the project, not from this inventory.
@@ -66,7 +67,8 @@
       ansible.builtin.fail:
         msg: "{{ [ansible_failed_result.msg] + __minio_awx_log | oracle1.minio.awx_sync_errors }}"
       vars:
-        # The latest failed sync of this run. Filter by status, because AWX follows an inventory sync with a project sync that succeeds.
+        # The newest failed AWX sync job of this run. The newest job overall would not do: AWX follows a failed inventory sync
+        # with a project sync that succeeds.
         __minio_awx_last: >-
           {{ query('awx.awx.controller_api', 'unified_jobs', query_params={'unified_job_template__name': __minio_awx_name, 'status': 'failed',
           'id__gt': __minio_awx_found.jobs | first | default(0), 'order_by': '-id', 'page_size': 1}) | first | default({}) }}

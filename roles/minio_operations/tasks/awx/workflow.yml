@@ -25,7 +25,7 @@
     label: "{{ __minio_awx_step.name }}"
 
 - name: awx | workflow | Link the workflow nodes
-  # The links between workflow nodes are a separate task, because the module looks up the successors of an approval node in the wrong place.
+  # Link the workflow's nodes only after all exist. When the module creates an approval node, it looks up that node's successors in the wrong place.
   awx.awx.workflow_job_template_node:
     identifier: "{{ __minio_awx_step.name }}"
     workflow_job_template: "{{ __minio_awx_name }} - Upgrade with approval"

@@ -1,5 +1,6 @@
 ---
-# Moves objects that arrived in the pool during its decommission. An upload that began before the decommission still lands in the pool.
+# Decommissions the pool a second time, to move objects that arrived during the first pass. An upload that began before a
+# decommission still ends up in that pool.
 - name: pools | move_rest | Find objects that MinIO would damage
   ansible.builtin.include_tasks: pools/refuse_damage.yml
 

@@ -1,7 +1,7 @@
 ---
 - name: pools | refuse_writes | Require that clients have stopped writing
   ansible.builtin.assert:
-    # Check mode moves nothing, so operators can preview the move before they stop clients.
+    # Check mode needs no confirmation that writes have stopped: it moves no objects, and lets operators preview a decommission or rebalance.
     that: minio_topology_writes_stopped | bool or ansible_check_mode
     quiet: true
     fail_msg: >-

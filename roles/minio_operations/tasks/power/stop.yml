@@ -12,7 +12,7 @@
   vars:
     __minio_power_silent_hours: "{{ minio_stop_hours }}"
 
-# Stopping all nodes during a write can lose both the new object and the one that it overwrites.
+# Let running requests finish first. Stopping all nodes during a write can lose both the new object and the one that it overwrites.
 - name: power | stop | Drain client traffic from the nodes
   ansible.builtin.include_role:
     name: oracle1.minio.minio_lb

@@ -1,5 +1,6 @@
 ---
-# Each new node gets its own SSH key for its source host in the existing cluster. The key can only read files, and is removed at the end of the run.
+# Gives each new node an SSH key for the host of the existing cluster from which it copies data. The key can only read files, and
+# is removed at the end of the run.
 - name: takeover | connect | Install rsync
   oracle1.minio.host:
     packages: [rsync]
@@ -46,7 +47,7 @@
   delegate_to: "{{ minio_move_from.host }}"
   vars:
     ansible_become: false
-    # Allow only the command that rsync runs to send files.
+    # authorized_keys options that restrict the key to `rsync --server --sender`, so that it can only read files.
     __minio_move_permission: >-
       restrict,command="case \"$SSH_ORIGINAL_COMMAND\" in 'rsync --server --sender '*) exec
       {{ '' if __minio_move_machine.stdout_lines[0] == 'root' else 'sudo -n ' }}$SSH_ORIGINAL_COMMAND;; esac"

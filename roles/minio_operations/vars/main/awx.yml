@@ -103,7 +103,7 @@ __minio_awx_given:
   plugins: "{{ lookup('ansible.builtin.config', 'INVENTORY_ENABLED') }}"
   hosts: "{{ dict(groups['minio_server'] | zip(groups['minio_server'] | map('extract', hostvars) | map(attribute='ansible_host', default=''))) }}"
 
-# Objects that other objects refer to and that do not exist in AWX yet.
+# The AWX objects that do not exist yet, although others refer to them (such as the project). If any is missing, check mode only lists them.
 __minio_awx_missing: >-
   {{ __minio_awx_found | oracle1.minio.awx_missing(__minio_awx_name, __minio_awx_credentials,
   __minio_awx_templates | map(attribute='name') + ['Upgrade with approval'], image=minio_awx_image is truthy, notification=minio_awx_notification is truthy) }}

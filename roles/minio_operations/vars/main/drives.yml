@@ -3,7 +3,7 @@ __minio_topology_name: "{{ minio_topology_host }}:{{ minio_topology_drive }}"
 # The mount points of the node whose drives are being replaced (minio_topology_host).
 __minio_topology_paths: >-
   {{ (hostvars[minio_topology_host] | default({})).minio_server_drives | default([]) | map(attribute='path') | map('regex_replace', '/$', '') | list }}
-# The node's drives as host:path, and the fault tolerance of their erasure sets without them.
+# The drives of the node to replace, as host:path. The next variable says how many more drives each erasure set can lose without them.
 __minio_topology_node_drives: "{{ __minio_topology_paths | map('regex_replace', '^', minio_topology_host ~ ':') | list }}"
 __minio_topology_margins: "{{ __minio_topology | oracle1.minio.set_margins(__minio_topology_cluster.info, __minio_topology_node_drives) }}"
 

@@ -4,8 +4,8 @@ __minio_topology_change: "{{ __minio_topology | oracle1.minio.pool_change(__mini
 __minio_topology_room: >-
   {{ __minio_topology_cluster.info | oracle1.minio.pool_room(minio_topology_pool | int, minio_topology_fill_limit | float) }}
 
-# Inputs for the check that objects can safely move: the operation, the nodes of the source pool, and the content of the drives. The drives of all pools are
-# read, because each pool's copy of the cluster's settings is compared.
+# Inputs of the check that a decommission or rebalance would damage no object: the operation, the nodes whose objects move, and the content of the drives. All
+# pools are read, because the check also compares their copies of the cluster's settings.
 __minio_topology_motion: decommission
 __minio_topology_leaving: "{{ minio_server_pools[minio_topology_pool | int - 1].hosts }}"
 __minio_topology_pool_drives: "{{ (minio_server_pools | selectattr('hosts', 'contains', inventory_hostname) | first).drives }}"
