@@ -23,13 +23,13 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as de
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged, read
 from ansible_collections.oracle1.minio.plugins.plugin_utils._progress import Watched
 
-# The manifest sections that list accounts. Each maps to the option that holds an account's name,
-# and to the prefix of that name in the lookup oracle1.minio.secret, as in "user:ocr".
+# The manifest sections that list accounts: section -> (the option with the account's name, the
+# prefix that the lookup oracle1.minio.secret expects before that name, as in "user:ocr").
 ACCOUNTS = {"users": ("name", "user"), "service_accounts": ("access_key", "service_account")}
 
 
 class ActionModule(Watched):
-    """Displays progress only with -v, because most runs are too short to need it."""
+    """Displays the apply module's progress only with -v, because most runs are short."""
 
     verbosity = 1
 
@@ -53,14 +53,17 @@ class ActionModule(Watched):
                 secrets = derive.from_variables(told, self._templar, self._loader)
                 update = self._templar.template(task_vars.get("minio_secret_update", False))
                 manifest = with_secrets(manifest, secrets, update=boolean(update))
-            # Pass the manifest as one JSON string. That is faster, because Ansible processes every
-            # value of a dict several times.
+            # Pass the manifest to the module as one JSON string. A dict would be slower, because
+            # Ansible processes each of its values several times.
             return {**given, "manifest": json.dumps(manifest, default=str)}
         except (Problem, TypeError, ValueError) as error:
             raise AnsibleError(str(error)) from None
 
     def _text(self, path: str, task_vars: dict[str, Any]) -> str:
-        """Read a controller file, found like `src` of the copy module. Decrypt it if vaulted."""
+        """Read the manifest file. It is searched like `src` of the copy module.
+
+        A file encrypted with ansible-vault is decrypted.
+        """
         file = lookup_loader.get(
             "oracle1.minio.manifest_file", loader=self._loader, templar=self._templar
         )

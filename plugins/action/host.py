@@ -47,7 +47,7 @@ class ActionModule(ActionBase):
             },
             task_vars=task_vars,
         )
-        # Take `changed` from the package module: only it knows whether it installed anything.
+        # Take `changed` from ansible.builtin.package, which alone knows if it installed anything.
         installed = bool(package.get("changed"))
         return {
             **rest,

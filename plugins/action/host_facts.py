@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Records the controller's time around the host_facts module, for the clock skew check.
+"""Runs the module host_facts, and records the controller's time before and after the call.
 
-A registered result has no such timestamps. If the facts are already known, the host is not
-contacted.
+Preflight's clock skew check needs these two timestamps. If the option `known` already has the
+facts, the host is not contacted.
 """
 
 from __future__ import annotations

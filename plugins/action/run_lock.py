@@ -27,9 +27,9 @@ from ansible.utils.display import Display
 
 LEASE, RENEWAL, POLL = 40, 8, 0.25
 BUSY = 75
-# The script that takes, renews and releases the lock. It is a shell script, because modules cannot
-# run once ansible-playbook has removed its temporary files. The lock file has three lines: the
-# run's ID, the host's uptime at which the lease expires, and the owner.
+# The shell script that takes, renews and releases the lock against concurrent runs. A module could
+# not release the lock, because by then ansible-playbook has removed its temporary files. The lock
+# file has three lines: the run's ID, the host's uptime at which the lock expires, and the owner.
 SCRIPT = f"""
 umask 077; mkdir -p "${{1%/*}}" && exec 9<"${{1%/*}}" && flock -w 10 9 || exit 1
 now=$(cut -d. -f1 /proc/uptime); id=; expires=0
@@ -42,7 +42,7 @@ printf '%s\\n%s\\n%s\\n' "$2" $((now + {LEASE})) "$owner" >"$1"
 
 
 def owner(variables: dict[str, Any]) -> str:
-    """Describe the run's user, playbook and start time.
+    """Describe who holds the lock: this run's playbook, user and start time.
 
     Other command line arguments are omitted, because they may contain secrets.
     """
@@ -115,7 +115,7 @@ class ActionModule(ActionBase):
         return {**result, "held": True, "waited": answer["waited"]}
 
     def _call(self, lock: list[str], text: str) -> dict[str, Any]:
-        """Take or renew the lock for the owner described in `text`. An empty `text` releases it."""
+        """Take or renew the run lock on the host for the owner `text`, or release it if empty."""
         return self._low_level_execute_command(shlex.join(["sh", "-c", SCRIPT, "sh", *lock, text]))
 
     def _take(self, lock: list[str], text: str, timeout: int) -> dict[str, Any]:
@@ -151,7 +151,7 @@ class ActionModule(ActionBase):
             os._exit(0)
 
     def _try(self, lock: list[str], text: str) -> None:
-        """Renew or release the lock, and ignore errors because the host may be rebooting."""
+        """Renew or release the run lock. Ignore errors, because the host could be rebooting."""
         with contextlib.suppress(AnsibleError, OSError):
             signal.alarm(LEASE // 2)
             self._call(lock, text)

@@ -56,12 +56,13 @@ from ansible.plugins.callback import CallbackBase
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _drift as drift
 
-# Names of the apply module. Its changes are reported for the cluster, not for a host.
+# The two names under which a task can call the module `apply`, which manages buckets and users. The
+# drift report lists that module's changes under "cluster" instead of a host name.
 CLUSTER = ("oracle1.minio.apply", "apply")
 
 
 class CallbackModule(CallbackBase):
-    """Collect task results and write the report at the end of the run."""
+    """Collects the results of a check mode run, and writes the drift report at its end."""
 
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "aggregate"

@@ -15,7 +15,10 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest i
 
 
 def _short_form(key: str, kind: str) -> dict[str, Any]:
-    """Document the short form for granting bucket access, which only the manifest has."""
+    """Build the documentation of the manifest option that grants access to buckets by name.
+
+    An example of that option is `buckets: {backups: read-write}`. The modules do not have it.
+    """
     becomes = (
         f"It becomes the policy C(buckets-{kind}-NAME), which is attached in addition to "
         f"O(manifest.{key}[].policies), and removed together with the {kind}."
@@ -36,7 +39,7 @@ def _short_form(key: str, kind: str) -> dict[str, Any]:
 
 
 def _described(key: str, resource: Resource) -> dict[str, Any]:
-    """Document one manifest section, such as buckets, with the option docs of its module."""
+    """Build the documentation of one manifest section, such as `buckets`, from its module's."""
     module = importlib.import_module(
         f"ansible_collections.oracle1.minio.plugins.modules.{resource.kind}"
     )
@@ -85,7 +88,7 @@ def _described(key: str, resource: Resource) -> dict[str, Any]:
 
 
 class ModuleDocFragment:
-    """The manifest option.
+    """Documentation of the option `manifest`, which lists the desired buckets, users and so on.
 
     Generated from the modules' documentation, so that each option is described only once.
     """

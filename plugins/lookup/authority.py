@@ -97,8 +97,6 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._former import Files
 
 
 class LookupModule(LookupBase):
-    """Derive the CA or the backup key pair."""
-
     def run(
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
     ) -> list[dict[str, Any]]:

@@ -55,8 +55,6 @@ from ansible.plugins.lookup import LookupBase
 
 
 class LookupModule(LookupBase):
-    """Validate the certificate, key and CA files."""
-
     def run(
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
     ) -> list[dict[str, Any]]:
@@ -66,7 +64,7 @@ class LookupModule(LookupBase):
                 return [{"problems": [], "warnings": []}]
             problems, warnings = self._validate(given)
         except AnsibleUndefinedVariable:
-            # Preflight reports undefined variables separately.
+            # Skip the certificate check. Another preflight check reports the undefined variable.
             return [{"problems": [], "warnings": []}]
         return [{"problems": problems, "warnings": warnings}]
 
@@ -90,8 +88,8 @@ class LookupModule(LookupBase):
             )
         )
         if shown and not shown.startswith(directory):
-            # This load balancer serves clients a separate certificate, so the host's certificate
-            # need not cover the names that clients use.
+            # minio_lb_certificate gives this load balancer a separate certificate for clients. So
+            # the host's own certificate need not cover the API endpoints or the domain.
             endpoints, domain = [], ""
         names, others = _certificates.asked(
             given["inventory_hostname"],
@@ -105,7 +103,7 @@ class LookupModule(LookupBase):
         return _certificates.validate(files, names, others)
 
     def _read(self, path: str) -> bytes | str | None:
-        """Return the decrypted content, an error message, or None if the file is missing."""
+        """Return the file's decrypted bytes, the read error as a str, or None if missing."""
         place = os.path.realpath(os.path.expanduser(path))
         if not path or not os.path.isfile(place):
             return None

@@ -46,7 +46,8 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest_file impor
 )
 
 _VAULT = b"$ANSIBLE_VAULT"
-# Factor by which ansible-vault enlarges a file: it hex-encodes twice and adds line breaks.
+# Factor by which ansible-vault enlarges a file, because it hex-encodes twice and adds line breaks.
+# The size limit for an encrypted manifest file is raised by this factor.
 _VAULT_GROWTH = 4.1
 
 
@@ -66,6 +67,7 @@ class LookupModule(LookupBase):
             growth = _VAULT_GROWTH if file.read(len(_VAULT)) == _VAULT else 1
         if os.path.getsize(found) > MAX_BYTES * growth:
             raise AnsibleError(f"{path}: {TOO_LARGE}")
-        # Latin-1 preserves the raw bytes, in case the file is not UTF-8.
+        # Ansible's loader returns text. Decoding and encoding as Latin-1 recovers the file's exact
+        # bytes, even if it is not UTF-8.
         content = self._loader.get_text_file_contents(found, encoding="latin-1").encode("latin-1")
         return content.decode("utf-8", "surrogateescape")

@@ -55,7 +55,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.options i
 
 
 class Resolved(Mapping[str, Any]):
-    """A mapping that evaluates each variable's template on access."""
+    """A view of Ansible variables that evaluates a variable's Jinja template when it is read."""
 
     def __init__(self, variables: Mapping[str, Any], templar: Any) -> None:
         self.variables, self.templar = variables, templar
@@ -71,8 +71,6 @@ class Resolved(Mapping[str, Any]):
 
 
 class LookupModule(LookupBase):
-    """Collect the current host's variables."""
-
     def run(
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
     ) -> list[dict[str, Any]]:

@@ -56,8 +56,6 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as de
 
 
 class LookupModule(LookupBase):
-    """Derive one secret for each name, such as "root" or "user:ocr"."""
-
     def run(
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
     ) -> list[str]:

@@ -52,15 +52,16 @@ from ansible.plugins.lookup import LookupBase
 
 
 class _Variables(dict[str, Any]):
-    """A dict whose deep copy is shallow, so that Ansible's lookup does not copy the values."""
+    """A dict that turns deepcopy into a shallow copy, to speed up Ansible's template lookup.
+
+    That lookup deep-copies all the variables that it is given.
+    """
 
     def __deepcopy__(self, memo: object) -> dict[str, Any]:
         return dict(self)
 
 
 class LookupModule(LookupBase):
-    """Render a template with the lookup ansible.builtin.template."""
-
     def run(
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
     ) -> list[str]:

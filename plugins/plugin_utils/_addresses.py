@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The addresses at which hosts reach each other."""
+"""Filters that choose the address at which other hosts or the controller reach a host."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def is_ip(address: str) -> bool:
 
 
 def peer_address(variables: Mapping[str, Any], outside: bool = False) -> str:
-    """The address at which other hosts reach the host with these variables.
+    """The address at which the other hosts reach a host, chosen from that host's variables.
 
     The first that applies: the VPN address (unless `outside`), minio_address, ansible_host if it
     is a non-loopback IP address, the inventory name.
@@ -45,7 +45,7 @@ def host_addresses(
     answers: Iterable[Mapping[str, Any]],
     written: Container[str] = (),
 ) -> dict[str, list[str]]:
-    """Each host's source IP addresses, for firewall rules. An empty list means unknown.
+    """The IP addresses that each host connects from, for firewall rules. Empty if unknown.
 
     `answers`: one host's DNS results, as in `peers` of the module host_facts.
     `written`: hosts whose default address is in /etc/hosts, or is added later in this run.
@@ -68,7 +68,7 @@ def host_addresses(
 def vpn_hosts(
     hosts: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]], secrets: Iterable[str]
 ) -> list[dict[str, str]]:
-    """Each host with its addresses and its key secret, as input for the filter `wireguard`.
+    """List each host's name, addresses and key secret, to build the WireGuard configuration.
 
     An endpoint must be an IP address, because node names resolve to VPN addresses. Raises
     ValueError if a host's IP address is unknown.
@@ -95,7 +95,7 @@ def _defaults(facts: Mapping[str, Any]) -> list[Mapping[str, Any]]:
 
 
 def entry_address(variables: Mapping[str, Any]) -> str:
-    """The address at which the controller reaches the services of the host with these variables.
+    """The address at which the controller reaches a host's services, such as the MinIO API.
 
     That is ansible_host. If ansible_host is a forwarded local port, minio_address is preferred.
     """
@@ -105,7 +105,7 @@ def entry_address(variables: Mapping[str, Any]) -> str:
 
 
 def own_networks(facts: Mapping[str, Any]) -> list[str]:
-    """The networks of the host's default addresses, such as 198.51.100.0/24."""
+    """The subnets of the host's default IPv4 and IPv6 addresses, such as 198.51.100.0/24."""
     return [
         str(ipaddress.ip_network(f"{default['address']}/{default['prefix']}", strict=False))
         for default in _defaults(facts)

@@ -22,7 +22,8 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.topology i
 
 Server = Mapping[str, Any]
 
-# MinIO environment variables that are not copied, because the role minio_server sets them.
+# MinIO environment variables that adopt.yml does not copy from the existing cluster into the new
+# inventory, because the role minio_server sets them itself.
 _WRITTEN = frozenset(
     "MINIO_" + name
     for name in (
@@ -30,7 +31,8 @@ _WRITTEN = frozenset(
         "UPDATE_MINISIGN_PUBKEY STORAGE_CLASS_STANDARD STORAGE_CLASS_INLINE_BLOCK"
     ).split()
 )
-# MinIO environment variables that would be wrong in the new deployment, each with the reason.
+# MinIO environment variables that adopt.yml drops from the existing cluster's settings, because
+# they would be wrong afterwards. Each maps to the reason that the user is shown.
 _LEFT_OUT = {
     "MINIO_SERVER_URL": "it points to the old address",
     "MINIO_BROWSER_REDIRECT_URL": "it points to the old address",
@@ -38,7 +40,8 @@ _LEFT_OUT = {
     "MINIO_PROMETHEUS_JOB_ID": "it belongs to the old Prometheus",
     "MINIO_PROMETHEUS_AUTH_TYPE": "this collection's Prometheus scrapes metrics with a token",
 }
-# Prefixes of variables that only the entrypoint scripts of container images read.
+# Prefixes of MINIO_* variables that adopt.yml drops from the existing cluster's settings, because
+# only the entrypoint scripts of container images read them.
 _SCRIPTS = (
     "MINIO_DISTRIBUTED_",
     "MINIO_DEFAULT_BUCKETS",
@@ -49,7 +52,8 @@ _SCRIPTS = (
     "MINIO_DATA_DIR",
     "MINIO_FORCE_NEW_KEYS",
 )
-# Ansible connection variables to copy into the inventory. Passwords are excluded.
+# Ansible connection variables that adopt.yml copies into the inventory that it generates. Passwords
+# are left out.
 _CONNECTION = (
     "ansible_host",
     "ansible_port",
@@ -162,8 +166,8 @@ def literal(value: Any) -> str:
     if re.fullmatch(r"[A-Za-z/][\w./-]*", text, re.ASCII) and yaml.safe_load(text) == text:
         return text
     quoted = yaml.safe_dump(text, default_style='"', width=float("inf")).strip()
-    # Add !unsafe only if the text has Jinja syntax, because Ansible reads !unsafe "123" as a
-    # number.
+    # The YAML tag !unsafe stops Ansible from templating the text. Add it only if the text has Jinja
+    # syntax, because Ansible reads !unsafe "123" as a number.
     return quoted if escaped(text) == text else f"!unsafe {quoted}"
 
 
@@ -179,7 +183,7 @@ def _vault_names(settings: Sequence[str]) -> dict[str, str]:
 
 
 def _source(server: Server, paths: Sequence[str]) -> dict[str, Any]:
-    """The value of minio_move_from: the source host, service and directories of a node's data."""
+    """Build a new node's minio_move_from: the old host, service and directories with its data."""
     return {
         "host": server["machine"],
         "deployment": server["drives"][0]["format_json"]["deployment_id"],
@@ -200,14 +204,14 @@ def _settings(environment: Mapping[str, str]) -> dict[str, str]:
 
 
 def _place(drive: Mapping[str, Any]) -> int:
-    """The drive's position in its pool, according to format.json."""
+    """The drive's position in its pool, according to MinIO's format.json on the drive."""
     content = drive["format_json"] or {"sets": [], "this": ""}
     ids = [identifier for members in content["sets"] for identifier in members]
     return ids.index(content["this"]) if content["this"] in ids else len(ids)
 
 
 def _check_cluster(found: Mapping[str, Sequence[Server]], servers: Sequence[Server]) -> list[str]:
-    """Reasons why the cluster cannot be adopted, each with its fix."""
+    """List why this collection cannot take over the existing cluster, each reason with its fix."""
     idle = [machine for machine, several in found.items() if not several]
     if idle:
         return [
@@ -280,7 +284,7 @@ def _check_new_hosts(servers: Sequence[Server], hosts: Sequence[str]) -> list[st
 
 
 def _check_in_place(servers: Sequence[Server]) -> list[str]:
-    """Reasons why the cluster cannot be adopted on its current hosts."""
+    """List why this collection cannot take over the existing cluster without moving it."""
     move = "list new hosts in minio_adopt_hosts"
     machines = [server["machine"] for server in servers]
     problems = [

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The private CA, derived from the master secret, and the progress of a CA rotation.
+"""Derive the cluster's private CA from the master secret, and plan the phases of a CA rotation.
 
 A generation is one version of the CA. Nothing is stored on the controller: the files on the hosts
 show which generations are trusted, and which one signs.
@@ -43,7 +43,7 @@ PHASES = ("keep", "trust", "issue", "drop")
 
 @dataclass(frozen=True)
 class KeyPair:
-    """A self-signed certificate and its key in PEM, and the key identifier as aa:bb:..."""
+    """A self-signed certificate and its private key in PEM, with the key's X.509 identifier."""
 
     certificate: str
     key: str
@@ -52,10 +52,14 @@ class KeyPair:
 
 @functools.lru_cache(maxsize=16)
 def key_pair(master: str, cluster: str, purpose: str, name: str, generation: int) -> KeyPair:
-    """Derive a P-384 key and a self-signed certificate. With the purpose `ca` it is a CA."""
+    """Derive a P-384 key and a self-signed certificate from the master secret.
+
+    With the purpose `ca`, the certificate is a CA certificate.
+    """
     if MISSING:
         raise ValueError(MISSING)
-    # FIPS 186-5, A.2.1: 64 more bits than the curve order make the modulo bias negligible.
+    # Derive 56 bytes for the 48-byte private key. The 64 extra bits make the bias of the modulo
+    # below negligible (FIPS 186-5, A.2.1).
     number = int.from_bytes(derive.octets(master, 56, cluster, purpose, "key", generation), "big")
     key = ec.derive_private_key(number % (P384_ORDER - 1) + 1, ec.SECP384R1())
     identifier = x509.SubjectKeyIdentifier.from_public_key(key.public_key())
@@ -79,7 +83,7 @@ def key_pair(master: str, cluster: str, purpose: str, name: str, generation: int
 
 
 def authority(master: str, cluster: str, generation: int) -> KeyPair:
-    """Derive the cluster's CA in the given generation (key version).
+    """Derive the cluster's CA. `generation` is the CA's version, which each rotation increases.
 
     Each generation has its own subject, because some clients confuse two CAs with the same name.
     """
@@ -149,7 +153,7 @@ def _plain(private: Any) -> str:
 
 @dataclass(frozen=True)
 class Host:
-    """The CA versions that a host trusts, and the version that issued its certificate.
+    """The state of one host in a CA rotation: which CA versions it trusts, and which signed it.
 
     `foreign`: the names of the other CAs that it trusts.
     """
@@ -162,7 +166,10 @@ class Host:
 def host_certificates(
     hosts: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]]
 ) -> dict[str, Any]:
-    """The installed certificates of each host, from this run's facts. Skips hosts without facts."""
+    """Map each host to its installed TLS certificates, from the facts gathered in this run.
+
+    Hosts without facts are left out.
+    """
     found = {}
     for host in hosts:
         variables = hostvars[host]
@@ -180,8 +187,9 @@ def plan(
     phase: str = "keep",
     former: KeyPair | None = None,
 ) -> dict[str, Any]:
-    """Decide which CAs the hosts trust and which one signs. See plugins/lookup/authority.py.
+    """Decide which versions of the CA the hosts must trust, and which one signs certificates.
 
+    plugins/lookup/authority.py documents the result.
     `hosts`: the PEM texts `ca` and `certificate` of each host, "" for a missing file.
     `former`: the CA of release 0.1.0, which counts as generation 0.
     """
@@ -190,8 +198,9 @@ def plan(
         return former if former and number == 0 else authority(master, cluster, number)
 
     seen = {name: _host(files, make, generation) for name, files in (hosts or {}).items()}
-    # The CA versions to trust. A call without hosts builds the CA bundle for clients, which also
-    # has the previous version in case a rotation is in progress.
+    # The CA versions to trust: those that the hosts trust now, or else the configured version. A
+    # call without hosts builds the CA bundle for clients. That bundle also has the previous
+    # version, in case a rotation is in progress.
     trusted = set().union(*(host.trusted for host in seen.values())) or {
         generation,
         generation if hosts else 0 if former and generation < 3 else max(generation - 1, 1),
@@ -217,10 +226,10 @@ def plan(
         "bundle": "".join(make(number).certificate for number in sorted(trusted)),
         "trusted": sorted(trusted),
         "signs": signs,
-        # The rotation phases that must still run. An interrupted run may have installed files that
-        # the services have not loaded, so a phase is repeated until the next one has started on
-        # some host. Otherwise servers might reject each other's certificates, or load balancers
-        # might still present old ones.
+        # `due` says which phases of a CA rotation must still run. An interrupted run can leave
+        # files that the services have not loaded yet, so a phase is repeated until the next phase
+        # has started on some host. Otherwise servers could reject each other's certificates, or
+        # load balancers could still present old ones.
         "due": {
             "trust": late or any(generation not in host.trusted for host in seen.values()),
             "issue": late or (bool(seen) and not started),
@@ -287,7 +296,7 @@ def _host(files: Mapping[str, str], make: Callable[[int], KeyPair], newest: int)
 
 
 def _generation(certificate: Any, make: Callable[[int], KeyPair]) -> int | None:
-    """The generation (key version) of a CA certificate, or None if another CA issued it."""
+    """Which version of the cluster's CA this certificate is, or None for an unrelated CA."""
     if make(0).certificate == _pem(certificate):
         return 0
     names = certificate.subject.get_attributes_for_oid(x509.NameOID.COMMON_NAME)

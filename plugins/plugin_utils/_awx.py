@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Build AWX surveys and credentials, and validate the settings of awx.yml."""
+"""Filters for awx.yml: build AWX survey and credential definitions, and validate settings."""
 
 from __future__ import annotations
 
@@ -17,7 +17,8 @@ from ._derive import MASTER
 # AWX returns this placeholder instead of a secret. Sending it back keeps the stored secret.
 ENCRYPTED = "$encrypted$"
 INVENTORY_PLUGIN = "oracle1.minio.awx_project"
-# Phrase in the log of a failed AWX project or inventory sync -> the fix. The first match wins.
+# Fixes for a failed AWX project or inventory sync, keyed by a phrase in the sync's error log. The
+# first match is shown to the user.
 _SYNC_FIXES = {
     "galaxy": (
         "AWX installs requirements.yml from Ansible Galaxy whenever it fetches the project. If it "
@@ -55,7 +56,7 @@ def survey(questions: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
 
 
 def credential_type(names: Iterable[str]) -> dict[str, Any]:
-    """Build an AWX credential type that injects each secret as an extra variable of its name."""
+    """Build an AWX credential type that passes each named secret to jobs as an extra variable."""
     names = list(names)
     return {
         "inputs": {
@@ -71,7 +72,10 @@ def credential_type(names: Iterable[str]) -> dict[str, Any]:
 def inputs(
     wanted: Mapping[str, Any], known: Mapping[str, Any], update_secrets: bool = False
 ) -> dict[str, Any]:
-    """Merge `wanted` over the inputs stored in AWX. Keep stored secrets unless `update_secrets`."""
+    """Merge the `wanted` input fields of an AWX credential over the `known` ones in AWX.
+
+    Secrets that AWX already stores are kept, unless `update_secrets` is true.
+    """
     return {
         **known,
         **{
@@ -88,7 +92,10 @@ def problems(
     organization: str,
     found: Iterable[Mapping[str, Any]],
 ) -> list[str]:
-    """Validate secrets, inventory path and organisation. Messages give the fix, never a secret."""
+    """Check that AWX can use the secrets, inventory path and organisation given to awx.yml.
+
+    Each returned message has the fix, and none contains a secret.
+    """
     said = [
         f"the secret {name} looks like a number, date or boolean. AWX would convert it, and jobs "
         "would get a different secret. Choose a value that YAML reads as a string"
@@ -159,7 +166,7 @@ def missing(
     image: bool,
     notification: bool,
 ) -> list[str]:
-    """The AWX objects that do not exist yet, although other AWX objects refer to them.
+    """List the objects (project, inventory, credentials and so on) that AWX does not have yet.
 
     `found`: the objects in AWX, by kind. `name`: the name of this cluster's objects in AWX.
     `credentials`: full names. `templates`: names without the cluster's prefix.
@@ -185,7 +192,7 @@ def missing(
 
 
 def sync_errors(log: str) -> list[str]:
-    """The error lines in the log of a failed project or inventory sync, and a fix if known."""
+    """Extract the error lines from the log of a failed AWX sync, and add a fix if one is known."""
     lines = re.sub(r"\x1b\[[0-9;]*m", "", log).splitlines()
     errors = [line for line in lines if re.search("(?i)error|fatal|fail|decrypt", line)]
     for pattern, fix in _SYNC_FIXES.items():
@@ -206,16 +213,16 @@ def _has_environment(found: Mapping[str, Any]) -> bool:
 def _check_other_cluster(
     found: Mapping[str, Any], name: str, given: Mapping[str, Any]
 ) -> list[str]:
-    """Report a problem if the AWX objects with this name belong to another cluster."""
-    # Skip the check if the AWX inventory has no hosts. No sync has succeeded yet then, and the user
-    # must be able to correct a wrong inventory path.
+    """Report a problem if the AWX project and inventory called `name` are another cluster's."""
+    # If AWX has no hosts for this cluster yet, no inventory sync has succeeded. Report nothing
+    # then, so that the user can still correct a wrong inventory path.
     if not (found["sources"] and found["projects"] and found["hosts"]):
         return []
     path, url = found["sources"][0]["source_path"], found["projects"][0]["scm_url"]
     old, new = PurePosixPath(path), PurePosixPath(given["inventory"])
     same_path = old in (new, new.parent) or old.parent == new
-    # If the repository URL has changed, treat it as the same cluster as long as one host in AWX
-    # still has its ansible_host.
+    # Decide whether AWX's project is this Git repository. It is if the URL is equal, or, after a
+    # change of URL, if a host in AWX has the same ansible_host as in this inventory.
     same_repository = url == given["project_url"] or any(
         (yaml.safe_load(str(host["variables"])) or {}).get("ansible_host", "")
         == given["hosts"][host["name"]]
@@ -233,7 +240,7 @@ def _check_other_cluster(
 
 
 def _survives_yaml(name: str, secret: str) -> bool:
-    """Whether AWX's YAML parsing leaves a secret usable.
+    """Whether a secret is still usable after AWX has passed it to a job as unquoted YAML.
 
     A secret that consists of digits is usable, unless it is the master secret.
     """

@@ -42,7 +42,7 @@ def validate(
     other_names: Mapping[str, str] | None = None,
     now: dt.datetime | None = None,
 ) -> tuple[list[str], list[str]]:
-    """Validate a host's certificate, key and CA bundle, and return problems and warnings.
+    """Validate a host's TLS certificate, key and CA bundle. Return (problems, warnings).
 
     `files`: path and content by variable. The content is None for a missing file, or a string with
     the error for an unreadable one.
@@ -88,7 +88,7 @@ def asked(
     floating: str = "",
     domain: str = "",
 ) -> tuple[dict[str, str], dict[str, str]]:
-    """The names required and recommended in a host's certificate, each with the reason.
+    """Return the names that a host's TLS certificate must cover, and those that it should.
 
     `shared`, `endpoints`, `floating` and `domain` are minio_tls_shared_name, minio_api_endpoint,
     minio_lb_address and minio_domain.
@@ -133,7 +133,7 @@ def asked(
 
 
 def _text(variable: str, path: str, content: bytes | str | None) -> bytes:
-    """Return the content if it is PEM, else raise UnusableFile."""
+    """Return a TLS file's content if it is in PEM format. Otherwise raise UnusableFile."""
     if not path:
         raise UnusableFile(
             "the variable is empty; with minio_tls_source: files, set it to a path on the "
@@ -266,7 +266,7 @@ def _may_sign(certificate: Any) -> bool:
 def _check_chain(
     paths: Mapping[str, str], chain: Sequence[Any], trusted: Sequence[Any], problems: list[str]
 ) -> tuple[list[Any], list[str]]:
-    """Return the chain of issuers up to a trusted root CA, and warnings."""
+    """Follow the host certificate's issuers up to a trusted root CA. Return (issuers, warnings)."""
     signers: list[Any] = []
     last = chain[0]
     while not (last in trusted and _signed(last, last)):
@@ -329,7 +329,7 @@ def _check_usage(place: str, certificate: Any) -> list[str]:
 
 
 def _names(certificate: Any) -> set[str]:
-    """The subject alternative names in lower case. Clients ignore the common name."""
+    """The certificate's subject alternative names. Clients ignore its common name."""
     try:
         found = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     except x509.ExtensionNotFound:

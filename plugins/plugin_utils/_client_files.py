@@ -18,19 +18,20 @@ from ._manifest import merged, read
 
 # Name of the mc alias and of the rclone remote.
 ALIAS = "minio"
-# The first line of the file env. A later run recognizes the folder by this marker.
+# The first line of the generated shell file `env`. By this line, a later run of credentials.yml
+# recognizes that it wrote the folder and can overwrite it.
 MARK = "# Written by credentials.yml of oracle1.minio."
 _ENDPOINT = re.compile(r"https?://(?:[A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(?::\d{1,5})?/?")
-# Matches text that cannot be written to an INI file. INI has no escaping, and parsers strip or
-# expand these sequences differently.
+# Matches characters that a value in an INI file, such as an AWS profile, must not contain. INI has
+# no escaping, and parsers strip or expand these characters differently.
 _NOT_INI = re.compile(r"""[\x00-\x1f\x7f]|^[\s"'`#;]|\s$|\s[#;]|%\(""")
 _NOT_INI_WORDS = (
     "characters that are special in INI files (a control character, a leading or trailing space, "
     "a leading quote, '#' or ';' before a word, or '%(')"
 )
-# Environment variables that the generated shell file unsets, because stale values would override
-# the account. Clients that use the AWS SDK for Go v1 (rclone, the Docker registry) also fail with
-# any AWS_CA_BUNDLE, so the AWS profile names the CA instead.
+# Environment variables that the generated shell file `env` unsets, because values left in the
+# user's shell would override the generated settings. AWS_CA_BUNDLE also breaks clients that use the
+# AWS SDK for Go v1 (rclone, the Docker registry), so the generated AWS profile names the CA file.
 _UNSET = "AWS_CA_BUNDLE AWS_ENDPOINT_URL_S3 AWS_PROFILE AWS_DEFAULT_PROFILE AWS_SESSION_TOKEN"
 _ABSENT = {"state": "absent"}
 _CA_VARIABLES = ("SSL_CERT_FILE", "NODE_EXTRA_CA_CERTS", "RCLONE_CA_CERT", "RESTIC_CACERT")
@@ -38,7 +39,10 @@ _CA_VARIABLES = ("SSL_CERT_FILE", "NODE_EXTRA_CA_CERTS", "RCLONE_CA_CERT", "REST
 
 @dataclass(frozen=True)
 class Connection:
-    """Connection settings. ca: PEM, empty for none; home: the folder's path on the client."""
+    """The settings that an S3 client needs to connect to the cluster.
+
+    `ca`: the CA bundle in PEM, or empty. `home`: the path of the generated folder on the client.
+    """
 
     endpoint: str
     region: str
@@ -48,7 +52,7 @@ class Connection:
     home: str
 
     def variables(self) -> dict[str, str]:
-        """The AWS SDK environment variables of the connection, without those for file paths."""
+        """The AWS_* environment variables for this connection's keys, endpoint and region."""
         return {
             "AWS_ACCESS_KEY_ID": self.access_key,
             "AWS_SECRET_ACCESS_KEY": self.secret_key,
@@ -62,8 +66,9 @@ class Connection:
 def folder(
     credential: Any, name: str, path: Any, endpoint: Any, region: str, ca: str, install_dir: Any
 ) -> dict[str, Any]:
-    """Return the client configuration `files` for oracle1.minio.host, or else `problems`.
+    """Plan the folder of S3 client configuration files for one account.
 
+    Returns `files` for the module oracle1.minio.host, and `problems`.
     Messages never contain a secret.
     credential: the credential that credentials.yml shows for `name`.
     path: the folder on the controller.
@@ -93,7 +98,7 @@ def folder(
 
 
 def site_region(settings: Mapping[str, Any], parts: Mapping[str, Any]) -> str:
-    """The region to sign requests for, from MinIO's environment or else from the manifest."""
+    """The cluster's S3 region, from MinIO's environment variables or else from the manifest."""
     site = [entry for entry in merged(read(parts)).get("config", []) if entry.get("name") == "site"]
     named = [
         *(settings.get(f"MINIO_{name}") for name in ("SITE_REGION", "REGION", "REGION_NAME")),
@@ -128,11 +133,12 @@ def _problems(connection: Connection, name: str) -> list[str]:
 
 
 def _occupied(place: Path) -> list[str]:
-    """Reject a folder with unrelated files, so that its content and permissions are not changed."""
+    """Report a problem if the output folder has files that credentials.yml did not write."""
     try:
         if not place.exists() or not any(place.iterdir()):
             return []
-        # An interrupted run can leave only the empty mc directories.
+        # Accept a folder that has nothing but empty directories below mc/. An interrupted run of
+        # credentials.yml leaves it in that state.
         if {found.name for found in place.iterdir()} == {"mc"} and not any(
             found.is_file() for found in place.rglob("*")
         ):
@@ -147,7 +153,7 @@ def _occupied(place: Path) -> list[str]:
 
 
 def contents(connection: Connection) -> dict[str, str]:
-    """The text of each file; empty for a file that should not exist."""
+    """Map each client configuration file to its text. "" means that the file must not exist."""
     return {
         "env": _env(connection),
         ".gitignore": "# This folder holds a secret key.\n*\n",

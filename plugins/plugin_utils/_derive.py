@@ -27,7 +27,7 @@ MASTER, CLUSTER, GENERATIONS = (
 
 
 def octets(master: str, length: int, *label: Any) -> bytes:
-    """HKDF-SHA512 (RFC 5869) of the master secret.
+    """Derive `length` bytes from the master secret and a label, with HKDF-SHA512 (RFC 5869).
 
     Label parts are length-prefixed, so ("a", "bc") differs from ("ab", "c").
     """
@@ -42,7 +42,10 @@ def octets(master: str, length: int, *label: Any) -> bytes:
 
 
 def secret(master: str, cluster: str, name: str, generation: int = 1, length: int = LENGTH) -> str:
-    """Derive an alphanumeric secret. With 16 bits per character, modulo bias is below 0.1 %."""
+    """Derive the alphanumeric secret called `name` from the master secret.
+
+    Each character is chosen from 16 bits, which keeps the modulo bias below 0.1 %.
+    """
     raw = octets(master, 2 * length, cluster, "secret", name, generation)
     return "".join(
         ALPHABET[int.from_bytes(raw[at : at + 2], "big") % len(ALPHABET)]
@@ -51,7 +54,7 @@ def secret(master: str, cluster: str, name: str, generation: int = 1, length: in
 
 
 class Secrets:
-    """The secrets of one cluster by name, such as "root" or "user:ocr"."""
+    """Derives a cluster's passwords and secret keys by name, such as "root" or "user:ocr"."""
 
     def __init__(
         self,
@@ -84,11 +87,11 @@ class Secrets:
 
 
 def from_variables(variables: Mapping[str, Any], templar: Any, loader: Any) -> Secrets:
-    """Build the secrets from the variables of a host or play, and resolve their templates."""
+    """Create a Secrets object from minio_master_secret and the related Ansible variables."""
     master, cluster, generations = (
         templar.template(variables.get(name)) for name in (MASTER, CLUSTER, GENERATIONS)
     )
-    # This lookup also runs outside the roles, where role defaults are undefined. So the default of
-    # minio_cluster_name is repeated below.
+    # The default cluster name "oracle1" is repeated below, because this code also runs outside the
+    # roles, where role defaults are undefined.
     former = Files(variables, templar, loader)
     return Secrets(master, cluster or "oracle1", generations, former)

@@ -10,10 +10,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-# Task arguments and result keys that identify the changed object, in order of preference.
+# The task arguments and result keys from which the drift report takes the name of a changed file or
+# service, in order of preference.
 NAMES = ("path", "dest", "name", "unit")
-# Modules whose diffs can be shown in the report, because they never contain secrets. The value is
-# the object name to show if a diff has no header.
+# Modules whose diffs the drift report can show, because they never contain secrets. Each maps to
+# the label that the report uses for a diff without a header.
 OWN = {
     "oracle1.minio.host": "host",
     "oracle1.minio.lb_drain": "load balancer",
@@ -26,7 +27,7 @@ NONE, ERROR, DRIFT = 0, 1, 2
 
 @dataclass
 class Findings:
-    """The drift and errors collected so far.
+    """The configuration drift and the task errors that a playbook run has found so far.
 
     An entry of `drift` has host, object, task and differences. The differences are
     {name: {before, after}}, or empty if they could contain secrets.
@@ -53,7 +54,7 @@ class Findings:
         cluster: str = "",
         module: str = "",
     ) -> None:
-        """Record one task result.
+        """Record a changed task result as configuration drift.
 
         Unchanged results are ignored. So is a loop's summary, because its items arrive separately.
         """
@@ -79,7 +80,8 @@ class Findings:
                     "differences": _differences(diff),
                 }
             )
-        # Show diffs only for the modules in OWN. Other modules' diffs could contain secrets.
+        # Show diffs only for the modules listed in the constant OWN. Diffs of other modules could
+        # contain secrets.
         own = _own_differences(module, result) if module in OWN else {}
         for name in [] if manifest else own or _names(arguments, result) or [task]:
             self.drift.append(
@@ -92,7 +94,7 @@ class Findings:
 
 
 def _names(arguments: Mapping[str, Any], result: Mapping[str, Any]) -> list[str]:
-    """The names of the changed objects: every path for oracle1.minio.host, else at most one."""
+    """The names of the files or services that a task changed, from its arguments and result."""
     if result.get("paths"):
         return list(result["paths"])
     if "censored" in result:
@@ -105,7 +107,7 @@ def _names(arguments: Mapping[str, Any], result: Mapping[str, Any]) -> list[str]
 
 
 def _own_differences(module: str, result: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
-    """The differences of each object: changed fields, or the first missing lines of a file."""
+    """Summarize a task's diffs by file or service: its changed fields, or its missing lines."""
     diffs = result.get("diff") or []
     found: dict[str, dict[str, Any]] = {}
     for diff in [diffs] if isinstance(diffs, Mapping) else diffs:
@@ -120,7 +122,10 @@ def _own_differences(module: str, result: Mapping[str, Any]) -> dict[str, dict[s
 
 
 def _lines(before: str, after: str) -> dict[str, Any]:
-    """Diff two texts. Unexpected lines are only counted, because they could contain a secret."""
+    """Compare a file's current text (`before`) with its desired text (`after`).
+
+    Missing lines are listed. Extra lines are only counted, because they could contain a secret.
+    """
     old, new = before.splitlines(), after.splitlines()
     missing = [line.strip() for line in new if line not in old]
     foreign = sum(line not in new for line in old)
@@ -135,7 +140,7 @@ def _lines(before: str, after: str) -> dict[str, Any]:
 
 
 def _differences(diff: Mapping[str, Any]) -> dict[str, Any]:
-    """The fields that differ between before and after. The module has already removed secrets."""
+    """Return the fields that differ in a module's diff, whose secrets are already masked."""
     before, after = diff.get("before") or {}, diff.get("after") or {}
     return {
         name: {"before": before.get(name), "after": after.get(name)}
@@ -145,7 +150,7 @@ def _differences(diff: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def document(findings: Findings, playbook: str, began: float, ended: float) -> dict[str, Any]:
-    """Build the JSON report. Times are Unix timestamps."""
+    """Build the drift report as JSON data. `began` and `ended` are Unix timestamps."""
     return {
         "playbook": playbook,
         "began": int(began),
@@ -193,7 +198,7 @@ def markdown(report: Mapping[str, Any]) -> str:
 
 
 def metrics(report: Mapping[str, Any]) -> str:
-    """Render the report as metrics for node_exporter's textfile collector."""
+    """Render the drift report as Prometheus metrics for node_exporter's textfile collector."""
     counts = {host: 0 for host in report["hosts"]}
     for entry in report["drift"]:
         counts[entry["host"]] = counts.get(entry["host"], 0) + 1

@@ -23,13 +23,16 @@ NAMES = {
 
 
 class Files:
-    """The secret files of collection version 0.1.0. A missing file reads as an empty string."""
+    """Reads the secret files that version 0.1.0 of this collection wrote on the controller.
+
+    A missing file reads as an empty string.
+    """
 
     def __init__(self, variables: Mapping[str, Any], templar: Any, loader: Any) -> None:
         self._variables, self._templar, self._loader = variables, templar, loader
 
     def secret(self, name: str) -> str:
-        """Read a secret by its current name, such as "user:ocr"."""
+        """Read the stored password for a name such as "user:ocr", or "" if it has no file."""
         kind, colon, account = name.partition(":")
         old = f"{kind}-{quote(account, safe=' @+=,')}" if colon else NAMES.get(name, "")
         return self._text("minio_configure_secrets_dir", ".secrets", old).strip() if old else ""

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters for the role minio_grafana: which steps can run, URLs, and dashboard files."""
+"""Filters for the role minio_grafana: installation state, URLs and dashboard files."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ Data = Mapping[str, Any]
 
 
 def state(install: bool, binary: Data, repository: Data, check_mode: bool) -> dict[str, bool]:
-    """Which steps of the role can run on this host.
+    """Determine whether Grafana can be downloaded, and whether it will exist on this host.
 
     `binary`, `repository`: results of the modules stat and uri. Empty if the task did not run.
 
@@ -37,8 +37,9 @@ def state(install: bool, binary: Data, repository: Data, check_mode: bool) -> di
 def prometheus_url(
     host: Data, tls_source: str, listen_address: str | None, port: int, external_url: str | None
 ) -> str:
-    """The URL of the Prometheus on Grafana's own host. `host`: the variables of that host.
+    """The URL at which Grafana reaches the Prometheus server on the same host.
 
+    `host`: the variables of that host.
     Prometheus serves below the path of its external URL.
     """
     if tls_source == "files":

@@ -12,7 +12,10 @@ from collections.abc import Mapping
 def files_in(
     texts: Mapping[str, object], folder: str, kind: str, mode: str
 ) -> list[dict[str, str]]:
-    """One file entry for each name. `kind` is "content", or "secret" to hide it from diffs."""
+    """Turn {file name: text} into entries for the option `files` of oracle1.minio.host.
+
+    `kind` is "content", or "secret" to hide the text from diffs.
+    """
     return [
         {"path": posixpath.join(folder, name), kind: str(text), "mode": mode}
         for name, text in texts.items()

@@ -14,7 +14,7 @@ Data = Mapping[str, Any]
 
 
 def services(inputs: Data) -> dict[str, Any]:
-    """The services of one host, and their ports.
+    """List the services that a host runs, and the ports that its firewall opens or restricts.
 
     `inputs`: is_server, is_balancer, is_monitor, has_balancers, has_monitors, vpn, vip, open_ports
     (TCP), and ports (api, console, vote, exporter, lb_console, lb_status, prometheus,
@@ -69,7 +69,7 @@ def firewall(
     server_networks: Sequence[str],
     admin_networks: Sequence[str],
 ) -> dict[str, Any]:
-    """The allow rules of the nftables firewall.
+    """Build the nftables rules that allow cluster hosts and trusted networks to restricted ports.
 
     `addresses`: the source addresses of each host. `ports`: the result of `services`.
 
@@ -90,8 +90,9 @@ def firewall(
 def facts_query(
     hosts: Iterable[str], hostvars: Mapping[str, Data], preflight: Data
 ) -> dict[str, Any]:
-    """The options `peers` (names to resolve) and `known` (facts to reuse) of host_facts.
+    """Build the options of the module host_facts for the role minio_host.
 
+    Returns `peers`, the host names to resolve, and `known`, the facts to reuse.
     The facts from `preflight` are reused if they cover every host name that must be resolved.
     """
     addresses = (peer_address(hostvars[host], outside=True) for host in hosts)
@@ -101,7 +102,7 @@ def facts_query(
 
 
 def due_tasks(current: Data, desired: Data) -> list[str]:
-    """The task files that have work to do, in the order in which they must run.
+    """List the task files of the role minio_host that have something to change, in run order.
 
     `current`: the facts from the module `host_facts`.
     `desired`: services (the result of `services`), record_outdated, bundle (path or empty),
@@ -124,7 +125,7 @@ def due_tasks(current: Data, desired: Data) -> list[str]:
 
 
 def is_member(result: Data, host: str, cluster: str, inventory_hosts: Sequence[str]) -> bool:
-    """Whether the machine that answered as `host` belongs to the cluster.
+    """Whether the machine reached under the inventory name `host` belongs to this cluster.
 
     `result`: from the module `member_info`. The address of a former member may have been given to
     another machine, so a host that the inventory no longer lists needs a matching member record.

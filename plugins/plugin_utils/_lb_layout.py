@@ -16,8 +16,9 @@ def layout(
     hostvars: Mapping[str, Mapping[str, Any]],
     drained: Sequence[str] = (),
 ) -> dict[str, Any]:
-    """The addresses of the nodes, and the sets of nodes that can be drained without a reload.
+    """Plan nginx's upstream groups: one for each set of nodes that might be drained.
 
+    With these groups in place, draining needs no nginx reload.
     Returns `addresses` by node (IPv6 in brackets) and the upstream `groups`. Each group has its
     `drained` nodes and the `suffix` of its name in nginx.conf. The first group drains no node.
 
@@ -37,7 +38,7 @@ def layout(
 
 
 def groups(servers: Sequence[str]) -> list[list[str]]:
-    """The sets of nodes that a rolling restart may drain together.
+    """List every set of nodes that a rolling restart might drain at the same time.
 
     These are single nodes, pairs of neighbours, and prefixes and suffixes of the node list.
 
@@ -76,7 +77,7 @@ def up_to(limit: int) -> str:
 def node_status(
     nodes: Sequence[str], down: Container[str], hostvars: Mapping[str, Mapping[str, Any]]
 ) -> dict[str, list[str]]:
-    """The nodes whose MinIO release decides which exploit-blocking rules nginx needs.
+    """Select the nodes whose MinIO release determines which CVEs nginx must block.
 
     up: the nodes that are not down, or all nodes if all are down. A node that is down does not
     count, because it can only rejoin with the release of the others.
@@ -96,7 +97,10 @@ def node_status(
 def vrrp(
     host: str, balancers: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]
 ) -> dict[str, Any]:
-    """The VRRP `address`, `peers` and `priority` of one load balancer. VRRP bypasses the VPN."""
+    """Return one load balancer's VRRP `address`, `peers` and `priority` for keepalived.
+
+    The addresses are the hosts' real ones, even if the VPN is enabled.
+    """
     addresses = {name: peer_address(hostvars[name], outside=True) for name in balancers}
     return {
         "address": addresses[host],

@@ -22,14 +22,17 @@ UNPATCHED = (
 
 
 def split_names(given: Any) -> list[str]:
-    """Split values at commas and whitespace. AWX surveys and -e pass a list as one string."""
+    """Turn "a, b c" into a list of names. AWX forms and -e pass a list as one string."""
     if isinstance(given, (list, tuple)):
         return [name for value in given for name in split_names(value)]
     return [] if given is None else re.findall(r"[^\s,]+", str(given))
 
 
 def same_mount(tables: Iterable[Result], path: str) -> bool:
-    """Whether all mountinfo files (base64, from slurp) show one device mounted at the path."""
+    """Whether all given /proc mountinfo files show the same device mounted at `path`.
+
+    `tables`: results of the module slurp.
+    """
     devices = set()
     for table in tables:
         text = base64.b64decode(table["content"]).decode(errors="replace")
@@ -58,8 +61,9 @@ def unpatched_nodes(hosts: Sequence[str], hostvars: HostVars) -> list[str]:
 def heal_report(
     results: Sequence[Result], buckets: Sequence[str], unpatched: Sequence[str], hostvars: HostVars
 ) -> dict[str, Any]:
-    """The report of heal.yml: `buckets`, `bucket_settings`, `problems` and `not_checked`.
+    """Build the final report of heal.yml from its task results.
 
+    Returns `buckets`, `bucket_settings`, `problems` and `not_checked`.
     `results`: of the module heal, one for each of `buckets`, or one for the whole cluster.
     `unpatched`: the nodes that ran heal_unpatched.yml. The first one repaired the bucket settings.
     """
@@ -79,10 +83,13 @@ def heal_report(
 
 
 def _hidden_objects(nodes: Sequence[str], hostvars: HostVars) -> list[str]:
-    """The keys that another object hides, as x hides x/y. Sorted and deduplicated ignoring case."""
+    """List the object keys that unpatched MinIO cannot heal because they are below another key.
+
+    For example, the object x hides the object x/y. Sorted and deduplicated ignoring case.
+    """
     names: dict[str, str] = {}
     for node in nodes:
-        # A node with a missing drive has no content.
+        # The result of the drive scan has no key `content` if a drive of the node is missing.
         content = hostvars[node].get("__minio_heal_content", {}).get("content", {})
         for name in content.get("nested", {}).get("names", []):
             names.setdefault(name.lower(), name)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters that merge and validate the parts of a manifest on the controller."""
+"""Filters that merge and validate a manifest, whose parts come from variables and files."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def plain(value: Any) -> Any:
 
 
 def read(parts: Mapping[str, Any]) -> dict[str, Any]:
-    """Parse the parts of a manifest, given by name.
+    """Convert the sources of a manifest (variables and file texts) to plain data, by source name.
 
     A part is a variable's value, or the text of a manifest file with its path as the name.
     """
@@ -42,7 +42,7 @@ def read(parts: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def problems(parts: Mapping[str, Any]) -> list[str]:
-    """Return all validation errors of these manifest parts. See read() for the input format."""
+    """Return all validation errors of a manifest, given as variables and file texts by name."""
     try:
         return manifest.problems_of(read(parts))
     except AnsibleError as error:

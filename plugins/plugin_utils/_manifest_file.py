@@ -23,8 +23,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest i
     TOO_MANY,
 )
 
-# Limits for one manifest file. Bytes and values are counted with YAML aliases expanded, and keys
-# count as values.
+# Size limits for one manifest file. They apply after YAML aliases are expanded, and each dictionary
+# key counts as a value.
 MAX_BYTES = 20 * 2**20
 MAX_VALUES = 2_000_000
 MAX_ALIASED = 1_000_000
@@ -69,7 +69,7 @@ def _error(problem: str, node: yaml.Node) -> yaml.MarkedYAMLError:
     return yaml.constructor.ConstructorError(None, None, problem, node.start_mark)
 
 
-# Keep timestamps as strings, so that each option can parse them itself.
+# Load YAML timestamps as strings. The manifest options that take a date parse it themselves.
 Loader.add_constructor("tag:yaml.org,2002:timestamp", Loader.construct_yaml_str)
 # Reject YAML types that have no JSON equivalent. No manifest needs them.
 for _tag in ("binary", "omap", "pairs", "set"):
@@ -84,10 +84,10 @@ def _line(text: str, position: int) -> int:
 
 
 def _excess(text: str) -> str | None:
-    """Return an error if the YAML exceeds a size limit. Works without expanding aliases."""
+    """Return an error message if the YAML text exceeds a size limit, without loading it."""
     values = size = aliased = objects = 0
-    # anchors: the value count and size of each anchor.
-    # opened: the anchor of each open collection, and the totals at its start.
+    # `anchors` maps each YAML anchor to the number of values and bytes that it stands for. `opened`
+    # is the stack of unfinished lists and dicts, each with its anchor and the totals so far.
     anchors: dict[str, tuple[int, int]] = {}
     opened: list[tuple[str | None, int, int]] = []
     scalar = yaml.ScalarEvent
@@ -111,7 +111,7 @@ def _excess(text: str) -> str | None:
             if anchor:
                 anchors[anchor] = values - values_before, size - size_before
         elif isinstance(event, yaml.AliasEvent):
-            # Undefined and recursive aliases are reported later, when the file is loaded.
+            # Count an undefined or recursive YAML alias as one value. Loading the file reports it.
             count, length = anchors.get(event.anchor or "", (1, 0))
             values, aliased, size = values + count, aliased + count, size + length
             if aliased > MAX_ALIASED or size > MAX_BYTES:
@@ -150,7 +150,8 @@ def parse(text: str, path: str) -> Any:
         if excess:
             raise AnsibleError(f"{path}: {excess}")
         found = yaml.load(text, Loader=Loader) or {}
-        # json.dumps also detects recursive aliases.
+        # Serialize the data, to search it for Jinja below. json.dumps also raises an error for a
+        # recursive YAML alias.
         written = json.dumps(found, default=str) if "{{" in text or "&" in text else ""
     except yaml.MarkedYAMLError as error:
         number = error.problem_mark.line + 1 if error.problem_mark else 1

@@ -19,8 +19,8 @@ from ._addresses import peer_address
 Facts = Mapping[str, Any]
 
 GROUPS = ("minio_server", "minio_lb", "minio_monitoring")
-# The components that a host can run: name -> (description, systemd units). They are in the order of
-# removal, with the VIP first. `host` stands for the certificate and the firewall.
+# The components that this collection installs on a host: name -> (description, systemd units). They
+# are uninstalled in this order. The component `host` is the host's certificate and firewall.
 PARTS = {
     "load_balancer": (
         "nginx and the VIP",
@@ -53,7 +53,7 @@ def survey(
     forget: Collection[str] | str = (),
     allow_outage: bool = False,
 ) -> dict[str, Any]:
-    """Determine the cluster's membership before the run changes anything.
+    """Find the hosts that are down, or that the inventory has removed or renamed.
 
     `in_play`: hosts with a result of member_info in `__minio_member`.
     `outside`: the results for the hosts that --limit excludes, each with `__minio_outsider`.
@@ -78,14 +78,14 @@ def survey(
         name: {"address": peer_address(hostvars[name], True), "parts": _parts(name, groups)}
         for name in sorted({name for group in GROUPS for name in groups.get(group) or []})
     }
-    # Ignore hosts that belong to another cluster, so that nothing is uninstalled from them.
-    # Preflight reports those hosts.
+    # `ours` leaves out hosts that say they belong to another cluster, so that nothing is
+    # uninstalled from them. Preflight reports those hosts.
     ours = {
         name: one for name, one in seen.items() if one["record"].get("cluster", cluster) == cluster
     }
     listed = [one["nodes"] for one in ours.values() if one["nodes"]]
-    # The cluster's node order. While a pool is added or removed, the nodes are configured with
-    # different node lists; take the longest, which has all nodes.
+    # The order of the nodes in MinIO's current configuration. While a pool is being added or
+    # removed, the nodes have different lists of nodes. Take the longest list, which is complete.
     order: list[str] = max(listed, key=lambda names: (len(names), listed.count(names)), default=[])
     renamed = _renamed(ours, members)
     today = {old: new for new, old in renamed.items()}
@@ -170,12 +170,13 @@ def _renamed(seen: Mapping[str, Facts], members: Collection[str]) -> dict[str, s
 def _surplus(
     seen: Mapping[str, Facts], members: Mapping[str, Facts], ignored: Collection[str]
 ) -> dict[str, dict[str, Any]]:
-    """Find components that hosts run although the inventory no longer assigns them.
+    """Find the services, such as nginx, that a host still runs but the inventory has taken away.
 
     A reachable host reports its own components. For other hosts, the newest member list stored on a
     node is used.
     """
-    # A host that was cloned or moved from another cluster still lists that cluster's members.
+    # Each node stores a list of the cluster's hosts. Trust that list only if it has the node's
+    # current address: a cloned or moved host still has the list of its previous cluster.
     trusted = [
         one
         for name, one in seen.items()
@@ -191,7 +192,8 @@ def _surplus(
         stays = name in members
         wanted = [*members[name]["parts"], "server"] if stays else []
         parts = [part for part in PARTS if part in has["parts"] and part not in wanted]
-        # A host that has a current member's address was renamed, not removed: uninstall nothing.
+        # If a host is gone from the inventory but a current host has its address, it was only
+        # renamed. Uninstall nothing from it.
         if parts and name not in ignored and (stays or has["address"] not in addresses):
             found[name] = {"address": has["address"], "parts": parts}
     return found
@@ -200,7 +202,7 @@ def _surplus(
 def _spare_nodes(
     surplus: Mapping[str, Facts], listed: Collection[str]
 ) -> tuple[dict[str, Facts], dict[str, Facts]]:
-    """Split the components that hosts should no longer run into two: remove now, and keep.
+    """Split the services that the inventory has taken from hosts into (uninstall now, keep).
 
     A node that is still in MinIO's volume arguments loses only its load balancer and monitoring.
     """
@@ -229,7 +231,10 @@ def _unusable(name: str, error: str, installed: bool, needs: str) -> str:
 
 
 def ordered(pools: Any, order: Sequence[str]) -> Any:
-    """Sort each pool's hosts into the existing cluster's order. Pools with new hosts stay as is."""
+    """Sort each pool's hosts into the order that MinIO already uses.
+
+    A pool with new hosts keeps the inventory's order.
+    """
     if not order:
         return pools
     return [
@@ -241,7 +246,10 @@ def ordered(pools: Any, order: Sequence[str]) -> Any:
 
 
 def record(run: Facts, hostvars: Mapping[str, Facts], host: str, cluster: str) -> dict[str, Any]:
-    """The member list to store on a host. It includes components that await removal."""
+    """Build the list of the cluster's hosts and their services, which is stored on each host.
+
+    Services that are not uninstalled yet stay on the list, so that a later run finds them.
+    """
     members = {name: dict(member) for name, member in run["members"].items()}
     for name, left in [*run["spared"].items(), *_pending(run, hostvars).items()]:
         parts = {*members.get(name, left)["parts"], *left["parts"]}
@@ -263,7 +271,7 @@ def _pending(run: Facts, hostvars: Mapping[str, Facts]) -> dict[str, Facts]:
 
 
 def waiting(run: Facts, hostvars: Mapping[str, Facts]) -> list[str]:
-    """List the work left for a later run, one line per host."""
+    """Return a "Pending:" message for each host that this run could not update or clean up."""
     lines = [
         f"Pending: {name} is down and did not get this run's changes. Run this playbook again "
         "when the host is back."

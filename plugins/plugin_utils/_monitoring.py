@@ -27,7 +27,7 @@ def targets(
     balancers: Sequence[str],
     monitors: Sequence[str],
 ) -> dict[str, Any]:
-    """The scrape targets as seen from `host`.
+    """The addresses that the Prometheus on `host` scrapes, and those of all Prometheus hosts.
 
     addresses: the address of every host, by name.
     cluster_hosts: where cluster-wide metrics are scraped. That is one load balancer, preferably
@@ -45,7 +45,7 @@ def targets(
 def plan(
     facts: Data, is_monitor: bool, packages: Data, archives: Sequence[Data], paths: Data
 ) -> dict[str, Any]:
-    """The software to install on a host, and the units to run.
+    """List the monitoring packages or archives to install on a host, and the units to run.
 
     `packages`: package names by OS family and part. Families that are missing get `archives`.
     `paths`: config, rules, stamps, versions.
@@ -56,7 +56,8 @@ def plan(
     parts = ("monitor", "host") if is_monitor else ("host",)
     packaged = facts["os_family"] in packages
     by_part = packages[facts["os_family"]] if packaged else {}
-    # Restart the services when the versions file changes, which means new binaries were unpacked.
+    # Extra files whose change restarts the monitoring services. Without OS packages that is the
+    # `versions` file, which changes whenever new binaries are unpacked.
     binaries = [] if packaged else [paths["versions"]]
 
     def unit(name: str, *reloaded_for: str) -> dict[str, Any]:
@@ -91,8 +92,9 @@ def _has_alertmanager_0_23(facts: Data) -> bool:
 
 
 def collector(inputs: Data) -> dict[str, Any]:
-    """The configuration of files/collect.py, whose docstring describes the keys.
+    """Build the configuration of the metrics script roles/minio_prometheus/files/collect.py.
 
+    That script's docstring describes the keys.
     `inputs`: is_server, is_balancer, is_monitor, tls, servers, addresses (by name), ca_file,
     server_name, health_path, healer_dir, ports (minio, balancer, prometheus, nginx_status).
     """
@@ -119,7 +121,7 @@ def collector(inputs: Data) -> dict[str, Any]:
 
 
 def removal(programs: Data, os_family: str, packages: Data, paths: Sequence[str]) -> dict[str, Any]:
-    """The units to stop, and the packages and files to remove.
+    """Plan uninstalling the monitoring stack: units to stop, and packages and files to remove.
 
     `programs`: as the module `host_facts` returns them. A service that was installed before this
     collection keeps its package, and then the data directory stays too.
@@ -127,7 +129,8 @@ def removal(programs: Data, os_family: str, packages: Data, paths: Sequence[str]
     """
     kept = {name for name in SERVICES if programs.get(name, {}).get("before")}
     by_part = packages.get(os_family, {})
-    # Stop the services explicitly only if they came from archives. Removing a package stops them.
+    # Services to stop explicitly: only those installed from tarballs. A service from an OS package
+    # stops when its package is removed.
     services = [] if os_family in packages else [f"{name}.service" for name in SERVICES]
     unit_files = [f"{UNITS_DIR}/{name}.service{end}" for name in SERVICES for end in (".d", "")]
     removed = [*([] if kept else [DATA_DIR]), *paths, *unit_files]

@@ -47,7 +47,7 @@ CODE = (
 
 
 def preload(value: T) -> T:
-    """Load plugins into this process, and return the value unchanged."""
+    """Load plugins ahead of their use, as a side effect of a filter that returns its input."""
     _load()
     return value
 
@@ -63,6 +63,6 @@ def _load() -> None:
     table("releases.yml")
     options.former()
     options.specs()
-    # Without this, garbage collection in a forked worker triggers copy-on-write of all inherited
-    # objects.
+    # Exclude the loaded objects from garbage collection. Otherwise a collection in a forked Ansible
+    # worker would touch them all, and the kernel would copy their memory pages.
     gc.freeze()

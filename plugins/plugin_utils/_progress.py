@@ -13,13 +13,14 @@ from typing import Any, Callable
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-# Seconds between polls of the progress file.
+# Seconds between two reads of the file in which a running module writes its progress.
 INTERVAL = 0.5
 
 
 class Watched(ActionBase):
-    """Passes the module a progress file, and displays new lines at or above `verbosity`.
+    """Base class for action plugins that display a module's progress while it runs.
 
+    The module writes lines to a file, which are displayed from the -v level `verbosity` on.
     This works only if the module runs on the controller.
     """
 
@@ -52,7 +53,7 @@ class Watched(ActionBase):
         return {**result, **done}
 
     def arguments(self, task_vars: dict[str, Any]) -> dict[str, Any]:
-        """Return the arguments for the module."""
+        """Return the module's arguments. A subclass can override this to change them."""
         return dict(self._task.args)
 
     def _say(self, line: str) -> None:
@@ -62,7 +63,7 @@ class Watched(ActionBase):
 def _show(file: Any, over: threading.Event, say: Callable[[str], None]) -> None:
     ended = False
     while not ended:
-        # Read once more after the module ends, to get its last lines.
+        # Read the progress file once more after the module has ended, to get its last lines.
         ended = over.wait(INTERVAL)
         for line in file.readlines():
             say(line.rstrip())

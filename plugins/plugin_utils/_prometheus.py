@@ -42,7 +42,7 @@ JOBS = (
     "alertmanager",
 )
 KINDS = ("email", "webhook", "slack", "pagerduty")
-# Required options of each receiver type. SECRETS maps its secrets to Alertmanager's *_file options.
+# The options that each type of alert receiver in minio_prometheus_receivers must have.
 REQUIRED = {
     "email": ("to", "from", "smarthost"),
     "webhook": ("url",),
@@ -55,16 +55,17 @@ SECRETS = {
     "slack": {"url": "api_url_file"},
     "pagerduty": {"routing_key": "routing_key_file"},
 }
-# Options that Alertmanager before 0.25 (as on Ubuntu 22.04) lacks. For those versions the secret
-# goes inline, into the option of that name without "_file".
+# Alertmanager options that read a secret from a file, and exist only since version 0.25. For older
+# versions, as on Ubuntu 22.04, the secret is written into alertmanager.yml itself.
 SINCE_0_25 = ("auth_password_file", "routing_key_file")
 
-# Boolean options, which an inventory may give as strings.
+# The boolean options of alert receivers and routes. They are converted, because an inventory can
+# give them as strings such as "yes".
 SWITCHES = ("require_tls", "continue")
 
 
 class PrometheusError(Exception):
-    """An invalid setting. The message names the variable, the value and the fix."""
+    """An invalid alerting setting. The message names the variable, the value and the fix."""
 
 
 def bcrypt_hash(password: str, salt: str) -> str:
@@ -81,7 +82,10 @@ def bcrypt_hash(password: str, salt: str) -> str:
 
 
 def seconds(base: float | str, pace: float | str, least: int = 1) -> str:
-    """A Prometheus duration such as "15s", multiplied by `pace` (below 1 only in tests)."""
+    """Format `base` seconds as a Prometheus duration, such as "15s".
+
+    The duration is multiplied by `pace`, which tests set below 1 to run faster.
+    """
     return f"{max(least, round(float(base) * float(pace)))}s"
 
 
@@ -90,7 +94,7 @@ def join(address: str, port: int | str) -> str:
 
 
 def config(inputs: Data) -> dict[str, Any]:
-    """The content of prometheus.yml.
+    """Build the content of prometheus.yml as a dict.
 
     `inputs`: cluster (name), pace, interval (s), servers, monitors (names), addresses (by name),
     cluster_hosts (names, for cluster-wide metrics), ports (minio, cluster, node, prometheus,
@@ -140,7 +144,7 @@ def config(inputs: Data) -> dict[str, Any]:
         }
 
     def relabelled(dropped: str) -> list[dict[str, Any]]:
-        """Relabel rules that merge cluster-wide metrics from all nodes into one series."""
+        """Build relabel rules so that a cluster-wide metric has equal labels from every node."""
         name, servers = ["__name__"], inputs["servers"]
         rules: list[dict[str, Any]] = [
             {"source_labels": name, "regex": WHOLE, "target_label": "server", "replacement": ""}
@@ -176,7 +180,8 @@ def config(inputs: Data) -> dict[str, Any]:
             **node,
             "static_configs": each(inputs["servers"], "minio"),
         },
-        # The job for MinIO's resource metrics, in which every node reports the drives of all nodes.
+        # This scrape job reads MinIO's resource metrics (CPU, memory, drives). Any one node reports
+        # them for the whole cluster.
         "minio-resource": resource,
         "node": {"static_configs": each(inputs["addresses"], "node")},
         "prometheus": {**web, "static_configs": each(inputs["monitors"], "prometheus")},
@@ -197,7 +202,7 @@ def config(inputs: Data) -> dict[str, Any]:
             ],
         }
     for name in ("minio-bucket", "minio-usage"):
-        # MinIO refreshes these metrics only once a minute.
+        # Scrape the bucket and usage metrics less often: MinIO refreshes them only once a minute.
         jobs[name]["scrape_interval"] = seconds(4 * float(inputs["interval"]), inputs["pace"], 5)
     return {
         "global": {
@@ -262,7 +267,7 @@ def receiver_problems(receivers: Sequence[Data], routes: Sequence[Data]) -> list
 
 
 def alertmanager(inputs: Data) -> dict[str, Any]:
-    """The content of alertmanager.yml (`config`) and of its secret files (`secrets`).
+    """Build the content of alertmanager.yml (`config`) and of its secret files (`secrets`).
 
     `secrets` is keyed by file name in `secrets_dir`. The first receiver gets the alerts that match
     no route. Without receivers, alerts are still shown but no notification is sent.
@@ -316,7 +321,7 @@ def alertmanager(inputs: Data) -> dict[str, Any]:
 
 
 def _given(options: Data) -> dict[str, Any]:
-    """The options that are not None, with booleans converted."""
+    """Drop the null options of an alert receiver or route, and convert its boolean options."""
     return {
         key: boolean(value) if key in SWITCHES else value
         for key, value in options.items()

@@ -16,19 +16,20 @@ _PLAIN = re.compile(r"[\w/.,:=@+%$*\[\]-]+", re.ASCII)
 
 
 def quoted(value: object, syntax: str) -> str:
-    """Quote the value as one token.
+    """Quote a value so that nginx, systemd or YAML reads it as one literal token.
 
     `syntax`: nginx; systemd for a list of paths; command for an argument of ExecStart; yaml.
     nginx has no escape for a dollar: preflight rejects it where nginx would expand a variable.
     """
     text = str(value)
     if syntax == "yaml":
-        # Escape as in JSON, but without surrogate pairs, which YAML rejects.
+        # Escape the text with json.dumps, except characters above U+FFFF such as emoji. JSON would
+        # write those as surrogate pairs, which YAML rejects.
         inner = re.sub(r"[\x00-\uffff]+", lambda part: json.dumps(part[0])[1:-1], text)
         return f'"{inner}"'
     if syntax == "nginx":
-        # Escape only the backslashes that nginx interprets. It keeps the others, as regular
-        # expressions need.
+        # Escape double quotes, and only those backslashes that nginx would interpret, such as the
+        # one in \n. Other backslashes must stay as they are, for regular expressions.
         escaped = re.sub(r"""\\(?=["'\\trn]|\Z)|["]""", r"\\\g<0>", text)
     else:
         text = re.sub({"systemd": "%", "command": "[%$]"}[syntax], r"\g<0>\g<0>", text)

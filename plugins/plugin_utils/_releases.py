@@ -28,7 +28,7 @@ CORRECTIONS = Path(__file__).parents[2] / "roles/minio_cluster/files/corrections
 
 
 def _sets(release: str) -> dict[str, list[str]]:
-    """Collection version -> the names of the patches that it shipped for this MinIO release."""
+    """Map each version of this collection to the patches that it shipped for a MinIO release."""
     return {
         path.stem: [
             line
@@ -40,7 +40,7 @@ def _sets(release: str) -> dict[str, list[str]]:
 
 
 def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> list[Path]:
-    """The chosen patch files, plus their transitive dependencies among the collection's patches."""
+    """Return the chosen MinIO patch files, plus all the patches that they depend on."""
     found = list(dict.fromkeys(chosen))
     # Patches appended to `found` are visited too, which resolves transitive dependencies.
     for path in found:
@@ -58,7 +58,10 @@ def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> list[Path]:
 
 
 def _chosen(release: str, wanted: Iterable[str]) -> list[Path]:
-    """Resolve each choice to patch files: `all`, a collection version, a patch name or a path."""
+    """Resolve the entries of minio_release_corrections to MinIO patch files.
+
+    An entry is `all`, a version of this collection, the name of a patch, or a path.
+    """
     own = {path.stem: path for path in sorted((CORRECTIONS / release).glob("*.txt"))}
     sets = {"all": list(own), **_sets(release)}
     found: list[Path] = []
@@ -79,15 +82,18 @@ def _chosen(release: str, wanted: Iterable[str]) -> list[Path]:
 
 
 def _corrected(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any]:
-    """The catalogue entry of a patched build, with its own name and without the fixed issues."""
+    """Describe the patched build of a MinIO release, in the format of releases.yml.
+
+    The build gets its own release name, and the issues that the patches fix are removed.
+    """
     found = [corrections.read(path) for path in files]
     mark = corrections.MARK + corrections.digest(found)
     closed = {name for one in found for name in one.closes}
     return {
         **entry,
         "release": entry["release"] + mark,
-        # The upstream commit plus a suffix for the patch set. A running server reports this value,
-        # which identifies its build.
+        # The upstream commit ID plus a checksum of the patches. A running MinIO server reports this
+        # value, which tells the patched build from the unpatched one.
         "commit": entry["commit"] + mark,
         "build": {**entry["build"], "corrections": [str(path) for path in files]},
         "downloads": [],
@@ -105,8 +111,9 @@ def builds(
     source: str = "auto",
     files: Mapping[str, Any] | None = None,
 ) -> dict[str, Any]:
-    """Return the catalogue plus patched builds as `entries`, and the `release` to install.
+    """Add the patched builds to the known MinIO releases, and select the one to install.
 
+    Returns all releases as `entries`, and the name of the selected one as `release`.
     `wanted`: the value of minio_release_corrections.
     `source`, `files`: as in the module release. Only a build from source can be patched.
     """
@@ -116,8 +123,8 @@ def builds(
     for name, entry in servers.items():
         if not entry.get("build"):
             continue
-        # Also list the patched builds of earlier collection versions, so that an upgrade from one
-        # of them knows which bugs it has.
+        # Also list the patched builds that earlier versions of this collection shipped. An upgrade
+        # from such a build can then show which bugs it fixes.
         shipped = [_chosen(name, [version]) for version in ("all", *_sets(name))]
         here = _chosen(name, wanted) if name == release else []
         for paths in filter(None, (*shipped, here)):
@@ -140,7 +147,7 @@ def rules(
     hosts: Mapping[str, Mapping[str, Any]],
     asked: Iterable[Mapping[str, Any]] = (),
 ) -> list[Mapping[str, Any]]:
-    """The nginx rules that are needed by the wanted release or by any release on a node.
+    """Select the nginx rules that block CVEs of the wanted MinIO release or of one on a node.
 
     An unknown release needs all rules, and so does an unreachable node.
     `asked`: task results with the paths of the binaries on nodes that preflight has not read.
@@ -148,14 +155,15 @@ def rules(
     entries, releases = parse(catalogue), {release}
     links = {answer["__minio_lb_node"]: answer.get("stdout_lines") for answer in asked}
     for node in nodes:
-        # The role minio_server registers this result. If it exists, that role has finished, so the
-        # node already runs the release in it.
+        # `state` is set only if the role minio_server has finished on this node in this run. Its
+        # release is then more recent than the one in the facts from preflight.
         state = hosts[node].get("__minio_server_state") or {}
         facts = (hosts[node].get("__minio_preflight_host") or {}).get("facts") or {}
         if state.get("release"):
             releases.add(state["release"])
         elif facts.get("release"):
-            # The installed and the running release differ after an interrupted upgrade.
+            # Add both the installed and the running MinIO release: they differ after an interrupted
+            # upgrade.
             releases |= {facts["release"], facts.get("running_release") or facts["release"]}
         else:
             releases |= {Path(link).parent.name for link in links.get(node) or [""]}
@@ -177,7 +185,7 @@ def advisories(
     accepted: Sequence[str] = (),
     exceptions: Sequence[str] = (),
 ) -> dict[str, Any]:
-    """Return the advisories that affect a release as `open`, and as a table in `lines`.
+    """List the security advisories that affect a release, as data (`open`) and text (`lines`).
 
     `described`: all advisories, with id, aliases, severity, title, fixed_in and covered_by.
     `accepted`: IDs or aliases to leave out.
@@ -194,11 +202,12 @@ def integrity_faults(
     described: Sequence[Mapping[str, Any]],
     accepted: Sequence[str] = (),
 ) -> dict[str, Any]:
-    """List a release's data integrity bugs, as `advisories` does, plus `warnings` for preflight."""
+    """List a MinIO release's known data loss bugs, as data (`open`), text and `warnings`."""
     entry = resolve(parse(catalogue), "server", release)
     names = [item["id"] for item in described if entry.is_affected(item["id"])]
     found = describe(names, described, accepted)
-    # Warn about mitigated data integrity bugs too: only a server patch removes a bug completely.
+    # The warning also names the data loss bugs that this collection works around, because only a
+    # patch of the MinIO server removes a bug completely.
     warning = (
         f"{release} has no known fix for the data integrity faults "
         f"{', '.join(item['id'] for item in found)}: it can lose acknowledged writes or return "
@@ -213,7 +222,7 @@ def _changes(
     described: Sequence[Mapping[str, Any]],
     faults: Sequence[Mapping[str, Any]],
 ) -> list[str]:
-    """One line for each advisory and data integrity bug of the current or the target release."""
+    """List each vulnerability and data loss bug as fixed, new or still open after an upgrade."""
     names = [*sorted({*before.advisories, *after.advisories}), *(item["id"] for item in faults)]
     states = {"fixed": (True, False), "new": (False, True), "still open": (True, True)}
     return [
@@ -235,7 +244,7 @@ def upgrade(
     policies: Sequence[Mapping[str, Any]] = (),
     faults: Sequence[Mapping[str, Any]] = (),
 ) -> dict[str, Any]:
-    """Check an upgrade. Returns the `problems` that forbid it, and its effects as `lines`.
+    """Check a MinIO upgrade. Return the `problems` that forbid it, and a summary as `lines`.
 
     `previous` is the release for a rollback, or empty if all nodes already run the wanted one.
 
@@ -262,7 +271,8 @@ def upgrade(
         )
     lines = []
     for name in others:
-        # A patched build that the catalogue does not know is treated as the unpatched release.
+        # Look up the running release. A patched build that is not among the known releases counts
+        # as the unpatched release that it was built from.
         before = entries.get(("server", name)) or entries.get(
             ("server", corrections.upstream(name))
         )
@@ -298,7 +308,10 @@ def upgrade(
 
 
 def upgrades(catalogue: Sequence[Mapping[str, Any]], release: str) -> list[str]:
-    """The releases that a cluster on `release` can switch to, including itself, newest first."""
+    """List the MinIO releases that a cluster on `release` can run instead, newest first.
+
+    The list includes `release` itself.
+    """
     names = {str(name) for component, name in parse(catalogue) if component == "server"}
     return [
         name

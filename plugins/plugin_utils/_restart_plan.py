@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Plan the order in which nodes start and restart, from the results of server_info.
+"""Plan the order in which MinIO nodes start and restart, from each node's current state.
 
 Pure functions, no I/O. A restarted node with new settings becomes ready only when enough peers have
 the same settings. Its drives are already in use while it waits. There are two strategies:
@@ -27,9 +27,10 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node.process import
 
 States = Mapping[str, Mapping[str, Any]]
 
-# Environment variables that must be equal on all nodes, each with the reason to print. LISTS
-# describe the pools, and can change without downtime (`_by_sides`). A change in NOT_BRIDGED needs a
-# restart of all nodes at once.
+# MinIO environment variables that must be equal on all nodes, each with the reason shown to the
+# user when it changes. The table LISTS has those that describe the pools; expand.yml and
+# remove_pool.yml change them without downtime. The table NOT_BRIDGED has those whose change always
+# needs a restart of all nodes at once.
 LISTS = {
     "MINIO_VOLUMES": "the volume list changes",
     "MINIO_ARGS": "the volume list changes",
@@ -53,8 +54,9 @@ NOT_BRIDGED = {
 
 @dataclass
 class Round:
-    """One step of the plan: the nodes to start or restart, and a `text` for the operator.
+    """One step of a cluster restart: the nodes to start or restart, and how to do it.
 
+    `text`: the description that the operator sees.
     `kind`: start; alone, for one node while the others serve; or together, with downtime.
     `drained`: the nodes that get no requests during the step.
     `resumes`: the drained nodes get requests again at the end of the step.
@@ -90,7 +92,7 @@ def plan(
     allow_outage: bool = True,
     defer: bool = False,
 ) -> dict[str, Any]:
-    """Return the steps of the restart as `rounds`, and the `problems` that forbid it.
+    """Plan a cluster restart. Return its steps as `rounds`, and the `problems` that forbid it.
 
     `states`: the result of server_info by node. A node without one counts as missing.
     `topology`: the result of oracle1.minio.topology.
@@ -138,7 +140,8 @@ def plan(
     serving = set(nodes) - set(added or ())
     for item in rounds:
         both = [node for node in drained if node not in item.drained] + item.drained
-        # Never drain all nodes.
+        # Drain this step's nodes and those that the inventory drains. If no node would be left to
+        # serve requests, drain only this step's nodes.
         item.drained = both if serving - set(both) else item.drained
     alone = [item for item in rounds if item.kind == "alone"]
     for number, item in enumerate(alone, start=1):
@@ -148,15 +151,17 @@ def plan(
             f"{', '.join(item.drained)} (drained); meanwhile write quorum survives the loss of "
             f"{survives - 1 - len(missing)} more nodes"
         )
-    # All nodes get the same environment and binary, so one smoke test is enough.
+    # Smoke-test the new settings only before the first node's restart. One test is enough, because
+    # all nodes get the same environment and binary.
     for item in [item for item in alone if settings_change(states[item.nodes[0]]["reasons"])][:1]:
         item.trial = True
     return {"rounds": [asdict(item) for item in rounds], "problems": problems, "deferred": deferred}
 
 
 def blocking(reasons: Iterable[str], joining: bool = False) -> list[str]:
-    """The changed variables whose restart cannot be postponed, as other hosts depend on them.
+    """List the changed MinIO environment variables that need a restart in this run.
 
+    Their restart cannot be postponed, because other hosts depend on them.
     With `joining`, return instead the changed variables that would keep a new node from joining.
     """
     if joining:
@@ -169,7 +174,10 @@ def variables(reasons: Iterable[str]) -> set[str]:
 
 
 def compared(reasons: Collection[str]) -> bool:
-    """Whether a change affects a setting that MinIO compares with its peers at startup."""
+    """Whether a restart changes the binary or a setting that must match on all MinIO nodes.
+
+    MinIO compares these with its peers at startup.
+    """
     return "binary" in reasons or any(
         name.startswith("MINIO_") and name not in NOT_COMPARED for name in variables(reasons)
     )
@@ -205,10 +213,10 @@ def _at_once(nodes: Sequence[str], why: str) -> Round:
 def _in_turn(
     states: States, here: Sequence[str], down: Sequence[str], due: Sequence[str], count: int
 ) -> list[Round]:
-    """Plan a rolling restart. Stopped nodes start first, all at once."""
+    """Plan a rolling restart. Stopped nodes start together, then the others restart one by one."""
     reasons = [reason for node in due for reason in states[node]["reasons"]]
-    # The number of peers that a node needs with its own settings before it becomes ready: half of
-    # the other nodes (verifyServerSystemConfig in MinIO).
+    # How many peers must have the same settings before a restarted MinIO node becomes ready: half
+    # of the other nodes (see verifyServerSystemConfig in MinIO's source).
     needed = (count - 1) // 2 if compared(reasons) else 0
     waiting = [node for node in here if states[node]["active_state"] == "activating"]
     alike = sum(states[node]["running"] and not states[node]["restart_due"] for node in here)
@@ -249,7 +257,7 @@ def _by_sides(
     due: Sequence[str],
     pools: Sequence[Mapping[str, Any]],
 ) -> list[Round]:
-    """Plan a pool change: start the new nodes together, then restart the others one by one."""
+    """Plan adding or removing a pool: start any new nodes, then restart the others one by one."""
     old_pools = [pool for pool in pools if added and not set(pool["hosts"]) & set(added)]
     nodes = _interleaved(nodes, old_pools)
     due = [node for node in nodes if node in due]
@@ -264,22 +272,24 @@ def _by_sides(
     # only until they have joined the cluster.
     rounds = _start([node for node in nodes if node in added and node in down], "joined", nodes)
     for place, node in enumerate(due):
-        # The nodes of a new pool become ready once they reach a quorum of each existing pool. Only
-        # then can an existing node that restarted with the new pool list serve requests.
+        # Whether this node can serve requests right after its restart. That needs enough peers with
+        # the new list of pools, among them a write quorum of each existing pool: the nodes of a new
+        # pool do not become ready before that.
         ready = alike >= needed and _have_quorum(old_pools, [*changed, node])
         rounds.append(
             Round(
                 "alone",
                 [node],
-                # Requests go to nodes with the old pool list until half of the nodes serve with the
-                # new one. Then they switch over.
+                # Clients must never see two different lists of pools. So drain the nodes with the
+                # new list until half of the nodes can serve with it, and from then on drain the
+                # nodes with the old list.
                 drained=[name for name in old if name in due[place:]]
                 if switched
                 else [*changed, node],
                 changes_sides=switched and not told,
                 waiting=list(waiting),
-                # Nodes with different pool lists cannot reach each other's drives until the last
-                # node has restarted.
+                # `behind`: the peers whose drives this node need not reach after its restart. Nodes
+                # cannot reach all drives until the last one has the new list of pools.
                 behind=[name for name in nodes if name != node] if due[place + 1 :] else [],
                 pools_differ=bool(changed),
                 wait_for="serving" if ready else "joined",
@@ -300,7 +310,7 @@ def pool_switch(
     assume_due: bool = False,
     plan: Mapping[str, Any] | None = None,
 ) -> dict[str, Any]:
-    """The deprecated filter oracle1.minio.pool_switch. See plugins/filter/pool_switch.yml."""
+    """The deprecated filter pool_switch, which plans the restarts that add or remove a pool."""
     running = [node for node in nodes if (states.get(node) or {}).get("running")]
     down = [node for node in nodes if node not in running]
     due = [
@@ -326,8 +336,9 @@ def _stopped(nodes: Sequence[str]) -> list[str]:
 
 
 def _interleaved(nodes: Sequence[str], pools: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Order the nodes round-robin across the pools, with all other nodes last.
+    """Sort the nodes for restart: the first host of each pool, then the second, and so on.
 
+    Nodes that are in none of `pools` come last.
     This gives every pool a quorum of restarted nodes early.
     """
     place = {host: index for pool in pools for index, host in enumerate(pool["hosts"])}

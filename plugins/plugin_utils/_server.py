@@ -18,7 +18,7 @@ EARLIER_RELEASES = 2
 
 
 def majority_binary(hosts: Iterable[str], hostvars: HostVars) -> dict[str, Any]:
-    """Pick the build of a release that most nodes have, from the results of tasks/stage.yml.
+    """Find the MinIO binary that most nodes have, by comparing the nodes' checksums.
 
     Returns its `checksum` as a line of sha256sum, and the nodes that have it as `holders`. Both are
     empty if no node has an intact binary. In a tie, every host picks the highest checksum.
@@ -26,7 +26,7 @@ def majority_binary(hosts: Iterable[str], hostvars: HostVars) -> dict[str, Any]:
     holders: dict[str, list[str]] = {}
     for host in hosts:
         for result in hostvars[host].get("__minio_server_found", {}).get("results", ()):
-            # An unreachable node has no exit status.
+            # Count only nodes whose checksum command succeeded. An unreachable node has no `rc`.
             if result.get("rc") == 0:
                 holders.setdefault(result["stdout"], []).append(result["__minio_server_node"])
     checksum = max(holders, key=lambda line: (len(holders[line]), line), default="")
@@ -36,7 +36,7 @@ def majority_binary(hosts: Iterable[str], hostvars: HostVars) -> dict[str, Any]:
 def old_releases(
     checksums: Iterable[Mapping[str, Any]], new: str, in_use: Mapping[str, Any]
 ) -> list[str]:
-    """Return the release directories to delete after the release in `new` was copied to a node.
+    """List the directories of old MinIO releases to delete from a node after `new` is copied.
 
     The release in use and the EARLIER_RELEASES that were copied last stay for a rollback.
 
@@ -64,8 +64,8 @@ def empty_drives(
     """
     empty = [drive for drive in drives if not drive["format_json"]]
     if not empty:
-        # No empty drive is the usual case. Returning early avoids reading all other nodes'
-        # variables.
+        # Usually MinIO has formatted all drives. Return early then, because reading the variables
+        # of all other nodes below is slow.
         return {"mounted": [], "new": []}
     seen = {
         node: hostvars[node].get("__minio_server_seen", {}).get("facts", {}).get("drives", [])
@@ -86,8 +86,9 @@ def drive_files(
     owner: str,
     group: str,
 ) -> list[dict[str, str]]:
-    """The files that prepare empty drives, as entries for the module host.
+    """List the files and directories that a node needs before MinIO starts with empty drives.
 
+    The result is in the format of the option `files` of oracle1.minio.host.
     The file at `list_path` names the new drives for files/minio_drives.py. Each empty drive also
     gets a directory for each bucket, because MinIO would otherwise answer NoSuchBucket.
 
@@ -104,7 +105,7 @@ def drive_files(
 
 
 def restart_checks(step: Mapping[str, Any], action: str, repeated: bool) -> dict[str, bool]:
-    """Decide which checks the module server_restart makes for one action on a node.
+    """Decide which safety checks, such as quorum and healing, run when a node is restarted.
 
     `guard`: check that the cluster keeps write quorum without the node.
     `trial`: smoke-test the new settings before anything is restarted.
@@ -116,8 +117,9 @@ def restart_checks(step: Mapping[str, Any], action: str, repeated: bool) -> dict
     """
     kind = step.get("kind", "alone")
     first_check = action == "spared" and not repeated
-    # The safe-to-stop check (action `spared`) waits for healing only before the first restart of a
-    # run. Each later restart directly follows the heal of the previous node.
+    # `settle`: whether to wait for drives and healing. The action `spared` checks that a node is
+    # safe to stop. It waits only before the run's first restart, because each later restart
+    # directly follows the healing of the previous node.
     settle = action != "spared" or (first_check and step.get("first", True))
     return {
         "guard": step.get("guard", kind != "together"),
@@ -130,7 +132,7 @@ def restart_checks(step: Mapping[str, Any], action: str, repeated: bool) -> dict
 def routing_is_current(
     balancers: Iterable[str], down: Collection[str], hostvars: HostVars, drained: Sequence[str]
 ) -> bool:
-    """Whether every load balancer already drains exactly `drained` and pauses no requests."""
+    """Whether all load balancers already drain exactly the given nodes, and pause no requests."""
     found = [
         hostvars[host].get("__minio_preflight_host", {}).get("facts", {}).get("load_balancer")
         for host in balancers
@@ -140,7 +142,7 @@ def routing_is_current(
 
 
 def healer_files(sources: Iterable[str], package: str) -> list[dict[str, str]]:
-    """File entries for oracle1.minio.host that install the Python sources of minio-healer."""
+    """List the Python files of the service minio-healer, for the module oracle1.minio.host."""
     return [
         {"path": f"{package}/{name}", "content": (MODULE_UTILS / name).read_text(encoding="utf-8")}
         for name in sources

@@ -12,15 +12,16 @@ from typing import Any
 
 AUTHOR = "playbooks/stop.yml"
 STOPPED = "Stopped: "
-# Cluster-level alerts that a stopped node is expected to cause. MinioWriteQuorumLost is not
-# silenced, because the remaining nodes must keep write quorum.
+# Cluster-wide alerts that are silenced while a node is stopped for maintenance, because the stop
+# causes them. MinioWriteQuorumLost is not among them: the other nodes must keep write quorum.
 FOLLOWING = (
     "MinioClusterMetricsMissing",
     "MinioDriveOffline",
     "MinioQuorumMarginGone",
     "MinioSplitView",
 )
-# How long a silence continues after a node starts, so that Prometheus sees the node recover.
+# How long a stopped node's alerts stay silenced after it has started again. Prometheus needs that
+# time to see the node recover.
 LINGER = timedelta(minutes=5)
 
 
@@ -32,8 +33,9 @@ def due(
     hours: float,
     now: datetime | None = None,
 ) -> list[dict[str, Any]]:
-    """The silences to create or update, each as a dict with `monitor` and `silence`.
+    """List the Alertmanager silences to create, extend or end when nodes stop or start.
 
+    Each item is a dict with `monitor`, the host to send it to, and `silence`.
     asked: the uri results with each monitoring host's current silences. `__minio_power_monitor`
     is the host. A result without `json` means that the host runs no Alertmanager.
     whole: whether the whole cluster is stopped.
@@ -63,7 +65,7 @@ def due(
 
 
 def _matchers(cluster: str, nodes: Sequence[str], whole: bool) -> list[list[dict[str, Any]]]:
-    """One list of matchers per silence. An alert is silenced if it matches all matchers."""
+    """Build the label matchers of the silences for stopped nodes, one list for each silence."""
     about = _matcher("cluster", [cluster])
     if whole:
         return [[about]]
@@ -83,7 +85,7 @@ def _silence(
     now: datetime,
     end: datetime,
 ) -> dict[str, Any]:
-    """A new silence, or the existing one with a new end time."""
+    """Build an Alertmanager silence. If an equal one exists, only its end time changes."""
     comment = STOPPED + ", ".join(nodes)
     same = [one for one in own if (one["matchers"], one["comment"]) == (matchers, comment)]
     known = {key: same[0][key] for key in ("id", "startsAt")} if same else {}

@@ -11,16 +11,17 @@ from typing import Any
 
 from ._drift import Findings
 
-# Prefix that marks a role's message as work left for a later run. The summary repeats those.
+# Prefix of task messages about work that is left for a later run, such as updating a host that is
+# down. The summary at the end of the run repeats these messages.
 PENDING = "Pending: "
 MOST = 6
-# Modules that the summary does not count as changes, because they only act during a restart.
+# Modules whose changes the run's summary leaves out, because they are temporary steps of a restart.
 PASSING = ("oracle1.minio.lb_drain",)
 
 
 @dataclass
 class Summary:
-    """Collects the results of tasks that succeeded."""
+    """Collects task results, to list changes and restarts at the end of a playbook run."""
 
     check_mode: bool = False
     changes: Findings = field(default_factory=Findings)

@@ -24,7 +24,7 @@ def subject_alt_names(
     domain: str,
     extra: Iterable[str],
 ) -> list[str]:
-    """The names that a host's certificate needs, as DNS:name and IP:address.
+    """List the subject alternative names for a host's certificate, as DNS:name and IP:address.
 
     They are sorted, because their order is compared with the installed certificate.
 
@@ -55,7 +55,7 @@ def certificate_status(
     group: str,
     renew_before_days: int,
 ) -> dict[str, Any]:
-    """Compare a host's TLS files with what the private CA would install.
+    """Check whether a host's TLS certificate, key and CA files are up to date.
 
     `up_to_date`: nothing differs, so the role can skip its slow tasks.
     `lasts`: the certificate is not due for renewal.
@@ -86,7 +86,7 @@ def certificate_status(
 
 
 def _layout(group: str) -> list[list[str]]:
-    """Name, mode, owner and group of each file in minio_tls_dir; name and target of each link."""
+    """The expected files in minio_tls_dir: [name, mode, owner, group], or [symlink, target]."""
     return [
         ["CAs", "0750", "root", group],
         ["CAs/ca.crt", "0644", "root", group],

@@ -28,7 +28,10 @@ Values = Mapping[str, Any]
 
 
 def check(configured: Mapping[str, Values]) -> list[str]:
-    """Return the problems of the addresses in the inventory. `configured`: variables by host."""
+    """Report malformed or duplicate host addresses, and a VIP that is a host's own address.
+
+    `configured`: the inventory's variables by host.
+    """
     problems: list[str] = []
     places: dict[str, list[str]] = {}
     for host, values in configured.items():
@@ -57,8 +60,9 @@ def check_facts(
     floating: str = "",
     names_are_written: bool = False,
 ) -> dict[str, list[str]]:
-    """Check the hosts' actual addresses. Return `problems` and `warnings`.
+    """Check the VIP and the node addresses against the hosts' network facts.
 
+    Returns `problems` and `warnings`.
     `floating`: the VIP.
     `names_are_written`: whether the role writes the default IPv4 address of each node to
     /etc/hosts. It does so for nodes that have no IP address in the inventory.
@@ -95,8 +99,9 @@ def peers(
     ports: Sequence[int | str],
     vpn: bool = False,
 ) -> dict[str, Any]:
-    """The node ports that every host must reach. Empty with the VPN, which tunnels them.
+    """List the nodes' addresses and ports, so that preflight can test that each host reaches them.
 
+    The result is empty if the VPN is enabled, because the traffic then goes through its tunnel.
     Returns `node_at`, node names by address, and `probes`, "ADDRESS PORT" strings for host_facts.
     """
     node_at = {
@@ -142,7 +147,8 @@ def _check_syntax(host: str, values: Values, problems: list[str]) -> None:
         "or prefix length, for example 192.0.2.11 or 2001:db8::11"
         for variable, possible in ((OWN, _NAME), (REACHED, _ALIAS))
         if values.get(variable)
-        # nginx and nftables do not accept an IPv6 zone, as in fe80::1%eth0.
+        # Reject an IPv6 address with a zone, such as fe80::1%eth0: nginx and nftables do not accept
+        # it.
         and (not _ip(values[variable]) or "%" in str(values[variable]))
         and not possible.fullmatch(str(values[variable]))
     ]

@@ -45,7 +45,7 @@ _CLASSES = (string.ascii_lowercase, string.ascii_uppercase, string.digits)
 
 
 def check_master(master: Any) -> list[str]:
-    """Return the problems of the master secret, from which all other secrets are derived."""
+    """Report a master secret that is missing, a placeholder, or too easy to guess."""
     fix = "store a random string in the vault, for example from `openssl rand -base64 36`"
     if not master:
         return [f"{MASTER} is not set; {fix}"]
@@ -65,7 +65,7 @@ def check_master(master: Any) -> list[str]:
 
 
 def check(user: Any, password: Any) -> list[str]:
-    """Return the problems of the root user name and password."""
+    """Report a root user name or password that is missing, invalid or too easy to guess."""
     return [*_check_user(user), *_check_password(password, user)]
 
 

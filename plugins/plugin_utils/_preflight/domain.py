@@ -33,8 +33,9 @@ def is_valid(value: Any) -> bool:
 def check(
     configured: Mapping[str, Values], groups: Mapping[str, Sequence[str]]
 ) -> tuple[list[str], list[str]]:
-    """Return problems and warnings. `configured`: variables by host.
+    """Check that minio_domain conflicts with no host name and with no MINIO_DOMAIN setting.
 
+    Returns (problems, warnings). `configured`: the inventory's variables by host.
     A domain that is set only through MINIO_DOMAIN gets warnings, so that older inventories still
     pass.
     """
@@ -67,7 +68,7 @@ def _settings(values: Values) -> Values:
 
 
 def _s3_names(host: str, values: Values) -> list[str]:
-    """The host names to which the playbooks, mc, minio-healer and the console send S3 requests."""
+    """The names under which this collection and MinIO's own tools reach a host's S3 API."""
     urls = f"{values.get('minio_api_endpoint')} {_settings(values).get('MINIO_SERVER_URL')}"
     return [host, str(values.get("minio_address") or ""), *_URL_HOST.findall(urls)]
 

@@ -17,7 +17,8 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.drive_plan
 from . import pools as pool_list
 from .model import Check, Cluster, Facts, Findings
 
-# Device signatures that are not a mountable file system.
+# Signatures that blkid reports for a device with no mountable file system, such as an LVM or RAID
+# member.
 CONTAINERS = frozenset(
     "LVM2_member linux_raid_member crypto_LUKS swap zfs_member ceph_bluestore ambivalent".split()
 )
@@ -37,7 +38,7 @@ def _device_size(drive: Facts) -> int:
 
 
 def state(drive: Facts, may_format: bool) -> str:
-    """The drive's state, or what the run will do with it, for the table that preflight prints."""
+    """The drive's state for preflight's output, such as "in use" or "will be formatted"."""
     if drive["mounted"]:
         return "in use" if drive["format_json"] else "empty"
     if not drive["device"]["block"]:
@@ -63,7 +64,7 @@ def specs(cluster: Cluster, host: str) -> dict[str, Facts]:
 
 
 def by_place(cluster: Cluster) -> dict[Place, Facts]:
-    """The facts of all drives of all nodes."""
+    """The facts of every drive in the cluster, keyed by (host name, mount point)."""
     return {
         (name, drive["path"]): drive
         for name, facts in cluster.nodes.items()
@@ -72,8 +73,9 @@ def by_place(cluster: Cluster) -> dict[Place, Facts]:
 
 
 def without_replaced(host: str, facts: Facts, replaced: Sequence[str]) -> Facts:
-    """The node's facts, with no errors for the drives being replaced (`replaced`: host:path).
+    """Return a node's facts without the errors of the drives that are being replaced.
 
+    `replaced`: those drives, as host:path.
     replace_drive.yml checks the old drive itself.
     """
     drives = [
@@ -163,7 +165,8 @@ def _check_mounted(
             f"{name} is mounted from {mount['source']}, but minio_server_drives names "
             f"{device['path']}; correct the variable or mount the right device"
         )
-    # File system overhead is below 10 % of the device, except on very small devices.
+    # Warn if the file system does not fill its device. A gap of up to 10 % or 1 GiB is normal
+    # overhead.
     if device["size"] - drive["size"] > max(device["size"] // 10, 2**30):
         warnings.append(
             f"{name} has a file system of {gb(drive['size'])} on a device of "
@@ -282,7 +285,8 @@ def check_sizes(cluster: Cluster, found: Findings) -> None:
     drives = by_place(cluster)
     for number, pool in enumerate(cluster.plan["pools"], 1):
         mine = {place: drives[place] for place in _places(pool) if place in drives}
-        # A file system is slightly smaller than its device, so do not mix the two measures.
+        # Compare file system sizes if all drives are mounted, and device sizes otherwise. Mixing
+        # the two would show false differences, because a file system is smaller than its device.
         measure = size if all(drive["mounted"] for drive in mine.values()) else _device_size
         known = {place: measure(drive) for place, drive in mine.items() if measure(drive)}
         if not known:
@@ -298,12 +302,12 @@ def check_sizes(cluster: Cluster, found: Findings) -> None:
 
 
 def check_pools(cluster: Cluster, found: Findings) -> None:
-    """Compare the inventory's pools with the drives' format.json and MinIO's volume arguments."""
+    """Check that the inventory's pools match those on the drives and in MinIO's configuration."""
     options = cluster.options
     problems, warnings = compare_format(cluster.plan["pools"], by_place(cluster))
     found.warnings.extend(warnings)
-    # Report format.json problems if there are any, else those of the volume arguments. A change
-    # inside a pool shows in both, and the format.json message has more detail.
+    # Compare the pools with MinIO's configuration only if the drives' format.json showed no
+    # problem. A changed pool would fail both checks, and the format.json message is more exact.
     found.problems.extend(
         problems
         or pool_list.compare(

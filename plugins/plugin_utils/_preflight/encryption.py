@@ -23,7 +23,7 @@ MOVED = "minio_preflight_key_moved"
 
 
 def wanted(values: Mapping[str, Any]) -> dict[str, str]:
-    """The KMS `service` that a node's variables configure, and the `digest` of a static key."""
+    """Return which KMS a node's variables configure, and a digest of the key if it is static."""
     settings = values.get(VARIABLE)
     settings = settings if isinstance(settings, Mapping) else {}
     service = next(iter(encryption.services(settings)), "")
@@ -46,8 +46,9 @@ def check_key(cluster: Cluster, found: Findings) -> None:
 def compare(
     nodes: Mapping[str, Mapping[str, str]], new: Mapping[str, str], moved: bool
 ) -> tuple[list[str], list[str]]:
-    """Compare the current KMS and key with the desired ones. Return problems and warnings.
+    """Reject a change of KMS or encryption key that would make the stored data unreadable.
 
+    Returns (problems, warnings).
     `nodes`: the result of encryption.found, by node. `new`: the result of `wanted`. `moved`:
     whether the operator has imported the old key into the new KMS.
     """

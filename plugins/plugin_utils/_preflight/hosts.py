@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The second half of preflight: run the host checks on the facts of all hosts, and print the plan.
+"""Run all preflight checks that need host facts, and build the summary that preflight prints.
 
 A check is a function `check_x(cluster, found)` in the CHECKS table of its own module.
 """
@@ -28,7 +28,8 @@ CHECKS: tuple[Check, ...] = (
     *encryption.CHECKS,
     *drives.CHECKS,
 )
-# Default values for the keys of __minio_preflight_options.
+# Defaults of the options that the role minio_preflight passes to the host checks in its variable
+# __minio_preflight_options.
 RUN_OPTIONS: dict[str, Any] = {
     # Percent by which the drives of a pool may differ in size.
     "drive_size_tolerance": 5,
@@ -60,8 +61,9 @@ def check(
     options: Facts | None = None,
     settings: Facts | None = None,
 ) -> dict[str, Any]:
-    """Run all host checks. Return `problems`, `warnings` and `table`, the plan as lines of text.
+    """Run all preflight checks on the hosts' facts.
 
+    Returns `problems`, `warnings` and `table`, the cluster's layout as lines of text.
     `results`: one result of oracle1.minio.host_facts per host.
     `inputs`: __minio_preflight_inputs of the same hosts, in the same order.
     `plan`: the result of oracle1.minio.topology.
@@ -106,8 +108,9 @@ def report(
     fault_warnings: Sequence[str] = (),
     ca_problems: Sequence[str] = (),
 ) -> dict[str, list[str]]:
-    """Merge all findings into `problems` and `lines`, the plan followed by the warnings.
+    """Merge the results of all preflight checks into the errors and the text to print.
 
+    Returns `problems`, and `lines`: the cluster's layout followed by the warnings.
     `hosts`, `addresses`: the results of the filters preflight and preflight_addresses.
     """
     warnings = [*variable_warnings, *hosts["warnings"], *addresses["warnings"]]

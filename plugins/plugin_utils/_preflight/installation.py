@@ -10,13 +10,15 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release.corrections
 
 from .model import Check, Cluster, Findings
 
-# Defaults of collection 0.1.0 that have changed: variable -> (old value, affected group).
+# Variables whose default has changed since version 0.1.0 of this collection: variable -> (old
+# default, the inventory group that it affects).
 OLD_DEFAULTS = {
     "minio_server_api_port": (9000, "minio_server"),
     "minio_server_console_port": (9001, "minio_server"),
     "minio_lb_console_port": (9001, "minio_lb"),
     "minio_grafana_port": (3000, "minio_monitoring"),
-    # Collection version 0.1.0 had no firewall. The mode `record` blocks nothing either.
+    # Version 0.1.0 of this collection had no firewall. The closest setting is `record`, which only
+    # records connections and blocks none.
     "minio_firewall": ("record", "minio_server"),
 }
 
@@ -46,7 +48,7 @@ def check_cluster_name(cluster: Cluster, found: Findings) -> None:
 
 
 def check_changed_defaults(cluster: Cluster, found: Findings) -> None:
-    """Require explicit values where a new default would break a cluster from collection 0.1.0."""
+    """Require a cluster installed by collection 0.1.0 to set variables whose default changed."""
     given = cluster.options["inventory_variables"]
     if given is None or not any(facts["former"] for facts in cluster.nodes.values()):
         return
@@ -64,7 +66,7 @@ def check_changed_defaults(cluster: Cluster, found: Findings) -> None:
 
 
 def check_release(cluster: Cluster, found: Findings) -> None:
-    """Reject a downgrade, and a change of distribution: MinIO and Silo cannot share a cluster.
+    """Reject a MinIO downgrade, and a switch between MinIO and its fork Silo.
 
     Nodes with mixed releases are in an interrupted upgrade, which may continue or roll back.
     """

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The two arguments of every host check: the cluster to check, and the findings to add to."""
+"""The data classes that every preflight host check takes: Cluster (input), Findings (output)."""
 
 from __future__ import annotations
 
@@ -14,25 +14,26 @@ Facts = Mapping[str, Any]
 
 @dataclass(frozen=True)
 class Cluster:
-    """The facts of the hosts in the play, and the desired state to compare them with."""
+    """The input of preflight's host checks: the hosts' facts, and what the inventory asks for."""
 
     # Facts from oracle1.minio.host_facts, by host name.
     hosts: Mapping[str, Facts]
-    # The facts of the MinIO nodes only, by name. A drive being replaced counts as unmounted.
+    # The host facts of the MinIO nodes only, by host name. A drive that is being replaced has no
+    # errors here, and counts as unmounted if its device differs from the mounted one.
     nodes: Mapping[str, Facts]
-    # Each host's __minio_preflight_inputs, such as its `cluster_name` and `drives`.
+    # Each host's inventory settings, such as `cluster_name` and `drives`, by host name.
     inputs: Mapping[str, Facts]
     groups: Mapping[str, Sequence[str]]
     # The erasure coding layout, from the filter oracle1.minio.topology.
     plan: Facts
-    # The variables of the role minio_preflight without the prefix minio_preflight_, plus the keys
-    # of RUN_OPTIONS in hosts.py.
+    # Settings for the checks: the minio_preflight_* variables without that prefix, plus the
+    # internal options that RUN_OPTIONS in hosts.py lists.
     options: Facts
 
 
 @dataclass
 class Findings:
-    """Messages for the operator. A problem stops the run; a warning is printed below the plan."""
+    """The messages of preflight's checks. A problem stops the run; a warning is only printed."""
 
     problems: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)

@@ -11,7 +11,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._common.basics impor
 
 from .model import Check, Cluster, Facts, Findings
 
-# Our systemd units on the hosts of each group. minio-lb.socket holds the load balancer's ports.
+# The systemd units that this collection runs, by inventory group. Ports that these units listen on
+# are not reported as conflicts.
 UNITS = {
     "minio_server": ("minio.service", "minio-watchdog.service"),
     "minio_lb": ("nginx.service", "minio-lb.socket", "minio-lb-hold.service"),
@@ -23,7 +24,8 @@ UNITS = {
 }
 EXPORTER = "prometheus-node-exporter"
 ANOTHER_MONITOR = "put a different host in the group minio_monitoring, or leave the group empty"
-# Service -> (description of the conflicting installation, fix).
+# Message texts for a service that somebody else has already installed on a host: service ->
+# (description, fix).
 REMEDIES = {
     "minio": (
         "a MinIO server that this collection did not install",

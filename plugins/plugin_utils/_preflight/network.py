@@ -63,7 +63,7 @@ def check_hosts_file(cluster: Cluster, found: Findings) -> None:
 
 
 def check_name_resolution(cluster: Cluster, found: Findings) -> None:
-    """Each node must resolve its own name to itself, and each peer to a distinct address."""
+    """Check that each node's name resolves to that node, and that no two share an address."""
     for name, facts in cluster.hosts.items():
         own = set(facts["addresses"])
         by_address: dict[str, list[str]] = {}
@@ -107,7 +107,7 @@ def check_name_resolution(cluster: Cluster, found: Findings) -> None:
 
 
 def check_peer_addresses(cluster: Cluster, found: Findings) -> None:
-    """Report names that resolve to the wrong machine, unless an earlier check has failed.
+    """Report node names that resolve to another machine, unless an earlier check has failed.
 
     An earlier problem often explains the wrong address better.
     """
@@ -116,7 +116,10 @@ def check_peer_addresses(cluster: Cluster, found: Findings) -> None:
 
 
 def check_blocked_ports(cluster: Cluster, found: Findings) -> None:
-    """Report node ports that time out, except behind firewalld or ufw: the roles open those."""
+    """Report node ports that other hosts cannot reach because a firewall drops the connections.
+
+    Nodes with firewalld or ufw are skipped, because the roles open the ports there.
+    """
     blocked: dict[str, dict[str, set[str]]] = {}
     for name, facts in cluster.hosts.items():
         for probe in facts["silent"]:
@@ -135,7 +138,10 @@ def check_blocked_ports(cluster: Cluster, found: Findings) -> None:
 
 
 def check_vip(cluster: Cluster, found: Findings) -> None:
-    """Reject a VIP or a VRRP router ID that is already in use. Needs all load balancers' facts."""
+    """Reject a VIP or a VRRP router ID that another machine or keepalived already uses.
+
+    The check is skipped unless there are facts for all load balancers.
+    """
     vip, router_id = cluster.options["shared_address"], cluster.options["router_id"]
     balancers = cluster.groups.get("minio_lb") or []
     if not vip or not set(balancers) <= set(cluster.hosts):
@@ -155,7 +161,7 @@ def check_vip(cluster: Cluster, found: Findings) -> None:
 
 
 def _bad_resolution(cluster: Cluster, found: Findings, text: str) -> None:
-    """Report a name that resolves wrongly. Only warn if the run will correct it in /etc/hosts."""
+    """Report a wrongly resolving host name: as a warning if the run will fix it in /etc/hosts."""
     if cluster.options["manage_hosts_file"]:
         found.warnings.append(f"{text}; the role will write /etc/hosts")
     else:

@@ -36,10 +36,10 @@ ROLES = Path(__file__).resolve().parents[3] / "roles"
 ADDRESS = "ansible_host"
 # Prefix of the manifest variables. The filter manifest_problems validates them, not this file.
 MANIFEST = "minio_configure_manifest"
-# Prefix of the variables that only awx.yml reads. They refer to secrets that AWX jobs do not
-# receive, so preflight cannot evaluate them.
+# Prefix of the variables that only awx.yml reads. Preflight skips them, because they refer to
+# secrets that are undefined inside an AWX job.
 AWX = "minio_awx_"
-# Matches the variables that variables.py validates, together with the erasure coding layout.
+# Matches the names of variables that this file skips, because variables.py validates them.
 ELSEWHERE = re.compile(
     r"minio_(cluster_name|master_secret|server_(hosts|drives|pools|parity|settings|root_user|root_password|api_port|console_port)"
     r"|tls_source|lb_port|lb_console_port|release)"
@@ -58,7 +58,7 @@ Data = Mapping[str, Any]
 
 
 class Rule(NamedTuple):
-    """A condition for the variables that match the regex `names`, and the fix to print.
+    """A validation rule: a regex for variable names, a test of the value, and the fix to print.
 
     Only the first matching rule applies to a variable.
     """
@@ -78,7 +78,7 @@ def between(names: str, low: float, high: float | None = None) -> Rule:
 
 
 def like(names: str, pattern: str, fix: str) -> Rule:
-    """A rule that the value, or each item of a list, matches `pattern`.
+    """Build a validation rule: the variable's value, or each item of it, must match `pattern`.
 
     If "" turns a feature off, the pattern must also match the empty string.
     """
@@ -106,12 +106,12 @@ def _is_network(value: Any) -> bool:
         ipaddress.ip_network(str(value), strict=False)
     except ValueError:
         return False
-    # ipaddress accepts any string as an IPv6 zone, so reject zones.
+    # Reject an IPv6 zone such as %eth0, because ipaddress accepts any text after the %.
     return "%" not in str(value)
 
 
-# Control characters and line separators, which no configuration file can contain. For use inside a
-# regex character class.
+# Control characters and Unicode line separators, as the content of a regex character class. The
+# rules below reject them in values that are written to configuration files.
 _CONTROL = r"\x00-\x1f\x7f-\x9f\u2028\u2029"
 
 RULES = (
@@ -299,16 +299,19 @@ LENGTHS = frozenset(
 )
 TOGETHER = (("minio_tls_cert_file", "minio_tls_key_file"),)
 HOSTS = ("minio_lb_drained", "minio_backup_host")
-# Variables that hold lists of CIDRs. minio_lb_exceptions has one list per load balancer rule.
+# Variables whose values are validated as lists of CIDRs. minio_lb_exceptions is a dict of such
+# lists.
 NETWORKS = (
     "minio_admin_networks",
     "minio_server_networks",
     "minio_lb_trusted_proxies",
     "minio_lb_exceptions",
 )
-# Matches a Jinja expression, but not Alertmanager's Go templates.
+# Matches a Jinja expression that was left unevaluated in a value. It does not match the Go
+# templates in Alertmanager settings, which also use {{ }}.
 EXPRESSION = re.compile(r"\{\{-?\s*(?!end\b|else\b)[a-z_]\w*(?:[.\[(]|\s*[|}~+])")
-# Port variable -> the groups whose hosts listen on that port.
+# Port variable -> the inventory groups whose hosts listen on that port. Used to find two services
+# with the same port on one host.
 PORTS = {
     "minio_server_api_port": ("minio_server",),
     "minio_server_console_port": ("minio_server",),
@@ -332,7 +335,7 @@ FIXES = {
 
 @functools.cache
 def specs() -> dict[str, dict[str, Data]]:
-    """Role -> variable -> its argument spec, merged over all entry points."""
+    """Load the argument specs of all roles, as {role: {variable: spec}}."""
     found: dict[str, dict[str, Data]] = {}
     for path in sorted(ROLES.glob("*/meta/argument_specs.yml")):
         points = yaml_load(path.read_text(encoding="utf-8")).get("argument_specs") or {}
@@ -348,7 +351,7 @@ def specs() -> dict[str, dict[str, Data]]:
 
 
 def role_settings(values: Data) -> dict[str, Any]:
-    """The variables of the role minio_preflight, without their prefix and in their declared type.
+    """Return the minio_preflight_* variables without that prefix, converted to their types.
 
     Names, types and defaults come from the argument spec, so a new variable needs no code here.
     """
@@ -382,7 +385,10 @@ def former_names() -> frozenset[str]:
 
 @functools.cache
 def known() -> dict[str, Data]:
-    """The argument spec of every variable, by name. Alert thresholds appear as VARIABLE.key."""
+    """Map each role variable to its argument spec.
+
+    The keys of minio_prometheus_limits are included, as "minio_prometheus_limits.KEY".
+    """
     found = {name: option for options in specs().values() for name, option in options.items()}
     return {
         **found,
@@ -427,7 +433,7 @@ def collect(variables: Data, written: Data | None = None) -> dict[str, Any]:
 
 
 def _plain(value: Any) -> Any:
-    """Evaluate a value recursively, so that nested undefined variables raise an error here."""
+    """Copy a variable's value into plain data. Raise an error if any nested value is undefined."""
     if isinstance(value, Mapping):
         return {str(key): _plain(item) for key, item in value.items()}
     if isinstance(value, (list, tuple)):
@@ -435,7 +441,8 @@ def _plain(value: Any) -> Any:
     if isinstance(value, Undefined):
         raise UndefinedError(value._undefined_message)
     if isinstance(value, str) and EXPRESSION.search(value):
-        # Before ansible-core 2.19, a template with an undefined variable is returned unevaluated.
+        # The value still contains Jinja, so treat it as undefined. Before version 2.19,
+        # ansible-core returns a template with an undefined variable as is, without an error.
         raise AnsibleError("a template")
     return value
 
@@ -443,7 +450,7 @@ def _plain(value: Any) -> Any:
 def check(
     given: Mapping[str, Data], groups: Mapping[str, Sequence[str]]
 ) -> tuple[list[str], list[str]]:
-    """Return problems and warnings.
+    """Validate the minio_* variables of all hosts. Return (problems, warnings).
 
     `given`: the result of `collect` by host, plus the `ports` that variables.py validates.
     """
@@ -491,7 +498,7 @@ def check(
 
 @functools.cache
 def _defaults() -> dict[str, Any]:
-    """The defaults in the argument specs that are literal values, not templates or prose."""
+    """The role variables' defaults from the argument specs, without templates and descriptions."""
     return {
         name: option["default"]
         for name, option in known().items()
@@ -501,7 +508,10 @@ def _defaults() -> dict[str, Any]:
 
 
 def _check_value(place: str, value: Any, option: Data, problems: list[str]) -> bool:
-    """Validate a value against its spec. Add to `problems`, and return True if it is invalid."""
+    """Check a variable's value against its argument spec. Return True if it is invalid.
+
+    The error messages are appended to `problems`.
+    """
     kind, before = option.get("type", "str"), len(problems)
     if value is None and place in LENGTHS:
         problems.append(
@@ -552,7 +562,8 @@ def _check_value(place: str, value: Any, option: Data, problems: list[str]) -> b
 def _is(kind: str, value: Any) -> bool:
     text = str(value).strip()
     if kind == "bool":
-        # The `bool` filter reads " true " with surrounding white space as false.
+        # Reject a true value with surrounding spaces, such as " true ": Ansible's `bool` filter
+        # would read it as false.
         return text.lower() in TRUTHS and (text == str(value) or not boolean(text, strict=False))
     if kind in ("int", "float"):
         pattern = r"[+-]?[0-9]+" if kind == "int" else r"[+-]?[0-9]+(\.[0-9]*)?"
@@ -577,7 +588,8 @@ def _shown(value: Any, option: Data) -> str:
     if isinstance(value, (list, dict)):
         return "a list" if isinstance(value, list) else "a dictionary"
     if option.get("type") == "dict":
-        # Hide the value: a Prometheus configuration entry may contain a secret.
+        # Keep the value out of the error message: it was meant as a dict, such as a Prometheus
+        # configuration entry, and could contain a secret.
         return "a string"
     text = re.sub(r"//[^/@]*@", "//...@", str(value)) if isinstance(value, str) else value
     return repr(text if len(str(text)) <= 60 else f"{str(text)[:60]}...")
@@ -702,7 +714,10 @@ def _check_names(found: Data, problems: list[str], warnings: list[str]) -> None:
 
 
 def refused_variables(names: Sequence[str]) -> str:
-    """The error about variables removed since collection 0.1.0, or "". Used without preflight."""
+    """Return an error message if `names` has variables that the collection no longer supports.
+
+    Returns "" otherwise. For the playbooks that do not run preflight.
+    """
     given = set(names)
     return " ".join(
         f"{name} has no effect since release 1.0.0 of this collection; remove it: {entry['fix']}."
@@ -751,7 +766,8 @@ def _check_ports(
             values.get("minio_grafana_install"), strict=False
         ):
             continue
-        # Node exporters run on all hosts, but only if the inventory has a monitoring host.
+        # Skip the Prometheus ports, node exporter included, if the group minio_monitoring is empty:
+        # none of these services is installed then.
         if name.startswith("minio_prometheus_") and not groups.get("minio_monitoring"):
             continue
         if not here or not _is("int", value) or int(value) == 0:

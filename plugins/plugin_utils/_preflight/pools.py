@@ -28,7 +28,7 @@ def compare(
     renamed: Mapping[str, str] | None = None,
     allow_outage: bool = False,
 ) -> list[str]:
-    """Return the problems of the list of pools.
+    """Report the inventory's changes to the cluster's pools that this playbook must not make.
 
     `servers`: facts of oracle1.minio.host_facts, by host.
     `allowed`: the change that the calling playbook is about to make, one of CHANGES.
@@ -81,14 +81,14 @@ def compare(
 
 
 def pools(plan: Facts) -> list[list[str]]:
-    """The planned pools as MinIO's volume arguments, without scheme and port."""
+    """Return each pool of the inventory as MinIO's volume arguments, without scheme and port."""
     if plan["volumes"]:
         return [_plain([argument]) for argument in plan["volumes"]]
     return [_plain(pool["args"]) for pool in plan["config_pools"]]
 
 
 def _drives(listed: Sequence[Sequence[str]], renamed: Mapping[str, str]) -> list[set[str]]:
-    """The drives of each pool, with renamed hosts under their new names."""
+    """Expand each pool into a set of host/path strings, using the new names of renamed hosts."""
     today = {old: new for new, old in renamed.items()}
     places = [[drive.partition("/") for item in pool for drive in expand(item)] for pool in listed]
     return [{f"{today.get(host, host)}/{path}" for host, _slash, path in pool} for pool in places]
@@ -99,7 +99,10 @@ def _plain(arguments: Sequence[str]) -> list[str]:
 
 
 def _formatted(plan: Facts, servers: Mapping[str, Facts]) -> dict[int, bool]:
-    """Pool number -> whether it has a format.json. Pools without any drive facts are left out."""
+    """Map each pool's number to whether MinIO has already formatted any of its drives.
+
+    Pools without any drive facts are left out.
+    """
     found: dict[int, bool] = {}
     for number, pool in enumerate(plan["pools"], 1):
         seen = [
@@ -108,7 +111,7 @@ def _formatted(plan: Facts, servers: Mapping[str, Facts]) -> dict[int, bool]:
             for drive in (servers.get(host) or {}).get("drives") or []
         ]
         if seen:
-            # Count a drive whose format.json is unreadable as formatted, to be on the safe side.
+            # A drive with an unreadable format.json could hold data, so count it as formatted.
             found[number] = any(drive["format_json"] or drive["format_error"] for drive in seen)
     return found
 

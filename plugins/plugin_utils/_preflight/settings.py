@@ -103,7 +103,8 @@ MINIO_STS_DURATION MINIO_SYNC_BOOT MINIO_UPDATE MINIO_UPDATE_MINISIGN_PUBKEY
 MINIO_VSPHERE_PLUGIN_VERSION MINIO_COMPRESS
 """.split()
 )
-# Prefixes of valid MINIO_* variables that end in a user-chosen name, or are too many to list.
+# Prefixes of MINIO_* variables that are accepted without a spelling check. Their full names end in
+# a user-chosen word, or are too many to list.
 KNOWN_PREFIXES = (
     "MINIO_AUDIT_",
     "MINIO_BATCH_",
@@ -124,7 +125,7 @@ KNOWN_PREFIXES = (
 
 
 def check(settings: Any, parity: int | None = None, nodes: int = 1) -> tuple[list[str], list[str]]:
-    """Return the problems and warnings of minio_server_settings.
+    """Validate the environment variables in minio_server_settings. Return (problems, warnings).
 
     `parity`: the planned parity. `nodes`: the number of nodes.
     """
@@ -158,7 +159,7 @@ def check(settings: Any, parity: int | None = None, nodes: int = 1) -> tuple[lis
 
 
 def removed(name: str) -> str:
-    """For a MINIO_* variable that MinIO no longer reads: the reason and the fix. Otherwise ""."""
+    """Return the reason and the fix if MinIO does not support this MINIO_* variable, else ""."""
     for prefix, why in REMOVED_PREFIXES.items():
         if name.startswith(prefix):
             return why

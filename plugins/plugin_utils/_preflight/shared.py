@@ -26,7 +26,8 @@ OWN = frozenset(
         "minio_api_proxy_command minio_http_proxy minio_no_proxy"
     ).split()
 )
-# Variable -> the groups that read it. Its value on other hosts does not matter.
+# Inventory group names for the table READERS below, which maps a variable to the groups that read
+# it. The variable must have the same value only on the hosts of those groups.
 _NODES, _BALANCERS, _MONITORS = "minio_server", "minio_lb", "minio_monitoring"
 READERS: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(
@@ -68,7 +69,7 @@ WARN_ONLY = frozenset(
     ).split()
 )
 SETTINGS = "minio_server_settings"
-# The only key of minio_server_settings that load balancers also read.
+# The only key of minio_server_settings that must also match on the load balancers, which read it.
 DOMAIN = "MINIO_DOMAIN"
 
 
@@ -77,7 +78,7 @@ def check(
     default: Mapping[str, Sequence[str]],
     groups: Mapping[str, Sequence[str]],
 ) -> tuple[list[str], list[str]]:
-    """Return problems and warnings.
+    """Report variables that must be equal on all hosts but differ. Return (problems, warnings).
 
     `configured`: variables by host, without those that could not be evaluated.
     `default`: by host, the variables that the inventory does not set. These are skipped: a default

@@ -14,7 +14,8 @@ from .network import is_link_local
 ARCHITECTURES = ("amd64", "arm64")
 MIB = 2**20
 GIB = 2**30
-# Share of the minimum memory that a node must report. Firmware and the kernel reserve the rest.
+# Fraction of the required memory that a node must report to pass preflight. It is below 1, because
+# firmware and the kernel reserve some of the installed memory.
 MEMORY_SHARE = 0.9
 # MiB that must be free on the system disk, for the MinIO binary and Ansible's temporary files.
 NEEDED_MIB = 300
@@ -82,8 +83,9 @@ def check_resources(cluster: Cluster, found: Findings) -> None:
 
 def check_clock_skew(cluster: Cluster, found: Findings) -> None:
     limit = cluster.options["clock_skew"]
-    # The node read its clock between `sent` and `received`. That gives a lower and an upper bound
-    # for its offset from the controller.
+    # `bounds` gets the lowest and highest possible offset of each node's clock from the
+    # controller's. The node read its clock between the controller's timestamps `sent` and
+    # `received`.
     bounds = {}
     for name, facts in cluster.nodes.items():
         clock = facts["time"]
@@ -96,7 +98,8 @@ def check_clock_skew(cluster: Cluster, found: Findings) -> None:
     worst = (0.0, "", "")
     for one, (low, _high) in bounds.items():
         for other, (_low, high) in bounds.items():
-            # Count only the clock skew that network latency cannot explain.
+            # One node's lowest offset minus another's highest is the clock skew that is certain,
+            # whatever the network latency was.
             worst = max(worst, (low - high, one, other))
     if worst[0] > limit:
         found.problems.append(

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The first half of preflight: check the variables of all hosts before any host is contacted."""
+"""The preflight checks of the inventory's variables, which run before any host is contacted."""
 
 from __future__ import annotations
 
@@ -26,7 +26,8 @@ PORTS = {
     "lb_port": "minio_lb_port",
     "lb_console_port": "minio_lb_console_port",
 }
-# Short key that the checks use for a host's value -> the inventory variable that supplies it.
+# The inventory variables that the checks in this file read, keyed by the short name that the checks
+# use for them, such as `parity` for minio_server_parity.
 VARIABLES = {
     **PORTS,
     "cluster_name": "minio_cluster_name",
@@ -51,8 +52,9 @@ def check_all(
     groups: Mapping[str, Sequence[str]],
     allow_node_loss: bool = False,
 ) -> dict[str, Any]:
-    """Check each host's variables. Return `problems`, `warnings`, `plan` and `encryption`.
+    """Validate the variables of all hosts, and compute the cluster's erasure coding layout.
 
+    Returns `problems`, `warnings`, `plan` (the layout) and `encryption`.
     `inputs`: one dictionary per host of the play, with `host` and `drives`.
     `secrets`: one dictionary per host, with `host`, `options` (the result of options.collect) and
     `certificate` (the problems of user-supplied certificate files).
@@ -125,23 +127,24 @@ def check_all(
 
 
 def _entry(entry: Input) -> Input:
-    """A host's inputs, with each key of VARIABLES filled in from its inventory variable."""
+    """Add a host's variables to its entry under short names, such as `parity` (see VARIABLES)."""
     values = (entry.get("options") or {}).get("values", {})
     return {**{key: values[name] for key, name in VARIABLES.items() if name in values}, **entry}
 
 
 def _values(entry: Input) -> dict[str, Any]:
-    """The host's values, by variable name."""
+    """Return a host's inventory variables by their full names, such as minio_server_parity."""
     found = dict((entry.get("options") or {}).get("values", {}))
     found.update({name: entry[key] for key, name in VARIABLES.items() if key in entry})
     if not _unresolved(entry, credentials.MASTER):
-        # The master secret has no default, so compare a missing value as None.
+        # Record a missing minio_master_secret as None, so that the comparison between hosts notices
+        # if only some hosts have it.
         found.setdefault(credentials.MASTER, None)
     return found
 
 
 def _unresolved(entry: Input, name: str) -> bool:
-    """Whether the variable's template could not be evaluated. options.py reports that."""
+    """Whether Ansible could not evaluate this variable, for example for an undefined reference."""
     return name in (entry.get("options") or {}).get("unresolved", {})
 
 

@@ -34,8 +34,9 @@ def may_change(device: str) -> bool:
 
 
 def plan_drives(drives: Sequence[Facts], found: Sequence[Facts]) -> dict[str, Any]:
-    """Plan each of `drives` (minio_server_drives) from the facts that host_facts `found`.
+    """Decide for each entry of minio_server_drives whether it must be formatted or mounted.
 
+    `found`: the drives' facts from the module host_facts.
     Returns `problems`, each with its fix, and `drives`, each with:
     - `path`, `device`, `src` and `options` for fstab; `src` is empty until the device is formatted
     - `mounted`: it is mounted now
@@ -91,7 +92,10 @@ def _plan_drive(drive: Facts, found: Facts) -> tuple[dict[str, Any], str]:
 
 
 def _plan_device(drive: Facts, found: Facts, entry: dict[str, Any]) -> str:
-    """Fill in the entry of a drive that is given by device. Returns the problem, or ''."""
+    """Plan a drive that is named by its device path, and store the result in `entry`.
+
+    Returns an error message, or "".
+    """
     device, path = found["device"], drive["device"]
     signature = device["signature"]
     if signature is None:

@@ -15,8 +15,8 @@ from typing import Any
 Facts = Mapping[str, Any]
 # Maximum number of object names in a message.
 SHOWN = 5
-# IDs of the MinIO bugs (see releases.yml) with which moving the object `a` to another pool deletes
-# the object `a/b` or leaves it behind.
+# IDs, from releases.yml, of two MinIO bugs that affect nested object keys: when the object `a`
+# moves to another pool, the object `a/b` is deleted or left behind.
 NESTED_FAULTS = frozenset({"DATA-7", "DATA-8"})
 
 
@@ -105,8 +105,8 @@ def left(contents: Mapping[str, Facts], nodes: Collection[str]) -> dict[str, Any
         objects.update(content["objects"]["names"])
         settings.update(content["settings"])
     copies = objects + settings
-    # An object on only one drive of a set was never acknowledged, or was deleted while that drive
-    # was offline.
+    # `whole` lists the objects and settings files that have at least two copies. A single copy is a
+    # leftover: its write was never acknowledged, or it was deleted while that drive was offline.
     whole = sorted(
         [name for name, count in objects.items() if count >= min(2, drives)]
         + [name for name, count in settings.items() if count >= min(2, len(contents))]
@@ -147,7 +147,10 @@ def _names(contents: Mapping[str, Facts], key: str) -> list[str]:
 
 
 def _count(contents: Mapping[str, Facts], key: str) -> int:
-    """A lower bound of the object count. Not a sum, because all nodes hold parts of each object."""
+    """Count the objects of one category, such as `superseded`, that the nodes' drives hold.
+
+    The result is a lower bound. It is not a sum, because all nodes hold parts of each object.
+    """
     return max(
         [len(_names(contents, key)), *(content[key]["count"] for content in contents.values())]
     )

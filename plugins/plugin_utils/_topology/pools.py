@@ -16,7 +16,7 @@ Facts = Mapping[str, Any]
 
 
 def change(plan: Facts, info: Facts, kind: str) -> dict[str, Any]:
-    """Compare the inventory's pools with the cluster's, and validate the difference.
+    """Find the pools that the inventory adds or removes, and check that the change is safe.
 
     Returns `problems` with their fixes, the hosts of the `added` and `removed` pools, and a `note`
     that describes the change.
@@ -88,7 +88,7 @@ def change(plan: Facts, info: Facts, kind: str) -> dict[str, Any]:
 
 
 def room(info: Facts, number: int, limit: float) -> dict[str, Any]:
-    """Check whether the other pools have enough free space for a pool's data.
+    """Check that the other pools have room for the data of the pool to be decommissioned.
 
     Returns `problems` and `note`, and the `name` and `state` of the pool.
 

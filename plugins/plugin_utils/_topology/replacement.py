@@ -87,7 +87,7 @@ def plan_replacement(
 
 
 def check_content(drive: Facts, name: str, expected: Any, deployment: Any) -> list[str]:
-    """Check that the file system on the new device is empty or belongs at this mount point.
+    """Check that a replacement drive is empty, or holds the data of the drive that it replaces.
 
     `name`: the mount point, as host:path.
     `expected`, `deployment`: the IDs of the drive and the deployment. Alternatively the plan and
@@ -117,13 +117,14 @@ def check_content(drive: Facts, name: str, expected: Any, deployment: Any) -> li
 
 
 def drive_identity(plan: Facts, hosts: Mapping[str, Facts], name: str) -> dict[str, str]:
-    """The deprecated filter drive_identity. See plugins/filter/drive_identity.yml."""
+    """The deprecated filter drive_identity: the deployment and drive IDs that a drive must have."""
     return dict(zip(("deployment", "drive"), _identity(plan, hosts, name)))
 
 
 def _identity(plan: Facts, hosts: Mapping[str, Facts], name: str) -> tuple[str, str]:
-    """The deployment ID and the drive ID expected at `name`, from the other drives' format.json.
+    """Return the deployment ID and drive ID that MinIO expects of the drive `name` (host:path).
 
+    The IDs are read from the format.json of the pool's other drives.
     Both are empty if no other drive of the pool has a format.json.
     """
     formats = {
@@ -151,7 +152,7 @@ def _identity(plan: Facts, hosts: Mapping[str, Facts], name: str) -> tuple[str, 
 
 
 def margins(plan: Facts, info: Facts, without: Sequence[str] = ()) -> list[dict[str, Any]]:
-    """The fault tolerance of each erasure set, with and without the given drives.
+    """Compute how many more drives each erasure set can lose once the drives `without` are gone.
 
     `spare` is the number of further drive failures that keep write quorum, and `text` is a summary.
     A drive counts as online if MinIO reports it as ok and it is not healing.
@@ -167,7 +168,7 @@ def margins(plan: Facts, info: Facts, without: Sequence[str] = ()) -> list[dict[
             if without and not gone:
                 continue
             if not any(name in known for name in names):
-                # The pool is in the inventory, but not in the cluster yet.
+                # Skip an erasure set whose drives MinIO does not know: its pool is not added yet.
                 continue
             online = [name for name in names if known.get(name) == "ok"]
             left = [name for name in online if name not in gone]

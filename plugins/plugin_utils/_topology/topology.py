@@ -51,12 +51,12 @@ class Pool:
         return [self.endpoints[i * size : (i + 1) * size] for i in range(self.sets)]
 
     def losses(self, parity: int, quorum: int) -> int:
-        """How many node failures leave every set with `quorum` drives, in the worst case."""
+        """How many nodes can fail (worst case) while each erasure set keeps `quorum` drives."""
         return min(_nodes_lost([host for host, _drive in drives], quorum) for drives in self.layout)
 
 
 def default_parity(set_size: int) -> int:
-    """MinIO's default parity when no storage class is set (DefaultParityBlocks)."""
+    """MinIO's default number of parity drives for an erasure set of this size."""
     if set_size == 1:
         return 0
     return {2: 1, 3: 1, 4: 2, 5: 2, 6: 3, 7: 3}.get(set_size, 4)
@@ -72,7 +72,7 @@ def write_quorum(set_size: int, parity: int) -> int:
 
 
 def set_size(total: int, symmetry: int, override: int = 0) -> tuple[int, str]:
-    """Drives per erasure set for a pool, or 0 and the reason why MinIO rejects the pool.
+    """Return (erasure set size, "") as MinIO chooses it, or (0, why MinIO rejects the pool).
 
     `symmetry`: the length of the leftmost pattern in the volume argument. MinIO ignores the other
     patterns when it chooses a symmetric set size.
@@ -101,7 +101,7 @@ def set_size(total: int, symmetry: int, override: int = 0) -> tuple[int, str]:
 
 
 def ellipsis_pattern(names: Sequence[str]) -> str | None:
-    """The `{a...b}` pattern that expands to exactly these names in this order, if there is one."""
+    """Write names in MinIO's range notation, such as minio{1...3}, or return None if impossible."""
     if len(names) == 1:
         return names[0]
     split = [_DIGITS.split(name) for name in names]
@@ -120,7 +120,9 @@ def ellipsis_pattern(names: Sequence[str]) -> str | None:
     if texts != plain:
         width = len(texts[-1])
         padded = [str(number).zfill(width) for number in numbers]
-        # MinIO zero-pads to the width of the last number if either bound begins with a zero.
+        # The names have zero-padded numbers, such as 01. Use a range only if MinIO would expand it
+        # to the same names: it pads to the width of the last number, and only if a bound starts
+        # with 0.
         if texts != padded or not texts[0].startswith("0"):
             return None
     return "".join([*first[:at], "{" + texts[0] + "..." + texts[-1] + "}", *first[at + 1 :]])
@@ -398,8 +400,8 @@ def _argument(pool: Pool, scheme: str, port: int) -> str | None:
     if pool.path_style:
         return drives
     hosts = ellipsis_pattern(pool.hosts)
-    # MinIO would read a range inside an IPv6 literal as hexadecimal, so list such hosts one by one
-    # in the configuration file.
+    # Return None if the hosts do not fit one {a...b} range, so that MinIO's configuration file
+    # lists them one by one. IPv6 addresses never fit: MinIO would read their range as hexadecimal.
     if hosts is None or (len(pool.hosts) > 1 and ":" in hosts):
         return None
     return _url(pool, hosts, drives, scheme, port)
@@ -460,7 +462,7 @@ def _parity_fix(pools: list[Pool], broken: Pool, override: bool) -> str:
 
 
 def _count_fix(pool: Pool, override: bool) -> str:
-    """Suggest the nearest host or drive count for a pool that no parity makes fault-tolerant."""
+    """Suggest the nearest number of hosts or drives that would make an unusable pool valid."""
     if override:
         return "remove MINIO_ERASURE_SET_DRIVE_COUNT or choose another value"
     hosts, drives = len(pool.hosts), len(pool.drives)
@@ -581,7 +583,7 @@ def _loss(result: dict[str, Any], what: str) -> str:
 
 
 def format_rows(rows: Sequence[tuple[str, str]], width: int = 0) -> list[str]:
-    """Two aligned columns as lines of text; the first is at least `width` wide."""
+    """Format (name, value) pairs as two aligned columns; the first is at least `width` wide."""
     width = max([width, *(len(name) for name, _value in rows)])
     return [f"{name:<{width}}  {value}".rstrip() for name, value in rows]
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fixtures: an in-memory resource, a real HTTP server on loopback, and no sleeping."""
+"""Fixtures for the module tests: a fake in-memory server, an HTTP server on loopback, and a time.sleep that returns at once."""
 
 from __future__ import annotations
 
@@ -30,12 +30,12 @@ def no_waiting(monkeypatch: pytest.MonkeyPatch) -> None:
 
 class Server(http.server.ThreadingHTTPServer):
     def handle_error(self, request: Any, client_address: Any) -> None:
-        """Ignore errors: some tests make the client reject the TLS certificate."""
+        """Suppress the test server's tracebacks: some tests make the client reject its TLS certificate on purpose."""
 
 
 @pytest.fixture
 def serve() -> Iterator[Callable[..., tuple[str, list[str]]]]:
-    """Factory: serve(answer, tls) starts a server and returns its URL and its request log.
+    """Return a function that starts a local HTTP server, and returns the server's URL and the list of requests that it receives.
 
     answer(line) returns the status and body. Status 0 closes the connection without a response.
     """
@@ -87,7 +87,7 @@ def serve() -> Iterator[Callable[..., tuple[str, list[str]]]]:
 def answers(
     serve: Callable[..., tuple[str, list[str]]],
 ) -> Callable[..., tuple[client_module.Client, list[str]]]:
-    """Return a factory: answers(status, ...) gives a client whose requests get these HTTP statuses in turn, and the request log."""
+    """Return a function that takes HTTP status codes, and returns a client whose requests get those codes in turn, plus the list of its requests."""
 
     def make(
         *statuses: int, body: bytes = b"{}", retries: int = 3

@@ -24,7 +24,7 @@ from tests.manifests import OBJECTS, PYTHON, SETTINGS, TODAY, cases, manifests  
 
 
 def controller(manifest: Any, as_file: bool) -> Any:
-    """Return the manifest that the action plugin passes to the module."""
+    """Run the manifest through the action plugin of `apply`, and return what the plugin would pass to the module."""
     action = ActionModule.__new__(ActionModule)
     given = {"manifest_file": "f.yml"} if as_file else {"manifest": manifest}
     action._task = SimpleNamespace(args={**given, "derive_secrets": not as_file})
@@ -35,7 +35,7 @@ def controller(manifest: Any, as_file: bool) -> Any:
 
 
 def told(call: Any, *arguments: Any) -> Any:
-    """Return the call's result, or the message of a user-facing error."""
+    """Call the function. Return its result, or the error message if it raises an error that is meant for users."""
     try:
         return call(*arguments)
     except (AnsibleError, Problem) as problem:
@@ -55,6 +55,6 @@ def test_random_manifests_never_cause_raw_python_exception_messages(count, seed)
             told(controller, manifest, True),
             told(controller, manifest, False),
         ]
-        # Valid results are data or JSON strings. All other strings are error messages.
+        # Pick the error messages out of the results: every string that is not a JSON object is an error message.
         messages = [item for item in answers if isinstance(item, str) and item[:1] != "{"]
         assert not PYTHON.search("\n".join(messages)), (number, messages)

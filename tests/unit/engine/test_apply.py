@@ -32,7 +32,7 @@ THERE = {"size": 1, "colour": "red"}
 
 @pytest.fixture
 def kinds(monkeypatch, memory):
-    """Two resource types for tests: boxes, and things that reference a box."""
+    """Register two made-up resource types for the tests: `box`, and `thing`, which can depend on a box."""
     box = memory.kind("box")
     thing = memory.kind(
         "thing",
@@ -93,7 +93,9 @@ def test_check_mode_reports_pending_changes_without_writing(memory, kinds):
     ] and not memory.written
 
 
-def test_assuming_an_empty_server_plans_all_resources_as_new_without_requests(memory, kinds):
+def test_on_a_server_assumed_to_be_empty_all_resources_are_new_and_no_request_is_sent(
+    memory, kinds
+):
     memory.things = {"a": dict(THERE)}
     wishes = [wish(kinds["things"], "a", box="nowhere"), wish(kinds["boxes"], "b", state="absent")]
     outcomes = assume_empty(wishes)
@@ -158,7 +160,8 @@ def test_one_failed_resource_does_not_stop_the_others_from_being_applied(memory,
     ]
 
 
-# Cases of a write that fails midway. Columns: current state, options, simulated failure, and the reported (before, after).
+# Test cases in which a write stores only some fields and then fails. Columns: state on the server, module options, name of the simulated fault, and the
+# expected diff as (before, after).
 HALF_WAY = [
     ({}, {"size": 2, "colour": "red"}, "keep_half", ({}, {"name": "a", "size": 2, "colour": None})),
     (
@@ -195,7 +198,8 @@ def test_resource_that_is_unreadable_after_a_failed_write_is_reported_as_unchang
     ) and outcome.plan.after == outcome.plan.before == {"name": "a", **THERE}
 
 
-# Cases in which another client changes the object between our read and our write. Columns: that change, expected writes, action, final state.
+# Test cases in which another client changes a resource after `apply` has read it. Columns: the other client's change (None deletes), the expected writes, the
+# reported action, and the final state.
 MEANWHILE = [
     ({"size": 2}, [], "unchanged", {"size": 2, "colour": "red"}),
     ({"colour": "blue"}, [("write", "a")], "updated", {"size": 2, "colour": "blue"}),
@@ -267,14 +271,11 @@ def test_unwritable_progress_file_does_not_abort_a_running_apply(
     assert (tmp_path / "gone" / "progress").read_text().splitlines()[-1] == "0 of 2 objects written"
 
 
-# -- bulk reads ------------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize(
     ("buckets", "identities", "how"),
     list(itertools.product((0, 1, 3), (0, 1, 3), ("auto", "bulk", "single"))),
 )
-def test_apply_reads_many_resources_by_bulk_export_and_few_one_by_one(
+def test_apply_reads_resources_from_one_bulk_export_if_many_and_individually_if_few(
     memory, answers, buckets, identities, how
 ):
     client, seen = answers(403, 403)
@@ -292,9 +293,6 @@ def test_apply_reads_many_resources_by_bulk_export_and_few_one_by_one(
         buckets >= least
     ) + ["export-iam"] * (identities >= least)
     assert len(snapshot.notes) == len(seen) and snapshot.buckets is snapshot.identities is None
-
-
-# -- the report ------------------------------------------------------------------------------------
 
 
 def test_apply_result_lists_the_action_taken_for_each_resource(memory, kinds):

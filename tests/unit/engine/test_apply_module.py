@@ -23,7 +23,7 @@ THERE = {"size": 1, "colour": "red"}
 
 @pytest.fixture(autouse=True)
 def manifest(monkeypatch, memory):
-    """Three resource types for tests: one that lists its objects, one that lists none, and one with a secret."""
+    """Register three made-up resource types for the tests: `box` can be listed, `thing` cannot, and `account` has a secret key."""
     kinds = {
         "boxes": memory.kind("box", names=lambda source: sorted(memory.things)),
         "things": memory.kind(),
@@ -142,8 +142,8 @@ NOBODY = "http://127.0.0.1:1"
 def test_assume_empty_if_unreachable_option_works_only_in_check_mode(
     monkeypatch, memory, check, assume, goes_on, params
 ):
-    # Capture warnings directly: if another test has imported Ansible's controller code, they are
-    # printed instead of returned.
+    # Record the module's warnings by patching AnsibleModule.warn. They are missing from the module's result if another test has imported Ansible's controller
+    # code.
     warned = []
     monkeypatch.setattr(AnsibleModule, "warn", lambda module, message: warned.append(message))
     done = apply(
@@ -213,9 +213,6 @@ def test_apply_result_includes_resources_deleted_by_the_prune_option(
         {"ours", "stray"} if check else {"ours"}
     )
     assert apply(url, {}, prune=["buckets"])["msg"].startswith("prune: the manifest has no buckets")
-
-
-# -- export ----------------------------------------------------------------------------------------
 
 
 def export(**params):

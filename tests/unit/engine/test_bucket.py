@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests for the requests sent for bucket sub-resources."""
+"""Tests for the requests that the bucket module sends for bucket settings such as tags and quota."""
 
 from __future__ import annotations
 
@@ -35,5 +35,5 @@ def test_creating_a_bucket_sends_no_extra_request_for_an_empty_setting(answers, 
     assert seen == ["PUT /new"]
 
 
-def test_every_bucket_setting_except_versioning_is_tested_with_an_empty_value():
+def test_empty_value_test_cases_cover_every_bucket_setting_except_versioning():
     assert set(EMPTY) == {item.name for item in BUCKET.fields} - {"versioning"}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests for merging rules with and without an id, and for comparing secret placeholders."""
+"""Tests for merging a bucket's rules with and without an ID, and for comparing settings that contain masked secrets."""
 
 from __future__ import annotations
 

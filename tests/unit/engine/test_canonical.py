@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests that canonical forms are equal exactly when the values are equivalent."""
+"""Tests that policies, sizes, timestamps and tags are normalized, so that equivalent values compare as equal."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def policy(*statements, **more):
     return {"Version": "2012-10-17", "Statement": list(statements), **more}
 
 
-# Columns: test id, two policy documents, and whether they are equivalent.
+# Test cases for comparing IAM policies. Columns: test ID, two policy documents, and whether they are equivalent.
 TABLE = [
     (
         "string and list",
@@ -290,7 +290,7 @@ def test_bucket_tag_values_other_than_null_are_converted_to_strings(tags):
     assert all(value is None or isinstance(value, str) for value in result.values())
 
 
-# Columns: connection string, and the passwords that it contains.
+# Test cases for finding passwords in database connection strings. Columns: the string, and the passwords that it contains.
 CONNECTIONS = [
     ("https://db.example.com:5432/events?user=minio", []),
     ("amqp://minio:MARK@mq.example.com", ["MARK"]),

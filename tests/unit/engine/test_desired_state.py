@@ -23,7 +23,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.plan import 
 THING = Memory().kind()
 THERE = Observed({"size": 1, "colour": "red", "labels": ["x"], "shape": "round", "box": None})
 
-# Columns: options, and the planned changes as option -> (before, after).
+# Test cases for updating an existing resource. Columns: module options, and the expected changes as option -> (old value, new value).
 CHANGES = [
     ({}, {}),
     ({"size": 1}, {}),
@@ -111,7 +111,7 @@ def test_valid_resource_options_are_accepted_on_create_update_and_removal(
     assert plan(wish(resource, **params), there).action == action
 
 
-def test_planned_change_includes_values_that_the_resource_type_fills_in():
+def test_diff_includes_default_values_that_the_module_adds_to_the_task_options():
     striped = Memory().kind(
         complete=lambda wanted, observed: {
             **wanted.values,
@@ -122,7 +122,8 @@ def test_planned_change_includes_values_that_the_resource_type_fills_in():
     assert plan(wish(striped, size=2), THERE).after == {"name": "a", "size": 2, "colour": "red"}
 
 
-# Test cases for secret options. Columns: resource attributes, module options, current state, and the name of the expected result.
+# Test cases for when a secret key is sent to the server. Columns: overrides of the resource type, module options, state on the server (None if absent), and a
+# label for the expected outcome.
 SECRETS = [
     ({}, {"secret_key": SECRET}, None, "created"),
     ({}, {"secret_key": SECRET}, THERE, "unchanged"),

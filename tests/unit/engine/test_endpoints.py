@@ -101,9 +101,6 @@ def test_connection_repr_hides_the_secret_key_and_session_token():
     assert "the-secret-key" not in shown and "the-token" not in shown
 
 
-# -- several endpoints -----------------------------------------------------------------------------
-
-
 def test_client_keeps_using_the_second_endpoint_after_a_failover(serve):
     first, asked_first = serve(lambda line: (0, b""))
     second, asked_second = serve(lambda line: (200, b""))
@@ -141,9 +138,6 @@ def test_error_names_the_last_endpoint_tried_if_all_are_unreachable():
         client(NOBODY, "http://localhost:1").s3("GET", "b")
 
 
-# -- health probe ----------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("status", [200, 503, 403])
 def test_health_check_selects_the_first_endpoint_that_returns_any_http_status(serve, status):
     url, seen = serve(lambda line: (status if "health" in line else 200, b""))
@@ -160,12 +154,9 @@ def test_health_check_fails_if_no_endpoint_responds():
         client(NOBODY, "http://localhost:1").probe()
 
 
-# -- certificates ----------------------------------------------------------------------------------
-
-
 @pytest.fixture(scope="module")
 def certificate(tmp_path_factory):
-    """A directory with a self-signed certificate for 127.0.0.1, its key, and a hashed CA folder."""
+    """Create a directory with a self-signed certificate for 127.0.0.1, its key, and a CA folder in OpenSSL's hashed format."""
     where = tmp_path_factory.mktemp("tls")
     (where / "authorities").mkdir()
     subprocess.run(
@@ -213,7 +204,7 @@ def secured(serve, certificate):
 def test_ca_path_can_be_a_file_or_a_directory(secured, certificate, authority):
     url, seen = secured
     client(url, ca_path=str(certificate / authority)).s3("GET", "b")
-    # The verify module uses the minio library's own HTTP client, so test that too.
+    # Check ca_path with the module `verify` too, because it connects through the minio library instead of our own HTTP client.
     assert verify_module._minio(
         Connection([url], "access", "the-secret-key", ca_path=str(certificate / authority)),
         url,
@@ -238,9 +229,6 @@ def test_validate_certs_false_skips_certificate_verification(secured):
     url, seen = secured
     client(url, validate_certs=False, ca_path="/nonexistent").s3("GET", "b")
     assert seen == ["GET /b"]
-
-
-# -- request bodies and client copies --------------------------------------------------------------
 
 
 def test_client_decrypts_an_encrypted_admin_api_response(serve):
@@ -293,14 +281,14 @@ def test_s3_body_is_sent_with_a_content_md5_header(sent, serve):
     assert sent[0][1]["content-md5"] == "XUFAKrxLKna5cZ2REBfFkg=="
 
 
-def test_read_only_post_is_allowed_in_check_mode_and_counted_as_a_read(serve):
+def test_post_request_that_only_reads_is_allowed_in_check_mode_and_not_counted_as_a_write(serve):
     url, seen = serve(lambda line: (200, b""))
     looking = client(url, check_mode=True)
     looking.admin("POST", "heal/", body={}, looks=True)
     assert seen == ["POST /minio/admin/v3/heal/"] and looking.requests == {"reads": 1, "writes": 0}
 
 
-def test_cloned_client_shares_request_counters_only_for_the_same_endpoint(serve):
+def test_request_count_is_shared_by_copies_of_a_client_unless_their_endpoint_differs(serve):
     url, _seen = serve(lambda line: (200 if line == "GET /b" else 403, b""))
     first = client(url, check_mode=True)
     first.region = "eu-west-1"

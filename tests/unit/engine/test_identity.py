@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests for entity names, service account updates and the key=value configuration syntax."""
+"""Tests for user, group and LDAP names, service account updates, and MinIO's key=value configuration syntax."""
 
 from __future__ import annotations
 
@@ -99,7 +99,7 @@ def test_ldap_dns_are_compared_ignoring_case_and_unicode_form(one, other, same):
     ],
 )
 def test_service_account_update_always_sends_the_embedded_policy(there, wish, sent):
-    """If an update omits the policy, upstream MinIO removes the policy, while the fork Silo keeps it."""
+    """A service account update without a policy would make upstream MinIO remove the account's policy. (The fork Silo keeps it.)"""
     bodies = []
     client = SimpleNamespace(admin=lambda method, command, query, body, **more: bodies.append(body))
     observed = Observed({"status": "enabled", "policy": there})
@@ -155,7 +155,7 @@ def test_key_value_server_settings_written_by_other_clients_are_parsed(line, val
 
 
 def test_with_ldap_a_manifest_user_becomes_a_service_account_with_its_policies():
-    """An access key without an embedded policy would have all permissions of the root user."""
+    """The service account must get an embedded policy. Without one, it would have all permissions of the root user."""
     manifest = {
         "policies": [{"name": "read", "policy": READ}],
         "users": [{"name": "reader", "policies": ["read"]}, {"name": "nobody"}],

@@ -22,7 +22,7 @@ NAMES = some.text(
     min_size=1,
     max_size=20,
 )
-# Any text that XML can represent, including all kinds of whitespace.
+# A Hypothesis strategy for any text that XML can represent, including all kinds of whitespace.
 TEXTS = some.text(
     some.one_of(
         some.sampled_from("\t\n\r <>&\"'"),
@@ -117,7 +117,7 @@ def test_lifecycle_rules_survive_an_xml_round_trip(configuration):
     some.lists(rules(), max_size=3, unique_by=lambda rule: rule["id"]),
     some.booleans(),
 )
-def test_lifecycle_rules_not_in_the_task_are_removed_only_in_authoritative_mode(
+def test_lifecycle_rules_not_in_the_task_are_removed_only_if_the_task_manages_all_rules(
     there, ours, authoritative
 ):
     merged = merge(there, ours, [], authoritative)
@@ -132,7 +132,7 @@ def test_lifecycle_rules_not_in_the_task_are_removed_only_in_authoritative_mode(
 
 @settings(max_examples=40, deadline=None)
 @given(CONFIGURATIONS)
-def test_merging_identical_rules_changes_nothing(there):
+def test_reapplying_the_same_lifecycle_rules_changes_nothing(there):
     assert merge(there, there, [], authoritative=True) == there
     assert merge(there, [], [], authoritative=False) == there
     assert merge(there, [], [rule["id"] for rule in there], authoritative=False) == []

@@ -77,7 +77,7 @@ def test_backslash_between_braces_in_a_secret_is_not_treated_as_a_jinja_escape(k
 
 
 def old_servers(text: str) -> dict[str, list[dict[str, Any]]]:
-    """Build the facts of an existing cluster, with the text in every free-form field."""
+    """Build the facts of an existing MinIO cluster, with `text` as its user names, password, paths and other free-form values."""
     layout = {"deployment_id": "d", "backend": "xl", "sets": [["1", "2", "3"]]}
     drive = {"path": "/data", "directory": f"/mnt/{text}", "mounted": True, "format_error": ""}
     server = {

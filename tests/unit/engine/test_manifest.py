@@ -172,7 +172,7 @@ def test_invalid_manifest_is_rejected_without_contacting_a_server(parts, words):
     assert SECRET not in str(problems_of(parts))
 
 
-def test_valid_manifest_has_no_errors():
+def test_valid_manifest_passes_validation():
     assert problems_of({}) == []
     assert (
         problems_of(
@@ -210,7 +210,7 @@ FILES = [
         ["bucket a: value of versioning must be one of: enabled, suspended, got: False"],
     ),
     (
-        # A key that overrides a YAML merge key (<<) must not count as a duplicate.
+        # In this manifest, a key overrides one that a YAML merge key (<<) brings in. That must not be reported as a duplicate key.
         "policies:\n"
         "- {name: a, policy: &a {Statement: &s {Effect: Allow, Action: s3:*, Resource: a}}}\n"
         "- {name: b, policy: {Statement: &t {<<: *s, Action: s3:GetObject}}}\n"
@@ -301,7 +301,7 @@ def test_doc_fragment_documents_every_manifest_option():
         assert all(option["description"] for option in documented[key]["suboptions"].values())
 
 
-def test_ansible_int_subclass_is_accepted_as_an_integer():
+def test_ansible_int_subclass_is_accepted_for_an_integer_manifest_option():
     class Tagged(int):
         """Stands in for the int subclass that ansible-core uses for numbers from YAML files."""
 
@@ -310,7 +310,6 @@ def test_ansible_int_subclass_is_accepted_as_an_integer():
 
 
 def test_example_manifests_in_the_guides_are_valid():
-    """Validates the guides' example manifests with the filter that preflight uses."""
     blocks = [
         yaml.safe_load(block)
         for path in GUIDES.glob("*.md")

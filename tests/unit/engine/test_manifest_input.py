@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests that unknown manifest keys are rejected at any depth, and for manifest file limits."""
+"""Tests for rejecting unknown manifest keys at any depth, and for the size limits of manifest files."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ MINIMUM = {"TransitionDefaultMinimumObjectSize": "all_storage_classes_128K"}
 TAG = {"Key": "k", "Value": "v"}
 STATEMENT = {"Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::abc/*"}
 TARGET = {"endpoint": "https://s3.example.com", "bucket": "copy"}
-# A manifest with every kind of dictionary that has a fixed set of keys.
+# A valid manifest that contains every kind of nested dictionary, so that the tests can misspell a key in each.
 MANIFEST = {
     "policies": [{"name": "p", "policy": {"Statement": [STATEMENT]}}],
     "service_accounts": [{"access_key": "key", "policy": {"Statement": dict(STATEMENT)}}],

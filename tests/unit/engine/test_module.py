@@ -174,9 +174,6 @@ def test_dependencies_are_looked_up_only_if_the_resource_is_created_or_updated(
     assert looked == asked
 
 
-# -- actions ---------------------------------------------------------------------------------------
-
-
 def action(prepare, check=False, **params):
     return execute(lambda: perform("thing", {"size": {"type": "int"}}, prepare), params, check)
 
@@ -210,12 +207,12 @@ def test_maintenance_module_error_starts_with_the_affected_resource_or_its_type(
     )
 
 
-def test_polling_stops_when_the_condition_is_met():
+def test_waiting_for_a_server_operation_stops_polling_once_it_has_finished():
     left = [1, 2, 3]
     assert until(lambda: left.pop(0), lambda seen: seen == 3, 60, "wait", str) == 3 and not left
 
 
-def test_polling_timeout_reports_the_last_result():
+def test_timeout_while_waiting_for_a_server_operation_reports_the_last_result():
     with pytest.raises(Unfinished) as unfinished:
         until(lambda: 7, lambda seen: False, 0.05, "wait for it", lambda seen: f"{seen} left")
     assert (
@@ -237,9 +234,6 @@ def test_missing_urllib3_fails_with_an_installation_hint(monkeypatch, memory):
     failed = module(memory.kind(), size=1)
     assert failed["failed"] and "urllib3" in failed["msg"] and "the minio library" in failed["msg"]
     assert "ModuleNotFoundError" in without.LIBRARY_ERROR
-
-
-# -- export ----------------------------------------------------------------------------------------
 
 
 def test_exported_manifest_entry_omits_empty_values(memory):

@@ -40,7 +40,7 @@ def item(before, after, detail="", kind="object"):
             False,
             {"scanned": 1, "healed": 1, "bytes_healed": 7},
         ),
-        # A dry run heals nothing, but counts the objects that it would heal.
+        # A dry run of a heal repairs nothing, but counts the damaged object as if it were healed.
         (
             item(["missing", "ok"], ["missing", "ok"]),
             True,
@@ -95,7 +95,7 @@ def test_heal_results_are_counted_as_healed_failed_or_removed(seen, dry, expecte
     assert {**counts, "why": failed} == {**nothing, "why": {}, **expected}
 
 
-def test_polling_timeout_includes_the_latest_status():
+def test_timeout_of_a_long_server_operation_reports_its_latest_status():
     seen = itertools.count()
     with pytest.raises(
         Unfinished,

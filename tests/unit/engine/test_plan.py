@@ -75,11 +75,11 @@ def test_desired_and_current_user_state_decide_between_create_update_and_remove(
         ("SignatureDoesNotMatch", {"secret_key": None}, False),
     ],
 )
-def test_update_secret_when_different_sends_the_key_only_if_a_test_login_fails(
+def test_secret_key_is_resent_only_if_a_login_with_it_fails_in_when_different_mode(
     answer, params, sent
 ):
     class Server:
-        """Fake server that has the user, and responds to a test login with the given error."""
+        """A fake MinIO server on which the user exists. A login as that user gets the response that the test case gives."""
 
         def admin(self, *_request, **_more):
             return types.SimpleNamespace(json=lambda: {"status": "enabled"})
@@ -176,9 +176,6 @@ def test_no_module_option_clashes_with_a_connection_option():
     assert set(SERVICE_ACCOUNT.spec()) & set(CONNECTION) == {"access_key", "secret_key"}
 
 
-# -- transport -------------------------------------------------------------------------------------
-
-
 def connection(**more):
     return Connection(
         **{
@@ -226,9 +223,6 @@ def test_server_error_message_names_the_bucket_operation_reason_and_error_code()
         == "bucket ab: cannot create it: The specified bucket is not valid. (InvalidBucketName, "
         "HTTP 400)"
     )
-
-
-# -- info ------------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(

@@ -87,7 +87,7 @@ def test_progress_lines_are_written_less_often_the_longer_an_operation_runs(tmp_
     assert told[-1] - told[-2] == 60
 
 
-def test_unwritable_progress_file_is_an_error_only_for_the_first_line(tmp_path):
+def test_unwritable_progress_file_fails_at_the_start_but_not_midway_through_an_operation(tmp_path):
     with pytest.raises(NotPossible, match="progress_path"):
         Lines(str(tmp_path / "none" / "progress")).tell("a")
     clock, folder = Clock(), tmp_path / "folder"

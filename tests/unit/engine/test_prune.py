@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests for pruning: which objects that the manifest does not list are removed, and which are kept."""
+"""Tests for the `prune` option, which deletes the users, policies and other resources that the manifest does not list."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ ALL = ["tiers", "policies", "users", "groups", "policy_attachments", "service_ac
 
 
 class Told:
-    """Fake admin API client, for the data that MinIO's IAM and bucket metadata exports do not contain."""
+    """A fake admin API client that answers the few queries that pruning sends directly to the server."""
 
     access_key = "own"
     account = "operator"
@@ -125,7 +125,7 @@ class Told:
 
 
 def unlisted(kinds, manifest=None, client=None):
-    """Plan the pruning. Return the objects to remove, and the kept objects with their reasons."""
+    """Compute what the `prune` option would do. Return the resources to delete, and the resources to keep with the reason for each."""
     client = client or Told()
     snapshot = Snapshot(
         client, {"mover": {**BARE, "lifecycle.xml": RULE}, "bare": BARE}, IDENTITIES
@@ -191,7 +191,7 @@ def test_pruning_all_resource_types_keeps_the_account_that_runs_the_module():
     }
 
 
-# Columns: resource types to prune, manifest, an object on the server, and whether that object is kept.
+# Test cases for which resources the `prune` option spares. Columns: resource types to prune, manifest, a resource on the server, and whether it is kept.
 STAYS: list[tuple[list[str], dict[str, Any], str, bool]] = [
     (["tiers"], {}, "tier COLD", True),
     (["tiers"], {"buckets": [{"name": "mover", "state": "absent"}]}, "tier COLD", False),

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests for the existence checks of referenced objects."""
+"""Tests for checking that a bucket, policy or other resource exists when another resource refers to it."""
 
 from __future__ import annotations
 
@@ -19,7 +19,8 @@ def error(code):
 
 ADMIN = "GET /minio/admin/v3/"
 TARGETS = json.dumps({"sqsARN": ["arn:minio:sqs:eu-west-1:PRIMARY:webhook"]}).encode()
-# Columns: resource type, name, response status and body, whether the object exists, and expected request.
+# Test cases for looking up whether a resource exists. Columns: resource type, name, the server's HTTP status and body, whether the resource exists, and the
+# expected request.
 ANSWERS = [
     ("policy", "p", 200, b"{}", True, ADMIN + "info-canned-policy?name=p&v=2"),
     (

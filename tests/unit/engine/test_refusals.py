@@ -26,7 +26,7 @@ def statement(**fields):
     }
 
 
-# Columns: document, whether it is a bucket policy, and the expected error (None if valid).
+# Test cases for validating policies. Columns: policy document, whether it is a bucket policy, and the expected error (None if valid).
 POLICIES = [
     ({"Statement": [statement()]}, False, None),
     ({"Statement": statement()}, False, None),
@@ -171,7 +171,7 @@ def test_timestamp_that_is_not_iso_8601_or_empty_is_rejected(written, moment):
 @pytest.mark.parametrize(
     ("value", "names"), [(None, []), ([], []), (["b", "a", "b", 5], ["5", "a", "b"])]
 )
-def test_list_of_names_is_sorted_and_deduplicated(value, names):
+def test_option_that_lists_names_is_sorted_and_deduplicated(value, names):
     assert canonical.names(value) == names
 
 
@@ -186,7 +186,7 @@ def test_policy_normalization_leaves_an_invalid_source_ip_unchanged():
     }
 
 
-# Columns: lifecycle rule (id defaults to "r"), and the expected error (None if valid).
+# Test cases for validating lifecycle rules. Columns: the rule, and the expected error (None if valid).
 RULES = [
     ({"expire_days": 1}, None),
     ({"transition_tier": "COLD"}, None),
@@ -272,7 +272,8 @@ def test_only_invalid_lifecycle_rules_are_rejected_each_with_a_reason(rule, why)
     assert why is not None or lifecycle.decode(lifecycle.encode([result])) == [result]
 
 
-# Columns: the rules as the user lists them, the expected (rules to keep, IDs to remove), and the expected error (None if valid).
+# Test cases for a bucket's list of rules, some with `state: absent`. Columns: the rules, the expected (rules to keep, IDs to remove), and the expected error
+# (None if valid).
 WISHES = [
     ([], ([], []), None),
     ([{"id": "a"}, {"id": "b"}], ([{"id": "a"}, {"id": "b"}], []), None),
@@ -297,7 +298,7 @@ def test_bucket_rules_are_split_by_state_into_rules_to_keep_and_to_remove(entrie
         ([{"id": "x"}, {"id": "b"}], True, ["a"]),
     ],
 )
-def test_authoritative_mode_removes_bucket_rules_that_the_task_does_not_list(
+def test_bucket_rules_not_in_the_task_are_removed_if_the_task_manages_all_rules(
     observed, authoritative, left
 ):
     merged = rules.merging("all_rules")(

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests for validating the manifest's `buckets` permission shorthand."""
+"""Tests for validating a manifest user's `buckets` option, which grants access as in `buckets: {backups: read-write}`."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def test_append_only_permission_of_a_user_being_removed_needs_no_versioned_bucke
     assert problems_of({"part": {"users": [{**APPENDS["users"][0], "state": "absent"}]}}) == []
 
 
-def test_policy_generated_from_bucket_permissions_may_not_replace_an_explicit_one():
+def test_policy_generated_from_bucket_permissions_must_not_replace_a_policy_in_the_manifest():
     policy = {"Statement": [{"Effect": "Allow", "Action": "s3:*", "Resource": "arn:aws:s3:::*"}]}
     manifest = {
         "policies": [

@@ -75,14 +75,14 @@ def test_sigv4_request_signature_equals_the_one_from_botocore(
 
 @pytest.mark.parametrize("size", [1, 16 * 1024, 16 * 1024 + 1, 50_000])
 def test_encrypted_admin_api_body_can_be_decrypted_only_with_the_same_secret_key(monkeypatch, size):
-    """The minio library supports the format but not PBKDF2, so its key derivation is patched."""
+    """Decrypts with the minio library as an independent check. That library lacks our key derivation (PBKDF2), so the test patches it in."""
     import hashlib
 
     from minio import crypto
 
     data = os.urandom(size)
     sealed = crypto_module.encrypt(data, "the-secret")
-    # A single plaintext byte may occur in the ciphertext by chance.
+    # Check that the plaintext is not in the encrypted body, unless it is a single byte, which can occur there by chance.
     assert sealed[32:33] == crypto_module.PBKDF2_AES_GCM and (size == 1 or data[:40] not in sealed)
     monkeypatch.setattr(
         crypto,

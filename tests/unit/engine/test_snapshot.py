@@ -25,7 +25,7 @@ FILES = {
 
 
 class Broken(io.BytesIO):
-    """A stream that inserts an XML error after a number of bytes, as a failing server does."""
+    """An output stream that inserts an XML error message after a number of bytes, as MinIO does when a zip download fails midway."""
 
     def __init__(self, after: int) -> None:
         super().__init__()
@@ -42,7 +42,7 @@ class Broken(io.BytesIO):
         return False
 
     def tell(self) -> int:
-        # The zip writer does not know about the inserted error, so its offsets exclude it.
+        # Report the position without the inserted error text. MinIO's zip writer does not count that text in its offsets either.
         return self.counted
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A snapshot caches MinIO's IAM and bucket metadata exports. Tests for which requests it serves itself, and which it forwards to the server."""
+"""Tests for the cache of MinIO's IAM and bucket metadata exports (the class Snapshot): which requests it answers, and which it sends to the server."""
 
 from __future__ import annotations
 
@@ -66,7 +66,7 @@ def archive(files):
 
 @pytest.fixture
 def snapshot(serve):
-    """Factory for a snapshot and the log of requests that reach the server.
+    """Return a function that builds a cache of MinIO's metadata exports, and also returns the list of requests that reach the server.
 
     take: the bulk exports to load. broken: truncate the archives.
     """
@@ -148,7 +148,7 @@ def test_bucket_list_is_read_from_the_cached_export_without_a_request(snapshot):
     assert not seen
 
 
-# Columns: admin command, query, and expected response (None if it is forwarded to the server).
+# Test cases for admin API reads from the cached metadata export. Columns: command, query, and expected response (None if the server must be asked).
 KNOWN = [
     ("get-bucket-quota", {"bucket": "full"}, {"quota": 5}),
     ("get-bucket-quota", {"bucket": "bare"}, {}),
@@ -223,7 +223,7 @@ def test_service_account_from_the_cached_export_has_the_admin_api_format(
     assert not seen
 
 
-# Columns: loaded exports, a request, and whether it reaches the server.
+# Test cases for which requests bypass the cache. Columns: the cached metadata exports (buckets, identities), a request, and whether it reaches the server.
 ASKED = [
     ((), ("s3", "GET"), True),
     ((), ("s3", "GET", "full", {"tagging": ""}), True),

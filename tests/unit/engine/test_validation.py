@@ -14,10 +14,10 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.validation i
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import MANIFEST
 
 SECRET = "a-secret-nobody-may-see"
-# An unquoted secret that YAML parsed as a number.
+# A secret key that consists only of digits, which YAML parses as a number if it is not quoted.
 DIGITS = 21913025
 
-# Columns: manifest key, options as written (without name), and the converted options.
+# Test cases for converting manifest values. Columns: manifest section, a resource's options as the user wrote them, and the converted options.
 MEANT = [
     ("buckets", {"versioning": True}, {"versioning": "enabled"}),
     ("buckets", {"versioning": "Suspended", "quota": None}, {"versioning": "suspended"}),
@@ -65,7 +65,7 @@ def test_manifest_values_in_alternative_notations_are_converted_to_the_standard_
     assert (found, problems) == ({"name": "a", **meant}, [])
 
 
-# Columns: manifest key, options as written, and the expected error.
+# Test cases for invalid manifest values. Columns: manifest section, a resource's options as the user wrote them, and the expected error.
 WRONG = [
     ("users", {"name": 83}, "user 83: name: the value is a number"),
     ("users", {"name": None}, "user without a name: name: the value is null"),
@@ -150,7 +150,7 @@ def test_error_for_an_invalid_manifest_option_names_the_option_but_no_secret(key
 
 
 FILTER = {"And": {"Prefix": "a/", "Tags": [{"Key": "k", "Value": "v"}], "ObjectSizeGreaterThan": 9}}
-# Columns: a rule in AWS or mc format (without ID and Status), and the equivalent module options.
+# Test cases for lifecycle rules copied from the AWS CLI or mc. Columns: the rule without its ID and Status, and the equivalent module options.
 RULES = [
     ({"Expiration": {"Days": 3}, "Filter": {"Prefix": "a/"}}, {"expire_days": 3, "prefix": "a/"}),
     (
@@ -170,7 +170,7 @@ RULES = [
         {"Expiration": {"ExpiredObjectDeleteMarker": True}, "Prefix": ""},
         {"expire_delete_marker": True},
     ),
-    # Format of older mc versions.
+    # A lifecycle rule as older versions of mc export it.
     (
         {
             "Expiration": {"Days": 3, "Date": "0001-01-01T00:00:00Z", "DeleteMarker": False},

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests for verifying a write that is applied, lost, delayed or overwritten by another writer."""
+"""Tests for reading a change back after writing it, when the write is applied, lost, delayed or overwritten by another client."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ THERE = {"size": 1, "colour": "red", "labels": ["x"]}
 
 
 def converge(wanted):
-    """Read, plan, write and verify one object."""
+    """Bring one resource to its desired state as a module does: read it, compute the changes, write them, and read them back."""
     observed = observe(CLIENT, wanted)
     planned = plan(wanted, observed)
     observed, planned = write(CLIENT, wanted, observed, planned)
@@ -56,7 +56,8 @@ def test_single_write_brings_a_resource_to_the_desired_state(memory, there, para
     assert len(memory.written) == 1
 
 
-# Cases of writes that the server accepts but does not store. Columns: current state, options, fault of each write, and the state in the error.
+# Test cases in which the server accepts a write but does not store it. Columns: state on the server, module options, the simulated fault for each attempt, and
+# the state that the error message must quote.
 NOT_KEPT = [
     ({}, {"size": 2}, ("forget", "forget"), "{'name': None, 'size': None}"),
     (THERE, {"size": 2}, ("forget", "forget"), "{'size': 1}"),
@@ -82,7 +83,7 @@ def test_write_that_the_server_accepts_but_does_not_apply_fails_the_run(
 
 
 @pytest.mark.parametrize("there", [{}, THERE])
-def test_write_that_becomes_visible_after_a_delay_is_not_repeated(memory, there):
+def test_write_is_not_repeated_if_the_server_shows_the_change_after_a_short_delay(memory, there):
     memory.things = {"a": dict(there)} if there else {}
     memory.writes = [memory.keep_late(looks=len(LOOKS) - 1)]
     assert converge(wish(memory.kind(), size=2)).after == {"name": "a", "size": 2}
@@ -95,7 +96,7 @@ def test_write_is_repeated_if_it_is_not_visible_before_the_timeout(memory):
     assert len(memory.written) == 2
 
 
-# Cases of a lost write. Columns: initial state, and expected final state.
+# Test cases in which the server loses a write, which must then be repeated. Columns: state before, and expected state afterwards.
 LOST = [({}, {"size": 2}), (THERE, {**THERE, "size": 2})]
 
 
@@ -117,7 +118,7 @@ def test_write_that_is_lost_on_every_retry_fails_and_suggests_throttle_1(memory)
 
 
 def test_change_overwritten_later_by_a_concurrent_writer_is_written_again(memory):
-    """Another writer read the object before our write, and overwrites our change later."""
+    """Another client read the resource before our write, and later saves its stale copy over our change."""
     late = [lambda: None, lambda: memory.keep("a", {"labels": ["b"]})]
     memory.writes = [
         lambda name, values: (
@@ -148,7 +149,8 @@ def test_concurrent_change_between_read_and_write_is_preserved(memory):
     assert memory.things["a"]["labels"] == ["theirs", "x", "y"]
 
 
-# Columns: concurrent change after our write of size 2, expected number of writes, and final state.
+# Test cases in which another client changes a resource right after we set its `size` to 2. Columns: that client's change (None deletes), how often we must
+# write, and the final state.
 OTHERS = [
     ({"colour": "blue"}, 1, {"size": 2, "colour": "blue", "labels": ["x"]}),
     ({"size": 3}, 2, {"size": 2, "colour": "red", "labels": ["x"]}),
@@ -176,14 +178,14 @@ def test_diff_includes_list_items_that_a_concurrent_writer_added(memory):
 
 
 def test_write_is_not_retried_if_the_change_appears_just_before_the_retry(memory):
-    """The write becomes visible only after the last read that verifies it. The read before the retry sees it, so no second write is sent."""
+    """The server is slow to show our change, so the module prepares to write again. It reads once more first, sees the change, and stops."""
     memory.writes = [memory.keep_late(looks=len(LOOKS))]
     planned = converge(wish(memory.kind(), size=2))
     assert planned.action == "created" and planned.after == {"name": "a", "size": 2}
     assert len(memory.written) == 1
 
 
-def test_read_back_check_fails_if_the_resource_disappeared_after_the_write(memory):
+def test_verification_after_a_write_fails_if_the_resource_has_disappeared(memory):
     memory.things = {"a": dict(THERE)}
     wanted = wish(memory.kind(), size=1)
     observed = observe(CLIENT, wanted)
@@ -224,7 +226,7 @@ def test_diff_still_shows_the_masked_secret_key_after_a_concurrent_write(memory,
     }
 
 
-def test_read_back_check_also_covers_fields_that_change_as_a_side_effect(memory):
+def test_verification_after_a_write_also_checks_fields_that_change_as_a_side_effect(memory):
     memory.things = {"a": dict(THERE)}
     wanted = wish(
         memory.kind(
@@ -243,7 +245,7 @@ def test_read_back_check_also_covers_fields_that_change_as_a_side_effect(memory)
         wait_until_shown(CLIENT, CLIENT, wanted, observed, planned)
 
 
-def test_read_back_after_a_write_tries_the_bulk_export_first_then_the_server(memory):
+def test_verification_after_a_write_reads_the_bulk_export_before_asking_the_server(memory):
     memory.things, sources, kind = {"a": dict(THERE)}, [], memory.kind()
     noted = memory.kind(
         read=lambda source, wanted: (sources.append(source), kind.read(source, wanted))[1]
@@ -286,7 +288,7 @@ def test_read_and_write_errors_name_the_affected_resource(memory):
         observe(CLIENT, wish(memory.kind()))
 
 
-def test_write_error_that_names_another_resource_keeps_that_name(memory):
+def test_write_error_about_a_related_resource_names_that_resource_not_the_one_written(memory):
     def fail(name, values):
         raise NotPossible("it is full", subject="box b")
 
@@ -308,7 +310,7 @@ def test_removing_a_resource_that_is_still_in_use_fails(memory, holders, left):
 
 
 def test_resource_is_created_if_the_lookup_reports_it_as_deleted(memory):
-    """A lookup can return data for an object that does not exist, marked with gone=True. The object must still be created."""
+    """Some lookups return leftover data for a deleted resource, flagged with `gone=True`. The module must treat that resource as absent."""
 
     def read(source, wanted):
         return memory.kind().read(source, wanted) or Observed({}, {"default": "red"}, gone=True)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An in-memory test resource with simulated write failures."""
+"""A made-up resource type and a fake in-memory server that can simulate faults, for testing the modules' shared logic."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def colour(value: str) -> str:
 def together(
     observed: list[str] | None, wanted: list[str], options: Mapping[str, Any]
 ) -> list[str]:
-    """Merge labels: keep the existing ones unless all_labels is set."""
+    """Add the wanted labels to the existing ones. With the option `all_labels`, replace the existing ones instead."""
     return sorted({*wanted, *([] if options.get("all_labels") else observed or [])})
 
 
@@ -54,7 +54,7 @@ OWNER = Field("owner", {"type": "str"}, needed=True)
 
 
 class Thing(Resource):
-    """The test resource. Keyword arguments override its attributes and methods."""
+    """A made-up resource type for tests, stored in memory. Keyword arguments override its attributes and methods."""
 
     kind = "thing"
     fields = FIELDS
@@ -96,7 +96,7 @@ class Thing(Resource):
 
 
 class Memory:
-    """In-memory object store that stands in for the server.
+    """A fake server that stores the test resources in a dict.
 
     before_looks, writes and removals are queues of callbacks that simulate faults in the next
     reads, writes and removals.
@@ -111,11 +111,11 @@ class Memory:
         self.removals: list[Callable[[str, Mapping[str, Any]], None]] = []
 
     def kind(self, kind: str = "thing", **changes: Any) -> Thing:
-        """Return a test resource with these attributes or methods overridden."""
+        """Return the made-up resource type `Thing`, with the given attributes or methods overridden."""
         return Thing(self, kind=kind, **changes)
 
     def secretive(self, **changes: Any) -> Thing:
-        """Return a test resource that has a secret."""
+        """Return a made-up resource type that has a secret key, as a user account does."""
         credential = {"secret": "secret_key", "renamed": {"secret_key": "thing_secret_key"}}
         return self.kind(**{**credential, **changes})
 
@@ -124,26 +124,26 @@ class Memory:
         return [call for call in self.calls if call[0] != "look"]
 
     def keep(self, name: str, values: Mapping[str, Any]) -> None:
-        """Store the values, as a healthy server does."""
+        """Simulate a successful write: store the values."""
         self.things.setdefault(name, {}).update(values)
 
     def drop(self, name: str, values: Mapping[str, Any]) -> None:
         self.things.pop(name)
 
     def forget(self, name: str, values: Mapping[str, Any]) -> None:
-        """Accept the write but store nothing."""
+        """Simulate a server that accepts a write but stores nothing."""
 
     def round_up(self, name: str, values: Mapping[str, Any]) -> None:
-        """Accept the write but store a different size."""
+        """Simulate a server that accepts a write but stores another value for the field `size`."""
         self.keep(name, {**values, "size": 1000})
 
     def keep_half(self, name: str, values: Mapping[str, Any]) -> None:
-        """Store only the first value, then fail."""
+        """Simulate a write that stores only its first field and then fails."""
         self.keep(name, dict(list(values.items())[:1]))
         raise Rejected("the drive is full", "XMinioStorageFull", 507, "set the rest")
 
     def keep_late(self, looks: int) -> Callable[[str, Mapping[str, Any]], None]:
-        """Return a write that only becomes visible after this many reads."""
+        """Return a simulated write whose change becomes visible only after the given number of reads."""
 
         def write(name: str, values: Mapping[str, Any]) -> None:
             self.before_looks += [_nothing] * looks + [lambda: self.keep(name, values)]
@@ -153,7 +153,7 @@ class Memory:
     def overtaken(
         self, other: Mapping[str, Any] | None
     ) -> Callable[[str, Mapping[str, Any]], None]:
-        """Return a write after which a concurrent writer stores `other`, or deletes if None."""
+        """Return a simulated write after which another client stores the values `other`, or deletes the resource if `other` is None."""
 
         def write(name: str, values: Mapping[str, Any]) -> None:
             self.keep(name, values)
@@ -163,7 +163,7 @@ class Memory:
 
 
 def _nothing() -> None:
-    """Placeholder for a read without a side effect."""
+    """Do nothing. Queued before a delayed write, so that the write stays invisible for one more read."""
 
 
 def unreadable() -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A playbook that was written against the plugins of release 1.0.0 gets the same results, and a warning."""
+"""A playbook written for version 1.0.0 of this collection still gets the same results from the deprecated plugins, plus a warning."""
 
 from __future__ import annotations
 

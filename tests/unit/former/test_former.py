@@ -1,4 +1,4 @@
-"""Secrets and keys from release 0.1.0 stay in use. `released` has files that 0.1.0 wrote."""
+"""Passwords and keys that version 0.1.0 of this collection stored in files stay in use. The folder `released` has samples of those files."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ HOST = {
 
 
 def secret(name: str, folder: Path = RELEASED, **overrides: Any) -> str:
-    """The result of the lookup oracle1.minio.secret for an inventory in this folder."""
+    """Run the lookup oracle1.minio.secret as if the inventory were in the given folder."""
     variables, templar, loader = inventory(folder, overrides)
     return derive.from_variables(variables, templar, loader).get(name)
 
@@ -46,13 +46,13 @@ def plan(
     folder: Path = RELEASED,
     **overrides: Any,
 ) -> dict[str, Any]:
-    """The result of the lookup oracle1.minio.authority for an inventory in this folder."""
+    """Run the lookup oracle1.minio.authority, which returns the cluster's CA, as if the inventory were in the given folder."""
     kept = authority.kept(*Files(*inventory(folder, overrides)).authority())
     return authority.plan(MASTER, "oracle1", generation, hosts, phase, kept)
 
 
 def recipient(folder: Path) -> authority.KeyPair:
-    """The backup key pair for an inventory in this folder."""
+    """Return the key pair that encrypts backups, as if the inventory were in the given folder."""
     former = Files(*inventory(folder, {})).recipient()
     return authority.recipient(MASTER, "oracle1", 1, former)
 
@@ -106,7 +106,7 @@ def test_password_is_derived_from_the_master_secret_if_no_old_password_file_exis
 def test_ca_created_by_release_0_1_0_keeps_signing_certificates() -> None:
     found = plan({"minio1": HOST, "minio2": HOST, "new": dict.fromkeys(HOST, "")})
     assert (found["trusted"], found["signs"], found["problems"]) == ([0], 0, [])
-    # The CA certificate must be byte-identical to the one from release 0.1.0, or it would be rewritten on every host.
+    # The CA certificate must be byte-identical to the one that version 0.1.0 of this collection installed, or every host's copy would be rewritten.
     assert found["bundle"] == found["certificate"] == HOST["ca"]
     assert found["identifier"] == authority._signer(authority._certificates(HOST["certificate"])[0])
     key = serialization.load_pem_private_key(found["key"].encode(), None)
@@ -135,7 +135,7 @@ def test_cluster_with_a_new_ca_does_not_revert_to_the_ca_from_release_0_1_0() ->
     assert (found["trusted"], found["signs"], found["problems"]) == ([1], 1, [])
 
 
-def test_old_ca_with_a_missing_or_wrong_key_or_two_certificates_is_rejected(
+def test_ca_files_from_release_0_1_0_are_rejected_if_the_key_is_bad_or_they_hold_two_cas(
     tmp_path: Path,
 ) -> None:
     folder = tmp_path / ".pki"
@@ -169,7 +169,7 @@ def test_backup_encrypted_by_release_0_1_0_can_still_be_decrypted(tmp_path: Path
     archive, found = str(RELEASED / "cluster.tar.cms"), recipient(RELEASED)
     assert found.certificate == (RELEASED / ".backup/recipient.crt").read_text()
     assert restore.opened(archive, found.key, None).about["cluster"] == "oracle1"
-    # Backups from release 0.1.0 need that release's private key. A user who keeps the key offline passes it as key_path.
+    # Without the key file of collection version 0.1.0, a backup from that version cannot be decrypted. It can if the user passes the file as `key_path`.
     own = recipient(tmp_path)
     with pytest.raises(NotPossible, match="the key is wrong"):
         restore.opened(archive, own.key, None)

@@ -1,4 +1,4 @@
-"""Variables of release 0.1.0 still work, or are rejected with a pointer to their replacement."""
+"""Variables from version 0.1.0 of this collection still work, or are rejected with an error that names their replacement."""
 
 from __future__ import annotations
 

@@ -126,7 +126,7 @@ def test_file_is_left_unchanged_when_its_validate_command_fails(files, tmp_path)
     assert good["changed"] and (tmp_path / "etc/example/rules").read_text() == "rule 2\n"
 
 
-def test_file_path_placeholder_works_inside_a_sh_c_validate_command(tmp_path):
+def test_validate_command_gets_the_file_path_even_inside_a_quoted_shell_command(tmp_path):
     found = run(
         files=[
             {
@@ -312,7 +312,7 @@ DYING = {"ActiveState": "activating", "SubState": "auto-restart"}
 AGAIN = {**DYING, "Result": "success"}
 
 
-# The times in these cases are seconds on a mocked monotonic clock, which reads 100 during the test.
+# In these test cases, started(N) is a service that started at second N of a mocked clock. The clock reads 100 during the test.
 @pytest.mark.parametrize(
     ("seen", "ended"),
     [
@@ -511,7 +511,7 @@ def test_package_module_runs_only_for_missing_packages_and_not_in_check_mode(
 
     def execute(task_vars: Any, module_args: Any = None) -> dict[str, Any]:
         if module_args is not None:
-            # The action plugin runs the module again after installing the packages, without the `packages` option.
+            # This is the action plugin's second call of the module, after it has installed the packages. The option `packages` must be gone.
             assert module_args == {"files": []} and calls
             return {"changed": False, "missing": [], "diff": []}
         return {"changed": bool(missing), "missing": missing, "apt": {"a": 1}, "diff": []}
@@ -527,11 +527,11 @@ def test_package_module_runs_only_for_missing_packages_and_not_in_check_mode(
     monkeypatch.setattr(plugin, "_execute_module", execute)
     ours = {"http_proxy": "ours"}
     result = plugin.run(task_vars={"__minio_proxy": ours})
-    # The task's own environment comes last, so it overrides the collection's proxy.
+    # The package task's environment lists the collection's HTTP proxy first and the user's own `environment` last, so the user's wins.
     assert [copy.environment for copy in copies] == [[ours, own]] * asked
     wanted = {"name": ["nginx"], "state": "present", "a": 1}
     assert calls == [("ansible.builtin.package", wanted)] * asked
-    # `changed` comes from the package module if that ran. So missing packages alone report a change only in check mode.
+    # The mocked package module reports no change, and a real run takes `changed` from it. Only check mode reports missing packages as a change.
     assert result["changed"] is (bool(missing) and check)
 
 
@@ -573,7 +573,7 @@ def test_managed_text_block_is_edited_without_touching_other_lines_of_the_file(t
     [
         "# BEGIN a\r\n192.0.2.1 a\r\n# END a\r\n",
         "# BEGIN a \n192.0.2.1 a\n# END a",
-        # The END marker was deleted, and the user added a line after it.
+        # A file in which the END marker of the first managed block was deleted by hand. The user's line after that BEGIN marker must survive.
         "# BEGIN a\n192.0.2.9 own\n# BEGIN a\n192.0.2.1 a\n# END a\n",
     ],
     ids=["Windows", "without a last newline", "half a block before it"],

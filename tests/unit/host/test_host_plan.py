@@ -110,7 +110,7 @@ def test_host_role_runs_only_the_task_files_that_have_something_to_change(curren
         ({"member": {"record": {"cluster": "prod", "host": "lb2"}}}, [], False),
     ],
 )
-def test_host_missing_from_the_inventory_is_a_member_only_if_it_stores_the_cluster_name(
+def test_removed_host_counts_as_a_cluster_member_only_if_its_stored_cluster_name_matches(
     result, inventory, expected
 ):
     assert _host_plan.is_member(result, "lb1", "prod", inventory) is expected

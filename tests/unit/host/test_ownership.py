@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Detecting who installed a service, and restoring its previous files on uninstall."""
+"""Tests for detecting whether this collection installed MinIO or nginx on a host, and for restoring the earlier files on uninstall."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ Documentation=https://github.com/oracle1/oracle1.minio
 
 @pytest.fixture
 def host(tmp_path, monkeypatch) -> Path:
-    """A temporary directory that stands in for a host's files, with MinIO and nginx."""
+    """Create a temporary directory that stands in for a host's file system, where the tests place MinIO and nginx files."""
     monkeypatch.setattr(ownership, "BEFORE", f"{tmp_path}/before")
     monkeypatch.setattr(ownership, "PACKAGED", f"{tmp_path}/lib")
     monkeypatch.setattr(ownership, "runs", lambda unit: False)
@@ -98,7 +98,9 @@ def test_preexisting_minio_config_files_are_backed_up_and_can_be_restored(host):
 
 
 @pytest.mark.parametrize("there", [None, "lib/minio.service", "opt"])
-def test_preexisting_package_or_data_is_marked_to_survive_uninstall(host, there):
+def test_minio_package_or_data_that_predates_the_collection_is_marked_to_survive_uninstall(
+    host, there
+):
     if there:
         (host / there).mkdir()
     ownership.keep("minio")

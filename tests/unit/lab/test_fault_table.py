@@ -1,4 +1,4 @@
-"""Tests for the table of faults and their measured effects in docs/resilience.md."""
+"""Tests for the code that generates the table of failure scenarios and their measured effects in docs/resilience.md."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The lab and the demo reject an unsuitable machine early, with the cause and the remedy."""
+"""The container test cluster (lab/) and `make demo` fail early on an unsuitable machine, and name the cause and the fix."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ import demo  # noqa: E402
 
 @pytest.fixture
 def machine(tmp_path, monkeypatch):
-    """A lab whose state is in a scratch directory."""
+    """Return a container test cluster (Lab) without hosts, whose state files are in a temporary directory."""
     monkeypatch.setattr(containers, "STATE", tmp_path)
     made = containers.Lab("test", {"subnet": "198.18.9.0/24", "hosts": {}})
     made.dir.mkdir()
@@ -38,7 +38,7 @@ def machine(tmp_path, monkeypatch):
     ],
     ids=lambda value: " ".join(value),
 )
-def test_non_root_user_is_told_to_use_sudo(arguments):
+def test_starting_the_test_cluster_without_root_fails_with_a_hint_to_use_sudo(arguments):
     code = (
         "import os, sys; os.geteuid = lambda: 1000; sys.argv = sys.argv[1:]; sys.path.insert(0, 'lab'); "
         "import runpy; runpy.run_path(sys.argv[0], run_name='__main__')"
@@ -64,7 +64,7 @@ def test_error_for_a_port_in_use_names_the_port_and_the_container(machine, monke
 
 
 def fake_docker(monkeypatch, **printed):
-    """Fake Docker. `printed` maps a word in the inspect template to the output."""
+    """Replace the docker command with a fake. `printed` maps a word in the format of `docker inspect` to the output to return."""
     monkeypatch.setattr(
         containers,
         "run",
@@ -111,7 +111,7 @@ def test_demo_fails_if_its_containers_belong_to_another_git_checkout(
         machine.up()
 
 
-def test_container_is_restarted_after_an_interrupted_start(machine, monkeypatch):
+def test_lab_container_is_restarted_if_its_first_start_was_interrupted(machine, monkeypatch):
     started = []
     monkeypatch.setattr(
         containers,
@@ -128,7 +128,7 @@ def test_container_is_restarted_after_an_interrupted_start(machine, monkeypatch)
     assert started == ["test-minio1"]
 
 
-def test_incomplete_ssh_key_pair_is_regenerated(machine):
+def test_incomplete_ssh_key_pair_of_the_test_cluster_is_regenerated(machine):
     (machine.dir / "id_ed25519").write_text("what an interrupted run has left")
     assert machine.key().with_suffix(".pub").read_text().startswith("ssh-ed25519 ")
     kept = machine.key().read_text()
@@ -289,7 +289,7 @@ def test_stopping_docker_waits_until_dockerd_has_exited(tmp_path, monkeypatch):
         monkeypatch.setattr(demo, "STATE", tmp_path)
         monkeypatch.setattr(bootstrap, "answers", lambda: False)
         demo.stop_engine()
-        # An exited process has an empty command line, even before it is reaped.
+        # Check that the process has exited. Its command line in /proc is empty then, even while it is still a zombie.
         assert (
             Path(f"/proc/{engine.pid}/cmdline").read_bytes() == b""
             and not (tmp_path / "dockerd.pid").exists()

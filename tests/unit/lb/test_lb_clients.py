@@ -1,4 +1,4 @@
-"""After a VIP failover, the new holder resets the connections of the failed load balancer."""
+"""After a VIP failover, the load balancer that takes over the VIP resets the client connections that the failed one had."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ except OSError as error:
 
 
 class Host:
-    """A process in its own network namespace. The first host has the bridge, and the others connect to it."""
+    """A simulated host: a process in its own network namespace. The first host also runs the bridge to which the others connect."""
 
     def __init__(self, number: int, switch: Host | None = None) -> None:
         new = ["unshare", "--net"] if switch else ["unshare", "--user", "--map-root-user", "--net"]
@@ -89,7 +89,7 @@ class Host:
 
 @pytest.fixture
 def hosts() -> Iterator[list[Host]]:
-    """A client and two balancers."""
+    """Create three simulated hosts on one network: a client and two load balancers."""
     found = [Host(1)]
     found += [Host(number, found[0]) for number in (2, 3)]
     yield found

@@ -1,4 +1,4 @@
-"""Upstream groups for drained nodes, and the marker files that draining writes."""
+"""Tests for draining MinIO nodes in nginx: its upstream groups, and the marker files that tell it which nodes to avoid."""
 
 from __future__ import annotations
 
@@ -108,7 +108,8 @@ def test_size_limit_regex_does_not_match_empty_malformed_or_too_large_numbers():
         (["minio2"], ["minio2"]),
         (["minio2", "minio1"], ["minio1", "minio2"]),
         (["minio4", "minio1"], ["minio1", "minio4"]),
-        # nginx has no upstream group without both minio1 and minio3, so only the last node in the list, which is about to stop, is drained.
+        # minio1 and minio3 cannot be drained together, because nginx has no upstream group that omits both. Only the last node requested, which is about to
+        # stop, is drained.
         (["minio1", "minio3"], ["minio3"]),
         (["minio3", "minio1"], ["minio1"]),
     ],

@@ -1,4 +1,4 @@
-"""nginx delays requests while the load balancer's hold service runs, and passes them on when the service stops or is killed."""
+"""Tests for pausing client requests: nginx holds them while minio-lb-hold.service runs, and forwards them once that service stops or is killed."""
 
 from __future__ import annotations
 

@@ -23,7 +23,9 @@ NODES = {
         (list(NODES), list(NODES), ["minio2", "minio3"]),
     ],
 )
-def test_load_balancer_setup_skips_down_nodes_unless_all_nodes_are_down(down, up, unchecked):
+def test_load_balancer_setup_ignores_minio_nodes_that_are_down_unless_all_are_down(
+    down, up, unchecked
+):
     assert node_status(list(NODES), down, NODES) == {"up": up, "unchecked": unchecked}
 
 

@@ -1,4 +1,4 @@
-"""The console output of a run with this repository's ansible.cfg."""
+"""Tests for the summary of changes and restarts that ansible-playbook prints with this repository's ansible.cfg."""
 
 from __future__ import annotations
 

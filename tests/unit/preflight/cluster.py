@@ -20,7 +20,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
 )
 
 TASKS = Path(__file__).parents[3] / "roles/minio_preflight/tasks/variables.yml"
-# The per-host variables that minio_preflight passes to its checks, read from the role's set_fact task.
+# The dict of per-host settings that the role minio_preflight passes to its checks. It is read from the role's task file, so that the tests use the real keys.
 (INPUTS,) = (
     task["ansible.builtin.set_fact"]["__minio_preflight_inputs"]
     for task in yaml.safe_load(TASKS.read_text(encoding="utf-8"))
@@ -49,7 +49,7 @@ def spec(number: int = 1, **values: t.Any) -> dict[str, t.Any]:
 
 
 def variables(drives: int = 1) -> tuple[list[dict[str, t.Any]], list[dict[str, t.Any]]]:
-    """Inputs and secrets of all hosts."""
+    """Return the variables of a valid test cluster as two lists with one entry per host: plain settings, and secrets."""
     shared = {
         "cluster_name": "oracle1",
         "pools": [
@@ -91,7 +91,7 @@ def variables(drives: int = 1) -> tuple[list[dict[str, t.Any]], list[dict[str, t
 def check_variables(
     change: t.Callable[[t.Any], None] = lambda all_: None, drives: int = 1, **options: t.Any
 ) -> dict[str, t.Any]:
-    """Run the variable checks after `change` has modified the Cluster."""
+    """Run preflight's variable checks on a valid test cluster, after the function `change` has modified that cluster."""
     cluster = Cluster(drives)
     change(cluster)
     return preflight_variables.check_all(
@@ -100,7 +100,7 @@ def check_variables(
 
 
 class Cluster:
-    """The variables and facts of each host."""
+    """A valid test cluster, as the variables and facts of each host. Tests modify it to provoke preflight errors."""
 
     def __init__(self, drives: int = 1, used: bool = False) -> None:
         inputs, secrets = variables(drives)
@@ -113,7 +113,7 @@ class Cluster:
             self.write_formats()
 
     def set(self, **values: t.Any) -> None:
-        """Set values on all hosts, but `drives` only on the nodes."""
+        """Set variables on all hosts of the test cluster. The variable `drives` is set on the MinIO nodes only."""
         for host in self.hosts:
             self.hosts[host].update(
                 {
@@ -259,7 +259,7 @@ def mounted(number: int) -> dict[str, t.Any]:
 
 
 def unmount(drive: dict[str, t.Any], **device: t.Any) -> None:
-    """Make the drive unmounted, as before the first run. `device` overrides its device facts."""
+    """Change a drive's facts to those of an unmounted drive, as before the first installation. `device` overrides the facts of its block device."""
     drive.update(
         mounted=False,
         mount=None,

@@ -78,7 +78,7 @@ def test_duplicate_or_malformed_host_address_is_rejected(configured, problem):
     [
         GOOD,
         {host: {**values, "minio_lb_address": "192.0.2.10"} for host, values in GOOD.items()},
-        # Hosts behind one SSH gateway, each with its own minio_address or a DNS name.
+        # Hosts can share one ansible_host, such as an SSH gateway, if each has its own minio_address or if the shared value is a DNS name.
         {
             host: {"ansible_host": "127.0.0.1", "minio_address": values["ansible_host"]}
             for host, values in GOOD.items()
@@ -99,7 +99,7 @@ def test_distinct_valid_host_addresses_are_accepted(configured):
 
 
 def found(*hosts, groups=("minio_server", "minio_lb"), **options):
-    """Check the facts of `hosts`, each given as (address/prefix, variables)."""
+    """Run preflight's address checks on the facts of made-up hosts, each given as ("address/prefix", inventory variables)."""
     hostvars = {}
     for number, (address, variables) in enumerate(hosts, 1):
         plain, prefix = address.split("/")
@@ -140,7 +140,7 @@ def test_vip_that_is_a_load_balancers_own_ip_address_is_rejected():
 
 
 def test_nodes_with_the_same_nat_address_are_rejected():
-    """The check applies only if the collection writes the node names to /etc/hosts and ansible_host is not an IP address."""
+    """Nodes with the same default IP address are rejected only if that address would go into /etc/hosts, because ansible_host is not an IP address."""
     guests = [("10.0.2.15/24", {"ansible_host": "gateway"})] * 3
     (problem,) = found(*guests, names_are_written=True)["problems"]
     assert (

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Structure of preflight's host checks: all are listed in one table, share one signature, and do not repeat the roles' defaults."""
+"""Tests that every preflight host check is registered, gets the role's variables, and has its messages included in the report."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def test_variable_added_to_the_preflight_argument_spec_is_passed_to_the_checks(m
     assert options.role_settings({"minio_preflight_new": "7"})["new"] == 7
 
 
-def test_preflight_role_variables_are_not_duplicated_in_its_internal_options():
+def test_preflight_role_variables_are_not_declared_a_second_time_as_internal_check_options():
     assert not set(options.role_settings({})) & set(hosts.RUN_OPTIONS)
     text = (TASKS.parents[1] / "vars/main.yml").read_text(encoding="utf-8")
     assert "minio_preflight_" not in text.partition("\n__minio_preflight_options:")[2].replace(
@@ -46,7 +46,7 @@ def test_preflight_role_variables_are_not_duplicated_in_its_internal_options():
 
 
 @pytest.mark.parametrize(("value", "expected"), [("false", False), ("yes", True), (True, True)])
-def test_boolean_role_variable_may_be_a_string(value, expected):
+def test_boolean_preflight_variable_given_as_a_string_is_converted(value, expected):
     assert options.role_settings({"minio_preflight_key_moved": value})["key_moved"] is expected
 
 

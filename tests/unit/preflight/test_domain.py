@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""minio_domain: what preflight rejects before any host is touched."""
+"""Tests for preflight's validation of minio_domain, the domain for virtual-host style S3 requests."""
 
 from __future__ import annotations
 

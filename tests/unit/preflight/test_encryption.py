@@ -21,7 +21,7 @@ FILE = "/etc/minio/encryption.key"
 
 
 def key(master: str = MASTER) -> str:
-    """The default of minio_server_encryption_key for this master secret."""
+    """Return the default encryption key (minio_server_encryption_key) that is derived from the given master secret."""
     assert (
         yaml.safe_load(DEFAULTS.read_text(encoding="utf-8"))["minio_server_encryption_key"]
         == "minio:{{ lookup('oracle1.minio.secret', 'encryption', length=32) | b64encode }}"
@@ -55,10 +55,10 @@ def settings(**values: str) -> dict[str, object]:
         (BUILT_IN, ON, ""),
         (BUILT_IN, {**ON, "minio_server_encryption": "buckets"}, ""),
         (BUILT_IN, {}, "set minio_server_encryption: buckets"),
-        # After the master secret changes, the message says where to find the old key.
+        # A new master secret changes the derived encryption key. The error must say in which file the old key is.
         (BUILT_IN, NEW_MASTER, f"minio_server_encryption_key. The old key is in {FILE} on minio1"),
         (BUILT_IN, {**NEW_MASTER, "minio_server_encryption_key": key()}, ""),
-        # Moving the key between minio_server_settings and minio_server_encryption_key.
+        # The same encryption key can move between minio_server_settings and minio_server_encryption_key without an error.
         (BUILT_IN, settings(MINIO_KMS_SECRET_KEY=key()), ""),
         (SETTING, settings(MINIO_KMS_SECRET_KEY="own:" + "A" * 43 + "="), ""),
         (SETTING, {**settings(MINIO_KMS_SECRET_KEY="own:" + "A" * 43 + "="), **ON}, ""),
@@ -101,7 +101,7 @@ def test_enabling_encryption_warns_that_it_is_irreversible():
     assert "cannot be undone" not in "".join(check_hosts()["warnings"])
 
 
-def test_new_node_without_a_key_passes_if_the_cluster_key_is_unchanged():
+def test_adding_a_node_to_an_encrypted_cluster_passes_preflight_if_the_key_is_unchanged():
     nodes = {"minio1": BUILT_IN, "minio2": PLAIN}
     assert encryption.compare(nodes, encryption.wanted(ON), moved=False) == ([], [])
     (problem,), _warnings = encryption.compare(nodes, encryption.wanted(NEW_MASTER), moved=False)

@@ -61,7 +61,7 @@ def test_listening_port_is_reported_with_its_process(listener):
     ("groups", "unit"),
     [
         ("0::/system.slice/minio.service\n", "minio.service"),
-        # A systemd container with cgroup v1.
+        # The content of /proc/PID/cgroup for a service inside a container that runs systemd with cgroup v1.
         ("5:cpu:/\n1:name=systemd:/docker/4f1e/system.slice/minio.service\n", "minio.service"),
         ("0::/system.slice/docker-4f1e.scope\n", "docker-4f1e.scope"),
         (
@@ -89,7 +89,6 @@ def test_socket_activated_port_is_attributed_to_its_service_instead_of_systemd(
 def test_source_port_of_an_outgoing_connection_is_not_reported_as_listening(listener):
     _address, port = listener
     with socket.create_connection(listener) as client:
-        # The source port of an outgoing connection is not a listening port.
         assert system.listening([client.getsockname()[1]]) == []
     assert system.listening([port])
 
@@ -104,7 +103,7 @@ def test_only_a_connection_timeout_counts_as_a_blocked_port(listener, monkeypatc
         return ask(place, timeout)
 
     monkeypatch.setattr(socket, "create_connection", connect)
-    # An open port, a closed port, and a name that does not resolve.
+    # Three targets that must not count as blocked by a firewall: an open port, a closed port, and a name that does not resolve.
     places = [f"{address} {port}", "127.0.0.1 1", "no-such-host.invalid 9001"]
     assert system.silent([*places, "198.18.0.1 9001"], 5) == ["198.18.0.1 9001"]
 
@@ -161,7 +160,7 @@ def test_host_addresses_exclude_loopback():
     assert not any(address.startswith("127.") or address == "::1" for address in system.addresses())
 
 
-def test_cluster_name_is_read_from_the_systemd_unit():
+def test_installed_cluster_name_is_read_from_minios_systemd_unit():
     template = (
         Path(__file__).parents[3] / "roles/minio_server/templates/minio.service.j2"
     ).read_text()
@@ -169,7 +168,7 @@ def test_cluster_name_is_read_from_the_systemd_unit():
     assert system.cluster("[Unit]\nDescription=MinIO\n") == system.cluster("") == ""
 
 
-def test_ntp_status_is_true_false_or_unknown():
+def test_ntp_synchronization_is_reported_as_true_false_or_unknown():
     assert system.synchronized() in (True, False, None)
 
 
@@ -310,7 +309,7 @@ def test_etc_hosts_entries_that_cloud_init_would_remove_at_boot_are_reported(
     assert system.lost_at_boot(["minio1", "minio2", "minio3"], hosts, read) == lost
 
 
-def test_module_returns_facts_in_check_mode(tmp_path):
+def test_host_facts_module_returns_facts_in_check_mode(tmp_path):
     arguments = {
         "drives": [{"path": str(tmp_path), "device": "/dev/null"}],
         "ports": [9000],

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The host checks: each fault is reported with the host, the value and the fix."""
+"""Tests for preflight's checks of host facts: each misconfiguration is reported with the host, the value and the fix."""
 
 from __future__ import annotations
 
@@ -86,7 +86,7 @@ def listener(name, port, process, unit="session-3.scope"):
 
 
 def used(name, program, *by):
-    """Mark a service on host `name` as already used by somebody else. `by` lists the files or units that show this."""
+    """Simulate that a service such as nginx on the host `name` was set up by somebody else. `by` lists the files or units that reveal this."""
     return lambda cluster: cluster.facts[name]["programs"][program].update(used=list(by))
 
 
@@ -95,7 +95,7 @@ def monitored(cluster):
 
 
 BAD = {
-    # Faults of the machines and their identity.
+    # Test cases about the machines themselves, such as the installed cluster's name or the CPU architecture.
     "changed cluster name": (
         host("minio2", cluster="berlin"),
         ["minio2", "minio_cluster_name is oracle1", "set minio_cluster_name: berlin"],
@@ -147,7 +147,7 @@ BAD = {
         host("minio2", stopped=True),
         ["minio2", "stop.yml", "start.yml"],
     ),
-    # Faults of the clocks.
+    # Test cases in which a host's clock is wrong.
     "clock ahead": (
         clock("minio2", 10),
         ["minio2", "9.4 s ahead of minio3", "minio_preflight_clock_skew", "2 s", "chrony"],
@@ -156,7 +156,7 @@ BAD = {
         clock("minio3", -5),
         ["minio2", "4.8 s ahead of minio3"],
     ),
-    # Port conflicts.
+    # Test cases in which another program already uses a port.
     "port taken": (
         listener("minio1", 9001, "java"),
         ["minio1", "port 9001", "java", "minio_server_api_port"],
@@ -186,7 +186,7 @@ BAD = {
         listener("minio1", 9001, "systemd", "minio-lb.socket"),
         ["minio1", "port 9001", "minio-lb.socket"],
     ),
-    # Software that is already installed on a host.
+    # Test cases in which conflicting software is already installed on a host.
     "existing MinIO": (
         both(
             used("minio1", "minio", "/etc/systemd/system/minio.service"),
@@ -217,7 +217,7 @@ BAD = {
         listener("minio1", 9000, None),
         ["minio1", "port 9000", "run as root"],
     ),
-    # Faults of host name resolution.
+    # Test cases in which a node's name resolves wrongly or not at all.
     "unresolvable peer": (
         peer("minio1", "minio2", addresses=[], error="Name or service not known"),
         ["minio1", "minio2", "Name or service not known", "minio_server_manage_hosts_file: true"],
@@ -246,7 +246,7 @@ BAD = {
         host("minio1", lost_at_boot=["minio2"]),
         ["minio1", "minio2", "cloud-init", "minio_server_manage_hosts_file: true"],
     ),
-    # Faults of mounted drives.
+    # Test cases in which a mounted drive is unsuitable for MinIO.
     "root file system": (
         drive(on_root=True),
         ["minio1:/mnt/minio/drive1", "root file system"],
@@ -276,7 +276,7 @@ BAD = {
         drive(format_error="/mnt/minio/drive1/.minio.sys/format.json: Input/output error"),
         ["Input/output error", "replace_drive.yml"],
     ),
-    # Faults of drives that are not mounted yet.
+    # Test cases in which a drive is not mounted yet and cannot be prepared.
     "no mount, no device": (
         unmounted(named_by="", path="", exists=False, block=False),
         ["minio1:/mnt/minio/drive1", "device, uuid or label", "minio_server_drives"],
@@ -326,7 +326,7 @@ def test_correctly_prepared_hosts_cause_no_errors_or_warnings():
     assert (got["problems"], got["warnings"]) == ([], [])
 
 
-# Test case -> additional error messages that its fault is allowed to cause.
+# Extra error messages that are tolerated, by test case name. Some misconfigurations fail a second check as well.
 ALSO = {
     "one machine twice": ["which is minio2 itself", "minio2 resolves its own name to 192.0.2.12"],
     "unknown architecture": ["mix CPU architectures"],
@@ -380,9 +380,9 @@ def test_ports_and_drives_used_by_the_running_cluster_itself_cause_no_errors(pro
 @pytest.mark.parametrize(
     "change",
     [
-        # minio_release is a patched build of the release that minio2 runs unpatched.
+        # Accepted: minio2 runs the unpatched release NEW, and minio_release asks for a patched build of that release.
         both(host("minio2", release="NEW"), releases("NEW.oracle1.33e620cb", NEW=NEW)),
-        # Going back to the old release is allowed after an interrupted upgrade, while a node still runs it.
+        # Accepted: an upgrade was interrupted, and minio_release goes back to the old release, which minio2 still runs.
         both(
             host("minio1", release="NEW"),
             host("minio2", release="OLD"),
@@ -408,7 +408,7 @@ def test_version_check_accepts_a_patched_build_a_rollback_or_an_allowed_downgrad
             used("minio1", "prometheus", "prometheus.service"),
             used("minio1", "nginx", "/etc/nginx/conf.d/a.conf"),
         ),
-        # Without a monitoring host, no node exporter is installed.
+        # Accepted: an existing node exporter is no conflict if the cluster has no monitoring host, because the collection installs none then.
         used("minio1", "prometheus-node-exporter", "prometheus-node-exporter.service"),
         both(used("minio1", "minio", "/etc/systemd/system/minio.service"), option(adopted=True)),
         both(
@@ -430,7 +430,7 @@ CLOSED = both(
 
 
 class TestBlockedPorts:
-    """Connectivity between the hosts, checked before MinIO listens."""
+    """Tests for preflight's check that no firewall blocks the MinIO ports between the hosts."""
 
     def test_blocked_ports_are_reported_once_per_node(self):
         (problem,) = check_hosts(CLOSED)["problems"]
@@ -559,7 +559,7 @@ class TestClocks:
         got = check_hosts(both(change))
         assert any("the clock of" in problem for problem in got["problems"]) is refused
 
-    def test_slow_connection_is_not_reported_as_clock_skew(self):
+    def test_slow_ssh_connection_is_not_reported_as_clock_skew(self):
         change = both(clock("minio1", 0, 30.0), clock("minio2", 0, 0.1), clock("minio3", 0, 0.1))
         assert check_hosts(change)["problems"] == []
 
@@ -621,7 +621,7 @@ class TestOptions:
 
 
 class TestFormat:
-    """The planned layout compared with the drives' format.json."""
+    """Tests for comparing the inventory's pools with the layout that MinIO has recorded in format.json on each drive."""
 
     def test_changed_number_of_nodes_in_a_pool_is_rejected(self):
         def change(cluster):
@@ -706,7 +706,7 @@ class TestFormat:
         assert got["problems"] == []
 
 
-def test_printed_plan_shows_capacity_and_hosts():
+def test_preflight_output_shows_the_cluster_capacity_and_its_hosts():
     table = check_hosts(drive("minio3", size=990_000_000_000), used=True)["table"]
     text = "\n".join(table)
     assert "capacity                         3.0 TB raw, 2.0 TB usable" in text
@@ -733,7 +733,7 @@ def test_printed_plan_shows_capacity_and_hosts():
         (unmounted(exists=False, block=False, size=0), "/mnt/minio/drive1 missing"),
     ],
 )
-def test_printed_plan_shows_the_state_of_each_drive(change, word):
+def test_preflight_output_shows_the_state_of_each_drive(change, word):
     row = next(line for line in check_hosts(change)["table"] if line.startswith("minio1"))
     assert row.endswith(word)
 

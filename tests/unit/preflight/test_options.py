@@ -274,7 +274,7 @@ def test_invalid_role_variable_value_is_reported_with_a_suggested_fix(name):
     assert len(problems) == 1 and mentions(problems[0], *parts), problems
 
 
-def test_string_variables_used_with_the_length_filter_are_checked_for_null():
+def test_preflight_rejects_null_for_string_variables_that_roles_pass_to_the_length_filter():
     roles = [
         path.read_text(encoding="utf-8")
         for path in preflight_options.ROLES.rglob("*")
@@ -291,7 +291,7 @@ def test_string_variables_used_with_the_length_filter_are_checked_for_null():
 
 def test_defaults_of_every_role_are_valid():
     options = preflight_options.known()
-    # Skip defaults that are prose for the documentation, such as `the root user.`
+    # Leave out the defaults in the argument specs that are descriptions instead of values, such as "the root user."
     values = {
         name: option["default"]
         for name, option in options.items()
@@ -375,7 +375,7 @@ def test_misspelt_or_unknown_minio_variable_causes_a_warning(name, hint):
 
 
 class Templates(dict):
-    """Host variables whose templates fail with an undefined variable."""
+    """Fake host variables: reading any of them raises Ansible's error for an undefined variable."""
 
     def __getitem__(self, name):
         raise AnsibleUndefinedVariable(self.get(name))

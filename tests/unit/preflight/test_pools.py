@@ -19,7 +19,7 @@ ODD = ["alpha", "beta", "gamma"]
 
 
 def volume_list(*pools, scheme="https"):
-    """The pools as they appear in a node's configuration."""
+    """Return the MinIO volume arguments that a node would have for these pools, each given as a list of host names."""
     planned = plan([{"hosts": hosts, "drives": [DRIVE]} for hosts in pools], scheme=scheme)
     return [[volume] for volume in planned["volumes"]] or [
         pool["args"] for pool in planned["config_pools"]
@@ -27,7 +27,7 @@ def volume_list(*pools, scheme="https"):
 
 
 def servers(known, made):
-    """Facts of nodes configured with the pools `known`. The nodes in `made` have data."""
+    """Build the facts of nodes whose MinIO configuration has the pools `known`. Only the nodes in `made` have formatted drives."""
     return {
         name: {
             "pools": known,

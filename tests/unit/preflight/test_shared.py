@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Shared variables: which must be equal on all hosts, and which may be set for one group."""
+"""Tests for preflight's check of which variables must be equal on all hosts, and which can be set for one inventory group only."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ GROUPS = {"minio_server": ["minio1", "minio2"], "minio_lb": ["lb1"], "minio_moni
 
 
 def check(changed, **more):
-    """Check hosts that have the defaults, overridden per group by `changed`."""
+    """Check that variables match across hosts. All hosts have the default values, except for the per-group overrides in `changed`."""
     configured = {host: dict(options.defaults()) for members in GROUPS.values() for host in members}
     default = {host: list(values) for host, values in configured.items()}
     for group, values in changed.items():
@@ -48,7 +48,7 @@ def check(changed, **more):
     ],
 )
 def test_variable_used_by_several_inventory_groups_must_be_equal_on_all_hosts(group, name, value):
-    # minio_master_secret has no default.
+    # Add minio_master_secret explicitly, because it is not among the role's defaults.
     given = {"minio_master_secret": None} if name == "minio_master_secret" else {}
     (problem,), warnings = check({**{other: given for other in GROUPS}, group: {name: value}})
     assert problem.startswith(f"the variable {name}")
@@ -99,7 +99,7 @@ def test_prometheus_port_that_differs_between_hosts_is_only_a_warning():
     assert mentions(warning, "minio_prometheus_port", "9090 on minio1, minio2, lb1; 9095 on mon1")
 
 
-def test_mismatch_between_hosts_is_not_reported_again_for_derived_defaults():
+def test_variable_that_differs_between_hosts_is_reported_without_defaults_derived_from_it():
     configured = {
         "minio1": {"minio_cluster_name": "a", "minio_tls_shared_name": "a.minio.internal"},
         "lb1": {"minio_cluster_name": "b", "minio_tls_shared_name": "b.minio.internal"},
@@ -138,14 +138,13 @@ def readers(role):
     return found
 
 
-def test_variables_listed_as_minio_server_only_are_not_read_by_other_hosts_roles():
+def test_variables_compared_only_among_minio_nodes_are_not_used_on_other_hosts():
     known = set(options.specs()[options.SHARED])
     assert known >= shared.OWN and known >= shared.WARN_ONLY
     assert set(shared.READERS) - known == {"minio_server_manage_hosts_file"}
     nodes = {name for name, groups in shared.READERS.items() if groups == ("minio_server",)}
-    # Variables that a role may read although they can differ between groups. Load balancers read only the host names
-    # from the pools (these come from the inventory groups) and only the domain from the settings. Their
-    # exploit-blocking rules cover the releases that the nodes actually run, in addition to their own minio_release.
+    # Exceptions: variables that must match only among MinIO nodes, although roles on other hosts read them too. That is safe. Load balancers take only host
+    # names from the pools and only the domain from the settings, and they block the CVEs of the releases that the nodes actually run.
     allowed = {
         "minio_server_hosts",
         "minio_server_pools",

@@ -398,7 +398,7 @@ def test_api_port_443_is_accepted():
     assert check_variables(everywhere(api_port=443))["problems"] == []
 
 
-# Additional error messages that a test case's mistake is allowed to cause.
+# Two messages that follow from any wrong drive path. The table ALSO below tolerates such extra errors, by test case name.
 OTHER_PATHS = ["which its pool lists", "which its pool does not list"]
 ALSO = {
     "no drives": ["minio_server_drives is not set"],

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Render the role's Prometheus rules template with its default variables."""
+"""Test helper that renders the Prometheus rules template of the role minio_prometheus with the role's defaults."""
 
 from __future__ import annotations
 

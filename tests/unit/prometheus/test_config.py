@@ -245,7 +245,7 @@ def test_invalid_alertmanager_receivers_and_routes_are_rejected_with_a_reason(
 
 
 def test_bcrypt_password_hash_is_deterministic_for_a_given_salt() -> None:
-    # The hash that password_hash returns in ansible-core 2.19.
+    # The expected value is what Ansible's password_hash filter returns in ansible-core 2.19.
     assert (
         made.bcrypt_hash("secret", "abcdefghijklmnopqrstuO")
         == "$2b$10$abcdefghijklmnopqrstuOY.ZXc2CtwLDDRSSf25.0hguqjNQdv7i"

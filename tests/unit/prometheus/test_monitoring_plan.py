@@ -109,7 +109,9 @@ def test_uninstall_keeps_package_and_data_of_a_preexisting_prometheus(before):
 
 
 @pytest.mark.parametrize(("family", "stopped"), [("Debian", False), ("RedHat", True)])
-def test_uninstall_stops_prometheus_itself_if_it_was_not_installed_as_a_package(family, stopped):
+def test_uninstall_stops_the_prometheus_service_explicitly_only_for_a_tarball_installation(
+    family, stopped
+):
     units = _monitoring.removal({}, family, PACKAGES, [])["units"]
     assert ({"name": "prometheus.service", "state": "stopped"} in units) is stopped
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Test every alert with promtool: inactive just below its threshold, then pending, firing and resolved.
+"""Test every Prometheus alert with promtool: it must be inactive just below its threshold, then become pending, fire and resolve.
 
 Each case has a healthy period, a faulty period, and a healthy period again. A series is a pair of (healthy, faulty) values, or of
 increments per minute for counters. None means no sample.
@@ -36,15 +36,15 @@ DAY = 86400
 
 @dataclass
 class Case:
-    """Input series for one alert, sampled every `step` seconds, and the labels that the firing alert must have."""
+    """A test case for one alert: the metric values without and with the fault, and the labels that the firing alert must have."""
 
     gauges: dict[str, tuple[Any, Any]] = field(default_factory=dict)
     counters: dict[str, tuple[float, float]] = field(default_factory=dict)
     labels: dict[str, str] = field(default_factory=dict)
-    # Seconds that the expression itself needs to see a change, for example the range of a rate.
+    # Seconds until the alert's PromQL expression reflects a change, for example 300 for rate(...[5m]).
     window: int = 0
     step: int = 30
-    # Series whose value stays the same before, during and after the fault.
+    # Further metrics that the test case feeds to promtool, with values that stay the same before, during and after the fault.
     steady: dict[str, Any] = field(default_factory=dict)
 
 
@@ -99,7 +99,7 @@ CASES: dict[str, Case] = {
         steady={SINCE + c("node", node="minio2"): 0},
         labels={"cluster": "one"},
     ),
-    # MinIO counts heal errors during every outage, even if they are repaired later. They must not fire the alert.
+    # MinIO counts heal errors during every outage, even if it repairs the objects later. Such errors alone must not fire MinioHealFailing.
     "MinioHealFailing": Case(
         {"oracle1_minio_repair_failed" + c("node", node="minio1"): (0, 2)},
         counters={"minio_heal_objects_errors_total" + c("minio-cluster", server="a"): (2, 2)},
@@ -253,7 +253,7 @@ CASES: dict[str, Case] = {
     ),
     "MinioSystemDiskFull": Case(
         {space("avail", "/var"): (10, 9)},
-        # A full data drive must not fire this alert. The capacity alerts cover it.
+        # The data drive /d is full throughout. That must not fire the alert for the system disk, because MinIO's capacity alerts cover data drives.
         steady={space("size", "/var"): 100, space("size", "/d"): 100, space("avail", "/d"): 1},
         labels={"job": "node", "cluster": "one", "node": "lb1", "mountpoint": "/var"},
     ),
@@ -357,7 +357,7 @@ def seconds(text: str) -> int:
 
 
 def values(good: Any, bad: Any, steps: tuple[int, int, int], step: int) -> str:
-    """Healthy, faulty and healthy values in promtool's notation. A string "base+{step}" grows with time."""
+    """Return a gauge's samples in promtool's notation: first `good`, then `bad`, then `good` again. A value like "100+{step}" grows with time."""
 
     def at(value: Any, number: int) -> str:
         if value is None:
@@ -371,7 +371,7 @@ def values(good: Any, bad: Any, steps: tuple[int, int, int], step: int) -> str:
 
 
 def counted(good: float, bad: float, steps: tuple[int, int, int], step: int, start: float) -> str:
-    """Counter samples that grow by the given increments per minute."""
+    """Return a counter's samples in promtool's notation, for the given increases per minute before, during and after a fault."""
     total, shown = start, []
     for rate in [good] * steps[0] + [bad] * steps[1] + [good] * steps[2]:
         shown.append(f"{total:.6g}")
@@ -380,7 +380,7 @@ def counted(good: float, bad: float, steps: tuple[int, int, int], step: int, sta
 
 
 def story(name: str) -> dict[str, Any]:
-    """The promtool test file for one alert."""
+    """Build the promtool test for one alert: a healthy period, a fault, and the recovery."""
     case, hold = CASES[name], seconds(ALERTS[name]["for"])
     settle = (case.window + hold) // case.step + 4
     steps = (settle, settle, settle + 4)
@@ -402,8 +402,8 @@ def story(name: str) -> dict[str, Any]:
         seen(end - case.step, fired),
         seen((sum(steps) - 1) * case.step),
     ]
-    # Without group_eval_order, promtool picks any order. An alert evaluated before its recording rule would see a sample that is one step old, which
-    # can exceed the 5-minute lookback.
+    # Set group_eval_order, or promtool evaluates the rule groups in any order. An alert that is evaluated before its recording rule would see an old sample,
+    # possibly older than Prometheus' 5-minute lookback.
     return {
         "rule_files": ["rules.yml"],
         "evaluation_interval": f"{case.step}s",
@@ -423,7 +423,7 @@ def test_every_alert_has_a_test_case() -> None:
 
 
 def check(name, told, tmp_path):
-    # Drop the other alerts, which promtool would evaluate at every step. Annotations are tested separately below.
+    # Keep only the alert under test and the recording rules, to make promtool faster. Drop the annotations, which another test checks.
     groups = [
         {
             **group,
@@ -478,7 +478,7 @@ def test_each_alert_has_a_severity_a_description_and_a_runbook_link(name):
     assert set(rule["annotations"]) == {"summary", "description", "runbook_url"}
     assert rule["annotations"]["runbook_url"].endswith(f"/docs/alerts.md#{name.lower()}")
     assert EXPLAINED[name].startswith(f"*{rule['labels']['severity']}.* ")
-    # Annotations may only use labels that the alert has.
+    # Every $labels.NAME in the alert's annotations must be a label that the firing alert has.
     used = set(re.findall(r"\$labels\.(\w+)", " ".join(rule["annotations"].values())))
     assert used <= set(CASES[name].labels) | {"instance"}
 
@@ -487,7 +487,7 @@ def test_runbook_has_exactly_one_section_per_alert() -> None:
     assert set(EXPLAINED) == set(ALERTS)
 
 
-def test_minio_prometheus_pace_multiplies_the_durations_in_alert_rules() -> None:
+def test_pace_variable_scales_all_durations_in_prometheus_alert_rules() -> None:
     whole, tenth = rendered.text(), rendered.text(minio_prometheus_pace=0.1)
     durations = re.compile(r"\b\d+s\b")
     # Leave out the alert MinioSplitView. Its `for:` stays at least 75 s at any minio_prometheus_pace, because MinIO caches its metric for a minute.

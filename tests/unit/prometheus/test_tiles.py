@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Test the colours of the dashboard tiles in an outage. promtool evaluates the queries as Grafana would send them.
+"""Test the colours of the Grafana dashboards' status panels during outages, by evaluating their queries with promtool.
 
 Every scenario begins with 20 healthy minutes. The tiles are checked one minute after the fault.
 """
@@ -24,7 +24,7 @@ TILES = {
     if panel["type"] == "stat"
 }
 NODES = ("minio1", "minio2", "minio3")
-# Job -> metric -> its healthy samples in promtool's notation, as start+increment.
+# The metrics of a healthy cluster: scrape job -> metric -> samples in promtool's notation "start+increment".
 HEALTHY = {
     "minio-cluster": {
         "minio_cluster_health_status": "1+0",
@@ -48,7 +48,7 @@ HEALTHY = {
     "node": {"oracle1_minio_repair_pending": "0+0", "nginx_up": "1+0"},
 }
 THROUGH_NGINX = "minio-cluster|minio-bucket"
-# Scenario -> (targets that are down, as job/node; gauges that change; tiles that must be red).
+# The simulated outages: name -> (scrape targets that are down, as job/node; gauges that change; dashboard panels that must turn red).
 OUTAGES: dict[str, tuple[str, dict[str, int], set[str]]] = {
     "two nodes are down": (
         f"({THROUGH_NGINX})/.*|.*/minio[12]",
@@ -70,7 +70,7 @@ OUTAGES: dict[str, tuple[str, dict[str, int], set[str]]] = {
 
 
 def series(down: str, changed: dict[str, int], cluster: str = "one") -> list[dict[str, str]]:
-    """The series that Prometheus would store. A failed scrape marks all series of its target as stale."""
+    """Build the time series that Prometheus would store during an outage. The series of a target that is down become stale."""
     found = []
     for job, metrics in HEALTHY.items():
         for node in NODES[:1] if job in THROUGH_NGINX else NODES:
@@ -89,12 +89,12 @@ def series(down: str, changed: dict[str, int], cluster: str = "one") -> list[dic
 
 
 def is_coloured(tile: dict[str, Any], colour: str) -> str:
-    """A query that is 1 if the tile has the colour, else 0."""
+    """Build a PromQL query that returns 1 if Grafana would show the dashboard panel in the given colour, and 0 otherwise."""
     ((target,), config) = tile["targets"], tile["fieldConfig"]["defaults"]
     value = re.sub(r"\$(cluster|node|bucket)", ".*", target["expr"])
     value = value.replace("$__rate_interval", "2m")
     if not target.get("instant"):
-        # For a range query, a Grafana tile shows the last value within the dashboard's time range.
+        # For a range query, a Grafana panel shows the last value within the dashboard's time range, so imitate that.
         value = f"last_over_time(({value})[6h:30s])"
     steps = config["thresholds"]["steps"]
     limits = ["-Inf", *(step["value"] for step in steps[1:]), "+Inf"]
@@ -103,7 +103,7 @@ def is_coloured(tile: dict[str, Any], colour: str) -> str:
         for step, low, high in zip(steps, limits, limits[1:])
         if step["color"] == colour
     ]
-    # Without data, a tile has the colour of its null mapping, or else the colour of its lowest threshold.
+    # Without data, Grafana colours a panel by its value mapping for null, or else by its lowest threshold.
     mapped = [one["options"] for one in config.get("mappings", []) if one["type"] == "special"]
     empty = [one["result"] for one in mapped if one["match"] == "null+nan"] + steps
     if empty[0]["color"] == colour:
@@ -112,7 +112,7 @@ def is_coloured(tile: dict[str, Any], colour: str) -> str:
 
 
 def check(folder: Path, stored: list[dict[str, str]], *expected: tuple[str, str, bool]) -> None:
-    """Run promtool. Each item of `expected` is (tile, colour, whether the tile must have that colour)."""
+    """Check the colours of dashboard panels with promtool. Each item of `expected` is (panel, colour, whether the panel must have that colour)."""
     tests = [
         {
             "expr": f'label_replace({is_coloured(TILES[name], colour)}, "{colour}", "{name}", "", "")',

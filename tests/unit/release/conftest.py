@@ -30,7 +30,7 @@ def options(tmp_path):
 
 @pytest.fixture(scope="session")
 def role():
-    """The release catalogue and the defaults of minio_cluster, without templating."""
+    """Load releases.yml (the known MinIO releases) and the defaults of the role minio_cluster, as plain YAML."""
     files = {"releases": "files/releases.yml", "defaults": "defaults/main.yml"}
     return {
         name: yaml.safe_load((ROOT / "roles/minio_cluster" / path).read_text())
@@ -46,7 +46,7 @@ def go():
 
 @pytest.fixture
 def tiny(tmp_path, monkeypatch, options, go):
-    """A catalogue entry that builds in seconds, served by a local Go module proxy."""
+    """Return the definition of a fake MinIO release: a tiny Go program that builds in seconds from a local module proxy."""
     tiny_proxy(tmp_path / "proxy")
     for key, value in {
         "GOPROXY": f"file://{tmp_path}/proxy",

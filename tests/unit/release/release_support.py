@@ -79,8 +79,9 @@ def entry(**given):
 
 
 class Server(http.server.ThreadingHTTPServer):
-    """An HTTP server with canned responses: path -> (status, body, cut, hold).
+    """A local HTTP server for download tests, which serves predefined responses and can cut them off.
 
+    `answers` maps a path to (status, body, cut, hold).
     It sends the first `cut` bytes of the body. Then it disconnects, or, if the event `hold` is
     given, waits for it and sends the rest.
     """
@@ -133,7 +134,7 @@ LIBRARY = "example.com/library"
 
 
 def tiny_proxy(directory: Path) -> None:
-    """Create a GOPROXY=file:// tree with one program and two versions of its library.
+    """Create a file-based Go module proxy in `directory`, with a tiny program and two versions of a library that it imports.
 
     The program prints its version stamps and the library's version.
     """

@@ -98,7 +98,7 @@ def test_every_shipped_patch_has_the_required_headers():
     for path in files:
         text = path.read_text()
         assert corrections.read(path).edits
-        # A patch named after a security advisory (CVE-* or SN-*) must also have a `closes` header.
+        # A patch file that is named after a security advisory (CVE-* or SN-*) must list the advisories that it fixes in the header `closes`.
         closes = ["closes"] if path.name.startswith(("CVE-", "SN-")) else []
         for word in (*closes, "cause", "remedy", "judged"):
             assert f"\n{word}: " in f"\n{text}", f"{path.name} does not say: {word}"
@@ -245,7 +245,7 @@ def test_missing_patch_dependency_is_reported(role, tmp_path, correction):
     assert chosen(role, mine, correction) == ["SN-1", "mine"]
 
 
-def test_selecting_the_patches_of_collection_1_1_0_gives_the_same_release_name_as_then(role):
+def test_patches_of_collection_1_1_0_still_produce_the_build_name_that_1_1_0_used(role):
     catalogue, name = role["releases"]["catalogue"], f"{DEFAULT}.oracle1.d74f2a11"
     assert releases.builds(catalogue, DEFAULT, ["1.1.0"])["release"] == name
     assert name in {item["release"] for item in releases.builds(catalogue, DEFAULT)["entries"]}
@@ -261,7 +261,7 @@ def test_one_patch_can_fix_both_data_loss_bugs_and_vulnerabilities(role, correct
     assert len(open_in(role, built)) == 30
 
 
-def test_default_build_fixes_all_known_data_loss_bugs_of_the_collection_1_1_0_build(role):
+def test_default_minio_build_fixes_the_data_loss_bugs_left_in_the_build_of_collection_1_1_0(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     faults = role["releases"]["integrity_faults"]
     found = releases.integrity_faults(built["entries"], built["release"], faults)

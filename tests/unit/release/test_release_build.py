@@ -258,7 +258,7 @@ case "$*" in *-json*) echo '{{"GOVERSION": "go{version}"}}';; *) dirname "$(dirn
 
 
 def test_required_go_version_is_downloaded_if_another_version_is_installed(tiny, go, tmp_path):
-    """Controllers with different Go versions would build different binaries.
+    """The exact Go version matters: controllers with different versions would build different MinIO binaries.
 
     Each would then restart the cluster to install its own.
     """

@@ -45,7 +45,7 @@ def test_user_supplied_binary_is_cached_with_a_metadata_file(given, options):
     )
 
 
-def test_binary_cached_in_the_execution_environment_is_used_without_copying(
+def test_binary_bundled_in_the_ansible_execution_environment_is_used_without_copying(
     given, options, monkeypatch
 ):
     made = ensure(entry(), NATIVE, options)[0]

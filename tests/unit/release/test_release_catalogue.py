@@ -113,7 +113,7 @@ def test_vulnerability_fixed_upstream_is_not_listed_for_later_releases(role):
 
 
 def test_role_and_module_accept_the_same_fields_for_a_release_definition():
-    """Compares minio_release_extra and minio_release_files with the module's options."""
+    """Compares the sub-options of the role variables minio_release_extra and minio_release_files with those of the module `release`."""
 
     def options_of(role, entry):
         return yaml.safe_load((ROOT / "roles" / role / "meta" / "argument_specs.yml").read_text())[

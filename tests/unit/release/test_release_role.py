@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run the roles' release tasks and the documented examples with ansible-playbook."""
+"""Run the role tasks that build or download MinIO, and the examples in docs/releases.md, with ansible-playbook."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ INVENTORY = {
 
 @pytest.fixture
 def play(tmp_path):
-    """Run a role's release tasks for hosts that do not exist, without gathering facts."""
+    """Run the role tasks that build or download MinIO, for made-up hosts that are never contacted."""
 
     def run(
         variables: dict, role: str = "minio_server", *arguments: str, machines: dict | None = None

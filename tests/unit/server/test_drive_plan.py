@@ -20,7 +20,7 @@ PATH = "/mnt/d1"
 
 
 def seen(mounted: bool = False, **device: Any) -> dict[str, Any]:
-    """Return host_facts for one drive. The device is blank unless overridden."""
+    """Return the facts of one drive, as the module host_facts reports them. By default its device has no file system."""
     blank = {"exists": True, "signature": "", "uuid": "", "mounted_at": [PATH] if mounted else []}
     return {"path": PATH, "mounted": mounted, "device": {**blank, **device}, "format_json": None}
 
@@ -151,7 +151,7 @@ def test_drives_count_as_new_only_if_their_whole_pool_is_empty() -> None:
 
 @pytest.fixture
 def program(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Any:
-    """Load minio_drives.py, which minio.service runs. Ownership changes are only recorded."""
+    """Import minio_drives.py, the script that checks the drives before MinIO starts. Its ownership changes are recorded instead of made."""
     spec = importlib.util.spec_from_file_location("minio_drives", PROGRAM)
     assert spec and spec.loader
     module = importlib.util.module_from_spec(spec)
@@ -165,7 +165,7 @@ def program(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Any:
 
 
 def tracker(healed: str = "", retries: bytes = b"\x00", finished: bytes = b"\xc2") -> bytes:
-    """Build the relevant part of MinIO's .healing.bin, in the format of release 2026-02-12."""
+    """Build the content of .healing.bin, the file in which MinIO (release 2026-02-12) tracks a drive's healing progress."""
     return (
         b"\xadQueuedBuckets\x91\xa7reports\xadHealedBuckets\x92"
         + healed.encode()

@@ -1,4 +1,4 @@
-"""The environment file: systemd and MinIO read back each value, or the value is rejected."""
+"""Tests for writing MinIO's environment file: a value is rejected unless both systemd and MinIO would read it back unchanged."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ VALUES = st.text(st.characters(codec="utf-8"), max_size=40) | st.text(
     "'\"\\ $`#;=a\t\n", max_size=8
 )
 
-# Expected values recorded from systemd 252 (systemd-run --property=EnvironmentFile=... env).
+# Lines of an environment file, each with the value that systemd 252 read from it (recorded with systemd-run --property=EnvironmentFile=... env).
 SYSTEMD = [
     ("A=b", {"A": "b"}),
     ("A= b  c  ", {"A": "b  c"}),

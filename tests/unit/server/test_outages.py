@@ -1,4 +1,4 @@
-"""Outage tracking in minio-healer: which node heals after an outage, and when."""
+"""Tests for the service minio-healer, which detects outages and decides which node starts a heal afterwards, and when."""
 
 from __future__ import annotations
 

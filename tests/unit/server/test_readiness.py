@@ -1,4 +1,4 @@
-"""Waiting after a restart: connected drives, read from the inspect-data API, and healing."""
+"""Tests for waiting until a restarted node is ready: connected to all drives, and with all objects healed."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node.restart import
 
 
 def answer(drives: list[str], other: bytes = b"x") -> bytes:
-    """Build an inspect-data response as MinIO does: version, key, then a zip in encrypted chunks."""
+    """Build a response of MinIO's admin API `inspect-data` that lists the given drives: a version, a key, and an encrypted zip."""
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w", zipfile.ZIP_STORED) as archive:
         archive.writestr("cluster.info", other)
@@ -105,7 +105,7 @@ def test_readiness_check_ignores_the_node_about_to_stop_and_its_drives():
     ("rounds", "left"),
     [
         ([{}], []),
-        # One object is locked during the first heal, and a newer object during the second.
+        # Each heal fails for a different object that is only locked at that moment. Neither object is reported as damaged.
         ([{"b/one": "locked"}, {"b/two": "locked"}], []),
         ([{"b/one": "damaged"}] * readiness.HEALS, ["b/one: damaged"]),
     ],
@@ -121,7 +121,7 @@ def test_s3_object_is_reported_as_unhealed_only_if_every_heal_attempt_fails(
     assert next(answers, None) is None
 
 
-def test_healing_also_runs_when_a_reboot_has_already_started_minio(monkeypatch):
+def test_healing_runs_after_a_reboot_even_though_systemd_has_already_started_minio(monkeypatch):
     healed = []
     monkeypatch.setattr(readiness.restart, "wait", lambda *_order: "serving")
     monkeypatch.setattr(
@@ -145,7 +145,7 @@ def test_healing_also_runs_when_a_reboot_has_already_started_minio(monkeypatch):
 def test_readiness_check_of_a_new_node_ignores_peers_that_do_not_know_its_pool_yet(
     monkeypatch, behind, members, found
 ):
-    """minio4 is in a new pool and waits for peers. minio1 has the old or the new pool list."""
+    """minio4, a node of a new pool, is starting. Its peer minio1 knows the new pool in some test cases, and not in others."""
     monkeypatch.setattr(Order, "account", ("name", "secret"))
     monkeypatch.setattr(Node, "used", lambda *_: ({A}, Answer(200)))
     monkeypatch.setattr(Node, "members", lambda *_: members)

@@ -32,7 +32,7 @@ def new(pending: int = 0, failed: int = 0, initializing: bool = False) -> Answer
 
 @pytest.fixture
 def cluster(monkeypatch):
-    """Build minio1's restart.Order (the checks around a restart) with mocked health responses. `cluster.heals` records the heal requests."""
+    """Return a function that builds the restart logic of node minio1 on a mocked cluster. Its attribute `heals` records when heals were requested."""
     clock = [0.0]
     monkeypatch.setattr(time, "monotonic", lambda: clock[0])
     monkeypatch.setattr(time, "sleep", lambda seconds: clock.__setitem__(0, clock[0] + seconds))

@@ -1,4 +1,4 @@
-"""The restart plan: the order of starts and restarts, and when a restart is rejected."""
+"""Tests for planning a cluster restart: the order in which nodes start and restart, and when a restart is rejected."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def pools(*hosts: list[str]) -> dict[str, Any]:
 def rounds(
     states: dict[str, Any], nodes: list[str] = NODES, survives: int = 1, **options: Any
 ) -> list[dict[str, Any]]:
-    """The steps of a plan that has no problems, for a cluster that can lose `survives` nodes."""
+    """Plan a restart of a cluster that can lose `survives` nodes. Assert that it is allowed, and return its steps."""
     found = plan(states, nodes, {"survives_nodes": survives}, **options)
     assert found["problems"] == []
     return found["rounds"]
@@ -49,7 +49,7 @@ def cluster(*states: dict[str, Any] | None) -> dict[str, Any]:
 DOWN = node(running=False)
 SETTING = node("environment:MINIO_SITE_NAME")
 
-# Test ID, node states, and the expected kind and nodes of each step.
+# Test cases for the restart order. Columns: test ID, the state of each node, and the expected steps as (kind of restart, nodes).
 ROUNDS = [
     ("nothing is due", cluster(node(), node(), node()), ""),
     ("first start", cluster(DOWN, DOWN, DOWN), "start minio1 minio2 minio3"),
@@ -128,7 +128,7 @@ def test_all_nodes_restart_together_if_the_cluster_cannot_lose_a_node(
     assert found["text"] in problem and "minio_server_allow_outage" in problem
 
 
-def test_first_node_restarted_with_new_settings_need_not_serve_before_the_second_restarts() -> None:
+def test_rolling_restart_with_new_settings_does_not_wait_for_the_first_node_to_serve() -> None:
     found = rounds(cluster(SETTING, SETTING, SETTING))
     assert by_node(found, "wait_for") == {
         "minio1": "joined",
@@ -137,7 +137,7 @@ def test_first_node_restarted_with_new_settings_need_not_serve_before_the_second
     }
     assert by_node(found, "waiting") == {"minio1": [], "minio2": ["minio1"], "minio3": ["minio1"]}
     assert [item["drained"] for item in found] == [["minio1"], ["minio1", "minio2"], ["minio3"]]
-    # With the changed setting, the first node cannot serve requests until the second node has restarted too.
+    # Requests resume only after the second restart, because MinIO does not serve with a changed setting until a peer has it too.
     assert [item["resumes"] for item in found] == [False, True, True]
     assert [item["first"] for item in found] == [True, False, False]
 
@@ -160,13 +160,13 @@ def test_new_settings_are_smoke_tested_on_one_node_unless_all_nodes_restart_toge
     assert [name for name, tries in by_node(rounds(states), "trial").items() if tries] == expected
 
 
-def test_five_node_rolling_restart_expects_new_settings_to_serve_from_the_third_node_on() -> None:
+def test_restart_of_five_nodes_with_new_settings_does_not_wait_for_the_first_two_to_serve() -> None:
     nodes = [f"minio{number}" for number in range(1, 6)]
     found = rounds({name: SETTING for name in nodes}, nodes, survives=2)
     assert [item["wait_for"] for item in found] == ["joined"] * 2 + ["serving"] * 3
 
 
-def test_each_restarted_node_must_serve_at_once_if_the_change_need_not_match_its_peers() -> None:
+def test_rolling_restart_waits_for_every_node_to_serve_if_only_local_settings_change() -> None:
     for reason in ("unit", "environment:MINIO_OPTS"):
         found = rounds(cluster(node(reason), node(reason), node(reason)))
         assert {item["wait_for"] for item in found} == {"serving"}
@@ -206,7 +206,7 @@ def test_rolling_restart_with_a_node_down_requires_minio_server_allow_down(
 
 
 def test_rollback_does_not_wait_for_a_node_that_still_needs_its_restart():
-    """Rollback: minio1 waits for peers with a new binary, which failed to start on minio2."""
+    """An upgrade is rolled back: the new binary failed to start on minio2, while minio1 runs it and is still waiting for peers."""
     found = rounds(cluster(node("binary", active="activating"), node(running=False), node()))
     assert by_node(found, "behind") == {"minio2": ["minio1"], "minio1": []}
 
@@ -220,13 +220,10 @@ def test_node_drained_in_the_inventory_gets_requests_only_if_no_other_is_left():
     ]
 
 
-# -- restarts that change the list of pools --------------------------------------------------------
-
-
 def changing(
     old: list[str], new: list[str], done: int = 0, running: bool = False
 ) -> dict[str, Any]:
-    """Node states in which the first `done` old nodes already have the new pool list."""
+    """Build the nodes' states midway through adding or removing a pool: the first `done` existing nodes have restarted with the new list of pools."""
     states = {name: node(*[LIST][: place >= done]) for place, name in enumerate(old)}
     return {**states, **{name: node(running=running) for name in new}}
 
@@ -283,7 +280,7 @@ def test_resumed_pool_addition_keeps_a_node_drained_while_it_waits_for_peers():
     assert found[0]["waiting"] == ["minio1"]
 
 
-def test_after_pool_removal_the_first_restarted_node_need_not_serve_before_the_second():
+def test_restart_after_a_pool_removal_does_not_wait_for_the_first_node_to_serve():
     found = switched(changing(NODES, []), NODES, added=[])
     assert order(found) == [
         ("minio1", "joined", ["minio1"]),

@@ -1,4 +1,4 @@
-"""The filters behind the variables of the role minio_server."""
+"""Tests for the filters that the role minio_server uses to choose the MinIO binary, prepare empty drives and check restarts."""
 
 from __future__ import annotations
 
@@ -89,7 +89,7 @@ def test_file_that_lists_the_drives_of_a_new_pool_has_one_path_per_line():
         ({"kind": "start"}, "started", False, "guard settle"),
     ],
 )
-def test_safety_checks_for_a_node_depend_on_whether_and_how_it_is_restarted(
+def test_quorum_and_healing_checks_are_selected_by_the_kind_of_node_restart(
     step, action, repeated, checks
 ):
     found = server.restart_checks(step, action, repeated)
@@ -112,7 +112,7 @@ def balancer(*drained: str, held: bool = False) -> dict[str, Any]:
         ({}, ["lb1", "lb2"], False),
     ],
 )
-def test_draining_is_up_to_date_if_every_reachable_load_balancer_drains_the_wanted_nodes(
+def test_load_balancers_need_no_update_if_all_reachable_ones_drain_the_wanted_nodes(
     second, down, current
 ):
     hostvars = {"lb1": balancer("minio3"), "lb2": second}
@@ -135,7 +135,9 @@ def test_python_files_of_the_healing_service_are_installed_in_their_package_dire
         ("f", None, None, "cba"),
     ],
 )
-def test_old_releases_are_deleted_except_the_newest_and_those_in_use(new, linked, running, deleted):
+def test_old_minio_binaries_are_deleted_from_a_node_except_the_newest_and_those_in_use(
+    new, linked, running, deleted
+):
     files = [{"path": f"/opt/minio/{name}/minio.sha256", "mtime": ord(name)} for name in "cdeab"]
     in_use = {"release": linked, "running_release": running}
     assert server.old_releases(files, f"/opt/minio/{new}", in_use) == [

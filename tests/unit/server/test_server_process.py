@@ -126,7 +126,10 @@ def test_later_environment_file_overrides_earlier_files_and_systemd_unit_variabl
 def test_environment_files_of_a_unit_not_installed_by_this_collection_are_ignored(
     tmp_path: Path,
 ) -> None:
-    """If the old unit's environment were ignored, an adopted cluster would get new root credentials one node at a time, and lose quorum."""
+    """When an existing cluster is taken over, its restart must be planned from this collection's environment file.
+
+    Otherwise a change of root credentials would go unnoticed, and a rolling restart would lose quorum.
+    """
     theirs, ours = tmp_path / "theirs", tmp_path / "ours"
     theirs.write_text("MINIO_ROOT_USER=old\n")
     ours.write_text("MINIO_ROOT_USER=new\n")
@@ -137,7 +140,7 @@ def test_environment_files_of_a_unit_not_installed_by_this_collection_are_ignore
 def test_check_mode_lists_changed_environment_variables_without_writing_the_env_file(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    """The restart plan needs the names of the changed variables. Otherwise it would plan a rolling restart for a new root password."""
+    """Without the changed variables' names, check mode would plan a rolling restart for a new root password, which needs all nodes to restart at once."""
     file = tmp_path / "minio"
     file.write_text("MINIO_ROOT_PASSWORD=old-word\nMINIO_SITE_NAME=a\n")
     unit = process.Unit(

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which binary a node gets. The three hosts are local directories behind a fake ssh."""
+"""Tests for whether a node gets its MinIO binary from the controller or from another node. The hosts are local directories behind a fake ssh."""
 
 from __future__ import annotations
 
@@ -17,8 +17,7 @@ import pytest
 ROOT = Path(__file__).resolve().parents[3]
 RELEASE = "RELEASE.2026-01-02T03-04-05Z"
 NODES = ["minio1", "minio2", "minio3"]
-# Ansible passes the host and the command as the last arguments of ssh. All paths in the test are relative, so each host
-# is just a working directory.
+# A fake ssh script: it runs the command (the last argument) in a local directory that is named after the host (the argument before).
 SSH = """#!/bin/sh
 while [ $# -gt 2 ]; do shift; done
 cd "%s/$1" 2>/dev/null || exit 255
@@ -27,7 +26,7 @@ exec sh -c "$2"
 
 
 class Hosts:
-    """Three hosts, and a controller that has one build of the release."""
+    """A simulated cluster of three hosts, each a local directory, and a controller with its own build of the MinIO binary."""
 
     def __init__(self, home: Path) -> None:
         self.home = home
@@ -40,7 +39,7 @@ class Hosts:
         return self.home / node / "minio" / RELEASE / "minio"
 
     def have(self, node: str, build: str, came_as: str) -> None:
-        """Put a binary with the content `build` on a host. The checksum stored beside it is that of the content `came_as`."""
+        """Put a fake MinIO binary with the content `build` on a node, with the checksum of the content `came_as`. If these differ, it looks corrupt."""
         path = self.binary(node)
         path.parent.mkdir(parents=True)
         path.write_text(build)
@@ -51,7 +50,7 @@ class Hosts:
         return [path.read_text() if (path := self.binary(node)).exists() else "" for node in NODES]
 
     def install(self, build: str, *arguments: str) -> list[str]:
-        """Run stage.yml with this build on the controller, and return the hosts that changed."""
+        """Run the tasks that copy the MinIO binary to the nodes (stage.yml), with this build on the controller. Return the hosts that changed."""
         (self.home / "build").write_text(build)
         artifact = {
             "path": f"{self.home}/build",

@@ -1,4 +1,4 @@
-"""The smoke test before a restart: the test server's environment, and parsing its output."""
+"""Tests for the temporary MinIO server that tries new settings before a restart: its environment, and how its errors are reported."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def seen(more: dict[str, str], drives: list[int] | None = None) -> dict[str, str
     return trial.environment({**WANTED, **more}, "/tmp/t", drives or [3])
 
 
-def test_smoke_test_server_runs_with_the_new_settings_on_temporary_drives() -> None:
+def test_smoke_test_before_a_restart_runs_minio_with_the_new_settings_on_temporary_drives() -> None:
     found = seen({})
     assert {name: value for name, value in found.items() if name not in OWN} == {
         "MINIO_ROOT_USER": "root",
@@ -69,24 +69,28 @@ def test_smoke_test_server_runs_with_the_new_settings_on_temporary_drives() -> N
     assert found["MINIO_VOLUMES"] == "/tmp/t/pool1/drive{1...3}" and found["MINIO_UPDATE"] == "off"
 
 
-def test_smoke_test_server_has_one_erasure_set_per_pool() -> None:
+def test_temporary_minio_for_the_smoke_test_has_one_erasure_set_per_pool() -> None:
     assert trial.volumes("/t", [4, 1]) == ["/t/pool1/drive{1...4}", "/t/pool2/drive1"]
 
 
 @pytest.mark.parametrize("name", REACHES_OUT)
-def test_smoke_test_omits_settings_that_affect_external_systems(name: str) -> None:
+def test_temporary_minio_for_the_smoke_test_gets_no_settings_that_affect_external_systems(
+    name: str,
+) -> None:
     assert name not in seen({name: "value"})
 
 
 @pytest.mark.parametrize("name", STAYS)
-def test_smoke_test_keeps_settings_that_affect_only_the_local_server(name: str) -> None:
+def test_temporary_minio_for_the_smoke_test_gets_the_settings_that_have_only_local_effects(
+    name: str,
+) -> None:
     assert seen({name: "value"})[name] == "value"
 
 
 @pytest.mark.parametrize(
     ("value", "kept"), [("env://a:9/x", False), (" env+tls://a:9/x", False), ("envoy", True)]
 )
-def test_smoke_test_omits_settings_whose_value_minio_would_fetch_from_a_url(
+def test_temporary_minio_for_the_smoke_test_gets_no_settings_that_are_fetched_from_a_url(
     value: str, kept: bool
 ) -> None:
     assert ("MINIO_SITE_NAME" in seen({"MINIO_SITE_NAME": value})) == kept
@@ -119,5 +123,5 @@ def test_smoke_test_extracts_invalid_configuration_errors_from_the_minio_log() -
     assert trial.complaints(EXITED) == []
 
 
-def test_every_variable_omitted_from_the_smoke_test_has_a_documented_reason() -> None:
+def test_every_minio_setting_withheld_from_the_smoke_test_server_has_a_documented_reason() -> None:
     assert all(name.startswith("MINIO_") and why for name, why in trial.NOT_TRIED)

@@ -1,4 +1,4 @@
-"""Kernel settings record their original values and are reset to them when removed."""
+"""Tests that the original value of a sysctl is recorded when it is changed, and restored when the setting is removed."""
 
 from __future__ import annotations
 

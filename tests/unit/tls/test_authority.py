@@ -1,4 +1,4 @@
-"""The derived CA, and which CAs the hosts trust during a rotation."""
+"""Tests for deriving the CA from the master secret, and for which CAs the hosts trust during a CA rotation."""
 
 from __future__ import annotations
 

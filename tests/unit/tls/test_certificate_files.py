@@ -31,7 +31,7 @@ CERT, KEY, CA = certificates.CERTIFICATE, certificates.KEY, certificates.AUTHORI
 
 
 class Signed:
-    """A key and its certificate, signed by `by` or self-signed."""
+    """A test key and its X.509 certificate, which is signed by the CA `by`, or self-signed if there is none."""
 
     def __init__(self, name, by=None, names=(), days=(-100, 265), usage=None, signs=False):
         self.key = ec.generate_private_key(ec.SECP256R1())
@@ -153,7 +153,7 @@ def issued(by=BETWEEN, **options):
             {CA: OTHER.pem},
             f"{CERT}: {CERT}.pem does not chain to {CA}.pem ({CA}): CN=between was signed by CN=root",
         ),
-        # Python and OpenSSL require the root CA in the bundle.
+        # A CA file with only the intermediate certificate is rejected, because Python and OpenSSL need the root CA.
         (
             {CA: BETWEEN.pem},
             f"{CERT}: {CERT}.pem does not chain to {CA}.pem ({CA}): CN=between was signed by CN=root",

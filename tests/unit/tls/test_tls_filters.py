@@ -1,4 +1,4 @@
-"""The filters behind the variables of the role minio_tls."""
+"""Tests for the filters that choose the names in a host's TLS certificate, and decide when it must be reissued."""
 
 from __future__ import annotations
 

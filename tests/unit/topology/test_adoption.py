@@ -141,7 +141,7 @@ def test_existing_single_server_deployment_cannot_be_imported():
 
 
 def staying(**more):
-    """Three manually installed servers that run as minio.service."""
+    """Return the facts of three manually installed MinIO servers that run as minio.service, so that they can be taken over on their own hosts."""
     found = {}
     for number in (1, 2, 3):
         [drive] = server(number)["drives"]

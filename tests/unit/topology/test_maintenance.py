@@ -83,7 +83,7 @@ def test_data_loss_bug_counts_as_fixed_only_if_every_node_runs_the_fixed_release
 @pytest.mark.parametrize(
     ("seen", "same"), [(["8:32"], True), (["8:16", "8:32"], True), (["8:16"], False), ([], False)]
 )
-def test_minio_counts_as_using_the_new_drive_only_if_it_is_the_top_mount_at_its_path(seen, same):
+def test_new_drive_counts_as_in_use_only_if_minio_sees_it_mounted_at_the_drive_path(seen, same):
     def table(devices):
         rows = ["1 0 8:1 / / rw", *(rf"2 1 {device} / /mnt/a\040b rw" for device in devices)]
         return {"content": base64.b64encode("\n".join(rows).encode()).decode()}

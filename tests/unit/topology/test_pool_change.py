@@ -29,7 +29,7 @@ def cluster(
     broken: tuple[str, ...] = (),
     rebalance: str = "none",
 ) -> dict[str, Any]:
-    """A result of cluster_info. `states` overrides pool states by index."""
+    """Build a result of the module cluster_info. `states` sets the decommission state of pools, by pool index."""
     return {
         "drives": [
             {

@@ -23,7 +23,7 @@ def binary(content: bytes) -> bytes:
 
 
 def meta(*versions: tuple[bool, int, int, int]) -> bytes:
-    """Build an xl.meta file in MinIO's format from (null, milliseconds, type, flags) tuples."""
+    """Build an xl.meta file, MinIO's metadata of one object. Each version is (has the null version ID, time in ms, type, flags)."""
     body = b"\x03\x03" + bytes([len(versions)])
     for null, moment, kind, flags in versions:
         identity = bytes(16) if null else bytes(range(16))
@@ -158,7 +158,7 @@ def test_outdated_object_copies_and_lone_delete_markers_are_unsafe_to_move_betwe
 
 
 class Served:
-    """A fake S3 server that lists the given versions."""
+    """A fake S3 server that lists the given object versions."""
 
     def __init__(self, versions: dict[str, list[xl_meta.Version]]) -> None:
         self.keys = {
@@ -173,7 +173,7 @@ class Served:
         return iter([version for found in self.keys.values() for version in found])
 
 
-def test_only_outdated_object_copies_are_quarantined_before_a_pool_is_emptied(tmp_path):
+def test_only_outdated_object_copies_are_moved_aside_before_a_pool_is_decommissioned(tmp_path):
     old = meta((True, 1, 1, 0))
     where = drive(
         tmp_path,

@@ -26,7 +26,7 @@ def held(this: str = "two", deployment: str = DEPLOYMENT) -> dict[str, Any]:
 def drive(
     mounted: str | None = OLD, device: str = NEW, signature: str = "", **values: Any
 ) -> dict[str, Any]:
-    """Facts of minio2's drive. `mounted` and `device` are major:minor device numbers."""
+    """Build the facts of the drive on minio2 that is being replaced. `mounted` and `device` are major:minor device numbers."""
     return {
         "path": PATH,
         "mounted": mounted is not None,
@@ -141,7 +141,7 @@ def test_replacement_drive_is_checked_for_data_only_if_it_has_a_file_system(sign
     )
 
 
-# minio2's drive has failed. The format.json of the other drives still lists its ID.
+# The drive facts of a cluster in which minio2's drive has failed. The failed drive's ID is still in the format.json on minio1.
 HOSTS = {
     "minio1": {"drives": [drive(format_json=held("one"))]},
     "minio2": {"drives": [drive(**DEAD)]},

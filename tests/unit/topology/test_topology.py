@@ -24,8 +24,8 @@ def pool(hosts: int, drives: int, host: str = "minio%d", drive: str = "/mnt/mini
     return {"hosts": names(host, hosts), "drives": names(drive, drives)}
 
 
-# hosts, drives per host, requested parity -> set size, sets, parity, read quorum, write quorum, usable %,
-# node failures that keep write quorum, drive failures per set that keep write quorum
+# Test cases for erasure coding layouts. Input columns: hosts, drives per host, requested parity. Expected columns: set size, sets, parity, read quorum, write
+# quorum, usable %, tolerated node failures, tolerated drive failures per set.
 LAYOUTS = [
     # Three nodes, with MinIO's default parity.
     (3, 1, None, 3, 1, 1, 2, 2, 66.7, 1, 1),
@@ -55,7 +55,7 @@ LAYOUTS = [
     (3, 5, 7, 15, 1, 7, 8, 8, 53.3, 1, 7),
     (3, 10, 5, 15, 2, 5, 10, 10, 66.7, 1, 5),
     (3, 15, 5, 15, 3, 5, 10, 10, 66.7, 1, 5),
-    # two nodes never tolerate a node failure: writes need more than half of a set
+    # Layouts with two nodes. They never tolerate a node failure, because a write needs more than half of an erasure set.
     (2, 1, None, 2, 1, 1, 1, 2, 50.0, 0, 0),
     (2, 2, None, 4, 1, 2, 2, 3, 50.0, 0, 1),
     (2, 4, None, 8, 1, 4, 4, 5, 50.0, 0, 3),
@@ -423,7 +423,7 @@ def test_parity_of_half_the_erasure_set_causes_a_warning_about_wasted_capacity()
     )
 
 
-def test_summary_table_shows_layout_capacity_and_fault_tolerance():
+def test_preflight_table_shows_erasure_layout_capacity_and_fault_tolerance():
     assert plan([pool(3, 1)])["table"] == [
         "nodes                            3",
         "drives                           3",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare the layout plan with the results of MinIO's own code, recorded by server_layouts/main.go."""
+"""Compare our computed erasure set layouts with those of MinIO's own code, which server_layouts/main.go has recorded."""
 
 from __future__ import annotations
 
@@ -25,7 +25,8 @@ def mismatches(rows, compute):
 
 def test_computed_erasure_set_size_and_default_parity_match_those_of_minio():
     def compute(row):
-        # MinIO requires a set size that is symmetric with a {1...n} pattern. Endpoints listed in a configuration file have no such pattern.
+        # MinIO chooses a set size that divides, or is a multiple of, the length of the first {1...n} range. `symmetry` is that length, or 1 for a configuration
+        # file, which has no range.
         symmetry = {"file": 1, "ellipsis": row["hosts"] if row["hosts"] > 1 else row["drives"]}[
             row["style"]
         ]

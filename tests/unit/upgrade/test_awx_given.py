@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The inputs that awx.yml sends to AWX, and the validation of its settings."""
+"""Tests for the credentials that awx.yml sends to AWX, and for the validation of that playbook's settings."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which upgrades are rejected, and how the accepted ones are summarised."""
+"""Tests for which MinIO upgrades are rejected, and for the summary of fixed and open bugs that an upgrade prints."""
 
 from __future__ import annotations
 

@@ -40,8 +40,9 @@ ILL, G = watchdog.Answer(watchdog.ANSWERS, 503), watchdog.Answer(watchdog.GONE)
 
 
 def after(rounds, own="minio1", fenced=None, killed=float("-inf"), views=None, **settings):
-    """Return the watchdog's (action, server) after a series of health checks. Each item of `rounds` has the results for minio1, minio2 and minio3.
+    """Feed health check results to a watchdog, and return its decision as (action, server).
 
+    Each item of `rounds` has one result each for minio1, minio2 and minio3.
     `views`: the servers that each other node reports as unreachable. By default they all report the unresponsive server.
     """
     watch = watchdog.Watch({**SETTINGS, "own": own, **settings}, fenced=fenced, killed=killed)
@@ -72,7 +73,9 @@ def after(rounds, own="minio1", fenced=None, killed=float("-inf"), views=None, *
         ([(A, S, S)] * 9 + [(A, S, A)], ("", "")),
     ],
 )
-def test_hung_server_is_killed_or_blocked_only_if_all_other_servers_respond(rounds, decision):
+def test_watchdog_kills_or_firewalls_a_hung_server_only_if_all_other_servers_respond(
+    rounds, decision
+):
     assert after(rounds) == decision
 
 
@@ -81,10 +84,10 @@ def test_load_balancer_blocks_traffic_to_a_hung_server_instead_of_killing_it():
 
 
 @pytest.mark.parametrize("own", ["minio1", None])
-def test_unreachable_host_is_blocked_at_once_even_if_blocking_hung_servers_is_disabled(own):
+def test_watchdog_firewalls_an_unreachable_host_even_if_firewalling_hung_servers_is_off(own):
     assert after([(A, A, S)] * 9, own=own, fence=False) == ("", "")
     assert after([(A, A, G)], own=own, fence=False) == ("fence", "minio3")
-    # The unreachable host is not blocked if it is back, if a second host is unreachable too, or if no majority of nodes agrees.
+    # The watchdog does not firewall an unreachable host if that host is back, if a second host is unreachable too, or if most nodes still reach it.
     assert after([(A, A, G), (A, A, S)], own=own, fence=False) == ("", "")
     assert after([(A, G, G)] * 9, own=own, fence=False) == ("", "")
     assert after([(A, A, G)], own="minio2", fence=False, views={"minio1": []}) == ("", "")
@@ -111,11 +114,12 @@ def test_hung_server_is_not_killed_again_before_the_minimum_interval_has_passed(
         ([(A, A, A)] * 2, "minio1", ("", "")),
         ([(A, A, A)] * 3, "minio1", ("lift", "minio3")),
         ([(A, A, A)] * 2 + [(A, A, S)], "minio1", ("", "")),
-        # A node unblocks a server as soon as it refuses connections (its process is dead). A load balancer waits until the server is healthy.
+        # A node's watchdog removes its firewall block of a server once that server refuses connections, which means that the hung process is gone. A load
+        # balancer's watchdog waits until the server is healthy.
         ([(A, A, R)], "minio1", ("lift", "minio3")),
         ([(A, A, R)], None, ("", "")),
         ([(A, A, ILL)] * 9, None, ("", "")),
-        # While one server is blocked, a second unresponsive server is not blocked.
+        # While the watchdog blocks traffic to one hung server, it does not block a second one.
         ([(A, S, S)] * 9, "minio1", ("", "")),
         ([(A, S, ILL)] * 9, "minio1", ("", "")),
     ],
@@ -131,10 +135,10 @@ def test_firewall_block_of_a_hung_server_is_lifted_when_it_responds_again(rounds
         ({"minio2": ["minio3"]}, ("fence", "minio3")),
         ({"minio2": []}, ("", "")),
         ({"minio2": ["minio1"]}, ("", "")),
-        # If no other node responds, minio1 blocks nobody, because minio1 itself may be the isolated node.
+        # If no other node responds, minio1's watchdog blocks no server, because minio1 itself could be the isolated node.
         ({"minio2": None}, ("", "")),
         ({}, ("", "")),
-        # Reports from the unresponsive server itself (minio3) and from unknown hosts do not count towards the majority.
+        # A vote to block minio3 counts only if it comes from another node of the cluster: not from minio3 itself, and not from an unknown host.
         ({"minio2": [], "minio3": ["minio3"]}, ("", "")),
         ({"minio2": [], "minio9": ["minio3"]}, ("", "")),
     ],
@@ -155,7 +159,7 @@ def test_node_blocks_a_peer_only_if_a_majority_of_nodes_cannot_reach_it(views, d
         (2, 1, False),
     ],
 )
-def test_majority_needed_to_block_a_server_is_counted_over_all_nodes_even_unreachable_ones(
+def test_watchdog_vote_to_firewall_a_server_needs_a_majority_of_all_nodes_not_just_reachable(
     nodes, agreeing, fences
 ):
     servers = [f"minio{number}" for number in range(1, nodes + 1)]
@@ -168,7 +172,7 @@ def test_majority_needed_to_block_a_server_is_counted_over_all_nodes_even_unreac
 
 
 def cluster_after(rounds, lost):
-    """Return the decision of each of three watchdogs after `rounds` health checks, when the node pairs in `lost` cannot reach each other."""
+    """Simulate three nodes, of which the pairs in `lost` cannot reach each other. Return each node's watchdog decision after `rounds` health checks."""
     watches = {own: watchdog.Watch({**SETTINGS, "own": own}) for own in NAMES}
     decisions = {}
     for _round in range(rounds):
@@ -187,7 +191,7 @@ def cluster_after(rounds, lost):
     return decisions
 
 
-def test_broken_network_link_between_two_nodes_gets_neither_node_blocked():
+def test_watchdogs_firewall_neither_node_if_only_the_link_between_two_nodes_is_broken():
     assert cluster_after(9, lost=[{"minio2", "minio3"}]) == dict.fromkeys(NAMES, ("", ""))
 
 
@@ -200,13 +204,13 @@ def test_isolated_node_is_blocked_by_its_peers_but_does_not_block_them():
     }
 
 
-def test_server_is_unblocked_after_three_checks_without_a_majority_for_blocking_it():
+def test_firewall_block_of_a_server_is_lifted_after_three_checks_without_a_majority_for_it():
     silent = [(A, A, S)]
     assert after(silent * 9, fenced="minio3") == ("", "")
     assert after(silent * 2, fenced="minio3", views={"minio2": None}) == ("", "")
     assert after(silent * 3, fenced="minio3", views={"minio2": None}) == ("lift", "minio3")
     assert after(silent * 3, fenced="minio3", views={"minio2": []}) == ("lift", "minio3")
-    # A load balancer keeps a server blocked without a majority of nodes, because its block cannot cut the nodes off from each other.
+    # A load balancer keeps blocking a hung server even if the nodes do not agree, because its firewall rule cannot cut nodes off from each other.
     assert after(silent * 9, fenced="minio3", own=None, views={}) == ("", "")
 
 
@@ -214,7 +218,7 @@ def test_load_balancer_blocks_a_hung_server_without_needing_a_majority_of_nodes(
     assert after([(A, A, S)] * 4, own=None, views={}) == ("fence", "minio3")
 
 
-def test_node_reports_unresponsive_and_blocked_servers_as_unreachable():
+def test_watchdog_tells_its_peers_that_unresponsive_and_firewalled_servers_are_unreachable():
     watch = watchdog.Watch(SETTINGS)
     for _round in range(4):
         watch.note(dict(zip(NAMES, (A, S, S))))
@@ -224,7 +228,7 @@ def test_node_reports_unresponsive_and_blocked_servers_as_unreachable():
     assert watch.unreachable == ["minio3"]
 
 
-def test_no_vote_to_block_a_server_is_held_on_a_load_balancer_or_if_blocking_is_disabled():
+def test_watchdog_holds_no_vote_on_a_load_balancer_or_if_firewalling_servers_is_disabled():
     for settings in ({"fence": False}, {"own": None}):
         watch = watchdog.Watch({**SETTINGS, **settings})
         for _round in range(9):
@@ -243,7 +247,7 @@ PAIRS = [
 
 
 def left_out(rounds, drained=(), groups=PAIRS):
-    """Return the servers that a load balancer sends no requests to after this series of health check results."""
+    """Feed health check results to a load balancer's watchdog, and return the servers that it keeps out of nginx's rotation."""
     watch = watchdog.Watch({**SETTINGS, "own": None})
     for answers in rounds:
         watch.note(dict(zip(NAMES, answers)), drained)
@@ -266,7 +270,7 @@ def left_out(rounds, drained=(), groups=PAIRS):
         ([(R, R, R)] + [(A, A, A)] * 4, set()),
         ([(A, R, R)] + [(A, A, A)] * 3 + [(ILL, A, A)], set()),
         ([(A, R, R)] + [(A, A, A)] * 3 + [(S, A, A)], set()),
-        # Many health checks without a response count as an outage, even if no connection was refused. Two do not.
+        # A server that missed nine health checks gets no requests right after it responds again. A server that missed only two does.
         ([(A, A, S)] * 9 + [(A, A, A)], {"minio3"}),
         ([(A, A, S)] * 2 + [(A, A, A)], set()),
     ],
@@ -288,7 +292,8 @@ def test_watchdog_excludes_servers_from_nginx_only_if_an_upstream_group_without_
     gone = [(A, R, R)]
     assert left_out(gone, groups=PAIRS[:4]) in ({"minio2"}, {"minio3"})
     assert left_out(gone, groups=[]) == set()
-    # nginx has no upstream group without both minio1 and minio3. Excluding minio3 would make it use all servers, even the drained minio1.
+    # minio3 is down but stays in rotation, because no nginx upstream group omits both it and the drained minio1. Excluding it would make nginx fall back to all
+    # servers.
     assert left_out([(A, A, R)], drained=["minio1"], groups=PAIRS[:5]) == set()
     assert left_out([(A, A, R)], drained=["minio1"]) == {"minio3"}
     assert left_out(gone, drained=["minio1"]) == set()
@@ -298,16 +303,16 @@ def test_watchdog_excludes_servers_from_nginx_only_if_an_upstream_group_without_
     ("views", "names"),
     [
         (([], [], []), set()),
-        # minio2 and minio3 cannot reach each other, in both directions or in one.
+        # minio2 and minio3 cannot reach each other. A node that reports a peer as unreachable gets no client requests.
         (([], ["minio3"], ["minio2"]), {"minio2", "minio3"}),
         (([], ["minio3"], []), {"minio2"}),
         (([], None, ["minio2"]), {"minio3"}),
-        # No server is excluded if none reaches all peers: here minio1 and minio2 both report minio3 as unreachable.
+        # minio1 and minio2 both report minio3 as unreachable. No server reaches all of its peers, so none is taken out of the load balancer.
         ((["minio3"], ["minio3"], None), set()),
         ((["minio3"], ["minio3"], []), set()),
     ],
 )
-def test_server_that_cannot_reach_a_peer_gets_no_requests_if_another_reaches_all_peers(
+def test_node_cut_off_from_a_peer_gets_no_client_requests_while_a_fully_connected_node_exists(
     views, names
 ):
     watch = watchdog.Watch({**SETTINGS, "own": None})
@@ -325,7 +330,8 @@ def test_server_that_cannot_reach_a_peer_gets_no_requests_if_another_reaches_all
 @pytest.mark.parametrize(("patched", "rounds"), [(True, watchdog.PATCHED_SETTLE), (False, 17)])
 def test_patched_minio_gets_requests_sooner_after_an_outage_than_unpatched_minio(patched, rounds):
     watch = watchdog.Watch({**SETTINGS, "own": None, "settle": 17})
-    # The server switches between a patched and an unpatched build during the outage. Only the build after the outage counts.
+    # Simulate an outage in which the server is switched between patched and unpatched MinIO. The wait until it gets requests again must depend on the new
+    # build.
     for answer in (A._replace(patched=not patched), R, A._replace(patched=patched), ILL):
         watch.note(dict(zip(NAMES, (A, A, answer))))
     for _round in range(rounds):
@@ -335,7 +341,7 @@ def test_patched_minio_gets_requests_sooner_after_an_outage_than_unpatched_minio
 
 
 def told(*clocks):
-    """Healthy responses whose clocks are ahead by these seconds. None is a response without a Date header."""
+    """Build one healthy health check result per server, with its clock ahead by the given seconds. None means a response without a Date header."""
     return tuple(A._replace(ahead=ahead) for ahead in clocks)
 
 
@@ -432,7 +438,7 @@ def test_watchdog_reloads_changed_settings_without_exiting(tmp_path):
         tmp_path / "nft",
     )
     balancer.write_text(json.dumps({"directory": str(drained), "groups": [["minio2"]]}))
-    # The watchdog calls nft at every start, to remove an old fence.
+    # This fake nft command counts the watchdog's starts: the watchdog runs nft once at every start, to remove leftover firewall rules.
     nft.write_text(f"#!/bin/sh\necho start >> {starts}\n")
     nft.chmod(0o755)
     with (
@@ -492,7 +498,7 @@ def test_watchdog_ignores_missing_or_incomplete_load_balancer_settings(tmp_path)
 def test_unblocked_server_gets_traffic_from_peers_before_it_gets_client_requests(
     monkeypatch, balancer, away
 ):
-    """The other nodes need an unblocked server at once, for healing and quorum. Client requests can wait."""
+    """When the watchdog lifts its firewall block of a server, the other nodes need that server at once for healing and quorum. Client requests can wait."""
     monkeypatch.setattr(watchdog, "command", lambda *_given: None)
     watch = watchdog.Watch({**SETTINGS, "balancer": balancer}, fenced="minio3")
     watch.note(dict(zip(NAMES, (A, A, A))))
@@ -535,7 +541,7 @@ def test_watchdog_closes_its_oldest_peer_connections_above_the_connection_limit(
         for _link in range(5)
     ]
     streams = [link.makefile("rb") for link in links]
-    # Every connected client gets the first status line. Only the three newest connections get the later updates.
+    # Each connection to the watchdog gets its first status line. The two oldest are then closed, so only the three newest get later lines.
     lines = [[stream.readline() for _line in range(9)] for stream in streams]
     assert all(heard[0] for heard in lines) and [bool(heard[-1]) for heard in lines] == [
         False,
@@ -580,19 +586,19 @@ def test_malformed_status_message_from_a_peer_watchdog_is_ignored(listener, text
 def test_host_counts_as_down_after_consecutive_connection_timeouts():
     with socket.create_server(("127.0.0.1", 0), backlog=0) as server:
         node = peer(server.getsockname()[1])
-        # The kernel accepts the first connection, although the process never does.
+        # The first connection attempt succeeds: the kernel queues it, although the test server never calls accept(). Later attempts time out.
         node.look()
         assert (node.missed, node.gone, node.says("unreachable")) == (0, False, None)
         for _look in range(5):
             assert not node.gone
             node.look()
         assert node.gone
-    # The port is closed now, so connections are refused.
+    # The test server is closed now. A refused connection shows that the host is up, so it no longer counts as down.
     node.look()
     assert not node.gone
 
 
-def test_host_that_was_never_reached_does_not_count_as_down():
+def test_watchdog_does_not_count_a_host_as_down_if_it_has_never_reached_it():
     with (
         socket.create_server(("127.0.0.1", 0), backlog=0) as full,
         socket.create_connection(full.getsockname()),
@@ -627,7 +633,7 @@ def test_watchdog_logs_a_message_and_continues_if_its_port_is_already_in_use(voi
 
 @pytest.fixture
 def unit(monkeypatch, tmp_path):
-    """Return a function that starts a shell command as the main process of a fake, long-running unit."""
+    """Return a function that runs a shell command, and makes a fake systemctl report it as the main process of a running unit."""
     started = []
 
     def start(script: str) -> subprocess.Popen:
@@ -656,7 +662,7 @@ def test_watchdog_kills_a_frozen_minio_process(unit, capsys):
     assert "killed process" in capsys.readouterr().out
 
 
-def test_minio_process_blocked_by_its_peers_is_killed_even_if_it_is_using_cpu(unit):
+def test_watchdog_kills_even_a_busy_minio_process_if_its_peers_have_firewalled_it(unit):
     process = unit("while :; do :; done")
     watchdog.act(watchdog.Watch({**SETTINGS, "unit": "minio.service"}), "kill fenced", "minio1")
     assert process.wait(5) == -signal.SIGKILL
@@ -778,7 +784,7 @@ def test_server_that_fails_the_tls_handshake_still_counts_as_responding(listener
 
 
 def test_ipv6_address_is_bracketed_in_the_http_host_header_and_in_the_ss_command(monkeypatch):
-    """Without brackets MinIO rejects every probe, and ss cannot match the connections."""
+    """Without brackets around an IPv6 address, MinIO rejects the watchdog's health checks, and the command `ss` cannot match the connections."""
     near, far = socket.socketpair()
     monkeypatch.setattr(watchdog, "connect", lambda *_given: near)
     far.sendall(b"HTTP/1.1 200 OK\r\n\r\n")
@@ -813,7 +819,9 @@ def test_firewall_rules_for_a_blocked_server_reject_all_traffic_to_it_but_health
 
 
 @pytest.mark.parametrize("fenced", [["minio1"], [], None])
-def test_node_kills_its_minio_process_when_a_peer_reports_having_blocked_it(monkeypatch, fenced):
+def test_watchdog_kills_the_local_minio_when_a_peer_reports_having_firewalled_it(
+    monkeypatch, fenced
+):
     killed = []
     monkeypatch.setattr(watchdog, "ask", lambda name, *_given: A if name == "minio1" else R)
     peers = {name: peer(1) for name in NAMES[1:]}
