@@ -1,5 +1,5 @@
 ---
-# What was tried with each release. Written by `make certify`.
+# The results of the certification tests, by MinIO release. Written by `make certify`.
 RELEASE.2026-02-12T20-18-48Z:
   date: '2026-12-22'
   machine: x86_64
