@@ -1,4 +1,4 @@
-"""Helpers to change a scenario's group membership, power hosts off and count failed client requests."""
+"""Test helpers that move hosts between inventory groups, power hosts off, and count failed client requests."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def holders() -> list[str]:
 
 
 def footprint(host: str) -> set[str]:
-    """Return the collection's traces on a host: enabled and running units, ports, nftables tables and secrets."""
+    """Return what the collection may have left on a host: enabled and running systemd units, open ports, nftables tables and secrets."""
     script = """
         systemctl list-unit-files --no-legend --state=enabled | cut -d' ' -f1 | grep -E 'minio|nginx|prometheus|grafana'
         systemctl list-units --no-legend --plain --state=running,waiting,listening | cut -d' ' -f1 | grep -E 'minio|nginx|prometheus|grafana'
@@ -71,7 +71,7 @@ def footprint(host: str) -> set[str]:
         nft list tables | grep minio
         ls -d /etc/minio/certs /etc/prometheus/secrets /etc/nginx/minio_lb.json /etc/oracle1-minio-members.json
     """
-    # Ignore short-lived services that timers start.
+    # Services to ignore: systemd timers start them briefly, so they would appear in the result at random.
     passing = {"oracle1-minio-collect.service", "minio-lb-disk.service"}
     return set(ssh(host, "sh", "-c", script).stdout.splitlines()) - passing
 
@@ -87,7 +87,7 @@ def clients() -> Iterator[None]:
 
 def boot(host: str) -> None:
     MACHINES.docker("start", host)
-    # In a container, systemd does not mount the devices in fstab.
+    # Mount the drives, because systemd in a container does not mount the devices in fstab.
     MACHINES.on(host, "mount", "-a")
     wait_until(
         f"{host} has booted",

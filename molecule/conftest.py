@@ -44,7 +44,7 @@ LAB, GROUPS = (
     INVENTORY["hosts"],
     {name: list(group["hosts"]) for name, group in INVENTORY["children"].items()},
 )
-# The first load balancer and the monitoring host. Each is a MinIO node or a dedicated host.
+# The host names of the first load balancer and of the monitoring host. Either can also be a MinIO node.
 BALANCER, MONITOR = (
     next(iter(GROUPS.get(name, [])), "") for name in ("minio_lb", "minio_monitoring")
 )
@@ -59,9 +59,10 @@ API, CONSOLE = 9001, 9011
 SHARED = f"-o ControlMaster=auto -o ControlPath={tempfile.gettempdir()}/oracle1-%C -o ServerAliveInterval=5"
 DOMAIN = "s3.oracle1.test"
 VARIABLES = (ROOT / "molecule" / SCENARIO / "vars.yml").read_text()
-# For each file in molecule/shared/tests, whether it runs in the current scenario. Unlisted files always run.
+# Maps a test file in molecule/shared/tests to whether it runs in the current Molecule scenario. Unlisted files always run.
 APPLIES = {
-    # Only the scenario `default` installs by following the README. In the others, Molecule's converge step installs.
+    # This file installs the cluster by following the README. Only the scenario `default` needs it: the others install in
+    # Molecule's converge step.
     "test_01_first_steps.py": SCENARIO == "default",
     "test_04_rules.py": SCENARIO == "default",
     "test_37_awx.py": SCENARIO == "default",
@@ -69,13 +70,14 @@ APPLIES = {
     "test_75_changes.py": SCENARIO == "default",
     "test_26_vpn.py": "minio_vpn" in VARIABLES,
     "test_36_ansible_versions.py": SCENARIO in ("default", "debian13"),
-    # Tests that depend on neither the distribution nor the network need not run again on `debian13`.
+    # Skip the next two files in the scenario `debian13` to save time: their results depend on neither the distribution nor the network.
     "test_35_operations.py": SCENARIO != "debian13",
     "test_82_power.py": SCENARIO != "debian13",
     "test_70_monitoring.py": bool(MONITOR),
     "test_71_grafana.py": bool(MONITOR),
 }
-# The only test files that run on slow, emulated hosts: those that the CPU architecture could break.
+# The test files that run on emulated hosts. Emulation is slow, so only the tests that the CPU architecture could affect are
+# listed.
 EMULATED = {"test_10_hosts.py", "test_20_s3.py", "test_40_faults.py"}
 NATIVE = {"arm64": "aarch64", "amd64": "x86_64"}.get(PLAN.get("arch")) in (None, platform.machine())
 collect_ignore = [
@@ -139,7 +141,7 @@ class Cluster:
         )
 
     def refusals(self, access_key: str, secret_key: str) -> set[str]:
-        """Return the S3 error codes of ListBuckets at the load balancer and each node.
+        """Call ListBuckets with these keys at the load balancer and at each node, and return the set of S3 error codes.
 
         An empty string means success.
         """
@@ -197,7 +199,7 @@ def drained() -> set[str]:
 
 
 def journal(node: str) -> int | None:
-    """Return the number of pending repairs in the server's journal, or None if it has no journal or is down."""
+    """Return how many repairs of missed writes the node has queued. Return None if it is down, or if its MinIO build keeps no repair journal."""
     url = f"https://{node}:{API}/minio/health/live"
     head = ssh(node, "curl", "-si", "--cacert", "/etc/minio/certs/CAs/ca.crt", url).stdout
     found = re.search(r"(?im)^x-minio-repair-pending: (\d+)", head)
@@ -205,7 +207,7 @@ def journal(node: str) -> int | None:
 
 
 def repaired() -> bool:
-    """Return whether no repairs are pending. Queries minio-healer on releases without a repair journal."""
+    """Return whether the node has no repairs left to do. If its MinIO build does not report that, ask the service minio-healer."""
     status = "/var/lib/minio-healer/status.json"
     return not any(
         json.loads(ssh(node, "cat", status).stdout)["since"] if pending is None else pending
@@ -214,7 +216,7 @@ def repaired() -> bool:
 
 
 def settled(node: str) -> bool:
-    """Return whether the server has been ready long enough to have connected to its peers' drives."""
+    """Return whether MinIO on the node has been ready for long enough to have connected to the other nodes' drives."""
     seconds = 17 if journal(node) is None else 2
     shown = ssh(
         node,
@@ -282,7 +284,7 @@ class Run:
         ]
 
     def result(self, name: str) -> dict:
-        """The first host's result of the task with this name."""
+        """Return the result of the task whose name ends with `name`, on the first host that ran it."""
         return next(
             iter(
                 next(
@@ -350,7 +352,7 @@ def play(
 
 
 def interrupt(playbook: str, due: Callable[[list[str]], bool], *arguments: str) -> None:
-    """Run a playbook, and kill it as soon as the callback `due` returns true for the task titles printed so far."""
+    """Run a playbook and kill it midway: as soon as `due`, called with the task titles printed so far, returns true."""
     process = subprocess.Popen(
         command(playbook, *arguments),
         cwd=ROOT,
@@ -420,7 +422,7 @@ def hosts():
 
 @pytest.fixture
 def names_resolve_to_the_balancer(cluster, monkeypatch):
-    """Resolve every name under DOMAIN to the load balancer, like a wildcard DNS record."""
+    """Make the cluster's S3 domain and its subdomains resolve to the load balancer, as a wildcard DNS record would."""
     real = socket.getaddrinfo
     monkeypatch.setattr(
         socket,

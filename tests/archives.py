@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Build stand-ins for the upstream Prometheus archives from the binaries of the distribution's packages.
+"""Imitate the release archives of Prometheus and its companions, using binaries from Debian packages, so that tests need no download.
 
     python tests/archives.py DIRECTORY
 
@@ -21,7 +21,8 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from tests.packages import program  # noqa: E402
 
-# Archive -> (monitoring component, {binary in the archive: (Debian package, binary in the package)}).
+# The archives to build: name -> (monitoring component, {binary's name in the archive: (Debian package, binary's name in the
+# package)}).
 ARCHIVES = {
     "prometheus": (
         "monitor",

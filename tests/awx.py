@@ -31,7 +31,7 @@ TOKEN = "a-token-of-awx"
 ENCRYPTED = "$encrypted$"
 # Environment variables that AWX sets for a job.
 JOB = {"JOB_ID": "7", "INVENTORY_ID": "2"}
-# AWX's API endpoints that list several object types together. Approvals are in none: only their workflow node links to them.
+# The AWX API endpoints that list several object types together, each with its types. Workflow approvals appear in none of them.
 UNIFIED = {
     "unified_job_templates": (
         "projects",
@@ -87,7 +87,7 @@ NOTIFICATIONS = {
 
 
 class Refused(Exception):
-    """An API error with the HTTP status and the reason as arguments."""
+    """Raised when the fake AWX rejects a request. Its arguments are the HTTP status and the reason."""
 
 
 class Awx(http.server.ThreadingHTTPServer):
@@ -127,7 +127,7 @@ class Awx(http.server.ThreadingHTTPServer):
         context.load_cert_chain(self.authority, folder / "awx.key")
         self.socket = context.wrap_socket(self.socket, server_side=True)
         self.repository: Path | None = ROOT
-        # Whether AWX can reach Ansible Galaxy. Organizations have a Galaxy credential by default.
+        # Whether the fake AWX can download collections from Ansible Galaxy. True by default, as in a new AWX organization.
         self.galaxy = True
         self.items: dict[str, dict[int, dict[str, Any]]] = defaultdict(dict)
         self.links: dict[str, list[int]] = defaultdict(list)
@@ -199,7 +199,7 @@ class Awx(http.server.ThreadingHTTPServer):
         return {item["name"]: item for item in self.items[collection].values()}
 
     def linked(self, collection: str, name: str, link: str) -> set[str]:
-        """Return the names of the objects that are linked to the named object."""
+        """Return the names of the AWX objects that are attached to the named one, such as a job template's credentials."""
         key = "identifier" if collection == "workflow_job_template_nodes" else "name"
         [number] = [number for number, item in self.items[collection].items() if item[key] == name]
         return {
@@ -256,7 +256,7 @@ class Awx(http.server.ThreadingHTTPServer):
         }
 
     def found(self, collection: str, query: dict[str, str]) -> list[dict[str, Any]]:
-        """Filter by `name`, `name__in`, `name__startswith`, `id__gt`, `organization__name` etc.
+        """Return the AWX objects that match an API query, such as `name`, `name__in`, `id__gt` or `organization__name`.
 
         Supports `order_by=-id`.
         """
@@ -287,7 +287,7 @@ class Awx(http.server.ThreadingHTTPServer):
     def validate(
         self, collection: str, item: dict[str, Any], before: dict[str, Any] | None
     ) -> None:
-        """Raise Refused if AWX would reject the object."""
+        """Raise an API error if a real AWX would reject this object."""
         unique = UNIQUE.get(collection, ("name", "organization"))
         if any(
             other is not before and all(other.get(name) == item.get(name) for name in unique)
@@ -374,7 +374,7 @@ class Awx(http.server.ThreadingHTTPServer):
         item["survey"] = spec
 
     def update(self, collection: str, item: dict[str, Any]) -> dict[str, Any]:
-        """Start a project update from Git, or an inventory update from the project."""
+        """Simulate an AWX sync job: update a project from Git, or an inventory from its project."""
         work, kind = {
             "projects": (self.fetch, "project_updates"),
             "inventory_sources": (self.list_hosts, "inventory_updates"),
@@ -394,7 +394,8 @@ class Awx(http.server.ThreadingHTTPServer):
         def finish() -> None:
             said = work(item)
             if collection == "inventory_sources":
-                # As in AWX, the project sync that an import triggers gets a higher id than the import.
+                # An inventory import also syncs its project. Record that sync after the import, so that it gets the higher id, as
+                # in a real AWX.
                 project = self.item(item["source_project"])
                 self.add(
                     "project_updates",
@@ -471,7 +472,7 @@ class Awx(http.server.ThreadingHTTPServer):
     def launch(
         self, template: str, playbook: str, *options: str
     ) -> subprocess.CompletedProcess[str]:
-        """Update the inventory, and run a playbook with the template's inventory and Vault credential."""
+        """Simulate the launch of a job template: sync its inventory, then run a playbook with that inventory and the template's Vault credential."""
         assert self.repository
         found = self.named("job_templates")[template]
         for source in self.items["inventory_sources"].values():
@@ -600,7 +601,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         made = server.add(collection, data)
         if collection != "projects":
             return 201, server.shown(collection, made)
-        # AWX updates a new project immediately.
+        # Like a real AWX, sync a new project from Git as soon as it is created.
         return 201, {
             **server.shown(collection, made),
             "summary_fields": {"current_update": {"id": server.update(collection, made)["id"]}},

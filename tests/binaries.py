@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Build the default server and client into the controller's cache, with the same role as a deployment.
+"""Build the default MinIO server and the mc client into the controller's cache, using the Ansible role that a real deployment uses.
 
     binaries.py [ARCH..] [VARIABLE=VALUE..] ['{"VARIABLE": VALUE}'..]
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Test a release from the catalogue and record the result: `make certify RELEASE=RELEASE.2026-02-12T20-18-48Z`.
+"""Test one of the MinIO releases that the collection knows, and record the result: `make certify RELEASE=RELEASE.2026-02-12T20-18-48Z`.
 
 Runs the module tests against the release. Then upgrades three hosts to it under load, kills one server and powers
 off one host. preflight.yml reads the result from roles/minio_cluster/files/certified.yml. PARTS=modules or
@@ -35,12 +35,13 @@ CACHE = Path.home() / ".cache/oracle1.minio/artifacts/server"
 ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()]
 WORK = ROOT / "build/certify"
 LAB = "certify"
-# pytest arguments that skip the test files which use no MinIO server, and so say nothing about the release.
+# pytest arguments that skip the test files which start no MinIO server, because they say nothing about the MinIO release under
+# test.
 OTHERS = [f"--ignore=tests/integration/test_{name}.py" for name in ("awx", "dashboards")]
 
 
 def tested(release: str, *tests: str) -> dict[str, bool]:
-    """Run module tests against the release, and return whether each test passed."""
+    """Run the modules' integration tests against a MinIO release, and return whether each test passed."""
     report = WORK / "modules.xml"
     report.unlink(missing_ok=True)
     subprocess.run(
@@ -142,7 +143,8 @@ def main() -> int:
             file=sys.stderr,
         )
         return 2
-    # Choose the release to upgrade from: another one of the same product (MinIO or a fork).
+    # Choose the release from which the upgrade test starts. It must be of the same product (MinIO or a fork) as the release under
+    # test.
     previous = next(
         (
             name

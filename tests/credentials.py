@@ -41,5 +41,5 @@ def authority_file() -> str:
 
 
 def recipient_key() -> str:
-    """Return the private key that decrypts the backups."""
+    """Return the private key that decrypts the test clusters' backup archives."""
     return _authority.key_pair(MASTER, CLUSTER, "backup", f"{CLUSTER} MinIO backups", 1).key

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fuzzing of manifests: a valid manifest with parts removed, duplicated, retyped or moved.
+"""Generate random manifests for fuzz tests, by removing, duplicating, retyping or moving parts of one correct manifest.
 
 A case is reproducible from its seed and number, which a failing test prints.
 """
@@ -26,7 +26,8 @@ STATEMENT = {
 }
 POLICY = {"Version": "2012-10-17", "Statement": [STATEMENT]}
 SECRET = "a-secret-nobody-may-see"
-# The part of the test manifest that is really applied to a server. SETTINGS is used only in check mode.
+# The resources of the manifest that the fuzz tests start from. Unlike its server settings, they are really written to a test
+# server.
 OBJECTS = {
     "buckets": [
         {
@@ -89,8 +90,8 @@ OBJECTS = {
         }
     ],
 }
-# The server settings of the test manifest. Nothing listens at their addresses, so they are harmless
-# wherever the fuzzer moves them.
+# The server settings of the manifest that the fuzz tests start from. Nothing listens at the addresses in them, so no mutation can
+# reach a real service.
 SETTINGS = {
     "config": [
         {"name": "api", "settings": {"requests_max": 5}},
@@ -163,7 +164,7 @@ PYTHON = re.compile(
 
 
 def places(value: Any) -> list[tuple[Any, Any]]:
-    """Return every (container, key) pair in a nested value."""
+    """Return a (list or dict, index or key) pair for every element of a nested value, at any depth."""
     keys = (
         list(value)
         if isinstance(value, dict)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A stand-in for `ssh -W inside.example.com:PORT` that relays stdin and stdout to that port on localhost.
+"""A test replacement for an SSH tunnel (`ssh -W HOST:PORT`). It connects stdin and stdout to PORT on localhost.
 
 python tests/relay.py inside.example.com PORT
 """

@@ -25,7 +25,7 @@ CLIENT: str = DEFAULTS["minio_release_client"]
 
 
 def builds(release: str = DEFAULT, corrections: Sequence[str] = ("all",)) -> dict[str, Any]:
-    """Return the name of the build that is installed for a release, and a catalogue that includes it."""
+    """For a MinIO release, return the name of the build that the collection installs, and a table of known releases that includes this build."""
     return _releases.builds(
         yaml.safe_load((ROLE / "files/releases.yml").read_text(encoding="utf-8"))["catalogue"],
         release,

@@ -30,7 +30,7 @@ PARALLEL = [*PYTEST, "-n", "auto", "--dist", "loadfile"]
 # Arguments for ruff. They exclude the `collections` folders, which hold symlinks back to this checkout.
 RUFF = ["--config", ".config/ruff.toml", "--exclude", "collections", "."]
 
-# Prose for proselint: the guides, and the YAML files with task names and messages.
+# The files that proselint checks: the guides, and the YAML files with task names and messages.
 PROSE = [
     "README.md",
     "CONTRIBUTING.md",
@@ -43,7 +43,7 @@ PROSE = [
     ),
 ]
 
-# The commands of each test suite. In the totals, a pytest command counts as its number of tests.
+# The commands to run for each test suite, by the suite's name.
 SUITES: dict[str, list[list[str]]] = {
     "lint": [
         ["ansible-lint", "--offline", "-c", ".config/ansible-lint.yml"],
@@ -58,8 +58,8 @@ SUITES: dict[str, list[list[str]]] = {
         "sphinx-build --quiet --fail-on-warning --jobs auto --conf-dir docs . build/site".split()
     ],
     "sanity": [["python", "tests/sanity/run.py"]],
-    # Sanity tests without the slow `import` and `pylint`, and without `changelog` and `yamllint`. The suite `lint`
-    # covers those two, except for the YAML style of plugin documentation.
+    # A faster selection of ansible-test's sanity tests. It omits `import` and `pylint`, which are slow, and `changelog` and
+    # `yamllint`, which the suite `lint` largely covers.
     "sanity-short": [
         [
             "python",
@@ -70,7 +70,8 @@ SUITES: dict[str, list[list[str]]] = {
     # The unit suite also fails if coverage is below the limit in .config/coverage.ini. `make test` does not measure coverage.
     "unit": [[*PARALLEL, "tests/unit", "--cov", "--cov-config=.config/coverage.ini"]],
     "meta": [[*PARALLEL, "tests/meta"]],
-    # Build the patched and the unpatched server in sequence. In parallel, they would compile everything twice.
+    # Build the patched and the unpatched MinIO one after the other, so that the second build reuses the Go packages that the
+    # first compiled.
     "binaries": [
         [
             "sh",
@@ -106,7 +107,8 @@ def failures(report: Path) -> list[str]:
 def run(suite: str, number: int, command: list[str]) -> tuple[int, int, list[str]]:
     """Run one command. Return the passed and failed counts, and a line for each failure."""
     counted = command[0] == "pytest"
-    # Molecule runs a scenario's tests and writes their reports (molecule/shared/prepare.yml and verify.yml).
+    # The JUnit report of a pytest command. A Molecule command instead gets two reports, from molecule/shared/prepare.yml and
+    # verify.yml.
     report = REPORTS / f"{suite}-{number}.xml"
     reports = [report] if counted else [REPORTS / f"{suite}{part}.xml" for part in ("-bare", "")]
     for path in reports:
@@ -143,7 +145,8 @@ def main(suites: list[str]) -> int:
         print(f"unknown suite {unknown}; known: {' '.join(SUITES)}", file=sys.stderr)
         return 2
     REPORTS.mkdir(parents=True, exist_ok=True)
-    # Decrypting each admin API response needs 64 MB for Argon2id, which is faster to allocate with huge pages.
+    # Let malloc use huge pages. This speeds up the tests, because decrypting each admin API response allocates 64 MB for
+    # Argon2id.
     os.environ.setdefault("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")
     done = []
     for group in groups:

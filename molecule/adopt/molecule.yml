@@ -1,6 +1,6 @@
 ---
-# Adopt existing clusters. One of them, three containers on one machine, migrates to three new hosts. Shared settings
-# are in .config/molecule/config.yml.
+# Tests that the collection takes over MinIO clusters that it did not install. One of them, three containers on one machine, migrates to three new
+# hosts. Settings for all scenarios are in .config/molecule/config.yml.
 ansible:
   playbooks:
     prepare: prepare.yml

@@ -1,7 +1,6 @@
 ---
-# The existing clusters run the last release that upstream published as a binary.
-# The container cluster imitates a typical compose file: three servers with one volume each, behind nginx, with plain
-# HTTP and weak passwords.
+# Set up the clusters that the tests adopt. They run the last MinIO release that upstream published as a binary. The cluster in containers imitates a
+# typical Docker Compose setup: three servers with one volume each, behind nginx, with plain HTTP and weak passwords.
 - name: Provide the MinIO server binary
   hosts: localhost
   connection: local

@@ -1,3 +1,3 @@
 ---
-# The shared tests on arm64 hosts: emulated on x86-64, native on an ARM runner. Shared settings are in
+# Runs the tests in molecule/shared/tests on arm64 hosts, which are emulated unless the test machine is ARM. Settings for all scenarios are in
 # .config/molecule/config.yml.

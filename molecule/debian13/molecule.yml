@@ -1,6 +1,6 @@
 ---
-# Three all-in-one Debian 13 hosts with features of other distributions and networks: firewalld, monitoring installed
-# from upstream archives, and IPv6 between hosts. Shared settings are in .config/molecule/config.yml.
+# Three Debian 13 hosts that each run MinIO and a load balancer. They also cover firewalld, Prometheus from upstream's archives instead of packages,
+# and IPv6 between hosts. Settings for all scenarios are in .config/molecule/config.yml.
 ansible:
   playbooks:
     prepare: prepare.yml

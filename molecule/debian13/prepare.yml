@@ -12,7 +12,7 @@
 
     - name: Install firewalld, which allows only SSH
       ansible.builtin.apt:
-        # wg-quick falls back to wireguard-go if the kernel lacks WireGuard.
+        # Install wireguard-go too: the VPN between the hosts uses it if the test machine's kernel lacks WireGuard.
         name: [firewalld, netbase, wireguard-go]
         update_cache: true
         install_recommends: false

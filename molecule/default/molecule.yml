@@ -1,5 +1,5 @@
 ---
-# Three all-in-one Debian 12 hosts with a VIP. Shared settings are in .config/molecule/config.yml.
+# Three Debian 12 hosts that each run MinIO and a load balancer, with a VIP. Settings for all scenarios are in .config/molecule/config.yml.
 ansible:
   playbooks:
     converge: converge.yml

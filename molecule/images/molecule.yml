@@ -40,6 +40,6 @@ ansible:
     create: create.yml
     destroy: destroy.yml
 scenario:
-  # No verify step: site.yml ends by verifying all services.
+  # The sequences have no verify step, because site.yml itself ends by verifying all services.
   create_sequence: [dependency, create]
   test_sequence: [dependency, destroy, create, converge, idempotence, destroy]

@@ -1,3 +1,3 @@
 ---
-# Hosts, groups and addresses come from the scenario's lab (build/lab/molecule-NAME/hosts.json).
+# This inventory is empty on purpose. Each scenario generates its hosts and groups into build/lab/molecule-NAME/hosts.json.
 all: {}

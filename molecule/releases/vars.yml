@@ -1,5 +1,5 @@
 ---
-# Only the properties of the lab hosts. All other variables come from each release's sample inventory.
+# This file describes only the test hosts. All other variables come from the sample inventory of the collection release under test.
 minio_server_drives:
   - path: /mnt/minio/drive1
     device: /dev/vdb

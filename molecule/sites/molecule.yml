@@ -1,5 +1,5 @@
 ---
-# Site replication between two single-host clusters.
+# This scenario tests MinIO's site replication between two clusters of one host each.
 scenario:
   # No converge step: the tests install both clusters.
   test_sequence: [destroy, create, verify, destroy]

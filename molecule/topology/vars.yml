@@ -1,4 +1,4 @@
 ---
 minio_tls_source: private_ca
-# With encryption, the tests also show that replaced drives and hosts get the same key.
+# Encrypt all objects, so that the tests also prove that data stays decryptable after a drive or host is replaced.
 minio_server_encryption: all

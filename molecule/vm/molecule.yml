@@ -1,6 +1,5 @@
 ---
-# Three all-in-one virtual machines with their own kernel, clock and boot process, a sudo user and cloud-init. Takes
-# hours.
+# Three virtual machines, for tests that need a real kernel, clock or boot process. They use a sudo user and cloud-init. This scenario takes hours.
 scenario:
-  # The other scenarios cover check mode and idempotence.
+  # Skip Molecule's check and idempotence steps, because other scenarios run them.
   test_sequence: [destroy, create, converge, verify, destroy]

@@ -35,7 +35,7 @@ START_SECONDS = 120
 
 @pytest.fixture(scope="module")
 def artifact() -> dict:
-    """Return the release module's result for the default server. The first run cross-compiles for some minutes."""
+    """Build the default MinIO release for arm64, and return the result of the module `release`. The first build takes some minutes."""
     build = builds()
     arguments = {
         "wanted": [

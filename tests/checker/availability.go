@@ -27,7 +27,8 @@ func checkFinalReads(_ *History, r *Register) *Violation {
 // checkAvailable reports a violation if a request to a running node fails while only one node is down.
 func checkAvailable(h *History, r *Register) *Violation {
 	for _, outage := range h.Outages {
-		// Exempt the key if the node died during a write to it, because that write may be incomplete.
+		// Failed requests are excused for this key if the node died during a write to it, because that
+		// write may be incomplete.
 		interrupted := slices.ContainsFunc(r.Ops, func(op Op) bool {
 			return op.indeterminate() && op.Call < outage.From && op.Return > outage.Stopping-time.Second
 		})
@@ -35,8 +36,8 @@ func checkAvailable(h *History, r *Register) *Violation {
 			if interrupted || !outage.contains(op.Call) || op.Node == outage.Node || op.HangUp != 0 {
 				continue
 			}
-			// Count timeouts only for objects created during the outage. Older objects, buckets, settings
-			// and users may wait for a lock of the dead node, which lasts for minutes.
+			// A timeout counts as a violation only for an object created during the outage. Any older key
+			// may still be locked by the dead node, for minutes.
 			unlocked := r.Class == "object" && r.Created >= outage.From
 			failed := op.Outcome == Failed || op.Outcome == NotSent
 			if failed && (unlocked || op.Return <= outage.To) || op.Outcome == TimedOut && unlocked {

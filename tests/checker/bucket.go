@@ -10,7 +10,7 @@ import (
 	"math/rand/v2"
 )
 
-// A dataBucket holds objects and lasts for the whole run.
+// A dataBucket is a bucket in which the test clients store objects. It exists for the whole run.
 type dataBucket struct {
 	name       string
 	weight     int
@@ -27,8 +27,8 @@ var dataBuckets = []*dataBucket{
 	{name: "retained", weight: 5, versioning: "Enabled", locked: true, Semantics: Semantics{Versioned: true, DefaultRetention: true}},
 }
 
-// createBucket creates a bucket and adds its settings to the checked keys. MinIO stores them in one
-// file, so a bad write of one setting can destroy the others.
+// createBucket creates a bucket, and has the checker verify each of its settings, too. MinIO stores
+// all of them in one file, so a bad write of one setting can destroy the others.
 func (l *load) createBucket(b *dataBucket) {
 	r := request{method: "PUT", path: "/" + b.name, header: map[string]string{"x-amz-bucket-object-lock-enabled": fmt.Sprint(b.locked)}}
 	if answer := l.cluster.client.send(l.cluster.nodes[0], r); !answer.ok() {
@@ -44,8 +44,8 @@ func (l *load) createBucket(b *dataBucket) {
 	}
 }
 
-// An emptyBucket is a bucket that the clients only create and delete. The history records it as the
-// value 1 while it exists.
+// An emptyBucket is a bucket that the test clients only create and delete, to check CreateBucket
+// and DeleteBucket. Its recorded value is 1 while it exists.
 type emptyBucket struct{}
 
 func (l *load) newBucket(*rand.Rand) *key {

@@ -15,8 +15,8 @@ type bucketSetting struct {
 	bucket, parameter string
 	absent            string // the error code while it is not set
 	document          func(value int) string
-	// constant is set for a setting that must not change, because objects depend on it. It is text
-	// that the setting's document must always contain.
+	// constant is text that every read of this setting must contain. It is set only for a setting that
+	// the clients never change, because the bucket's objects depend on it.
 	constant string
 }
 
@@ -63,8 +63,8 @@ func (s bucketSetting) choose(k *key, random *rand.Rand) Op {
 }
 
 func chooseForDocument(k *key, random *rand.Rand) Op {
-	// Stop sending deletes once too many writes have an unknown outcome: Porcupine, the
-	// linearizability checker, must try each such delete in every order.
+	// deletes is the weight of a delete in the random choice. It drops to 0 once the key has many
+	// writes with an unknown outcome, because more would make the consistency check too slow.
 	deletes := 1
 	if k.indeterminate >= maxIndeterminate {
 		deletes = 0

@@ -41,7 +41,8 @@ type Violation struct {
 	Span                // the period in which faults may have caused the violation
 }
 
-// checkHistory checks the history and reports at most one violation of each kind per key.
+// checkHistory checks all recorded requests for consistency. It reports at most one violation of
+// each kind per key.
 func checkHistory(h *History) []Violation {
 	violations := slices.Clone(h.violations)
 	for _, r := range h.Registers {
@@ -86,8 +87,8 @@ func checkLinearizable(h *History, r *Register) *Violation {
 	})
 }
 
-// operations converts ops to Porcupine's input, as if only the first `answers` responses had
-// arrived. ops must be sorted by return time.
+// operations converts recorded requests to the input of Porcupine, the linearizability checker. It
+// treats all but the first `answers` requests as unanswered. ops must be sorted by return time.
 func operations(h *History, r *Register, ops []Op, answers int) (history []porcupine.Operation) {
 	for i, op := range ops {
 		if i >= answers {
@@ -110,8 +111,8 @@ func operations(h *History, r *Register, ops []Op, answers int) (history []porcu
 	return history
 }
 
-// unobserved is true for a Put with an unknown outcome that cannot have affected any response. Such
-// Puts are dropped, because each one doubles the linearizability search.
+// unobserved reports whether a Put with an unknown outcome cannot have affected any response. The
+// checker drops such Puts, because each one doubles the time of the linearizability check.
 func unobserved(r *Register, put Op, ops []Op) bool {
 	return put.Verb == Put && !r.Versioned && !slices.ContainsFunc(ops, func(op Op) bool {
 		plain := op.If == 0 && (op.Verb == Put || op.Verb == Delete || op.Verb == Get || op.Verb == List)
@@ -119,9 +120,9 @@ func unobserved(r *Register, put Op, ops []Op) bool {
 	})
 }
 
-// allowCachedReads returns the earliest time whose state a read is allowed to show. Nodes serve
-// some keys from a cache, which a write updates node by node, and late after a fault. The reads at
-// the end of the run follow a restart, so they must not be stale.
+// allowCachedReads returns the earliest time whose state a read may legally return. Slightly stale
+// reads are legal for keys that MinIO caches, such as users, because a write reaches the nodes'
+// caches one by one. The reads at the end of the run follow a restart, so they must not be stale.
 func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 	earliest := read.Call
 	if read.NodeDown != 0 {
@@ -134,12 +135,13 @@ func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 	}
 	since := earliest
 	for _, write := range r.Ops {
-		// An interrupted write can leave the nodes' caches different until a later write replaces it.
+		// replaced reports whether a later write superseded this interrupted one. Until then, the nodes'
+		// caches may disagree.
 		replaced := func(next Op) bool {
 			return next.Verb == write.Verb && next.Outcome == Done && next.Call > write.Return && next.Return < since
 		}
-		// Allow a stale read if the writing node failed before it notified its peers. They see the write
-		// only when they reload their caches.
+		// Allow a stale read if the node that handled the write failed during it. The other nodes were
+		// then not notified, and see the write only when they reload their caches.
 		unannounced := read.Call <= write.Return+cacheGrace && slices.ContainsFunc(h.Faults, func(fault Fault) bool {
 			return slices.Contains(fault.Nodes, write.Node) && write.Call <= fault.From && fault.From <= write.Return
 		})

@@ -113,7 +113,7 @@ func sign(outgoing *http.Request, r request) {
 
 func (r response) ok() bool { return r.status == 200 || r.status == 204 }
 
-// notSent is true if no server can have seen the request.
+// notSent reports whether the request certainly never reached a server.
 func (r response) notSent() bool {
 	var failure *net.OpError
 	return errors.As(r.err, &failure) && failure.Op == "dial"

@@ -22,7 +22,8 @@ const (
 	stopTimeout            = time.Minute
 )
 
-// A layout is the shape of the cluster. drives counts per node and pool. Each pool is one erasure set.
+// A layout is the size of the test cluster. drives is the number of drives that each node has in
+// each pool. Each pool is one erasure set.
 type layout struct{ nodes, drives, pools, parity int }
 
 var layouts = map[string]layout{

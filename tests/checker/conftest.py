@@ -42,7 +42,7 @@ def go(tmp_path_factory: pytest.TempPathFactory) -> Callable[..., None]:
     entries = catalogue.parse(releases.builds()["entries"])
     version = catalogue.resolve(entries, "server", releases.installed()).build.go
     toolchain = golang.find(None, version, CACHE, print)
-    # go.sum pins the modules, so the checksum database may be off.
+    # Go's checksum database is not needed for this build, because go.sum pins every module.
     environment = golang.build_environment(
         toolchain, ARCH, CACHE, tmp_path_factory.mktemp("gopath"), checksum_database=False
     )
@@ -70,7 +70,7 @@ def server() -> Path:
 
 @pytest.fixture(scope="session")
 def server_1_1_0(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The default server binary of collection 1.1.0, built from that release's checkout."""
+    """The MinIO binary that version 1.1.0 of this collection installed, built from a checkout of that version."""
     folder = tmp_path_factory.mktemp("1.1.0")
     releases.check_out(COMMIT_1_1_0, folder)
     environment = {**os.environ, "PYTHONPATH": str(folder / "collections")}

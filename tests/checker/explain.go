@@ -16,7 +16,7 @@ var verbNames = [...]string{
 	GetHold: "get legal hold", GetRetention: "get retention", Upload: "multipart upload",
 }
 
-// name returns the kind of request, by which the run's summary groups its counts.
+// name returns the type of the request. The summary of a run counts requests by this name.
 func (op Op) name() string {
 	if op.If != 0 {
 		return "conditional " + verbNames[op.Verb]
@@ -76,8 +76,8 @@ func number(value int) string {
 	return fmt.Sprintf("#%d", value)
 }
 
-// explain builds the violation for a wrong response, and says what a correct server would have
-// returned. legal reports whether another response would have been correct.
+// explain builds the violation report for a wrong response, including what a correct server would
+// have returned. The callback legal tells whether an alternative response would have been correct.
 func explain(r *Register, culprit Op, legal func(Op) bool) *Violation {
 	if culprit.writes() {
 		why := fmt.Sprintf("%q was answered %q, which no order of the earlier operations allows", culprit.request(), culprit.answer())
@@ -110,8 +110,8 @@ func explain(r *Register, culprit Op, legal func(Op) bool) *Violation {
 	return violation(wrongRead, why, r, culprit)
 }
 
-// recent returns the last writes that may have affected the failing operation, and the last read of
-// the same kind.
+// recent selects the requests to show with a violation: the last writes that may have affected the
+// failing request, and the last read of the same kind.
 func recent(r *Register, culprit Op, count int) (ops []Op) {
 	haveRead := false
 	for _, op := range slices.Backward(r.Ops) {
@@ -121,7 +121,8 @@ func recent(r *Register, culprit Op, count int) (ops []Op) {
 		if op.Version != 0 && culprit.Version != 0 && op.Version != culprit.Version {
 			continue
 		}
-		// If the failing request names a version, omit deletes and the writes of other versions.
+		// If the failing request is for one object version, leave deletes and the writes of other
+		// versions out of the report.
 		if culprit.Version != 0 && (op.Verb == Delete || op.Verb == Put && op.Value != culprit.Version) {
 			continue
 		}
@@ -139,8 +140,8 @@ func violation(rule, why string, r *Register, culprit Op) *Violation {
 	ops := append(recent(r, culprit, 6), culprit)
 	span := Span{min(ops[0].Call, culprit.Call), culprit.Return}
 	if culprit.NodeDown != 0 {
-		// The failing read was made at the end of the run, after all faults. Show only the faults around
-		// the writes.
+		// The failing read was one of the final reads, which follow all faults. Limit the report to the
+		// faults that happened near the key's writes.
 		span.To = span.From
 		for _, op := range ops {
 			if op.writes() {

@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// The faults that can be injected, by name. Only single-outage, empty-drive, lost-host and update
-// first wait until no repair is pending.
+// The faults that the checker can inject, by name. "single-outage", "empty-drive", "lost-host" and
+// "update" first wait until the cluster has healed. The others start at once.
 var faultsByName = map[string]func(*nemesis){
 	"none":           func(m *nemesis) { m.pause(1, 1) },
 	"disconnect":     (*nemesis).disconnect,
@@ -49,8 +49,8 @@ func (m *nemesis) disconnect() {
 	m.pause(3, 5)
 }
 
-// clockSkew shifts a node's clock until the next fault ends. The shift stays below 10 s, because in
-// production the watchdog stops a node with more skew.
+// clockSkew shifts a node's clock until the next fault ends. The shift stays below 10 s, because on
+// a real cluster the collection's watchdog service stops a node with more skew.
 func (m *nemesis) clockSkew() {
 	n, skew := m.anyNode(), time.Duration(pick(m.random, []int{-8, -5, -2, 3, 8}))*time.Second
 	if n.skew == 0 {
@@ -86,8 +86,8 @@ func (m *nemesis) outages() {
 	}
 }
 
-// singleOutage stops one node while no repair is pending. The other nodes must keep serving, which
-// checkAvailable verifies.
+// singleOutage stops one node of a fully healed cluster. The other nodes must keep serving all
+// requests.
 func (m *nemesis) singleOutage() {
 	if !m.awaitRedundancy() {
 		return
@@ -126,7 +126,8 @@ func (m *nemesis) partition() {
 	}
 }
 
-// freeze pauses a server. It either resumes, or is killed after 5 s as the watchdog would do.
+// freeze pauses a server. The server then either resumes, or is killed after 5 s, as the
+// collection's watchdog service would kill it.
 func (m *nemesis) freeze() {
 	n, watchdog := m.anyNode(), m.coin()
 	defer m.begin([]*node{n}, "node %d is frozen, then %s", n.id, map[bool]string{true: "killed and started", false: "continues"}[watchdog])()
@@ -159,7 +160,7 @@ func (m *nemesis) powerLoss(nodes ...*node) {
 	m.revive(nodes...)
 }
 
-// emptyDrive replaces one drive of a stopped node, or all drives of a killed one.
+// emptyDrive stops a node and wipes its storage: one drive after SIGTERM, all drives after SIGKILL.
 func (m *nemesis) emptyDrive(signal syscall.Signal) {
 	if !m.awaitRedundancy() {
 		return

@@ -12,7 +12,8 @@ import (
 
 const (
 	finalReaders = 8
-	// Time limit for reading back all keys with one node down. Reads that time out are violations.
+	// Time limit for the last phase of a run, which reads back all keys while one node is down. A read
+	// that times out is a violation.
 	finalTimeout = 10 * time.Minute
 )
 

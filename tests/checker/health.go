@@ -13,13 +13,14 @@ const (
 	// Time limit for the cluster to become healthy. It exceeds the two minutes for which a killed
 	// node's locks can last.
 	healthTimeout = 4 * time.Minute
-	// Time to wait for redundancy if the server build does not report pending repairs. Such a server
-	// reconnects its drives every 15 s.
+	// How long to wait for the cluster to recover if the MinIO build does not report its pending
+	// repairs. Such a build reconnects to offline drives every 15 s.
 	blindWait = 17 * time.Second
 	logEvery  = 30 * time.Second
 )
 
-// await polls until the callback complaint returns "" for every node. On timeout it records a violation.
+// await polls each node until the callback `complaint` returns no problem for any of them. On
+// timeout it records a violation.
 func (c *cluster) await(rule, what string, nodes []*node, complaint func(*node) string) bool {
 	deadline, nextLog := now()+healthTimeout, now()+logEvery
 	for {

@@ -45,11 +45,11 @@ const (
 	Invalid          // a response that is wrong in every state, such as corrupt content
 )
 
-// IfAbsent is the condition If-None-Match: *.
+// IfAbsent is the value of Op.If for a request with the header If-None-Match: *.
 const IfAbsent = -1
 
-// An Op is one request on one key. Written contents are recorded as numbers, where 0 means "none".
-// An object version is identified by the number that its Put wrote.
+// An Op is one recorded request on one key. Instead of the written content, it stores a number that
+// identifies that content (0 means none). The same number identifies an object version.
 type Op struct {
 	Verb         Verb
 	Value        int // the value written or read
@@ -77,7 +77,8 @@ type Semantics struct {
 	Cached           bool // nodes respond from an in-memory cache: see allowCachedReads
 }
 
-// A Register is the history of one key, which is an object, a bucket, a setting, a user or a policy.
+// A Register holds all recorded requests on one item under test: an object, a bucket, a setting, a
+// user or a policy.
 type Register struct {
 	Class   string // "object", "user", ...
 	Name    string
@@ -96,7 +97,7 @@ type Fault struct {
 	Nodes []int // the nodes that may have missed a change
 }
 
-// An Outage is a period in which one node was down, with no repair pending when it began.
+// An Outage is a period in which exactly one node of a fully healed cluster was down.
 type Outage struct {
 	Node     int
 	Stopping time.Duration // when the node got its signal
@@ -121,7 +122,7 @@ func (h *History) count(name string) {
 	h.Requests[name]++
 }
 
-// violate records a violation that is not tied to a key.
+// violate records a problem of the cluster as a whole, such as a crashed server.
 func (h *History) violate(rule, format string, values ...any) {
 	text := fmt.Sprintf(format, values...)
 	logf("VIOLATION: %s", text)

@@ -12,8 +12,8 @@ import (
 
 const adminAPI = "/minio/admin/v3/"
 
-// A user is an IAM user under test. The history records its existence as the value 1, and its
-// attached policy as the tag: an index into attachable.
+// A user is an IAM user that the test clients create, change and delete. Its recorded value is 1
+// while it exists. Its recorded tag is the index of its policy in the list `attachable`.
 type user struct{}
 
 var attachable = []string{"", "readonly", "writeonly", "readwrite", "diagnostics"}
@@ -57,8 +57,8 @@ func (user) perform(l *load, k *key, n *node, op Op) {
 	l.finish(k, op)
 }
 
-// expectAbsent handles a "does not exist" response. A write that gets it is recorded as a read,
-// because the node answered from its cache and wrote nothing.
+// expectAbsent handles a "does not exist" response. It records a write that got this response as a
+// read, because the node wrote nothing and only reported what its cache held.
 func (op *Op) expectAbsent(answer response, code string) {
 	op.expect(answer, Missing, code)
 	if op.Outcome == Missing && op.writes() {

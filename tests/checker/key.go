@@ -20,13 +20,12 @@ type resource interface {
 	choose(k *key, random *rand.Rand) Op
 	// perform sends the operation and records it in the key's history.
 	perform(l *load, k *key, n *node, op Op)
-	// finalReads returns the reads that together cover every write. It is called after the load has
-	// ended.
+	// finalReads returns the reads that verify the key's final state, after the clients have stopped.
 	finalReads(k *key) []Op
 }
 
-// A key is one object, bucket, setting, user or policy under test: its history (Register) plus the
-// clients' state for it.
+// A key is one object, bucket, setting, user or policy under test. It holds the recorded requests,
+// and what the clients need to choose the next one.
 type key struct {
 	Register
 	resource
@@ -60,7 +59,7 @@ func (k *key) record(op Op) {
 	}
 }
 
-// blocked is true while the server seems to hold a lock on the key, so more requests would only
+// blocked reports whether MinIO seems to hold a lock on the key. More requests would then only
 // queue up.
 func (k *key) blocked() bool {
 	return k.running >= 4 || k.running > 0 && now()-k.lastStart > patience ||
@@ -91,7 +90,8 @@ var marked = regexp.MustCompile(`value-(\d+)-`)
 
 func mark(value int) string { return "value-" + strconv.Itoa(value) + "-" }
 
-// extract returns the number in the pattern's group, or 0.
+// extract returns the number that the pattern's first capture group matches in body, or 0 if there
+// is no match.
 func extract(pattern *regexp.Regexp, body []byte) int {
 	value := 0
 	if match := pattern.FindSubmatch(body); match != nil {

@@ -11,7 +11,8 @@ import (
 
 const keysPerFolder = 8
 
-// A folder is a prefix that is listed as a whole. A listing counts as a read of every key in it.
+// A folder is an S3 prefix that the clients list. The checker treats each listing as a read of
+// every key under that prefix.
 type folder struct {
 	bucket *dataBucket
 	prefix string
@@ -45,7 +46,8 @@ func (f *folder) list(l *load, n *node, op Op) {
 	}
 }
 
-// observe turns a listing's entries for one key into a read operation on that key.
+// observe converts what an S3 listing says about one key into a read of that key, so that it is
+// checked like any other read.
 func observe(op Op, name string, entries []listedVersion) Op {
 	if op.Outcome != Done {
 		return op

@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// Time after which a client sends its next request without waiting for a slow one, so that locked
-	// keys do not stall the load.
+	// How long a client waits for a slow request before it sends the next one anyway, so that a locked
+	// key does not stall the client.
 	patience = 500 * time.Millisecond
 	// Maximum number of in-flight requests per client. More would only slow down a busy cluster.
 	maxOpen   = 6
@@ -28,7 +28,8 @@ const (
 	maxOpsPerKey     = 120
 )
 
-// A slot holds a key that all clients share. After a number of operations, a new key replaces it.
+// A slot holds one key on which all clients send requests, so that their requests collide. After a
+// number of requests, a new key takes its place.
 type slot struct {
 	create func(random *rand.Rand) *key
 	weight int
@@ -61,7 +62,8 @@ func newLoad(o options, c *cluster, history *History) *load {
 	return &load{options: o, cluster: c, history: history, targets: c.nodes}
 }
 
-// add registers a key. The caller holds the load's mutex, or the load has not started.
+// add creates a key for the clients to use. The caller must hold the load's mutex if the clients
+// are already running.
 func (l *load) add(class, name string, semantics Semantics, r resource) *key {
 	k := &key{Register: Register{Class: class, Name: name, Created: now(), Semantics: semantics}, resource: r}
 	l.keys = append(l.keys, k)
@@ -159,7 +161,7 @@ func (l *load) nextKey(random *rand.Rand) (k *key, permanent bool) {
 	if index == 0 {
 		return pick(random, l.permanent), true
 	} else if index == 1 {
-		// Prefer recent keys, which were written during the latest outages.
+		// Pick one of the 200 newest keys, because they were written during the latest outages.
 		return pick(random, l.revisited[max(0, len(l.revisited)-200):]), false
 	}
 	s := l.slots[index-2]
@@ -180,8 +182,8 @@ func (l *load) nextKey(random *rand.Rand) (k *key, permanent bool) {
 	return s.key, false
 }
 
-// races is true if a request on this key could overlap with another request that changes the same
-// file on the drives. The caller holds the key's mutex.
+// races reports whether a request on this key could run at the same time as another request that
+// changes the same file on MinIO's drives. The caller must hold the key's mutex.
 func (l *load) races(k *key) bool {
 	return k.running > 0 || slices.Contains(l.permanent, k) &&
 		slices.ContainsFunc(l.permanent, func(other *key) bool { return other != k && other.busy() })
@@ -205,8 +207,8 @@ func (l *load) drain(timeout time.Duration) {
 	l.awaitKeys(timeout, func(*key) bool { return true })
 }
 
-// awaitObjectsSince waits for in-flight requests on new objects, so that a later fault cannot make
-// them fail.
+// awaitObjectsSince waits until the in-flight requests on objects created since t have finished, so
+// that the next fault cannot make them fail.
 func (l *load) awaitObjectsSince(t time.Duration) {
 	l.awaitKeys(requestTimeout, func(k *key) bool { return k.Class == "object" && k.Created >= t })
 }
@@ -223,8 +225,8 @@ func (l *load) awaitKeys(timeout time.Duration, selected func(*key) bool) {
 	}
 }
 
-// send sends a request, and records its times and outcome in op. An API-specific error gets the
-// outcome Invalid, which the caller overrides if it expects that error.
+// send sends a request, and records its start time, end time and outcome in op. It records an S3 or
+// admin API error as Invalid. The caller corrects that if the error was expected.
 func (l *load) send(n *node, op *Op, r request) response {
 	r.hangUp = op.HangUp
 	op.Node, op.Call = n.id, now()

@@ -95,7 +95,8 @@ func logf(format string, values ...any) {
 	fmt.Printf("%7.1f s  %s\n", now().Seconds(), fmt.Sprintf(format, values...))
 }
 
-// abort exits because the test setup failed. The servers and mounts disappear with the sandbox.
+// abort exits because the test setup failed. No cleanup is needed: the kernel removes the servers
+// and mounts together with the process's namespaces.
 func abort(format string, values ...any) {
 	fmt.Fprintf(os.Stderr, "checker: "+format+"\n", values...)
 	os.Exit(2)

@@ -13,7 +13,8 @@ import (
 // A version is one version of an object in the model. The value 0 stands for a delete marker.
 type version struct{ value, tag, hold, retention int }
 
-// A state is the model's list of a key's versions, oldest first. Without versioning there is at most one.
+// A state is the list of versions that a correct server would hold for a key, oldest first. Without
+// versioning there is at most one.
 type state []version
 
 func (s Semantics) model() porcupine.Model {
@@ -51,7 +52,7 @@ func (s state) current() int {
 	return s[len(s)-1].value
 }
 
-// write returns a correct server's response and the next state.
+// write simulates a write on a correct server, and returns the response and the key's new state.
 func (s Semantics) write(before state, op Op) (Outcome, state) {
 	if op.If != 0 && before.current() != max(op.If, 0) {
 		return Refused, before

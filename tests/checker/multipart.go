@@ -17,9 +17,9 @@ const partSize = 5 << 20
 
 var uploadID = regexp.MustCompile(`<UploadId>(.*?)</UploadId>`)
 
-// prepareMultipart uploads the parts through arbitrary nodes, and turns the request into
-// CompleteMultipartUpload. Only that request changes the object. It returns false if an earlier step
-// fails.
+// prepareMultipart starts a multipart upload and sends its parts through arbitrary nodes. It then
+// sets `completion` to the CompleteMultipartUpload request, which the caller sends. It returns
+// false if a request fails.
 func prepareMultipart(l *load, k *key, op *Op, completion *request, size int, random *rand.Rand) bool {
 	step := func(r request) (response, bool) {
 		l.mutex.Lock()

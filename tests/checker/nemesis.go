@@ -75,7 +75,7 @@ func endAll(cleanup []func()) {
 	}
 }
 
-// begin records a fault, and returns the function that records its end.
+// begin records the start of a fault, and returns a function that records its end.
 func (m *nemesis) begin(affected []*node, format string, values ...any) func() {
 	fault := Fault{Name: m.name, Text: fmt.Sprintf(format, values...), Span: Span{From: now()}}
 	for _, n := range affected {
@@ -94,8 +94,8 @@ func (m *nemesis) pause(minSeconds, maxSeconds float64) {
 func (m *nemesis) anyNode() *node { return pick(m.random, m.cluster.nodes) }
 func (m *nemesis) coin() bool     { return m.random.IntN(2) == 0 }
 
-// awaitRedundancy waits until no repair is pending. It pauses the clients if that takes long,
-// because on a busy machine they write as fast as a new drive heals.
+// awaitRedundancy waits until the cluster has healed. If that takes long, it pauses the clients,
+// because on a busy machine they can write as fast as a new drive heals.
 func (m *nemesis) awaitRedundancy() bool {
 	back := make(chan bool)
 	go func() { back <- m.cluster.awaitRedundancy(m.cluster.nodes...) }()

@@ -12,7 +12,8 @@ import (
 
 const bridge = "switch"
 
-// A host is a node's network namespace, on one bridge with the other hosts and the clients.
+// A host is the network namespace in which one MinIO node runs. A bridge connects it to the other
+// hosts and to the clients.
 type host struct {
 	address string
 	calls   chan func()
@@ -53,8 +54,8 @@ func (h *host) inside(call func()) {
 
 func (h *host) run(words ...string) { h.inside(func() { run(words...) }) }
 
-// block drops a peer's packets. With reset, connections break immediately, as when the watchdog cuts
-// them.
+// block drops the packets from a peer. If reset is true, open connections break at once instead of
+// timing out.
 func (h *host) block(peer *host, reset bool) {
 	rule := []string{"iptables", "--wait", "-A", "INPUT", "-s", peer.address}
 	if reset {

@@ -15,12 +15,12 @@ import (
 	"time"
 )
 
-// Upper bound of the number that identifies a write. The number is the last three digits of the
-// object's size, so listings reveal it even with encryption.
+// The upper bound of the number that identifies a write. The checker encodes that number in the
+// last three digits of the object's size, so that a listing shows which write it saw.
 const valueLimit = 1000
 
-// Base year for retention dates: the retention value N stands for the year retentionEpoch+N. The
-// value 1 is the bucket's default retention instead.
+// The base year of the object lock retention dates that the clients set. The history stores a date
+// as a number N, which means the year retentionEpoch+N. N = 1 means the bucket's default retention.
 const retentionEpoch = 3000
 
 var retainedUntil = regexp.MustCompile(`<RetainUntilDate>(\d+)-`)
@@ -33,7 +33,7 @@ type object struct {
 	versionIDs map[int]string
 }
 
-// objectsIn returns a function that creates the keys of a bucket.
+// objectsIn returns a function that adds a new object key in bucket b for the clients to use.
 func (l *load) objectsIn(b *dataBucket) func(*rand.Rand) *key {
 	var f *folder
 	return func(random *rand.Rand) *key {
@@ -103,8 +103,8 @@ func (o *object) choose(k *key, random *rand.Rand) Op {
 	return op
 }
 
-// finalReads returns the reads that verify the object at the end of the run. Listings are left to
-// the object's folder.
+// finalReads returns the reads that verify the object at the end of the run. They include no
+// listing, because each prefix is listed once for all its objects.
 func (o *object) finalReads(k *key) []Op {
 	reads := []Op{{Verb: Get}}
 	versions := []int{0}
@@ -196,7 +196,8 @@ func (o *object) interpret(k *key, op *Op, answer response) {
 	case op.If == IfAbsent:
 		op.expect(answer, Refused, "PreconditionFailed")
 	case op.Verb != Put && op.Verb != Delete && op.Verb != DeleteVersion:
-		// A request for a delete marker returns MethodNotAllowed.
+		// Treat MethodNotAllowed as "not found" too: S3 returns it when the requested version is a delete
+		// marker.
 		op.expect(answer, Missing, "NoSuchKey", "NoSuchVersion", "MethodNotAllowed")
 		op.expect(answer, Done, "NoSuchObjectLockConfiguration")
 	}

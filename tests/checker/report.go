@@ -16,7 +16,7 @@ import (
 	"time"
 )
 
-// report prints some examples for each violated rule, and the summary.
+// report prints a few violations of each kind, followed by the run's statistics.
 func report(w io.Writer, h *History, violations []Violation, examples int) {
 	rules := map[string]int{}
 	for _, v := range violations {

@@ -11,8 +11,8 @@ import (
 	"syscall"
 )
 
-// Pin main to the main thread, so that it stays in the clients' network namespace and outlives the
-// sandboxed child process.
+// Keep main on the process's first thread. That thread stays in the clients' network namespace, and
+// lives longer than the child process that enterSandbox starts.
 func init() { runtime.LockOSThread() }
 
 // enterSandbox runs this binary again as process 1 of new PID, mount and network namespaces. No

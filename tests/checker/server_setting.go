@@ -10,7 +10,8 @@ import (
 	"regexp"
 )
 
-// A serverSetting is a dynamic key of `mc admin config` that does not affect the load.
+// A serverSetting is a MinIO config key that the clients write and read. It must apply without a
+// restart, and must not affect the other requests.
 type serverSetting struct{ subsystem, name, unit string }
 
 // Added to each value written to a server setting, so that no written value can equal a MinIO default.
@@ -27,7 +28,8 @@ func (l *load) addServerSettings() {
 }
 
 func (serverSetting) choose(k *key, random *rand.Rand) Op {
-	// Reads are rare because each costs the client and the server an Argon2id hash.
+	// Read the setting rarely: the admin API encrypts the response, which costs both sides a slow
+	// Argon2id hash.
 	if random.IntN(4) == 0 {
 		return Op{Verb: Get}
 	}

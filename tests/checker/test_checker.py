@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The default MinIO build keeps all acknowledged writes under injected faults. The build of collection 1.1.0 does not."""
+"""Under injected faults, the default MinIO build keeps all acknowledged writes, while the build that collection 1.1.0 installed loses some."""
 
 from __future__ import annotations
 
@@ -14,7 +14,8 @@ import pytest
 
 REPORTS = Path(__file__).resolve().parents[2] / "build/reports"
 NO_VIOLATION, VIOLATIONS = 0, 1
-# Matches the harmless violations: a 503 while one node is down, with no lost data and no wrong response.
+# Matches the one kind of violation in the checker's output that a test may tolerate: a 503 response while one node is down, which
+# loses no data.
 REFUSAL = re.compile(r"^VIOLATION: .*one node.* down\n.*: 503\b", re.MULTILINE)
 
 
@@ -51,7 +52,7 @@ def check(checker: Path, request: pytest.FixtureRequest) -> Callable[..., str]:
 
 
 def test_consistency_checker_passes_its_own_go_unit_tests(go: Callable[..., None]) -> None:
-    # With -trimpath, Go reuses the packages that it compiled for the server.
+    # Pass -trimpath, as the MinIO build does, so that Go can reuse the packages that it compiled for MinIO.
     go("vet", "-trimpath", ".")
     go("test", "-trimpath", ".")
 
@@ -83,14 +84,14 @@ def test_each_cluster_layout_loses_no_write_in_ten_minutes_of_fault_injection(
 
 
 @pytest.mark.nightly
-def test_rolling_update_from_the_minio_build_of_1_1_0_and_back_loses_no_write(
+def test_rolling_update_between_the_current_minio_build_and_that_of_collection_1_1_0_loses_no_write(
     check, server: Path, server_1_1_0: Path
 ) -> None:
     check(server, f"-old={server_1_1_0}", "-faults=update", "-duration=0")
 
 
 @pytest.mark.nightly
-def test_consistency_checker_detects_lost_writes_in_the_minio_build_of_1_1_0(
+def test_consistency_checker_detects_the_known_write_loss_in_the_minio_build_of_collection_1_1_0(
     check, server_1_1_0: Path, tmp_path: Path
 ) -> None:
     output = check(server_1_1_0, "-duration=2m", f"-dir={tmp_path}", status=VIOLATIONS)

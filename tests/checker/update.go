@@ -9,12 +9,12 @@ import (
 	"syscall"
 )
 
-// update rolls the cluster back to the old build, and forward again.
+// update does a rolling downgrade to an older MinIO build, and then a rolling upgrade back.
 //
-// It checks that both builds work together on the same drives, so the clients avoid the old build's
-// known bugs. In this cautious mode they send no concurrent requests on a key, no conditional
-// DELETE, and no DeleteBucket, which an old node undoes when it starts. While a node is down, they
-// use only nodes with the new build, or wait, because the old build never repairs a missed write.
+// The aim is to check that both builds work together on the same drives, so the clients switch to
+// a cautious mode that avoids the older build's known bugs. They send no concurrent requests on a
+// key, no conditional DELETE and no DeleteBucket. While a node is down, they use only nodes with the
+// new build, or wait, because the older build never repairs a write that a node missed.
 func (m *nemesis) update() {
 	m.load.setCautious(true)
 	m.load.drain(2 * requestTimeout)

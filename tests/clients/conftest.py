@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Three nodes behind the role's nginx configuration, all with TLS, and the credential folders from credentials.yml."""
+"""Fixtures: three MinIO nodes behind nginx, all with TLS, and the folders of client settings that playbooks/credentials.yml writes."""
 
 from __future__ import annotations
 
@@ -37,7 +37,8 @@ MASTER = "a master secret of the client tests alone"
 # The cluster's region. No client defaults to it, so each must get it from its generated config or
 # from the server.
 REGION = "eu-central-1"
-# The key version of the CA. Version 2 imitates a CA rotation: the bundle has two CAs, and the second signs.
+# The version of the cluster's CA. Version 2 imitates a cluster after a CA rotation: clients get a bundle of two CAs, and the
+# second one signs.
 CA_GENERATION = 2
 GUIDE = (integration.ROOT / "docs/applications.md").read_text()
 
@@ -133,7 +134,7 @@ class Site:
         return self.module("apply", manifest=with_secrets(merged(parts), secrets))
 
     def write_folder(self, account: str, folder: Path, **variables: str) -> Path:
-        """Write an account's credential folder with credentials.yml."""
+        """Run playbooks/credentials.yml, which writes an account's keys and client settings into a folder."""
         settings = {
             "minio_master_secret": MASTER,
             "minio_tls_ca_generation": CA_GENERATION,
@@ -183,7 +184,7 @@ def output(command: list[Any], cwd: Path, **options: Any) -> str:
 
 @dataclass
 class Shell:
-    """An application's shell: an empty home and environment, plus the `env` file of the credential folder."""
+    """A shell for running S3 clients. It has an empty home directory, and only the environment variables that playbooks/credentials.yml wrote."""
 
     folder: Path
     home: Path
@@ -225,7 +226,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
 
 @pytest.fixture
 def report(tmp_path: Path) -> bytes:
-    """Create the file that the examples upload. It needs multipart uploads and is larger than one 16 MiB chunk."""
+    """Create the file that the documented examples upload. It is larger than 16 MiB, so clients need several parts or chunks for it."""
     content = os.urandom(20 << 20)
     (tmp_path / "files").mkdir()
     (tmp_path / "files/report.pdf").write_bytes(content)

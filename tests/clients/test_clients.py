@@ -146,7 +146,7 @@ def test_restic_backs_up_and_restores_but_cannot_delete_a_snapshot(site, report,
     stored = site.listing("backups")
     assert any(key.startswith("snapshots/") for key in stored)
     assert not any(key.startswith("locks/") for key in stored)
-    # Test the denied delete with mc, because restic would retry it for a minute.
+    # Check that the account cannot delete the backup. Use mc for this, because restic would retry a denied delete for a minute.
     said = shell.run("! mc rm -r --force minio/backups 2>&1", binary("MC_BINARY", "mc"))
     assert "Access Denied" in said and site.listing("backups") == stored
 
@@ -366,8 +366,8 @@ def test_browser_uploads_to_a_presigned_url_from_another_origin(site, shell):
     assert site.read("app/upload.txt") == b"from a browser"
 
 
-def test_webhook_receives_bucket_events_after_the_manifest_is_applied_once(site, report, tmp_path):
-    """Follows the steps of the role minio_configure: apply, restart, apply."""
+def test_webhook_configured_in_the_manifest_receives_bucket_events(site, report, tmp_path):
+    """The test does what the role minio_configure does: it applies the manifest, restarts MinIO, and applies the manifest again."""
     webhook = Receiver()
     text = example("Bucket notifications", "yaml").replace(
         "https://app.example.com/events", webhook.url

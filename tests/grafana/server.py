@@ -2,7 +2,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A stand-in for Grafana, whose packages are not available everywhere. It reads the same files as the same user.
+"""A mock Grafana for tests without internet access. It reads Grafana's configuration files, and runs as the user grafana.
 
     grafana server
     grafana cli admin reset-admin-password --password-from-stdin

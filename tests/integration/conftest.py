@@ -41,9 +41,10 @@ from tests.releases import installed  # noqa: E402
 
 ACCESS_KEY, SECRET_KEY = "rootadmin", "a-root-secret-nobody-may-see"
 READING = (b"GET", b"HEAD")
-# The only key in the server's KMS, and the ARN of its only notification target.
+# The name of the only key in the test server's KMS, and the ARN of the server's only notification target.
 KMS_KEY, NOTIFICATION_TARGET = "the-only-key", "arn:minio:sqs::PRIMARY:webhook"
-# Each pytest-xdist worker (gw0, gw1, ...) has its own range of 1000 ports.
+# Yields the TCP ports for test servers. Each pytest-xdist worker has its own range of 1000, so that parallel tests do not
+# collide.
 PORTS = itertools.count(
     20000 + 1000 * int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
 )
@@ -100,8 +101,8 @@ class Wire:
 
     def __init__(self, target: int) -> None:
         self.requests: list[tuple[bytes, bytes]] = []
-        # Simulates lost responses: set it to an empty set, and the proxy drops the first response
-        # to each write. The set then holds the requests that were not retried yet.
+        # Set this attribute to an empty set to make the proxy drop the first response to each write request. The set then
+        # collects the requests that the client has not retried yet. None disables this.
         self.lost: set[tuple[bytes, bytes]] | None = None
         self._cut: set[socket.socket] = set()
         self._target = target
@@ -193,7 +194,7 @@ class Server:
     receiver: Receiver | None = None
     process: subprocess.Popen[bytes] | None = None
     region: str = "us-east-1"
-    # URLs of other servers, by mc alias.
+    # The URLs of other servers that mc commands can address, by their mc alias.
     aliases: dict[str, str] = field(default_factory=dict)
     names: Iterator[int] = field(default_factory=lambda: itertools.count(1))
 
@@ -214,12 +215,12 @@ class Server:
         return f"{kind}-{next(self.names)}"
 
     def mc(self, *arguments: str, check: bool = True) -> Any:
-        """Run mc with the alias s3 and return the last line of its JSON."""
+        """Run an mc command, in which the alias `s3` means this server. Return the last line of its JSON output."""
         output = self.text("--json", *arguments, check=check)
         return json.loads(output.splitlines()[-1]) if output.strip() else None
 
     def text(self, *arguments: str, check: bool = True) -> str:
-        """Run mc with the alias s3 and return its stdout."""
+        """Run an mc command, in which the alias `s3` means this server. Return its stdout."""
         environment = {
             "PATH": os.environ["PATH"],
             "HOME": str(self.directory),
@@ -349,7 +350,7 @@ def takes_writes(url: str) -> bool:
 def running(directory: Path, drives: int = 4, **options: Any) -> Iterator[Server]:
     """Run a dedicated server with `drives` drives per pool. `options` are passed to start()."""
     process, port = start(directory, drives, **options)
-    # A test may restart the server, so the cleanup kills whichever process `started` then holds.
+    # Keep the process in this object: a restart during the test replaces it, and the cleanup must kill the current one.
     started = Server(
         port,
         Wire(port),
@@ -401,7 +402,7 @@ def cluster(
                     str(certs or directory / "none"),
                     *volumes,
                 ],
-                # Tell MinIO its own address. In a container it would otherwise wait for a non-loopback one.
+                # Tell MinIO which address is its own. Otherwise, in a container, it waits for a non-loopback address.
                 env={**environment, "_MINIO_SERVER_LOCAL": address},
                 stdin=subprocess.DEVNULL,
                 stdout=started.enter_context(open(directory / address, "wb")),
@@ -468,14 +469,14 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
 
 @pytest.fixture(scope="session")
 def second(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """A second server, in another region, without a KMS or notification targets."""
+    """A second MinIO server, for example as a replication target. It has another region, and no KMS or notification target."""
     with running(tmp_path_factory.mktemp("second"), MINIO_SITE_REGION="eu-central-1") as started:
         yield started
 
 
 @pytest.fixture(scope="session")
 def tier(server: Server, second: Server) -> str:
-    """Add a remote tier on the second server, and return its name."""
+    """Add a remote tier that stores its data on the second test server, and return the tier's name."""
     return add_tier(server, second)
 
 
@@ -530,7 +531,7 @@ def execute(
 
 
 def pairs(states: Sequence[Any], *before: Any) -> list[Any]:
-    """Return pytest parameters: `before`, then the indexes of each ordered pair of states.
+    """Return pytest parameters for every transition between two of `states`. Each has the values in `before`, then the two states' indexes.
 
     `make test` runs only the transition from each state to the next. The other pairs run nightly.
     """
@@ -547,7 +548,7 @@ def pairs(states: Sequence[Any], *before: Any) -> list[Any]:
 
 @pytest.fixture(autouse=True)
 def alone(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Disable the delay in which modules watch for concurrent writers, because each test is its server's only client."""
+    """Speed up the tests: skip the pause in which a module checks whether another client overwrote its change. No other client exists here."""
     from ansible_collections.oracle1.minio.plugins.module_utils._engine import write
 
     monkeypatch.setattr(write, "MOMENT", 0)
@@ -578,7 +579,7 @@ def run(server: Server) -> Run:
 
 
 def converger(run: Run) -> Run:
-    """Return a function that runs a module in check mode, for real, and once more.
+    """Return a function that runs a module three times: in check mode, for real, and again to check idempotence.
 
     It asserts that check mode writes nothing and predicts the real result, and that the second run
     is idempotent. It returns the result of the first real run.
@@ -609,7 +610,7 @@ def without_requests(result: dict[str, Any]) -> dict[str, Any]:
 
 
 def refusing(words: str) -> tuple[bool, ...]:
-    """Return the modes (check mode or real run) in which a module must fail with this error.
+    """Return the values of check_mode with which a module must fail with the error text `words`.
 
     Check mode tolerates a missing or still attached object, because an earlier task may fix that.
     """
@@ -627,7 +628,7 @@ def eventually(look: Callable[[], bool], seconds: float = 30) -> bool:
 
 
 def as_documented(info: Mapping[str, Any]) -> None:
-    """Assert that the keys of cluster_info's result, nested ones too, match its RETURN block."""
+    """Assert that the result of the module cluster_info has the keys that its RETURN documentation lists, including nested ones."""
     entry = importlib.import_module(
         "ansible_collections.oracle1.minio.plugins.modules.cluster_info"
     )
@@ -647,7 +648,7 @@ def as_documented(info: Mapping[str, Any]) -> None:
 
 
 def round_trip(run: Run, *secrets: str, **options: Any) -> dict[str, Any]:
-    """Export a manifest and return the result.
+    """Export the server's configuration with the module manifest_info, and return that module's result.
 
     Asserts that the export contains no secret, and that applying it changes nothing.
     """

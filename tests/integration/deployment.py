@@ -17,7 +17,8 @@ from test_playbooks import play
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.envfile import parse_systemd
 
-# The variables to copy from the role's MinIO environment file: those that do not depend on hosts or drives.
+# The variables that the test servers take from the environment file of the role minio_server. The others depend on real hosts or
+# drives.
 TAKEN = ("MINIO_DOMAIN", "MINIO_IDLE_TIMEOUT")
 
 
@@ -34,7 +35,7 @@ def role_variables() -> dict[str, Any]:
 
 
 def environment(directory: Path, **variables: Any) -> dict[str, str]:
-    """Render the role's environment file for these variables, and return the entries in TAKEN."""
+    """Render MinIO's environment file with the role minio_server's template, and return the entries that the test servers use."""
     template = {
         "src": str(ROOT / "roles/minio_server/templates/environment.j2"),
         "dest": str(directory / "environment"),

@@ -70,7 +70,7 @@ def certificates(folder: Path, address: str = "127.0.0.1") -> None:
 
 
 class Directory:
-    """Runs slapd, with LDAP and StartTLS on `port`, and LDAPS on `tls_port`."""
+    """An OpenLDAP server (slapd), with LDAP and StartTLS on `port`, and LDAPS on `tls_port`."""
 
     password = "directory-secret nobody 'may' see"
 

@@ -24,7 +24,7 @@ WIDTHS = {0xC4: 1, 0xC5: 2, 0xC6: 4}
 
 
 def versions(meta: bytes) -> list[bytes]:
-    """Return the version headers of an xl.meta (ID, time, metadata checksum).
+    """Parse an xl.meta (MinIO's metadata file of an object), and return each version's header: its ID, time and metadata checksum.
 
     The headers are equal on all drives. Supports at most 127 versions.
     """
@@ -33,12 +33,12 @@ def versions(meta: bytes) -> list[bytes]:
         start = at + 1 + WIDTHS[meta[at]]
         at = start + int.from_bytes(meta[at + 1 : start], "big")
         found.append(meta[start:at])
-    # Skip the version body after each header: it differs from drive to drive.
+    # Headers and bodies alternate. Return only the headers, because the bodies differ between drives even for a healthy object.
     return found[::2]
 
 
 def _content(top: Path) -> dict[str, list[bytes] | int]:
-    """Map each xl.meta to its version headers, and each other file to its size."""
+    """Summarize a drive's files for comparison: the version headers of each xl.meta (object metadata), and the size of each other file."""
     found: dict[str, list[bytes] | int] = {}
     for folder, _folders, names in os.walk(top):
         for path in (Path(folder, name) for name in names):
@@ -77,6 +77,6 @@ def missed(nodes: Nodes, path: str, *absent: int) -> Iterator[None]:
 
 
 def data_directories(folder: Path) -> list[Path]:
-    """Return the data directory of each version of an object. Inline objects have none on disk."""
+    """Return the data directory of each version of an object. For a small object, stored inside its xl.meta, that directory does not exist."""
     names = re.findall(rb"(?s)DDir\xc4\x10(.{16})", (folder / "xl.meta").read_bytes())
     return [folder / str(uuid.UUID(bytes=name)) for name in names]

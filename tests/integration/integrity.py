@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The decorator of test_integrity*.py: each test names the patch that it needs to pass.
+"""The decorator @fixed_by, with which a regression test names the MinIO patch that it needs to pass.
 
     @fixed_by("undo-restores-object")
     def test_something(nodes: Nodes) -> None: ...
@@ -50,7 +50,7 @@ def _own(request: pytest.FixtureRequest, **layout: Any) -> Iterator[Nodes]:
 
 @contextlib.contextmanager
 def _shared(request: pytest.FixtureRequest) -> Iterator[Nodes]:
-    """Yield the cluster that the tests of one file share, after starting any stopped node."""
+    """Yield the cluster that all tests of one file share. First start any node that an earlier test left stopped."""
     module = request.node.getparent(pytest.Module)
     if SHARED not in module.stash:
         stack = contextlib.ExitStack()
@@ -66,7 +66,7 @@ def _shared(request: pytest.FixtureRequest) -> Iterator[Nodes]:
 def fixed_by(
     patch: str, *, own: bool = False, passes_unpatched: bool = False, **layout: Any
 ) -> Callable[[Test], Test]:
-    """Pass a cluster as the test's first argument, `nodes`. Fixtures and parameters may follow.
+    """Mark a test as the regression test of a MinIO patch, and pass it a running cluster as its first argument, `nodes`.
 
     The tests of a file share three nodes with one drive each, and may leave nodes stopped. With
     `own`, or any argument of Nodes in `layout`, the test gets a dedicated cluster.
@@ -85,7 +85,7 @@ def fixed_by(
                 with _own(request, **layout) if own or layout else _shared(request) as nodes:
                     test(nodes, **arguments)
                 return
-            # An unpatched cluster is never shared: damage from one test must not fail the next.
+            # Start a new unpatched cluster for each test, because the data damage that one test causes could fail the next.
             with _own(request, executable=unpatched(), **layout) as nodes:
                 try:
                     test(nodes, **arguments)

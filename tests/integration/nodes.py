@@ -43,8 +43,8 @@ DEFAULT_RETENTION = (
     b"<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
     b"<Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>"
 )
-# The body of a test write. It is too large to be inlined in xl.meta, so the write uses both of
-# MinIO's internode transports.
+# The body of the PUT that checks whether a node reaches all drives. It is large, because MinIO sends large objects and metadata
+# over different internode connections, and both must work.
 PROBE = bytes(300_000)
 ENVIRONMENT = {
     "MINIO_ROOT_USER": ACCESS_KEY,
@@ -65,7 +65,7 @@ class SetupError(RuntimeError):
 
 @dataclass(frozen=True)
 class Response:
-    """An HTTP response with lower-case header names. Status 0 means missing or incomplete."""
+    """An HTTP response, with lower-case header names. The status is 0 if no complete response arrived."""
 
     status: int
     headers: Texts
@@ -119,7 +119,7 @@ def receive(connection: socket.socket, method: str = "GET") -> Response:
 
 
 def _reserve_port() -> socket.socket:
-    """Reserve a port, so that other tests cannot take it while its node is down.
+    """Reserve a TCP port for a MinIO node, so that other tests cannot take it while the node is stopped.
 
     The node's server can still bind the port.
     """
@@ -193,7 +193,7 @@ class Nodes:
         ]
         if len(pools) == 1:
             return pools[0]
-        # Use a config file: a pool pattern on the command line cannot give each node its own port.
+        # Describe the pools in a config file, because MinIO's command-line syntax cannot give each node its own port.
         path = self.directory / f"pools{node}.yml"
         path.write_text(
             json.dumps({"version": "v1", "address": self.address(node), "pools": pools})
@@ -212,8 +212,7 @@ class Nodes:
                     env={
                         "PATH": os.environ["PATH"],
                         "HOME": str(self.directory),
-                        # Tell MinIO its own address. In a container it would otherwise wait for a
-                        # non-loopback one.
+                        # Tell MinIO which address is its own. Otherwise, in a container, it waits for a non-loopback address.
                         "_MINIO_SERVER_LOCAL": self.address(node),
                         **{k: v for k, v in self.environment.items() if v is not None},
                     },
@@ -253,7 +252,7 @@ class Nodes:
         )
 
     def settle(self) -> None:
-        """Wait until each running node can write to all others. Uses only the bucket `probe`."""
+        """Wait until a write through each running node reaches the drives of all running nodes. The test writes go to the bucket `probe`."""
         for node in list(self.processes):
             until(f"node {node} to use all drives", lambda n=node: self.reaches_all(n), 120)
 
@@ -287,7 +286,7 @@ class Nodes:
         lines += [f"{name}: {value}" for name, value in sent.items()]
         connection = socket.create_connection(self._ports[node].getsockname(), timeout)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        # The server may respond and close before it has read the body.
+        # Ignore a broken connection, because the server may respond and close it before it has read the whole body.
         with contextlib.suppress(ConnectionError):
             connection.sendall("\r\n".join([*lines, "", ""]).encode() + body[:only])
         return connection
@@ -358,7 +357,7 @@ class Nodes:
         )
 
     def mc(self, node: int, *arguments: str) -> str:
-        """Run mc with the alias s3 for this node, and return its stdout."""
+        """Run an mc command, in which the alias `s3` means this node. Return its stdout."""
         done = subprocess.run(
             [binary("MC_BINARY", "mc"), *arguments],
             env={
@@ -378,7 +377,7 @@ class Nodes:
         return done.stdout
 
     def heal(self, bucket: str = "/", deep: bool = False) -> tuple[dict[str, Any], ...]:
-        """Heal a bucket or the cluster, and return the result items. Only for tests of healing."""
+        """Heal a bucket or the whole cluster, and return MinIO's result items. Call it only in tests of healing: elsewhere it would hide damage."""
         node, path = min(self.processes), f"/minio/admin/v3/heal{bucket}"
         options = json.dumps({"recursive": True, "scanMode": 2 if deep else 1, "remove": True})
         begun = self.request(node, "POST", path, {"forceStart": "true"}, body=options.encode())
@@ -407,7 +406,7 @@ class Nodes:
         until(f"the lock of {path}", held)
 
     def pending(self, node: int) -> int | None:
-        """Return the number of pending repairs in the node's repair journal.
+        """Return how many repairs of missed writes the node has queued.
 
         None if the node is down, or if its build has no journal.
         """

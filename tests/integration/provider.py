@@ -65,7 +65,7 @@ with app.app_context():
         client_id=told["client_id"],
         client_secret=told["client_secret"],
         client_name="MinIO",
-        # Canaille trusts clients on loopback, and shows no consent screen for them.
+        # Register the client with a loopback URI, because Canaille, the OIDC provider, then skips its consent screen.
         client_uri="http://127.0.0.1",
         redirect_uris=told["redirect_uris"],
         grant_types=["authorization_code"],

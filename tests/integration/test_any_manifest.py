@@ -26,7 +26,6 @@ def test_invalid_manifest_gets_a_readable_error_not_a_python_exception(server, c
 
 @pytest.mark.parametrize(("count", "seed"), [cases(40, 1), cases(3000, TODAY, pytest.mark.nightly)])
 def test_every_accepted_manifest_is_idempotent(tmp_path, count, seed):
-    """If the first run succeeds, the second run changes nothing."""
     taken = []
     with running(tmp_path) as server:
         for number, manifest in manifests(count, seed, OBJECTS):

@@ -206,7 +206,7 @@ def test_apply_removes_accounts_and_policies_that_depend_on_each_other_in_one_ru
 
 
 def test_apply_removes_resources_although_the_first_response_to_each_write_is_lost(run, server):
-    """The client retries each delete, so the module must accept "does not exist" as success."""
+    """The module retries each delete whose response was lost, so it must accept "does not exist" as success."""
     manifest = small(server)
     manifest["groups"] = [{"name": server.new("group"), "members": [manifest["users"][0]["name"]]}]
     hook = {
@@ -233,8 +233,8 @@ def test_apply_removes_resources_although_the_first_response_to_each_write_is_lo
     assert set(actions(result)) == {"removed"}, result["msg"]
 
 
-def test_apply_creates_resources_although_the_first_response_is_lost(run, server):
-    """The client retries each create, so the module must accept "already exists" as success."""
+def test_apply_creates_resources_although_the_first_response_to_each_write_is_lost(run, server):
+    """The module retries each create whose response was lost, so it must accept "already exists" as success."""
     manifest = small(server)
     server.wire.lost = set()
     try:

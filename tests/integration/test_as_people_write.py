@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every valid notation of a policy, lifecycle rule or tag is idempotent and works in check mode."""
+"""However a policy, lifecycle rule or tag is written, the modules are idempotent for it and check mode predicts the result."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def one_or_more(values, most=3):
 
 
 def spelled(values):
-    """Generate a value as its native YAML type, as a string, or in a list."""
+    """Return a Hypothesis strategy that writes a value in several notations: as its native type, as a string, or in a list."""
     return some.one_of(values, values.map(str), values.map(lambda value: [value]))
 
 
@@ -46,7 +46,8 @@ NETWORKS = some.one_of(
 )
 NUMBERS = some.integers(0, 10**6)
 COUNTS = some.integers(1, 999)
-# Every policy has one condition of each kind, because a random choice would miss most kinds.
+# Generators for each kind of policy condition. Every generated policy gets all of them, because a random choice would miss most
+# kinds.
 CONDITIONS = (
     comparing(("StringEquals", "StringNotLike"), "s3:prefix", one_or_more(WORDS | NUMBERS)),
     comparing(("ForAnyValue:StringLike",), "aws:username", one_or_more(WORDS)),
@@ -117,7 +118,7 @@ FILTERS = (
 EXPIRATIONS = some.fixed_dictionaries({"Days": COUNTS}) | some.fixed_dictionaries(
     {"Date": DAYS.map("{}T00:00:00Z".format)}
 )
-# Lifecycle rules in both formats: the module's options, and AWS's JSON.
+# Generates lifecycle rules in both formats that the module `bucket` accepts: its own options, and AWS's JSON.
 LIFECYCLE = some.tuples(
     *(
         some.tuples(SCOPES, some.fixed_dictionaries(action)).map(

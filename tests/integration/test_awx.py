@@ -43,7 +43,7 @@ PROBE = """
 
 @pytest.fixture
 def awx(tmp_path: Path) -> Awx:
-    """An AWX whose repository has an extra inventory, staging, with the settings from docs/awx.md."""
+    """A fake AWX. Its Git repository has an extra inventory, `staging`, with the settings from docs/awx.md."""
     awx = Awx(tmp_path)
     awx.repository = tmp_path / "repository"
     listed = subprocess.run(
@@ -137,7 +137,7 @@ def credential(awx: Awx, name: str) -> dict[str, Any]:
 
 
 @pytest.mark.nightly
-def test_repeating_the_awx_setup_keeps_credential_values_entered_in_awx(awx):
+def test_rerunning_the_awx_playbook_does_not_overwrite_credentials_that_a_user_entered_in_awx(awx):
     repository, awx.repository = awx.repository, None
     away = run(awx)
     assert away.returncode != 0 and "could not read Username" in away.stdout
@@ -146,7 +146,7 @@ def test_repeating_the_awx_setup_keeps_credential_values_entered_in_awx(awx):
     only = {"minio_master_secret": SECRETS["minio_master_secret"]}
     first = run(awx, minio_awx_secrets=only)
     assert first.returncode == 0, first.stdout[-3000:]
-    # AWX gets the hosts and the master secret of the inventory that was passed with -i.
+    # AWX must have the hosts of the inventory that was passed with -i, and that inventory's master secret.
     assert set(awx.named("hosts")) == HOSTS
     assert credential(awx, "minio_master_secret") == only
     templates = awx.named("job_templates")
@@ -170,7 +170,7 @@ def test_repeating_the_awx_setup_keeps_credential_values_entered_in_awx(awx):
         f"{NAME} - Upgrade with approval",
         "notification_templates_approvals",
     ) == {NAME}
-    # Jobs that change servers share one instance group, so they run one at a time.
+    # AWX must run only one server-changing job at a time: all such jobs share an instance group with a limit of 1.
     assert awx.named("instance_groups")[NAME]["max_concurrent_jobs"] == 1
     for playbook in ("Site", "Restart", "Upgrade"):
         assert awx.linked("job_templates", f"{NAME} - {playbook}", "instance_groups") == {NAME}
@@ -240,7 +240,7 @@ def test_error_explains_the_fix_when_awx_cannot_reach_ansible_galaxy(awx):
 
 
 def test_playbook_fails_if_awx_cannot_read_the_inventory(awx):
-    """AWX syncs the inventory without the vault password, so a vault file in group_vars fails."""
+    """AWX imports an inventory without the vault password, so the import fails if group_vars has an encrypted file."""
     vault = awx.repository / "inventories/staging/group_vars/all/vault.yml"
     done = run(awx, *encrypt(awx, vault, "vault_smtp_password: secret\n"))
     said = " ".join(done.stdout.split())
@@ -253,7 +253,7 @@ def test_awx_setup_rejects_a_second_cluster_with_the_same_name(awx):
     awx.add("projects", {"name": NAME, "organization": default(awx), "scm_url": "elsewhere"})
     awx.add("inventory_sources", {"name": NAME, "source_path": "inventories/prod/hosts.yml"})
     awx.add("hosts", {"name": "minio1", "inventory": inventory, "variables": ""})
-    # The nodes are in two inventory files, each passed with its own -i.
+    # Split the nodes over two inventory files, and pass each file with its own -i.
     more = awx.repository / "inventories/staging/more.yml"
     more.write_text("minio_server: {hosts: {staging4: }}\n")
     done = run(awx, "-i", str(more), inventory="inventories/staging/hosts.yml")
@@ -290,7 +290,8 @@ def test_automation_platform_job_sees_the_same_inventory_as_the_command_line(awx
     (awx.repository / "probe.yml").write_text(PROBE)
     job = awx.launch(f"{NAME} - Site", "probe.yml")
     assert job.returncode == 0 and "ok=1" in job.stdout, job
-    # Control: if the job uses AWX's imported copy of the inventory, all three assertions in probe.yml fail.
+    # Prove that the test can fail: with AWX's imported copy of the inventory, all three assertions of the test playbook probe.yml
+    # must fail.
     awx.items["groups"].clear()
     assert awx.launch(f"{NAME} - Site", "probe.yml").stdout.count("failed: [staging1]") == 3
 

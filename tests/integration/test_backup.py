@@ -29,7 +29,7 @@ ACCOUNT = {"access_key": "oracle1-backup", "secret_key": "backup-secret-nobody-m
 
 @pytest.fixture(scope="module")
 def recipient(tmp_path_factory):
-    """The certificate that backups are encrypted to. Its passphrase-protected key is next to it."""
+    """The certificate whose public key encrypts the backups. Its private key, protected by a passphrase, is in the same folder."""
     folder = tmp_path_factory.mktemp("recipient")
     subprocess.run(
         [
@@ -58,7 +58,7 @@ def recipient(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def original(tmp_path_factory, second):
-    """A server with objects of every kind, and a backup account."""
+    """The server to back up. It has resources of every kind, and an account for the backup script."""
     with running(tmp_path_factory.mktemp("original"), MINIO_SITE_REGION="eu-central-1") as server:
         policy = {
             "Version": "2012-10-17",
@@ -235,8 +235,8 @@ def test_restore_into_an_empty_cluster_recreates_the_original(
         # A second restore fails, because the cluster is no longer empty.
         again = run("restore", wish)
         assert again["failed"] and "it has 3 buckets, 3 users, 2 groups" in again["msg"]
-        # An unpatched server enables disabled accounts when it imports IAM data. Interrupt the
-        # restore right after that import: the next run must disable them again.
+        # An unpatched MinIO re-enables disabled accounts when it imports IAM data. Interrupt the restore right after that import,
+        # to check that the next run disables them again.
         with monkeypatch.context() as patch:
             patch.setattr(restore, "_statuses", interrupted)
             assert run("restore", {**wish, "overwrite": True})["failed"]
@@ -289,7 +289,7 @@ def test_backup_contains_no_secret_in_plain_text(settings):
 
 
 def test_failed_backup_does_not_overwrite_the_metrics_of_the_last_successful_one(settings, second):
-    # Unrelated files in the backup directory must survive.
+    # Files of the user in the backup directory. The backup script must not delete them.
     others = {"notes.json": "kept since May", "list.json": '["monday"]'}
     Path(settings["directory"]).mkdir()
     for name, text in others.items():

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The load balancer's nginx.conf in front of a real cluster, also with saturated nodes."""
+"""Tests of the load balancer's nginx.conf in front of real MinIO nodes, including nodes that are at their limit of concurrent requests."""
 
 from __future__ import annotations
 
@@ -167,7 +167,7 @@ def balancer(nodes: list[str], tmp_path_factory: pytest.TempPathFactory) -> Iter
 
 @pytest.fixture(scope="module")
 def lenient(nodes: list[str], tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """A load balancer in front of patched nodes, which need no blocking rules."""
+    """A load balancer without the nginx rules that block exploits, as it is configured for patched MinIO nodes."""
     directory, port = tmp_path_factory.mktemp("lenient"), free_port()
     with nginx(directory, rendered(directory, nodes, port, installed()), port) as server:
         yield server
@@ -175,14 +175,15 @@ def lenient(nodes: list[str], tmp_path_factory: pytest.TempPathFactory) -> Itera
 
 @contextlib.contextmanager
 def full(server: Server, addresses: list[str]) -> Iterator[None]:
-    """Saturate these nodes with stalled uploads until the context exits."""
+    """Keep these nodes at their limit of concurrent requests, using stalled uploads, until the context exits."""
     with contextlib.ExitStack() as links:
         for address in addresses:
             host, _colon, port = address.partition(":")
 
             def refuses() -> bool:
-                """Return whether the node is saturated. If it is not, start another stalled upload."""
-                # Check five times: a completed request may hold its slot for a moment.
+                """Return whether the node is at its limit of concurrent requests. If it is not, start another stalled upload."""
+                # Require five rejections in a row, because a request that has just completed can still count towards MinIO's
+                # limit.
                 if all(
                     urllib3.request("GET", f"http://{address}/full/x", retries=False).status == 429
                     for _look in range(5)
@@ -216,7 +217,7 @@ def signed(server: Server, call: str, address: str, **what: Any) -> str:
 
 @pytest.fixture(scope="module")
 def ask(balancer: Server) -> Any:
-    """Return ask(call, method, body, Key=...) -> (HTTP status, S3 error code).
+    """Return a function that makes an S3 call and returns the HTTP status and the S3 error code.
 
     It sends one S3 request through the load balancer, without retries.
     """
@@ -233,8 +234,10 @@ def ask(balancer: Server) -> Any:
     return call
 
 
-def test_free_request_slots_metric_is_zero_on_a_node_at_its_request_limit(balancer, nodes, ask):
-    """The alert MinioRequestsWaiting depends on MinIO's request slot metrics."""
+def test_metric_of_remaining_request_capacity_is_zero_on_a_node_at_its_request_limit(
+    balancer, nodes, ask
+):
+    """The alert MinioRequestsWaiting relies on this metric to detect a node that cannot accept more concurrent requests."""
     collect = runpy.run_path(str(ROOT / "roles/minio_prometheus/files/collect.py"))
 
     def places():
@@ -263,7 +266,7 @@ CALLS = {
 
 
 @pytest.mark.parametrize("call", CALLS)
-def test_request_rejected_by_a_saturated_node_is_retried_on_another_node(
+def test_load_balancer_retries_on_another_node_if_a_node_is_at_its_request_limit(
     balancer, nodes, ask, call
 ):
     name, method, body, key = CALLS[call]
@@ -279,7 +282,7 @@ def test_request_that_no_node_accepts_gets_503_slowdown(balancer, nodes, ask):
             ask("create_multipart_upload", "POST", Key="parts"),
             *(ask("get_object", "GET", Key="there") for _number in range(5)),
         }
-        # nginx returns 502 during the second in which it has marked all nodes as failed.
+        # Also accept 502, which nginx returns for a second after it has marked all nodes as failed.
         assert found <= {(503, "SlowDown"), (502, "ServiceUnavailable")}
     posted = [line for line in map(json.loads, log(balancer)) if line["method"] == "POST"]
     assert posted and all("," not in line["node_status"] for line in posted)
@@ -292,8 +295,8 @@ def log(balancer: Server) -> list[str]:
     return path.read_text().splitlines()
 
 
-def test_module_retries_until_a_saturated_node_has_a_free_slot(nodes, balancer, ask):
-    """The module talks to the node directly, so no load balancer can try another node."""
+def test_module_retries_while_the_node_is_at_its_limit_of_concurrent_requests(nodes, balancer, ask):
+    """The module connects directly to a node that is at its request limit, so no load balancer can retry for it."""
     with contextlib.ExitStack() as busy:
         busy.enter_context(full(balancer, nodes[:1]))
         run = runner(
@@ -312,7 +315,7 @@ def test_module_retries_until_a_saturated_node_has_a_free_slot(nodes, balancer, 
 def test_upload_in_tiny_aws_chunks_is_not_rejected_as_too_large(
     balancer: Server, ask: Any, length: str
 ) -> None:
-    """The chunk framing makes the body 2.25 times as large as the object."""
+    """The test sends 4-byte chunks, whose framing makes the request body 2.25 times as large as the object."""
     content = os.urandom(1_000_000)
     checksum = base64.b64encode(zlib.crc32(content).to_bytes(4, "big"))
     body = b"".join(b"4\r\n%s\r\n" % content[at : at + 4] for at in range(0, len(content), 4))
@@ -358,14 +361,14 @@ FORM = {"Content-Type": "application/x-www-form-urlencoded"}
         ("/bucket/key?a=b&%41ction=AssumeRoleWithLDAPIdentity", SIGNED, True),
         ("/bucket", FORM, True),
         ("/", {**FORM, **SIGNED}, False),
-        # Virtual-hosted-style requests: the bucket is in the host name.
+        # A bulk delete and a form upload are not logins, although their path is "/" when the bucket is in the host name.
         ("/?delete&x-id=DeleteObjects", SIGNED, False),
         ("/", {"Content-Type": "multipart/form-data; boundary=x"}, False),
     ],
     ids=["LDAP", "hidden", "token", "own keys", "bulk delete", "form of a browser"],
 )
 def test_only_login_attempts_are_rate_limited(lenient, path, headers, limited):
-    """MinIO accepts STS login requests on every path."""
+    """MinIO accepts STS login requests on every path, so nginx must tell them from ordinary S3 requests by more than the path."""
     pool = urllib3.PoolManager()
     said = {
         pool.request("POST", lenient.direct + path, headers=headers, retries=False).status
@@ -375,7 +378,7 @@ def test_only_login_attempts_are_rate_limited(lenient, path, headers, limited):
 
 
 def test_load_balancer_has_no_exploit_filters_if_the_nodes_are_patched(lenient):
-    """Sends requests that nginx blocks as possible exploits when the nodes are unpatched."""
+    """The test sends requests that nginx would block as possible exploits if the nodes were unpatched."""
     s3, place = lenient.boto3(), {"Bucket": "judged", "Key": "table"}
     s3.create_bucket(Bucket="judged", ObjectLockEnabledForBucket=True)
     s3.put_object(**place, Body=b"1,2\n", Tagging="a=b")
@@ -395,7 +398,7 @@ def test_load_balancer_has_no_exploit_filters_if_the_nodes_are_patched(lenient):
 
 
 def test_stopped_cluster_responds_with_503_and_retry_after(balancer, ask):
-    """The console responds with 503 too. The module lb_drain switches this maintenance mode on and off."""
+    """The test switches nginx to maintenance mode with the module lb_drain. Both the S3 API and the console must then return 503."""
     directory, pool = balancer.directory, urllib3.PoolManager()
     told = {"directory": str(directory / "drained"), "port": 1, "addresses": {}, "groups": []}
     (directory / "lb.json").write_text(json.dumps({**told, "stopped": f"{directory}/stopped"}))
@@ -424,7 +427,7 @@ def test_stopped_cluster_responds_with_503_and_retry_after(balancer, ask):
 
 
 def test_x_forwarded_for_is_accepted_only_from_a_trusted_proxy(balancer, ask, tmp_path):
-    """The reverse proxy uses the configuration from docs/load_balancer.md."""
+    """A reverse proxy runs in front of the load balancer, configured as docs/load_balancer.md describes."""
     described = re.search(
         r"```nginx\n(.*?)```", (ROOT / "docs/load_balancer.md").read_text(), re.DOTALL
     )
@@ -456,7 +459,7 @@ def test_x_forwarded_for_is_accepted_only_from_a_trusted_proxy(balancer, ask, tm
 def test_503_for_one_object_does_not_make_the_load_balancer_fail_requests_for_others(tmp_path):
     with Nodes(tmp_path / "nodes") as three:
         bucket, port = three.bucket(), free_port()
-        # Make drives 2 and 3 disagree about one key. Node 1, which would break the tie, is then stopped.
+        # Make one object unreadable: drive 3 misses its write, and then node 1 stops, so the two remaining drives disagree.
         with missed(three, bucket, 3):
             must(three.put(1, f"{bucket}/bad", b"x"))
             three.kill(1)
@@ -472,7 +475,7 @@ def test_503_for_one_object_does_not_make_the_load_balancer_fail_requests_for_ot
 def test_heal_started_through_the_load_balancer_is_polled_on_the_node_that_runs_it(
     balancer, nodes, ask
 ):
-    """One shard of an object is corrupt, and each node has an abandoned heal of a prefix."""
+    """The heal must repair a corrupt object, and not be confused with the abandoned heal that the test leaves on each node."""
     s3 = balancer.boto3()
     with ThreadPoolExecutor(4) as threads:
         list(
@@ -506,7 +509,7 @@ def test_heal_started_through_the_load_balancer_is_polled_on_the_node_that_runs_
 
 
 class Slow(http.server.BaseHTTPRequestHandler):
-    """A fake node that takes a second per request, and records by path whether nginx waited."""
+    """A fake MinIO node that takes a second per request, and records for each path whether nginx kept the connection open that long."""
 
     protocol_version = "HTTP/1.1"
     arrived: set[str] = set()
@@ -528,7 +531,7 @@ class Slow(http.server.BaseHTTPRequestHandler):
 
 @pytest.fixture(scope="module")
 def patient(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """A load balancer in front of a slow fake node with the MinIO build of collection 1.1.0.
+    """A load balancer in front of a slow fake node. nginx is configured for the older MinIO build that collection 1.1.0 installed.
 
     The fake node also acts as the service that holds requests during a restart.
     """
@@ -547,7 +550,7 @@ def patient(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
 
 
 def abandon(server: Server, method: str, path: str, size: int = 0, seen_as: str = "") -> bool:
-    """Disconnect once the request has reached the node. Return whether nginx keeps waiting."""
+    """Send a request and disconnect once it has reached the node. Return whether nginx still waited for the node's response."""
     seen_as = seen_as or path
     with socket.create_connection(("127.0.0.1", server.port)) as client:
         head = f"{method} {path} HTTP/1.1\r\nHost: s3\r\nContent-Length: {size}\r\n\r\n"
@@ -566,11 +569,11 @@ def abandon(server: Server, method: str, path: str, size: int = 0, seen_as: str 
         ("DELETE", "/bucket/key", 0, True),
         ("PUT", "/minio/admin/v3/set-config-kv", 100, True),
         ("PUT", "/bucket/key?events=", 100, True),
-        # This event stream may never send a byte, so only the client's disconnect can end it.
+        # A stream of bucket events has no end, so nginx must close it when the client disconnects.
         ("GET", "/bucket?events=s3%3AObjectCreated%3A%2A&ping=10", 0, False),
     ],
 )
-def test_load_balancer_finishes_a_write_to_an_unpatched_node_if_the_client_disconnects(
+def test_load_balancer_does_not_abort_a_write_to_unpatched_minio_when_the_client_disconnects(
     patient: Server, method: str, path: str, size: int, waits: bool
 ) -> None:
     assert abandon(patient, method, path, size) == waits
@@ -579,7 +582,7 @@ def test_load_balancer_finishes_a_write_to_an_unpatched_node_if_the_client_disco
 def test_request_paused_by_the_load_balancer_is_dropped_if_its_client_disconnects(
     patient: Server,
 ) -> None:
-    """If nginx forwarded the abandoned request later, it could overwrite newer data from that client."""
+    """If nginx forwarded a paused request after its client gave up, the request could overwrite data that the client wrote since."""
     switch = patient.directory / "hold"
     switch.touch()
     try:
@@ -596,7 +599,7 @@ def test_request_paused_by_the_load_balancer_is_dropped_if_its_client_disconnect
 def test_load_balancer_closes_a_streaming_request_soon_after_its_client_disconnects(
     balancer: Server, ask: Any, path: str
 ) -> None:
-    """The stream must end long before nginx's read timeout. Its entry in the access log shows that it has ended."""
+    """nginx logs a request when it ends, so the log entry must appear long before nginx's read timeout."""
     request = AWSRequest("GET", balancer.direct + path)
     S3SigV4Auth(Credentials(ACCESS_KEY, SECRET_KEY), "s3", balancer.region).add_auth(request)
     with contextlib.closing(http.client.HTTPConnection("127.0.0.1", balancer.port)) as client:
@@ -611,5 +614,7 @@ def test_load_balancer_closes_a_streaming_request_soon_after_its_client_disconne
     assert ended()[0]["status"] in ("200", "499") and float(ended()[0]["seconds"]) > 1
 
 
-def test_load_balancer_passes_client_disconnects_on_to_patched_nodes(lenient: Server) -> None:
+def test_load_balancer_aborts_a_request_to_patched_minio_when_the_client_disconnects(
+    lenient: Server,
+) -> None:
     assert "proxy_ignore_client_abort" not in (lenient.directory / "nginx.conf").read_text()

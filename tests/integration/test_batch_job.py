@@ -114,7 +114,7 @@ def test_replicate_job_copies_objects_to_a_second_server(run, server, other, buc
     ]
 
 
-def test_error_from_the_replication_target_is_reported(run, other, bucket):
+def test_batch_job_module_reports_an_error_from_the_replication_target(run, other, bucket):
     secret = "another-secret-nobody-may-see"
     result = run("batch_job", replication(bucket, other, secretKey=secret))
     assert (
@@ -127,10 +127,10 @@ def test_error_from_the_replication_target_is_reported(run, other, bucket):
 @pytest.mark.parametrize(
     ("attempts", "failed", "told"), [(1, 1, "1 failed"), (2, -1, "an unknown number failed")]
 )
-def test_failing_job_fails_the_task_after_its_last_attempt(
+def test_failing_batch_job_fails_the_task_after_its_last_retry(
     run, server, other, bucket, attempts, failed, told
 ):
-    """After a retry, MinIO loses the failure count and marks the job neither failed nor complete."""
+    """After retrying a batch job, MinIO marks it neither failed nor complete. The module must still detect the failure."""
     other.boto3().create_bucket(Bucket=bucket)
     policy = other.directory / "policy.json"
     policy.write_text(
@@ -169,7 +169,7 @@ def test_failing_job_fails_the_task_after_its_last_attempt(
 
 
 def test_running_batch_job_is_not_started_a_second_time(run, server, other, bucket):
-    """The server pauses between objects, so that the job is still running when it is queried."""
+    """The test slows the batch job down, so that it is still running when the module runs the second time."""
     other.boto3().create_bucket(Bucket=bucket)
     params = {**replication(bucket, other), "wait": False}
     params["replicate"]["source"]["snowball"] = {"disable": True}
@@ -251,7 +251,7 @@ def test_cancelling_a_finished_batch_job_changes_nothing(run, bucket):
         ({"action": "cancel"}, "id"),
     ],
 )
-def test_invalid_job_is_rejected_before_any_write(run, server, params, message):
+def test_invalid_batch_job_is_rejected_before_any_write(run, server, params, message):
     before = len(server.wire.writes)
     result = run("batch_job", params)
     assert result["failed"] and message in result["msg"] and len(server.wire.writes) == before

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module bucket: every transition between the states of each bucket sub-resource."""
+"""Tests of the module `bucket`: each setting, such as versioning or tags, is changed from every tested value to every other."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._resources.bucket.no
 
 READ_ONLY_STATEMENT = {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject"}
 
-# For each bucket sub-resource, the desired states to test, as module options.
+# For each bucket setting, the values to test, written as module options.
 STATES: dict[str, list[dict[str, Any]]] = {
     "versioning": [
         {"versioning": "enabled"},
@@ -152,7 +152,7 @@ def named(state: dict[str, Any], bucket: str) -> dict[str, Any]:
 
 @pytest.fixture(scope="module")
 def spare(server):
-    """One bucket per sub-resource. Tests reuse it without a reset, which adds starting states."""
+    """One bucket name for each bucket setting. Tests share that bucket without resetting it, so they also start from each other's end states."""
     return {facet: server.new(facet.replace("_", "-")) for facet in STATES}
 
 
@@ -204,7 +204,7 @@ def test_bucket_module_creates_and_removes_a_bucket(converge, run, server):
     assert run("bucket", {"name": name, "state": "absent"})["changed"] is False
 
 
-def test_empty_settings_of_a_new_bucket_are_not_sent_to_the_server(converge, server):
+def test_creating_a_bucket_sends_no_requests_for_options_with_empty_values(converge, server):
     nothing = {
         "versioning_excluded_prefixes": [],
         "versioning_exclude_folders": False,
@@ -245,7 +245,7 @@ def test_bucket_settings_that_the_task_omits_are_left_unchanged(converge, run, s
     assert run("bucket", whole, check=True)["changed"] is False
 
 
-def test_unlisted_tags_and_lifecycle_rules_are_removed_only_in_authoritative_mode(
+def test_tags_and_lifecycle_rules_missing_from_the_task_are_removed_only_if_authoritative_is_set(
     converge, run, server
 ):
     name = server.new()
@@ -380,7 +380,7 @@ def test_bucket_encryption_without_a_kms_fails_with_an_error_that_explains_the_f
 def test_changing_a_bucket_quota_does_not_revalidate_its_notification_target_or_kms_key(
     converge, run, server
 ):
-    """Only new references are validated, so an unrelated change does not depend on the old ones."""
+    """The module validates a notification target or KMS key only when it is newly set, so an outdated one cannot block other changes."""
     name = server.new()
     wish = {
         "name": name,
@@ -447,7 +447,7 @@ def test_non_empty_bucket_is_removed_only_with_force(converge, run, server):
             result["failed"]
             and f"bucket {name}: cannot remove it: the bucket contains objects" in result["msg"]
         )
-    # force applies only to removal. With state: present it deletes nothing.
+    # force must delete nothing here, because it applies only to `state: absent`.
     assert converge("bucket", {"name": name, "force": True})["changed"] is False
     assert "Versions" in server.boto3().list_object_versions(Bucket=name)
     gone = converge("bucket", {"name": name, "state": "absent", "force": True})
@@ -477,7 +477,7 @@ def test_invalid_bucket_name_fails_with_the_servers_error(run, server):
     assert "InvalidBucketName" in result["msg"]
 
 
-# tests/unit/engine/test_refusals.py covers the validation of rules, tags and policies in detail.
+# A few invalid options that the module must reject. tests/unit/engine/test_refusals.py has the full set.
 REFUSED = [
     (
         {"lifecycle": [{"id": "a", "abort_incomplete_multipart_days": 3}]},

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bulk reads and writes of apply: export archives, missing permissions, concurrent and killed runs."""
+"""The module `apply` on large manifests: reading through MinIO's bulk exports, missing permissions, and concurrent or killed runs."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def everything(client: Client) -> Snapshot:
 
 
 def all_of(kind: str, name: str) -> Wanted:
-    """Return a query for every field of an object."""
+    """Return the request with which the module `apply` reads all fields of one resource, such as a bucket or user."""
     return everything_of(
         next(resource for resource in MANIFEST.values() if resource.kind == kind), name
     )
@@ -69,7 +69,6 @@ def all_of(kind: str, name: str) -> Wanted:
 def test_bulk_export_of_bucket_settings_matches_reading_each_bucket_separately(
     run, server, client, facet, number
 ):
-    """For each bucket state, MinIO's metadata export must give the same values as the individual GET requests."""
     wish = named(STATES[facet][number], server.new())
     assert not run("bucket", wish).get("failed")
     wanted = all_of("bucket", wish["name"])
@@ -223,7 +222,7 @@ def begin(server, manifest: dict[str, Any], **more: Any) -> subprocess.Popen[str
 
 
 def test_two_concurrent_apply_runs_both_succeed(run, server):
-    """Two manifests manage different settings of the same buckets."""
+    """The two runs apply manifests that manage different settings of the same buckets."""
     one = wide(server, 30)
     two = {
         "buckets": [
@@ -267,15 +266,14 @@ def test_apply_writes_its_progress_to_the_configured_file(run, server, tmp_path,
     assert path.read_text().splitlines()[-1] == "9 of 9 objects written"
 
 
-def test_client_fails_over_to_the_next_endpoint(server):
+def test_module_fails_over_to_the_next_endpoint_if_the_first_is_down(server):
     dead, name = f"http://127.0.0.1:{free_port()}", server.new()
     result = execute(
         "bucket",
         {**server.connection, "name": name, "endpoint": [dead, server.direct]},
         check=False,
     )
-    # Expect one failed read on the dead endpoint. The client then stays with the working one for
-    # two reads and the write.
+    # Expect three reads and one write: one read fails on the dead endpoint, and all later requests go to the working one.
     assert result["changed"] is True and result["requests"] == {"reads": 3, "writes": 1}
     none = execute(
         "bucket",

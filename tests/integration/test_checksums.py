@@ -26,7 +26,7 @@ ROOT = Path(__file__).resolve().parents[2]
 
 
 def test_minio_source_code_with_a_wrong_checksum_is_not_built(tmp_path, monkeypatch):
-    """A Go module proxy serves different source under the name and version of the default mc."""
+    """The test's fake Go module proxy serves altered source code under the name and version of MinIO's mc client."""
     catalogue = yaml.safe_load((ROOT / "roles/minio_cluster/files/releases.yml").read_text())[
         "catalogue"
     ]

@@ -95,7 +95,8 @@ def test_modules_can_reach_the_server_through_a_proxy_command(secure):
     }
     assert ask(endpoint, "bucket", validate_certs=False, name="through-a-command")["changed"]
     assert ask(**inside, gather=["buckets"])["info"]["buckets"]
-    # The S3 upload and download use the minio library, which must also connect through the proxy command.
+    # Also test an S3 upload and download: they use the minio library instead of our HTTP client, and must use the proxy command
+    # too.
     client = Client(
         Connection(
             [inside["endpoint"]],
@@ -109,7 +110,7 @@ def test_modules_can_reach_the_server_through_a_proxy_command(secure):
 
 
 def test_server_region_is_detected_automatically(tmp_path):
-    """The server names its region in the error response, and the client uses it from then on."""
+    """MinIO names its region when it rejects a request that was signed for another. The modules must then use that region."""
     with running(tmp_path, MINIO_SITE_REGION="eu-central-1") as server:
         # Test the module heal too: its first request is a HEAD, whose error response has no body
         # that could name the region.
@@ -120,7 +121,7 @@ def test_server_region_is_detected_automatically(tmp_path):
             Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY)), "made-by-verify"
         )["ok"]
         server.boto3().put_object(Bucket="elsewhere", Key="kept")
-        # Test the separate client that decommission.yml and rebalance.yml use on a node.
+        # Region detection must also work in the separate S3 client that decommission.yml and rebalance.yml use.
         node = pool_content.Server(Node(server.direct), ACCESS_KEY, SECRET_KEY)
         assert [version.key for version in node.versions("elsewhere")] == ["kept"]
 

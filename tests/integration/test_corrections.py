@@ -158,7 +158,7 @@ class Site:
             f"https://localhost:{console}",
             f"localhost:{port}",
         )
-        # The server's URL as the console uses it.
+        # The URL at which MinIO's web console reaches the S3 API.
         self.inside = f"https://127.0.0.1:{port}"
         self.ca, self.numbers = str(certs / "public.crt"), itertools.count(1)
         self.root = self.s3()
@@ -239,7 +239,7 @@ class Site:
         )
 
     def scope(self) -> str:
-        """Return the credential scope, which is visible in any presigned URL."""
+        """Return the X-Amz-Credential value of the root user. An attacker can know it, because any presigned URL reveals it."""
         return f"{ACCESS_KEY}/{later():%Y%m%d}/us-east-1/s3/aws4_request"
 
     def read(self, bucket: str, key: str, who: Who = ROOT_USER, **more: Any) -> bytes | None:
@@ -260,7 +260,6 @@ class Site:
         ).get("VersionId", "")
 
     def another(self) -> Path:
-        """Create a folder for an additional server."""
         folder = self.folder / f"another-{next(self.numbers)}"
         folder.mkdir()
         return folder
@@ -409,7 +408,7 @@ def _(site: Site) -> bool:
 def delete_by_url(
     site: Site, bucket: str, hashed: str, sent: str, space: bytes = b""
 ) -> requests.Response:
-    """Send a presigned bulk delete that is signed for the key `hashed`, but whose body names the key `sent`."""
+    """Presign a bulk delete of the object `hashed`, then send it with a body that deletes the object `sent` instead."""
     bodies = [
         space + f"<Delete><Object><Key>{key}</Key></Object></Delete>".encode()
         for key in (hashed, sent)
@@ -566,7 +565,7 @@ def _(site: Site) -> None:
 
 
 def secret(site: Site) -> tuple[str, Who]:
-    """Create a bucket with tagged objects, and a user who may read every object except the tagged ones."""
+    """Create a bucket with tagged objects, and a user whose policy denies reading objects with that tag."""
     bucket, packed = site.bucket(), io.BytesIO()
     with zipfile.ZipFile(packed, "w") as zipped:
         zipped.writestr("member.txt", "secret")
@@ -595,7 +594,7 @@ def select(site: Site, who: Who, bucket: str, key: str, **more: Any) -> bytes:
 
 
 def four_ways(site: Site, who: Who, bucket: str, start: str = "") -> list[bool]:
-    """Return which of these reads succeed: GetObjectAttributes, a ZIP member, S3 Select and CopyObject."""
+    """Try to read an object in four indirect ways (GetObjectAttributes, ZIP extraction, S3 Select, CopyObject), and return which succeed."""
     client, extract = site.s3(who), {"X-Minio-Extract": "true"}
     found = [
         site.signed(
@@ -1192,7 +1191,8 @@ def signs_on(url: str, how: str, **what: str) -> str:
     form = {"Action": f"AssumeRoleWith{how}Identity", "Version": "2011-06-15", **what}
     for _attempt in range(60):
         answer = requests.post(url, data=form, timeout=60)
-        # An unpatched server reports health before it has loaded its providers and policies.
+        # Retry on these two errors: an unpatched MinIO reports that it is healthy before it has loaded its identity providers and
+        # policies.
         if not re.search("not initialized|None of the given policies", answer.text):
             break
         time.sleep(0.5)
@@ -1202,7 +1202,7 @@ def signs_on(url: str, how: str, **what: str) -> str:
 
 @contextlib.contextmanager
 def with_provider(site: Site) -> Iterator[Callable[..., str]]:
-    """Start a server and an OIDC provider with one key. Yield sign_on(algorithm, sign, key), which tries a token."""
+    """Start MinIO and an OIDC provider with one signing key. Yield a function that signs a token and tries to log in with it."""
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Provider) as provider:
         threading.Thread(target=provider.serve_forever, daemon=True).start()
         url = f"http://127.0.0.1:{provider.server_port}"
@@ -1345,7 +1345,7 @@ def _(site: Site) -> None:
 
 
 def checked(site: Site, size: int) -> bytes:
-    """Ask a node over the internode API to verify an object with the given block size, and return the raw response."""
+    """Call MinIO's internode API, as a peer would, to verify an object with the block size `size`. Return the raw response."""
     with as_a_node(site) as (drive, ask, client):
         client.create_bucket(Bucket="bucket")
         # Each node is its own pool, so write enough objects that one lands on the first node.
@@ -1364,7 +1364,7 @@ def _(site: Site) -> bool:
 
 @legitimate("CVE-2026-42600 the internode API verifies an object")
 def _(site: Site) -> None:
-    # The expected bytes are MessagePack for "no error, and one intact part".
+    # A valid block size must still work. The expected bytes are MessagePack for "no error, and one intact part".
     assert checked(site, 2**20) == b"\x00\x81\xa1r\x91\x01"
 
 
@@ -1400,12 +1400,12 @@ def _(site: Site) -> None:
 
 
 @pytest.mark.parametrize("name", EXPLOITS)
-def test_patched_server_blocks_the_exploit(corrected: Site, name: str) -> None:
+def test_patched_minio_blocks_each_known_exploit(corrected: Site, name: str) -> None:
     assert not EXPLOITS[name](corrected)
 
 
 @pytest.mark.parametrize("name", EXPLOITS)
-def test_exploit_works_on_the_upstream_server(upstream: Site, name: str) -> None:
+def test_each_known_exploit_succeeds_on_unpatched_minio(upstream: Site, name: str) -> None:
     """Control: an exploit that also failed on the unpatched server would prove nothing about its patch."""
     assert EXPLOITS[name](upstream)
 
@@ -1417,6 +1417,7 @@ def test_legitimate_request_succeeds_on_the_patched_server(corrected: Site, name
 
 def test_every_security_patch_has_an_exploit_test() -> None:
     names = {path.stem for path in (ROOT / "roles/minio_cluster/files/corrections").glob("*/*.txt")}
-    # Keep only the security patches, named CVE-... or SN-.... tests/meta/test_patches.py covers the others.
+    # Check only the security patches, whose names are advisory IDs (CVE-... or SN-...). tests/meta/test_patches.py checks the
+    # other patches.
     names = {name for name in names if name.startswith(("CVE-", "SN-"))}
     assert names <= {word for name in EXPLOITS for word in name.split()[:1]}

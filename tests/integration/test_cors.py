@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The bucket option cors, on real servers with and without the CORS patch."""
+"""The option `cors` of the module `bucket`, on MinIO with and without our patch that adds per-bucket CORS rules."""
 
 from __future__ import annotations
 
@@ -66,7 +66,7 @@ def test_bucket_module_sets_reorders_and_removes_cors_rules(server: Server, conv
         [{"allowed_origins": "*", "allowed_methods": ["GET", "GET"], "max_age_seconds": 0}],
     ],
 )
-def test_alternative_notations_give_the_same_cors_rules(
+def test_cors_rules_written_in_different_notations_are_treated_as_equal(
     server: Server, converge: Run, written: Any
 ) -> None:
     assert converge("bucket", {"name": server.new(), "cors": written})["bucket"]["cors"] == [READS]
@@ -120,7 +120,7 @@ def test_invalid_cors_rules_are_rejected_before_any_write(
 def test_http_501_for_get_bucket_cors_is_treated_as_no_cors_rules(
     server: Server, tmp_path: Path
 ) -> None:
-    """Upstream MinIO returns 404 here, so a proxy simulates the 501."""
+    """A proxy simulates a server that answers GetBucketCors with 501, because unpatched MinIO answers with 404."""
     name, port = server.new(), free_port()
     text = f"""events {{}} http {{ access_log off; server {{ listen 127.0.0.1:{port}; location / {{
         if ($args ~ ^cors) {{ return 501 "<Error><Code>NotImplemented</Code></Error>"; }}

@@ -91,7 +91,6 @@ def scraping(directory: Path, addresses: list[str], entry: int | None) -> Iterat
 
 @pytest.fixture(scope="module")
 def three(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[str]]:
-    """The addresses of a three-node cluster."""
     with cluster(
         tmp_path_factory.mktemp("three"),
         MINIO_PROMETHEUS_AUTH_TYPE="public",
@@ -102,7 +101,7 @@ def three(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[str]]:
 
 @pytest.fixture(scope="module")
 def measured(three: list[str], tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """The cluster behind a load balancer that picks a random node for each request."""
+    """The three-node cluster, reached through an nginx that sends each request to a random node."""
     port, upstream = free_port(), "".join(f"server {address};" for address in three)
     text = (
         f"events {{}} http {{ access_log off; upstream nodes {{ random; {upstream} }} server {{ listen 127.0.0.1:{port}; location / {{ "
@@ -155,7 +154,7 @@ def test_every_dashboard_query_returns_data_from_prometheus(prometheus: str) -> 
     )
 
 
-def test_no_series_has_gaps_when_scrapes_hit_different_nodes(prometheus: str) -> None:
+def test_no_prometheus_series_has_gaps_when_scrapes_hit_different_nodes(prometheus: str) -> None:
     asked = {
         found[0]
         for board in panels.BOARDS
@@ -176,7 +175,7 @@ def test_no_series_has_gaps_when_scrapes_hit_different_nodes(prometheus: str) ->
     assert ended == []
 
 
-def test_each_drive_has_one_series_labelled_with_its_node(prometheus: str) -> None:
+def test_each_drive_has_one_prometheus_series_labelled_with_its_node(prometheus: str) -> None:
     found = dashboards.Prometheus(prometheus).query(
         panels.expand("minio_node_drive_used_inodes@resource", EVERYTHING)
     )
@@ -199,13 +198,13 @@ def test_each_drive_has_one_series_labelled_with_its_node(prometheus: str) -> No
 def test_per_bucket_scrape_gives_the_same_dashboard_values_as_the_scrape_of_all_buckets(
     prometheus: str, title: str
 ) -> None:
-    """Compares the scrape job for one named bucket with the default job, which covers the first 100 buckets."""
+    """Prometheus can scrape bucket metrics for the first 100 buckets at once, or for one named bucket. Both must give the same values."""
     (panel,) = [panel for board in panels.BOARDS for panel in board.panels if panel.title == title]
 
     def differs() -> Iterator[str]:
         for query in panel.queries.values():
-            # Compare the counters, not their rates: the two jobs started scraping at different
-            # times.
+            # Remove rate() from the query and compare the raw counters, because the two Prometheus jobs started scraping at
+            # different times.
             both = panels.expand(re.sub(r"rate\((.+?)\[rate\]\)", r"\1", query), EVERYTHING)
             first, named = (
                 {
@@ -236,7 +235,6 @@ def test_dashboard_check_reports_a_syntax_error_and_an_unknown_metric(
 
 @pytest.mark.nightly
 def test_no_dashboard_status_panel_is_green_while_most_nodes_are_down(tmp_path: Path) -> None:
-    """tests/unit/prometheus/test_tiles.py covers more outages, with synthetic samples."""
     public = {"MINIO_PROMETHEUS_AUTH_TYPE": "public"}
     with (
         Nodes(tmp_path / "nodes", environment=public) as nodes,
@@ -275,7 +273,7 @@ PLAY = """
 def provisioned(
     directory: Path, *arguments: str, tasks: str = "main", **variables: Any
 ) -> dict[str, Any]:
-    """Run the role on localhost with its files under `directory`. Return its stats and output."""
+    """Run the role minio_grafana on localhost, with its files under `directory`. Return Ansible's statistics and output."""
     (directory / "play.yml").write_text(PLAY.replace("TASKS", tasks))
     settings = {
         "minio_grafana_install": False,
@@ -321,7 +319,7 @@ def test_existing_grafana_gets_the_data_source_and_dashboards(tmp_path: Path) ->
         "minio_grafana_prometheus_authority": authority,
     }
     for part in ("dashboards", "datasources"):
-        # Grafana's package creates these directories.
+        # Create the provisioning directories, as Grafana's package would.
         (tmp_path / "provisioning" / part).mkdir(parents=True)
     foreseen = provisioned(tmp_path, "--check", **wishes)
     assert foreseen["failures"] == 0 and not (tmp_path / "dashboards").exists(), foreseen["text"]
@@ -333,7 +331,7 @@ def test_existing_grafana_gets_the_data_source_and_dashboards(tmp_path: Path) ->
     (source,) = yaml.safe_load((tmp_path / "provisioning/datasources/minio.yml").read_text())[
         "datasources"
     ]
-    # In provisioning files, $$ is an escaped dollar sign.
+    # The password's dollar sign must be doubled, because Grafana expands $ in provisioning files.
     assert source["secureJsonData"] == {"basicAuthPassword": "pa$$s: word", "tlsCACert": authority}
     assert (source["type"], source["basicAuth"], source["basicAuthUser"]) == (
         "prometheus",
@@ -455,7 +453,7 @@ def test_role_runs_the_health_check_of_grafanas_data_source(
 
 
 class Shape(HTMLParser):
-    """Checks a page for unbalanced tags, external references and unlabelled SVG images."""
+    """An HTML parser that checks the report for unbalanced tags, external references and SVG images without a label."""
 
     def __init__(self, text: str) -> None:
         super().__init__()
@@ -504,7 +502,7 @@ def page(prometheus: str, measured: Server, tmp_path_factory: pytest.TempPathFac
         ],
     }
     assert execute("report", given, True)["changed"] is True and not path.exists()
-    # Allow any warnings: Ansible collects them per process, so they may come from other tests.
+    # Ignore warnings in the module's result: Ansible collects them per process, so they can come from other tests.
     done = execute("report", given, False)
     assert set(done) <= {"changed", "file", "invocation", "warnings"} and (
         done["changed"],

@@ -40,7 +40,7 @@ def make(target: str = "demo") -> str:
 
 
 def serves() -> bool:
-    """Return whether the last verification passed, and the object stored earlier still exists."""
+    """Return whether the demo cluster passed its last verify run, and still has the object that the test stored at the start."""
     checks = json.loads(REPORT.read_text())["checks"]
     return (
         all(check["ok"] for check in checks)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A server with LDAP users: policy attachments, service accounts, and unsupported local users."""
+"""Tests on a MinIO server that uses LDAP: policy attachments and service accounts work, and local users are rejected."""
 
 from __future__ import annotations
 
@@ -142,7 +142,7 @@ def test_export_and_prune_handle_ldap_group_names_with_special_characters(run, s
         ours = {policy.lower(), *(entry["entity"].lower() for entry in entries)}
         return [action for action, name in done if name.lower() in ours]
 
-    # DNs are case-insensitive, both in the manifest and in prune_keep.
+    # Write the groups' distinguished names in upper case: the manifest and the option prune_keep must ignore their case.
     upper = [f"ldap_group:{name.upper()}" for name in names]
     assert removed([{"entity": name, "policies": [policy]} for name in upper[1:]], upper[:1]) == []
     for check in (True, False):

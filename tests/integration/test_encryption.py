@@ -17,7 +17,7 @@ TEXT = b"what nobody may read on a drive. "
 
 
 def told(directory: Path, encryption: str, master: str = MASTER) -> dict[str, str]:
-    """Write the key file as the role does, and return the server's MINIO_KMS_* variables."""
+    """Write the encryption key file as the role minio_server does, and return the MINIO_KMS_* environment variables for MinIO."""
     tasks = [
         {
             "oracle1.minio.host": {
@@ -61,7 +61,7 @@ def readable(directory: Path, bucket: str) -> bool:
 
 
 def serve(directory: Path, **variables: str) -> Iterator[Server]:
-    """Yield one server on the existing drives, and stop it when the caller's loop ends."""
+    """Start MinIO on the drives in `directory` and yield it once. Callers use a `for` loop, after which the server is stopped."""
     process, port = start(directory, 4, **variables)
     yield Server(port, Wire(port), directory)
     process.kill()
@@ -92,8 +92,7 @@ def test_encryption_at_rest_key_can_be_recovered_from_the_master_secret(tmp_path
         write(server, "all")
     assert not readable(tmp_path, "all")
 
-    # Simulate a reinstalled host: delete its key file, which is then written again with per-bucket
-    # encryption.
+    # Simulate a reinstalled host by deleting its key file. The key that is derived again must still decrypt the old objects.
     key.unlink()
     for server in serve(tmp_path, **told(tmp_path, "buckets")):
         assert read(server, "before") == read(server, "all") == TEXT * 10_000

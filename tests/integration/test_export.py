@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""manifest_info exports a manifest that applies without changes, and can clone the cluster."""
+"""The module manifest_info exports a manifest that changes nothing on the same cluster, and recreates its configuration on an empty one."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def server(tmp_path_factory, second):
 
 @pytest.fixture(scope="module")
 def populated(server):
-    """Create buckets in every state of every sub-resource, and identities of every kind."""
+    """Create buckets that cover every tested value of every bucket setting, and IAM resources of every kind."""
     for states in STATES.values():
         for state in states:
             execute(
@@ -135,7 +135,7 @@ def test_exported_manifest_is_the_same_with_bulk_and_individual_requests(
 
 
 def test_export_fails_if_ansible_would_mask_part_of_a_policy_as_a_secret(run, server):
-    """Ansible replaces the caller's secret key with asterisks wherever it occurs in the result."""
+    """Ansible replaces the task's secret key with asterisks anywhere in the result, which would corrupt a policy that contains the same text."""
     word, kinds = "common-word", {"kinds": ["policies"]}
     policy = {
         "Statement": {
@@ -163,7 +163,7 @@ def test_export_fails_if_ansible_would_mask_part_of_a_policy_as_a_secret(run, se
     )
 
 
-def test_a_changed_built_in_policy_is_exported(run, server):
+def test_export_includes_a_built_in_minio_policy_that_was_modified(run, server):
     run("policy", {"name": "diagnostics", "policy": READ})
     assert "diagnostics" in [
         entry["name"]
@@ -176,7 +176,7 @@ def test_applying_an_export_to_an_empty_cluster_clones_the_original(
     run, server, populated, tmp_path
 ):
     manifest = run("manifest_info", {})["manifest"]
-    # The export lacks the tiers' credentials, so drop the tiers and the buckets that use them.
+    # An export has no credentials for remote tiers, so remove the tiers and the buckets that use them before applying it.
     manifest["buckets"] = [
         entry for entry in manifest["buckets"] if "transition_tier" not in json.dumps(entry)
     ]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The `buckets` shorthand for permissions: what each access level allows, and its generated policy."""
+"""The manifest's `buckets` option, which grants an account access such as read-only: what each level allows, and the policy that it generates."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ ALLOWED = {
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory):
-    """A dedicated server, because prune would remove the objects of other tests."""
+    """A server for this file only, because its tests use the option `prune`, which would delete the resources of other tests."""
     with running(tmp_path_factory.mktemp("grants")) as started:
         buckets = [{"name": name, "object_lock": True} for name in ("data", "other")]
         converger(runner(started))("apply", {"manifest": {"buckets": buckets}})
@@ -37,7 +37,7 @@ def manifest(**kinds):
 
 
 def allowed(server, account: str, bucket: str, folder: str) -> set[str]:
-    """Return the names of the requests that the account may make under a prefix."""
+    """Try each kind of S3 request under a prefix, and return the names of those that the account is allowed to make."""
     s3, place = server.boto3(account, SECRET), {"Bucket": bucket, "Key": f"{folder}object"}
     version = server.boto3().put_object(**place, Body=b"x")["VersionId"]
     requests = {
@@ -80,7 +80,7 @@ def test_each_bucket_access_level_allows_only_the_intended_s3_operations(converg
 
 @pytest.mark.parametrize("request_name", ["put", "put with version", "copy", "copy with version"])
 def test_append_only_account_cannot_replace_an_object_version(converge, server, request_name):
-    """The bucket has versioning, but no retention."""
+    """The bucket is versioned but has no object lock, so only the account's policy protects the version."""
     converge("apply", manifest(users=[{"name": "appends", "buckets": {"data": "append-only"}}]))
     s3, place = server.boto3("appends", SECRET), {"Bucket": "data", "Key": server.new("backup")}
     version = s3.put_object(**place, Body=b"kept", Metadata={"a": "kept"})["VersionId"]
@@ -115,7 +115,7 @@ def test_removing_a_users_bucket_access_keeps_the_users_other_policies(converge,
     assert "buckets-user-changing" in [policy["name"] for policy in exported["policies"]]
 
 
-def test_buckets_option_grants_access_for_groups_policies_and_service_accounts(converge, server):
+def test_bucket_access_levels_also_work_for_groups_policies_and_service_accounts(converge, server):
     short = manifest(
         policies=[{"name": "drop", "buckets": {"data/drop": "write-only"}}],
         users=[{"name": "member", "policies": ["drop"]}],

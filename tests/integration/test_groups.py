@@ -108,7 +108,7 @@ def test_iam_group_can_exist_without_members(converge, server):
     assert group_of(server, name) == {"members": [], "status": "enabled", "policy": ""}
 
 
-def test_disabled_group_keeps_its_policies_although_the_server_hides_them(
+def test_disabled_group_keeps_its_policies_although_minio_does_not_report_them(
     run, converge, server, people
 ):
     name = server.new("group")
@@ -170,7 +170,7 @@ def test_group_members_get_the_groups_permissions(run, server, people):
 
 
 def test_groups_and_their_policy_attachments_can_be_listed(run, server, people):
-    """manifest_info exports from these lists, so they must include disabled groups and groups without policies."""
+    """The module manifest_info relies on these listings, so they must include disabled groups and groups without policies."""
     from ansible_collections.oracle1.minio.plugins.module_utils._api.client import (
         Client,
         Connection,
@@ -400,8 +400,10 @@ WISHES = st.one_of(
     suppress_health_check=list(HealthCheck),
 )
 @given(wishes=st.lists(WISHES, min_size=3, max_size=5))
-def test_random_task_sequence_changes_only_the_requested_attachments(run, server, people, wishes):
-    """A model tracks the policies of each user and group. The server must match it after each task."""
+def test_random_task_sequence_changes_only_the_requested_policy_attachments(
+    run, server, people, wishes
+):
+    """The test tracks which policies each user and group should have, and compares that with the server after each task."""
     model: dict[str, set[str]] = {}
     for name in PEOPLE:
         run("policy_attachment", {"entity": f"user:{name}", "state": "absent"})

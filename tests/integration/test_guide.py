@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run the examples from the guides verbatim, where they need only a server and no hosts."""
+"""Run those examples from the guides that need only a MinIO server and no SSH hosts, exactly as written."""
 
 from __future__ import annotations
 

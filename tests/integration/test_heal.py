@@ -70,7 +70,7 @@ def test_heal_restores_an_object_that_is_missing_on_one_drive(run, server, bucke
 
 @pytest.mark.parametrize("for_good", [False, True], ids=["blocked once", "blocked permanently"])
 def test_failed_heal_of_an_object_is_retried(run, server, bucket, for_good):
-    """A file blocks the object's directory, either permanently or only during the first attempt."""
+    """The test makes healing fail by putting a file where the object's directory belongs, permanently or for the first attempt only."""
     lost = on_drive(server, 1, bucket, "b")
     shutil.rmtree(lost)
     lost.write_text("in the way")
@@ -112,7 +112,7 @@ def test_heal_with_a_prefix_skips_other_objects(run, server, bucket):
 def test_cluster_wide_heal_restores_a_bucket_that_is_missing_on_one_drive(run, server, bucket):
     shutil.rmtree(server.directory / "drive4" / bucket)
     result = run("heal", {})
-    # The count includes the bucket itself and its three objects.
+    # Expect at least four healed items: the bucket and its three objects.
     assert (
         result["changed"] is True
         and result["heal"]["healed"] >= 4
@@ -123,7 +123,7 @@ def test_cluster_wide_heal_restores_a_bucket_that_is_missing_on_one_drive(run, s
 
 @pytest.mark.parametrize("dry_run", [True, False])
 def test_heal_removes_an_object_that_has_lost_read_quorum(run, server, bucket, dry_run):
-    """MinIO removes such an object even in a dry run, as the documentation of the module heal warns."""
+    """MinIO deletes an object without read quorum even in a dry run. The documentation of the module `heal` warns of this."""
     for number in (1, 2, 3):
         shutil.rmtree(on_drive(server, number, bucket, "b"))
     result = run("heal", {"bucket": bucket, "dry_run": dry_run})
@@ -133,7 +133,7 @@ def test_heal_removes_an_object_that_has_lost_read_quorum(run, server, bucket, d
 
 @pytest.fixture(scope="module")
 def left(tmp_path_factory):
-    """A server with more objects than MinIO buffers heal results for, to test abandoned heals."""
+    """A server with more than 1000 objects. A heal of them stalls if nobody reads its results, which lets tests leave one running."""
     with running(tmp_path_factory.mktemp("left")) as server:
         s3 = server.boto3()
         s3.create_bucket(Bucket="many")
@@ -149,7 +149,7 @@ def left(tmp_path_factory):
 
 
 def leave(server, **wish):
-    """Start a heal and abandon it. It stalls after 1000 unread results."""
+    """Start a heal and never read its results. MinIO then keeps it running, stalled after 1000 objects."""
     assert runner(server)("heal", {"wait": False, **wish})["heal"]["state"] == "running"
     time.sleep(1)
 
@@ -213,7 +213,7 @@ def test_heal_fails_if_the_server_scans_nothing_under_the_prefix(run, server, bu
 
 
 def test_healing_accepts_bucket_names_as_a_comma_separated_string(server, tmp_path):
-    """An AWX survey (a job's input form) passes a list as one string."""
+    """AWX's launch form (survey) passes a list of buckets as one string."""
     names = [server.new(), server.new()]
     for name in names:
         server.boto3().create_bucket(Bucket=name)
@@ -289,7 +289,7 @@ def fill(s3):
 
 
 def replace_first(server, prepared):
-    """Replace the first drive with an empty one. If `prepared`, it has the bucket's directory."""
+    """Replace the first drive with an empty one. If `prepared` is true, create the bucket's directory on it."""
     new = server.directory / "new"
     (new / "kept" if prepared else new).mkdir(parents=True)
     (server.directory / "drive1").rename(server.directory / "old")
@@ -319,7 +319,8 @@ def test_unpatched_server_reports_no_such_bucket_if_a_new_drive_lacks_its_direct
             s3 = clients[server.directory]
             fill(s3)
             replace_first(server, server is prepared)
-            # The server checks its drives once a second. Until then it still reads the new drive.
+            # List the bucket at once. MinIO checks its drives only once a second, so it has not yet noticed that this drive is
+            # empty.
             found[server.directory] = {listed(s3)}
         deadline = time.monotonic() + 60
         while any(len(list(directory.glob("drive1/kept/*/xl.meta"))) < 20 for directory in clients):

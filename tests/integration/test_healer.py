@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""minio-healer, one process per node, next to three unpatched servers without a repair journal."""
+"""Tests of minio-healer, the service that repairs missed writes on MinIO builds that cannot do so themselves. Each of three nodes runs one."""
 
 from __future__ import annotations
 
@@ -156,8 +156,8 @@ def test_healing_rewrites_bucket_settings_only_if_a_drive_has_an_outdated_copy(n
         **dict(zip(("access_key", "secret_key"), ROOT_USER)),
     }
     results = [execute("heal_bucket_settings", params, check) for check in (True, False, False)]
-    # Ignore the test setup's bucket "probe". It is created while the nodes connect, so it may need
-    # a repair too.
+    # Ignore repairs of the bucket "probe". The test setup creates it while the nodes are still connecting, so it may be
+    # incomplete.
     repaired = [[name for name in result["repaired"] if name != "probe"] for result in results]
     assert repaired == [[changed[1:]], [changed[1:]], []] and not results[-1]["repaired"]
     assert [result["problems"] for result in results] == [[]] * 3
@@ -184,7 +184,7 @@ def work(service: healer.Healer, done, seconds: float = 90) -> bool:
     return eventually(lambda: service.step() or done(), seconds)
 
 
-def test_rate_limited_scrub_for_bit_rot_resumes_after_a_restart(nodes, scrubber):
+def test_rate_limited_bit_rot_scan_resumes_after_a_restart(nodes, scrubber):
     first, last = nodes.bucket(), nodes.bucket()
     parts = []
     for bucket in (first, last):
@@ -221,7 +221,8 @@ def test_object_that_cannot_be_healed_is_reported_until_healing_succeeds(nodes, 
 @pytest.mark.nightly
 def test_healing_service_does_not_abort_a_heal_that_an_operator_started(nodes, scrubber):
     bucket = nodes.bucket()
-    # Create more results than MinIO buffers, so the operator's heal stalls and stays active.
+    # Create over 1000 objects. A heal then stalls until somebody reads its results, so the simulated operator's heal stays
+    # active.
     for number in range(1010):
         must(nodes.put(1, f"{bucket}/{number}", b""))
     node = Node(url(nodes, 1))
@@ -235,7 +236,9 @@ def test_healing_service_does_not_abort_a_heal_that_an_operator_started(nodes, s
     assert set(scrubber.state.unscrubbed) >= {bucket[1:], "probe"}
 
 
-def test_throttled_scrub_reads_heal_results_before_the_server_discards_them(nodes, scrubber):
+def test_rate_limited_bit_rot_scan_polls_its_heal_results_before_minio_discards_them(
+    nodes, scrubber
+):
     bucket = nodes.bucket()
     must(nodes.put(1, f"{bucket}/object", b"content"))
     scrubber.settings.scrub_mib_per_second = 0.001

@@ -89,8 +89,10 @@ def unpatched_server(tmp_path):
         yield started
 
 
-def test_added_deny_statement_stops_a_bulk_delete_from_reaching_another_bucket(unpatched_server):
-    """On an unpatched server, a key with ../ deletes an object in another bucket, unless the module adds its Deny statement."""
+def test_deny_statement_that_the_module_adds_stops_a_bulk_delete_from_reaching_another_bucket(
+    unpatched_server,
+):
+    """On unpatched MinIO, a bulk delete of a key with ../ reaches another bucket. The module `policy` prevents this by adding a Deny statement."""
     server, run = unpatched_server, runner(unpatched_server)
     mine, other = server.new("bucket"), server.new("bucket")
     run("bucket", {"name": mine, "versioning": "enabled"})
@@ -120,7 +122,7 @@ def test_added_deny_statement_stops_a_bulk_delete_from_reaching_another_bucket(u
     clients = [server.boto3(user, SECRET), server.boto3("of-the-root", SECRET)]
 
     def reaches(client) -> bool:
-        """Return whether a bulk delete in `mine` removes an object in `other`."""
+        """Try a bulk delete with a ../ key, and return whether it removed an object from a bucket that the client must not access."""
         server.boto3().put_object(Bucket=other, Key="kept", Body=b"1")
         client.put_object(Bucket=mine, Key="a..b/c", Body=b"1")
         client.delete_objects(
@@ -143,7 +145,7 @@ def test_added_deny_statement_stops_a_bulk_delete_from_reaching_another_bucket(u
     assert f"user:{user}" not in check_accounts(admin)["detail"]
 
 
-# The Deny statement that collection 1.0.0 added to every policy, to block an exploit.
+# The Deny statement that version 1.0.0 of this collection added to every IAM policy, to block an exploit of unpatched MinIO.
 OLD_GUARD = {
     "Effect": "Deny",
     "Action": ["s3:*"],
@@ -152,7 +154,7 @@ OLD_GUARD = {
 
 
 def test_replication_headers_require_an_explicit_replicate_object_permission(run, server):
-    """s3:* is not enough: these headers can set an object's modification time or replace a version."""
+    """A policy with s3:* must not allow replication headers, because they can forge an object's modification time or replace a version."""
     bucket, policy, user = server.new(), server.new("policy"), server.new("user")
     everything = document("s3:*", resource=[f"arn:aws:s3:::{bucket}", f"arn:aws:s3:::{bucket}/*"])
     named = document("s3:*", "s3:ReplicateObject", resource=f"arn:aws:s3:::{bucket}/*")
@@ -174,7 +176,7 @@ def test_replication_headers_require_an_explicit_replicate_object_permission(run
 
 
 @pytest.mark.parametrize(("policy", "changed"), [(document("s3:*"), True), (READ, False)])
-def test_deny_statement_added_by_release_1_0_0_is_replaced_only_by_a_stricter_one(
+def test_deny_statement_that_collection_1_0_0_added_to_policies_is_replaced_only_by_a_stricter_one(
     converge, run, server, policy, changed
 ):
     name, account = server.new("policy"), {"account_access_key": server.new("key")}
@@ -188,7 +190,7 @@ def test_deny_statement_added_by_release_1_0_0_is_replaced_only_by_a_stricter_on
     assert converge("service_account", {**account, "description": "new"})["changed"]
     for module, who in (("policy", {"name": name}), ("service_account", account)):
         assert converge(module, {**who, "policy": policy})["changed"] is changed
-        # Passing a policy that already contains the Deny statements that the module adds is not a change.
+        # The module must report no change for a policy that already contains the Deny statements that it would add.
         assert not run(module, {**who, "policy": old["policy"]})["changed"]
         assert converge(module, {**who, "policy": policy, "guard": False})["changed"]
 
@@ -205,7 +207,6 @@ def test_policy_module_creates_and_removes_a_policy(converge, run, server):
 
 
 def test_iam_policy_with_a_principal_is_rejected(run, server):
-    """Tests one invalid policy against a real server. tests/unit/engine/test_refusals.py covers the others."""
     name = server.new("policy")
     for check in (True, False):
         result = run(
@@ -235,7 +236,7 @@ def test_iam_user_reaches_the_desired_state_from_any_initial_state(converge, run
 
 
 def test_policies_of_a_disabled_user_cannot_be_changed(converge, run, server):
-    """MinIO treats a disabled user as missing, and the module never enables a user temporarily."""
+    """MinIO rejects policy changes for a disabled user. The module must fail instead of enabling the user temporarily."""
     name = server.new("user")
     run(
         "user",
@@ -324,7 +325,7 @@ def test_service_account_module_creates_and_removes_an_account(converge, parent,
 
 
 def test_service_account_keeps_its_inline_policy_when_other_options_change(run, server, parent):
-    """An update that omitted the policy would give the account all permissions of its parent user."""
+    """MinIO gives a service account all permissions of its parent user if an update omits the policy, so the module must resend it."""
     key = {"account_access_key": "narrow", "account_secret_key": SECRET, "user": parent}
     run("service_account", {**key, "policy": READ})
     for change in (
@@ -375,7 +376,7 @@ def test_service_account_belongs_to_the_caller_if_no_parent_user_is_given(conver
 def test_service_account_can_be_created_even_if_its_parent_user_cannot_be_looked_up(
     converge, run, parent
 ):
-    """Neither parent can be looked up: root is not an IAM user, and the caller lacks admin:GetUser."""
+    """Covers two parent users that the module cannot look up: root, which is no IAM user, and a caller without admin:GetUser."""
     few = {
         "Statement": {
             "Effect": "Allow",
@@ -430,9 +431,7 @@ def test_invalid_service_account_options_are_rejected(run, server, parent):
 
 
 def test_check_mode_predicts_tasks_that_depend_on_earlier_tasks(run, server, monkeypatch):
-    """A task refers to an object that an earlier task creates, or removes a policy that it
-    detaches.
-    """
+    """In check mode, a task must not fail just because an earlier task has not really created a user or detached a policy."""
     policy, user, group = server.new("policy"), server.new("user"), server.new("group")
     make = [
         ("policy", {"name": policy, "policy": READ}),

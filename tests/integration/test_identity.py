@@ -166,7 +166,7 @@ def test_openid_module_reports_that_a_restart_is_needed_until_the_server_restart
 
 
 def test_stored_ldap_bind_password_is_overwritten_only_on_request(run, server, directory):
-    """The directory rejects a wrong password, which proves that the password was sent."""
+    """To see whether the module sent the password, the test uses a wrong one: the LDAP server then rejects it."""
     run("ldap", {"state": "absent"})
     run("ldap", directory.wish)
     wrong = {**directory.wish, "lookup_bind_password": "another-secret"}

@@ -87,7 +87,7 @@ def test_cluster_info_lists_the_same_pools_tiers_and_buckets_as_the_mc_client(ru
     assert info["healing"]["drives"] == [] and info["rebalance"]["state"] == "none"
 
 
-def test_bucket_usage_comes_from_the_last_scanner_cycle(tmp_path):
+def test_cluster_info_reports_bucket_usage_as_of_minios_last_data_scan(tmp_path):
     with running(
         tmp_path / "scanned", MINIO_SCANNER_CYCLE="1s", MINIO_SCANNER_SPEED="fastest"
     ) as server:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A failed or aborted write leaves either the old object or the new one. integrity.py explains @fixed_by."""
+"""Regression tests of our MinIO patches: a failed or aborted write leaves either the old object or the new one."""
 
 from __future__ import annotations
 
@@ -77,7 +77,8 @@ def test_overwrite_that_fails_for_lack_of_write_quorum_leaves_the_old_object_int
     changed = []
     for good, key in keys.items():
         must(nodes.put(1, key, b"old"))
-        # Make the write fail on the other drives: a directory blocks their backup of xl.meta.
+        # Make the write fail on all drives but one: put a directory where MinIO must write its backup of the object's metadata
+        # file.
         for node in set(nodes.all) - {good}:
             for data in data_directories(nodes.file(node, key)):
                 (data / "xl.meta.bkp/obstacle").mkdir(parents=True)
@@ -104,7 +105,7 @@ def test_unacknowledged_overwrite_on_a_single_drive_does_not_hide_the_object(nod
 
 
 def interrupt_overwrite(nodes: Nodes, key: str) -> None:
-    """Simulate an overwrite that reached only node 1, which keeps the old xl.meta as a backup."""
+    """Simulate an overwrite that reached only node 1. That node then has the new metadata file (xl.meta) and a backup of the old one."""
     saved = nodes.directory / "saved"
     shutil.copytree(nodes.file(1, key), saved)
     with missed(nodes, key, 2, 3):
@@ -121,7 +122,7 @@ def interrupt_overwrite(nodes: Nodes, key: str) -> None:
 def test_interrupted_overwrite_is_rolled_back_if_all_three_drives_disagree(
     nodes: Nodes, older: bool
 ) -> None:
-    """GET finds no read quorum at first, so it may return 503 until the rollback is done."""
+    """GET may return 503 until MinIO has undone the incomplete overwrite. It must then return the last acknowledged content."""
     key = f"{nodes.bucket()}/key"
     if older:
         must(nodes.put(1, key, b"older"))

@@ -31,7 +31,7 @@ def encoded(data: bytes) -> str:
 
 
 class Keycloak(ThreadingHTTPServer):
-    """A mock Keycloak that signs tokens for any user. Its admin API knows only the user `stays`."""
+    """A mock Keycloak that signs tokens for any user. Its admin API reports every user as deleted, except the one named `stays`."""
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), Handler)
@@ -103,7 +103,7 @@ def create_key(nodes: Nodes, name: str, keys, headers=None, **more: str) -> None
 def test_minio_deletes_only_the_access_keys_of_users_removed_from_keycloak(
     nodes: Nodes, keycloak: Keycloak
 ) -> None:
-    """The keys of a local user and of a user of a second, generic OIDC provider must stay."""
+    """MinIO must keep the access keys of a local user, and of a user from another OIDC provider."""
     provider = {
         "CONFIG_URL": f"{keycloak.url}/discovery",
         "CLIENT_ID": "minio",
@@ -126,8 +126,8 @@ def test_minio_deletes_only_the_access_keys_of_users_removed_from_keycloak(
     def status(node: int, name: str) -> int:
         return nodes.request(node, "GET", "/probe", keys=(name, SECRET)).status
 
-    # Make the key cleanup run every 2 s. An unpatched server ignores this variable, and cleans up 5
-    # to 15 minutes after startup.
+    # Make MinIO look for deleted Keycloak users every 2 s. Unpatched MinIO ignores this variable, and first looks 5 to 15 minutes
+    # after startup.
     restart(nodes, _MINIO_IAM_REFRESH_INTERVAL="2s")
     assert eventually(lambda: all(status(node, "key-of-left") != 200 for node in nodes.all), 1000)
     kept = ("local", "key-of-local", "key-of-stays", "key-of-guest")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests of listings, nested keys (both "a" and "a/b") and bucket existence. integrity.py explains @fixed_by."""
+"""Regression tests of our MinIO patches for listings, for nested keys (both "a" and "a/b"), and for bucket creation and deletion."""
 
 from __future__ import annotations
 
@@ -35,7 +35,8 @@ EXPIRE_TAGGED = (
     b"<ExpiredObjectAllVersions>true</ExpiredObjectAllVersions></Expiration></Rule>"
     b"</LifecycleConfiguration>"
 )
-# Keys named like MinIO's data directories (UUIDs), and keys that sort between "a" and "a/".
+# Object keys that could confuse a listing: some look like MinIO's internal data directories (UUIDs), and some sort between "a"
+# and "a/".
 LIKE_DATA = [f"a/{uuid.UUID(int=1)}", f"a/{uuid.UUID(int=2)}/x", f"a/{'f' * 32}"]
 NESTED = sorted(["a", "a-1", "a-1/z", "a.txt", "a/b", "a/b/c", "a/d/e", "a0", "b", *LIKE_DATA])
 
@@ -113,7 +114,8 @@ def test_listing_returns_503_if_one_drive_is_offline_and_the_other_two_disagree(
     assert nodes.list(2, buckets["deleted"], delimiter="/").status == 503
     assert listed(nodes, buckets["equal"], delimiter="/") == ["dir/"]
     assert listed(nodes, late, prefix="1") == [str(number) for number in range(10, 20)]
-    # MinIO caches a listing from page two on. A failed listing must not be cached as complete.
+    # Repeat the listing in small pages, which MinIO serves from a cache. The cache must not turn the error into a truncated
+    # listing.
     for size in (3, 16):
         assert listed(nodes, late, size)[-1] == "SlowDownRead"
 
@@ -314,7 +316,7 @@ def test_lifecycle_expiry_of_an_object_keeps_objects_that_have_its_key_as_prefix
 @pytest.mark.nightly
 @fixed_by("expire-exact-key", environment=NO_SCANNER)
 def test_lifecycle_expiry_keeps_a_version_written_after_the_expiry_was_queued(nodes: Nodes) -> None:
-    """An open download locks the object, so the expiry and the new PUT both wait for it."""
+    """The test keeps a download open, which locks the object. The lifecycle expiry and a new PUT then both queue for that lock."""
     bucket, body = nodes.bucket(versioned=True), bytes(16 << 20)
     keys = [f"{bucket}/{number}" for number in range(10)]
     for key in keys:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Objects stay consistent during and after single-node outages. integrity.py explains @fixed_by."""
+"""Regression tests of our MinIO patches: objects stay consistent during and after the outage of one node."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from nodes import LEGAL_HOLD, PROBE, TAGS, Nodes, Response, must, until
 
 
 def protect(nodes: Nodes, key: str, version: str) -> dict[str, tuple[str, str]]:
-    """Set tags, legal hold and retention. Return the expected XML element and value for each."""
+    """Set tags, a legal hold and retention on an object. Return the XML element and value that a read of each should show."""
     date = (datetime.now(timezone.utc) + timedelta(days=1)).strftime("%Y-%m-%dT%H:%M:%SZ")
     retention = (
         f"<Retention><Mode>COMPLIANCE</Mode><RetainUntilDate>{date}</RetainUntilDate></Retention>"
@@ -64,7 +64,7 @@ def test_heal_updates_a_drive_that_has_outdated_object_lock_and_tags(nodes: Node
 @fixed_by("multipart-parts-by-majority")
 def test_multipart_upload_ignores_an_outdated_copy_of_a_part_on_one_drive(nodes: Nodes) -> None:
     bucket, old, new = nodes.bucket(), os.urandom(1 << 20), os.urandom(1 << 20)
-    # Use several keys, because the key determines which drive stores the parity shard.
+    # Upload several objects, so that the parity shard lands on different drives: MinIO picks that drive from the object's key.
     uploads = {key: nodes.begin_upload(1, key) for key in (f"{bucket}/{n}" for n in range(6))}
     for key, upload in uploads.items():
         must(nodes.upload_part(1, key, upload, 1, old))
@@ -103,9 +103,10 @@ def test_multipart_upload_that_spans_a_rolling_restart_ends_with_full_redundancy
 def test_multipart_upload_completes_although_two_nodes_go_down_one_after_the_other(
     nodes: Nodes,
 ) -> None:
-    """Node 1 is down during the upload. Its healed shards are needed when node 2 goes down."""
+    """Node 1 misses the upload of the parts. It must get them by healing, because they are needed once node 2 goes down."""
     bucket = nodes.bucket()
-    # Several keys put the parity shard on different drives. The last part may be small or empty.
+    # The two parts of each upload. The second part's size varies, down to empty. The different keys also spread the parity over
+    # all drives.
     contents = {
         f"{bucket}/{size}": [os.urandom((5 << 20) + 7), os.urandom(size)]
         for size in (0, 1, 1000, 1 << 20, (1 << 20) + 1)
@@ -177,7 +178,7 @@ def test_version_is_not_deleted_while_two_drives_disagree_on_its_legal_hold(node
 
 
 def serves_everything(nodes: Nodes, bucket: str, turn: int) -> None:
-    """Check each type of request on the two running nodes. `turn` counts the outages from 1."""
+    """Assert that each type of S3 request succeeds on the two running nodes. `turn` is the number of the current outage, from 1."""
     one, other = nodes.processes
     kept, gone, now = f"{bucket}/kept", f"{bucket}/gone{turn}", b"%d" % turn
 
@@ -235,7 +236,7 @@ def test_common_s3_requests_succeed_while_any_one_node_is_down(nodes: Nodes) -> 
 @pytest.mark.nightly
 @fixed_by("connect-all-drives")
 def test_first_write_through_a_restarted_node_reaches_all_drives(nodes: Nodes) -> None:
-    """Node names determine which peer opens a connection, so the test restarts each node."""
+    """The test restarts each node in turn, because nodes reconnect differently depending on the order of their names."""
     bucket = nodes.bucket()
     for away in nodes.all * 2:
         key = f"{bucket}/{os.urandom(4).hex()}"
@@ -252,7 +253,7 @@ def test_first_write_through_a_restarted_node_reaches_all_drives(nodes: Nodes) -
 def test_write_lock_held_by_a_killed_node_is_released_within_30_seconds(
     nodes: Nodes, restarted: bool
 ) -> None:
-    """Unpatched MinIO keeps the lock for one to two minutes."""
+    """Unpatched MinIO keeps a dead node's lock for one to two minutes."""
     key = f"{nodes.bucket()}/key"
     # Take the object's write lock: a conditional PUT holds it until its body has arrived.
     with nodes.send(1, "PUT", key, None, {"If-None-Match": "*"}, b"never whole", only=1):
@@ -268,7 +269,7 @@ def test_write_lock_held_by_a_killed_node_is_released_within_30_seconds(
 def test_node_that_resumes_after_a_freeze_releases_the_locks_of_timed_out_requests(
     nodes: Nodes,
 ) -> None:
-    """Unpatched MinIO keeps the locks for 1 to 2 minutes. They block keys if another node fails."""
+    """Unpatched MinIO keeps such orphaned locks for one to two minutes. If another node fails in that time, the locked objects are unavailable."""
     bucket, thawed = nodes.bucket(), threading.Event()
 
     def write(node: int) -> None:

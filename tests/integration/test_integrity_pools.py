@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""In a cluster with several pools, each object is stored in only one. integrity.py explains @fixed_by."""
+"""Regression test of a MinIO patch: in a cluster with several pools, each object is stored in only one pool."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from nodes import Nodes, must
 def test_conditional_put_finds_the_existing_object_in_a_cluster_with_two_pools(
     nodes: Nodes,
 ) -> None:
-    """Unpatched MinIO picks a random pool for each write, so the test repeats the writes."""
+    """The test repeats the PUT, because unpatched MinIO picks a random pool each time and could pass by chance."""
     bucket = nodes.bucket()
     key = f"{bucket}/key"
     etag = must(nodes.put(1, key, b"first")).etag

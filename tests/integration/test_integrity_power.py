@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Acknowledged writes survive a power loss on all hosts. Needs root. integrity.py explains @fixed_by.
+"""Regression tests of our MinIO patches: acknowledged writes survive a power loss on all hosts. They must run as root.
 
 Each drive is an XFS image file. To simulate power loss, XFS is shut down without flushing its log.
 """
@@ -31,7 +31,8 @@ def mount(nodes: Nodes) -> None:
 def unmount(nodes: Nodes) -> None:
     nodes.kill(*nodes.processes)
     for drive in map(nodes.drive, nodes.all):
-        # Read /proc/mounts, because stat() on the mount point fails after an XFS shutdown.
+        # Check /proc/mounts to see if the drive is mounted, because stat() fails on an XFS file system after a simulated power
+        # loss.
         if f" {drive} " in Path("/proc/mounts").read_text():
             subprocess.run(["umount", drive], check=True)
 
@@ -72,7 +73,7 @@ def lose_power(nodes: Nodes, xfs_io: str) -> None:
 
 @fixed_by("sync-before-answer", own=True)
 def test_last_acknowledged_change_survives_power_loss(nodes: Nodes) -> None:
-    """Cut the power after each change, because a later fsync would flush earlier changes too."""
+    """The test cuts the power after every single change, because the fsync of a later change would hide a missing fsync."""
     plain, locked, empty = nodes.bucket(), nodes.bucket(locked=True), nodes.bucket()
     key, held, parts = f"{plain}/deep/below/key", f"{locked}/key", f"{plain}/parts"
     bulk = b"<Delete><Object><Key>parts</Key></Object></Delete>"
@@ -130,14 +131,14 @@ def test_last_acknowledged_change_survives_power_loss(nodes: Nodes) -> None:
 def test_bucket_deleted_during_a_drive_failure_is_removed_from_that_drive_after_recovery(
     nodes: Nodes,
 ) -> None:
-    """MinIO on node 3 keeps running after its file system fails, so the drive looks online."""
+    """The test breaks the file system of node 3 but leaves MinIO running there, so the other nodes consider that drive online."""
     bucket, drive = nodes.bucket(), nodes.drive(3)
     with on_xfs(nodes):
         nodes.await_repairs()
         subprocess.run([program("xfsprogs", "xfs_io"), "-x", "-c", "shutdown", drive], check=True)
         must(nodes.delete(1, bucket))
-        # Wait for a repair attempt: a buggy server would mistake the failed drive's I/O errors for
-        # a successful delete.
+        # Give MinIO time to try the delete on the failed drive. A buggy server would take the I/O error for success and never
+        # retry.
         time.sleep(3)
         nodes.kill(3)
         subprocess.run(["umount", drive], check=True)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""MinIO restores redundancy by itself after an outage, and heals correctly. integrity.py explains @fixed_by."""
+"""Regression tests of our MinIO patches: after an outage, MinIO heals the missed writes correctly and by itself."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from drives import differing, missed
 from integrity import fixed_by, unpatched
 from nodes import Nodes, SetupError, must, until
 
-# Time limit in seconds for healing 300 missed changes after a node returns.
+# Seconds within which MinIO must have healed the 300 changes that a node missed while it was down.
 PROMISE = 60
 INLINE_BLOCK = "MINIO_STORAGE_CLASS_INLINE_BLOCK"
 JOURNAL = "/.minio.sys/repair"
@@ -29,7 +29,7 @@ def delete_many(nodes: Nodes, bucket: str, names: Iterable[str]) -> None:
 
 
 def miss_changes(nodes: Nodes, bucket: str, count: int = 100) -> dict[str, bytes | None]:
-    """Kill node 1, then create, overwrite and delete `count` keys each. Return their contents."""
+    """Kill node 1, then create, overwrite and delete `count` objects each, so that it misses them. Return each key's expected content."""
     created, replaced, deleted = (
         [f"prefix/{kind}{number}" for number in range(count)]
         for kind in ("created", "replaced", "deleted")
@@ -48,7 +48,7 @@ def miss_changes(nodes: Nodes, bucket: str, count: int = 100) -> dict[str, bytes
 
 
 def assert_repaired(nodes: Nodes, bucket: str, held: dict[str, bytes | None]) -> None:
-    """Check that the drives match once no repair is pending, and that node 3 can then fail."""
+    """Assert that all drives are identical once MinIO reports no pending repair, and that the objects are readable without node 3."""
     deadline = time.monotonic() + PROMISE
     while True:
         reported = all(nodes.pending(node) == 0 for node in nodes.all)
@@ -87,7 +87,7 @@ def test_300_changes_that_a_node_missed_are_healed_within_a_minute_of_its_return
 @pytest.mark.nightly
 @pytest.mark.parametrize("fate", ["stopped", "killed", "killed-while-repairing", "journal-lost"])
 @fixed_by("repair-journal", own=True)
-def test_missed_writes_are_healed_even_if_the_node_that_accepted_them_restarts(
+def test_writes_that_a_node_missed_are_healed_even_if_the_node_that_accepted_them_restarts(
     nodes: Nodes, fate: str
 ) -> None:
     bucket = nodes.bucket()
@@ -105,7 +105,9 @@ def test_missed_writes_are_healed_even_if_the_node_that_accepted_them_restarts(
 
 @pytest.mark.nightly
 @fixed_by("repair-journal", environment={"_MINIO_REPAIR_LIMIT": "50"})
-def test_missed_writes_are_healed_even_if_the_repair_queue_overflows(nodes: Nodes) -> None:
+def test_writes_that_a_node_missed_are_healed_even_if_the_repair_queue_overflows(
+    nodes: Nodes,
+) -> None:
     bucket = nodes.bucket()
     held = miss_changes(nodes, bucket)
     nodes.start(1, wait=False)
@@ -113,7 +115,7 @@ def test_missed_writes_are_healed_even_if_the_repair_queue_overflows(nodes: Node
 
 
 @fixed_by("repair-journal")
-def test_health_endpoints_report_pending_repairs(nodes: Nodes) -> None:
+def test_minio_health_endpoints_report_missed_writes_that_are_not_healed_yet(nodes: Nodes) -> None:
     def may_stop(node: int) -> int:
         return nodes.get(node, "/minio/health/cluster", maintenance="true").status
 
@@ -139,7 +141,7 @@ def test_health_endpoints_report_pending_repairs(nodes: Nodes) -> None:
 
 
 def replace_inline_objects(nodes: Nodes, bucket: str) -> dict[str, bytes]:
-    """Overwrite objects stored inline in xl.meta, with inlining off. Node 3 misses the writes."""
+    """Overwrite small objects, whose data is inside their metadata file, with objects that have separate data files. Node 3 misses the writes."""
     sizes = [3000, 9000, 600_000] * 3
     new = {f"{bucket}/{number}": os.urandom(size) for number, size in enumerate(sizes)}
     for key in new:

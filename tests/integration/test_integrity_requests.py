@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Conditional requests, version order and chunked uploads on a healthy cluster. integrity.py explains @fixed_by."""
+"""Regression tests of our MinIO patches for conditional requests, the order of versions, and chunked uploads. All nodes are up."""
 
 from __future__ import annotations
 
@@ -137,7 +137,7 @@ def test_put_that_waited_for_a_concurrent_put_becomes_the_latest_version(nodes: 
     etag = must(nodes.put(1, key, b"first")).etag
 
     def staged() -> list[int]:
-        # MinIO's own temporary files can disappear while this directory is read.
+        # Ignore files that vanish, because MinIO deletes its temporary files while this directory is being read.
         with contextlib.suppress(FileNotFoundError):
             parts = nodes.file(2, "/.minio.sys/tmp").glob("[!.]*/*/part.1")
             return [part.stat().st_size for part in parts]
@@ -196,7 +196,7 @@ def test_client_listening_for_bucket_notifications_receives_events(nodes: Nodes)
     bucket, heard = nodes.bucket(), b""
     query = {"events": "s3:ObjectCreated:*", "ping": "1", "prefix": "", "suffix": ""}
     with nodes.send(1, "GET", bucket, query, timeout=20) as stream:
-        # The first keep-alive message shows that the listener is registered.
+        # Wait for MinIO's first keep-alive message on the event stream, so that the listener is registered before the PUT.
         with contextlib.suppress(TimeoutError):
             heard = stream.recv(65536)
             must(nodes.put(1, f"{bucket}/key", b"x"))

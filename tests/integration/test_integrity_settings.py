@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bucket settings, server settings and users survive races and outages. integrity.py explains @fixed_by."""
+"""Regression tests of our MinIO patches: bucket settings, server settings and users survive concurrent changes and outages."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def test_heal_repairs_a_stale_copy_of_bucket_settings(nodes: Nodes) -> None:
 @pytest.mark.nightly
 @fixed_by("silent-drive-no-guess")
 def test_node_that_was_down_during_a_bucket_change_still_enforces_object_lock(nodes: Nodes) -> None:
-    """The bug appears only if a node starts while it sees just one peer. That depends on the node's name, so test every node."""
+    """The test stops each node in turn: unpatched MinIO loses the setting only on a node that starts before it has connected to both peers."""
     for away in nodes.all:
         bucket, other = compliance_bucket(nodes), away % 3 + 1
         nodes.stop(away)
@@ -131,7 +131,7 @@ def test_node_that_cannot_read_bucket_settings_does_not_assume_defaults(nodes: N
 
 @contextlib.contextmanager
 def cut_off(nodes: Nodes, node: int) -> Iterator[None]:
-    """Freeze a node, and reset the connections to it as the watchdog does. Needs root."""
+    """Cut a node off as the collection's watchdog service would: freeze it, and reset the connections to it. Needs root."""
     over = threading.Event()
 
     def reset() -> None:
@@ -143,7 +143,8 @@ def cut_off(nodes: Nodes, node: int) -> Iterator[None]:
     with ThreadPoolExecutor(1) as thread:
         resetting = thread.submit(reset)
         try:
-            # Wait until the peers disconnect, or the node would get their updates on resuming.
+            # Wait until the other nodes have dropped their connections. Otherwise the frozen node would still receive their
+            # updates when it resumes.
             for other in set(nodes.all) - {node}:
                 until(
                     f"node {other} to drop its peer",
@@ -193,7 +194,8 @@ def test_node_reloads_bucket_settings_and_iam_after_a_network_partition(nodes: N
         nodes.mc(1, "admin", "user", "remove", "s3", "removed")
         nodes.mc(1, "admin", "policy", "detach", "s3", "readwrite", "--user", "detached")
     nodes.settle()
-    # Unpatched MinIO reloads users after about ten minutes, and buckets after fifteen.
+    # The node must catch up within seconds. Unpatched MinIO reloads users only after about ten minutes, and buckets after
+    # fifteen.
     assert eventually(lambda: not stale()), stale()
 
 
@@ -201,14 +203,14 @@ def test_node_reloads_bucket_settings_and_iam_after_a_network_partition(nodes: N
 def test_starting_node_never_returns_defaults_instead_of_the_stored_server_settings(
     nodes: Nodes,
 ) -> None:
-    """The race window is short, so an unpatched server may pass this test too."""
+    """Unpatched MinIO returns the defaults only for a moment during startup, so it can pass this test by chance."""
 
     def read(node: int) -> Response:
         return nodes.request(node, "GET", "/minio/admin/v3/get-config-kv", {"key": "scanner"})
 
     default = len(must(read(1)).body)
     nodes.mc(1, "admin", "config", "set", "s3", "scanner", "alert_excess_folders=123456789")
-    # The response is encrypted, so compare its length with that of the default value's response.
+    # The admin API encrypts its response, so the test tells the new value from the default by the response's length.
     assert len(must(read(1)).body) != default
 
     def first_response(node: int) -> int:

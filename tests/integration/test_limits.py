@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""MinIO's size limits: the modules and the server accept the limit, and reject one step beyond."""
+"""For each of MinIO's size limits, both the modules and the server accept the largest valid value and reject the next one."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ SECRET = "a-secret-within-limits"
 
 
 def policy(size, **more):
-    """Return a policy of `size` bytes as compact JSON. Its prefix has two-byte Cyrillic letters."""
+    """Return a policy whose compact JSON has `size` bytes. It contains two-byte letters, to catch code that counts characters instead."""
 
     def written(filling):
         statement = {
@@ -30,8 +30,8 @@ def policy(size, **more):
     return written("x" * (size - least))
 
 
-# The Deny statements that the module adds to a policy that allows s3:*. They count towards the
-# policy's size limit.
+# The Deny statements that the modules add to any policy with s3:*, to block exploits. They count towards MinIO's limit on policy
+# size.
 GUARD = (
     ',{"Effect":"Deny","Action":["s3:*"],"Resource":["arn:aws:s3:::*/..","arn:aws:s3:::*/../*"]}'
     ',{"Effect":"Deny","Action":["s3:ReplicateObject"],"Resource":["arn:aws:s3:::*"]}'

@@ -51,7 +51,7 @@ def test_load_generator_reports_the_error_count_and_duration_of_an_outage(tmp_pa
     with running(tmp_path) as server, load(server) as run:
         assert eventually(lambda: bool(run.successes))
         server.process.kill()
-        # Make the outage longer than the usual pauses between successes.
+        # Keep the outage going for 2 s, so that it clearly exceeds the normal gap between two successful requests.
         time.sleep(2)
         assert eventually(
             lambda: (

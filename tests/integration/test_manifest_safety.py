@@ -20,9 +20,7 @@ def server(tmp_path_factory):
 
 
 def test_jinja_syntax_in_an_exported_manifest_is_not_evaluated(run, server, tmp_path):
-    """Export and reapply as the guide describes, with a description written by an unprivileged
-    user.
-    """
+    """An unprivileged user can put Jinja into a description. Exporting and reapplying the manifest must not run it on the controller."""
     text = "for {{ 6 * 7 }} {% x %} {# y #} {\\{"
     run("user", {"name": "writer", "user_secret_key": SECRET, "policies": ["readonly"]})
     key = {
@@ -87,7 +85,7 @@ def test_prune_keeps_a_user_whose_name_has_a_trailing_space_in_the_manifest(run,
 def test_notification_rule_waits_for_a_restart_but_other_bucket_settings_apply_at_once(
     run, converge, server
 ):
-    """The test applies a notification target, and then replaces it with another. Each needs a restart."""
+    """MinIO loads a new notification target only at a restart. The test adds one target, and then replaces it with another."""
     webhook, gone = Receiver(), []
     for target in ("first", "second"):
         arn = f"arn:minio:sqs::{target}:webhook"

@@ -15,7 +15,7 @@ from minio import Minio
 
 @pytest.fixture
 def away(tmp_path):
-    """The server of the remote site."""
+    """A second MinIO server that acts as the off-site target of replication and tiering."""
     with running(tmp_path / "away") as server:
         yield server
 
@@ -27,7 +27,7 @@ def keys(server, bucket):
 
 
 def prepared(run, server, away):
-    """Create a bucket that replicates to a bucket of the same name on `away`. Return the name."""
+    """Create a bucket that replicates to a bucket of the same name on the off-site server. Return the name."""
     bucket = server.new()
     assert not runner(away)(
         "apply", {"manifest": {"buckets": [{"name": bucket, "versioning": "enabled"}]}}

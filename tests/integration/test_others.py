@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Settings made by mc, boto3 or minio-py: equivalent ones are unchanged, and drift is repaired."""
+"""For settings made with mc, boto3 or minio-py, the modules report no change if they are equivalent, and correct them otherwise."""
 
 from __future__ import annotations
 
@@ -72,7 +72,8 @@ def test_anonymous_bulk_delete_in_a_public_bucket_cannot_reach_another_bucket(ru
         said = anonymous.delete_objects(
             Bucket=public, Delete={"Objects": [{"Key": f"{prefix}/{other}/kept"}]}
         )
-        # The bucket policy denies the key. A patched server already rejects it as an invalid name.
+        # Accept either error: AccessDenied comes from the bucket policy, and the other from a patched MinIO, which rejects keys
+        # with "..".
         assert said["Errors"][0]["Code"] in ("AccessDenied", "XMinioInvalidResourceName")
     assert s3.get_object(Bucket=other, Key="kept")["Body"].read() == b"kept"
     assert "Errors" not in anonymous.delete_objects(
@@ -179,7 +180,7 @@ def test_module_reports_no_change_for_default_encryption_set_by_the_mc_client(
 
 
 def test_notification_rule_without_an_id_is_matched_by_its_content(converge, run, server):
-    """mc sets no rule ID. An equal rule counts as the desired one, and any other as unmanaged."""
+    """mc creates notification rules without an ID. The module must treat such a rule as the task's own if its content is equal."""
     name = server.new()
     server.mc("mb", f"s3/{name}")
     server.mc(
@@ -560,7 +561,7 @@ def test_modules_show_and_revert_changes_made_with_the_mc_client(converge, run, 
 
 
 def test_unmanaged_lifecycle_rules_are_preserved_when_a_rule_is_added(run, server):
-    """The rules that must be preserved include one in the legacy format, with Prefix outside Filter."""
+    """One of the existing rules has S3's legacy format, with Prefix outside Filter. It must be preserved, too."""
     name, s3 = server.new(), server.boto3()
     s3.create_bucket(Bucket=name)
     theirs = [

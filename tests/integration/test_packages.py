@@ -99,7 +99,8 @@ def test_apt_uses_the_proxy_except_for_a_mirror_in_no_proxy(
         timeout=120,
         check=False,
     )
-    # The package does not exist, so the play fails. Only the routing of the requests matters.
+    # The play is expected to fail, because the package does not exist. The test checks only which requests went through the
+    # proxy.
     assert done.returncode != 0
     assert any(path.startswith("http://packages.example.com/debian/") for path in proxy.asked), (
         done.stdout + done.stderr

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The modules and minio_configure under ansible-playbook: examples, defaults and printed output."""
+"""Run the modules and the role minio_configure with a real ansible-playbook, to test their examples, defaults and printed output."""
 
 from __future__ import annotations
 
@@ -87,7 +87,7 @@ def play(tmp_path, tasks, server, *options, environment=None, **variables):
 
 @pytest.fixture
 def offsite(second):
-    """Create the examples' replication target on the second server, and return its variables."""
+    """On the second server, create the replication target that the modules' EXAMPLES use. Return the variables that those examples need."""
     from conftest import ACCESS_KEY, SECRET_KEY
 
     second.boto3().create_bucket(Bucket="oracle1-backups")
@@ -124,7 +124,7 @@ def test_documented_module_examples_run_without_printing_secrets(server, offsite
         derive.secret(MASTER, "oracle1", "user:edge"),
         derive.secret(MASTER, "oracle1", "service_account:edge-device-1"),
     ):
-        # The secrets are only in the play's module_defaults and vars. The output must have none.
+        # No secret may appear in Ansible's verbose output, although the play passes them in module_defaults and vars.
         assert secret not in output
     assert server.signs(
         "edge-device-1", derive.secret(MASTER, "oracle1", "service_account:edge-device-1")
@@ -141,8 +141,8 @@ def test_connection_options_are_read_from_environment_variables(server, tmp_path
     assert "drives_online: 4" in output or '"drives_online": 4' in output
 
 
-def test_tasks_written_for_release_0_1_0_still_run(server, tmp_path):
-    """Such tasks use the old module and option names, and a secret file that release 0.1.0 left on the controller."""
+def test_tasks_written_for_collection_version_0_1_0_still_run(server, tmp_path):
+    """Tasks for collection 0.1.0 use old module and option names, and read a secret file that this version left on the controller."""
     name, secrets = server.new("former"), tmp_path / "secrets"
     secrets.mkdir()
     (secrets / f"user-{name}").write_text("a-secret-of-release-0-1-0\n")
@@ -192,7 +192,7 @@ def test_configure_playbook_needs_a_reachable_cluster_except_in_check_mode(
                 "minio_server_root_user": server.connection["access_key"],
                 "minio_server_root_password": server.connection["secret_key"],
                 "minio_master_secret": MASTER,
-                # The manifest is merged from a file and two variables.
+                # Split the manifest over a file and two variables, to check that the role merges them.
                 "minio_configure_manifest_file": "{{ inventory_dir }}/../more.yml",
                 "minio_configure_manifest": {"buckets": [{"name": name, "versioning": "enabled"}]},
                 "minio_configure_manifest_people": {
@@ -281,7 +281,7 @@ def test_misspelt_manifest_key_fails_before_any_request(server, tmp_path):
 
 
 def test_apply_prints_its_progress_in_verbose_mode(server, tmp_path):
-    """The first progress line precedes the task's result. test_bulk.py covers the later lines."""
+    """The module must print a progress line while it runs, before Ansible prints the task's result."""
     number = server.new("progress")
     manifest = {
         "buckets": [

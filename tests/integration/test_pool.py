@@ -32,7 +32,7 @@ def many(tmp_path):
 
 
 def versions(server):
-    """Return all versions and delete markers. The ETag stands for the content."""
+    """Return all object versions and delete markers, with each version's ETag in place of its content."""
     found = set()
     for page in server.boto3().get_paginator("list_object_versions").paginate(Bucket="many"):
         for version in page.get("Versions", []) + page.get("DeleteMarkers", []):
@@ -116,7 +116,7 @@ def test_running_decommission_can_be_cancelled(many):
     assert left > 0
     for number in range(20):
         many.boto3().put_object(Bucket="many", Key=f"later{number}", Body=b"x")
-    # A pool accepts no new objects even after its decommission was cancelled, as the documentation says.
+    # The pool must have got no new objects: MinIO does not write to a pool again after its decommission was cancelled.
     assert objects_in(many, "d") == left
 
 
@@ -142,11 +142,11 @@ def uneven(tmp_path, monkeypatch):
     with running(tmp_path / "data", pools=("d", "e")) as server:
         s3 = server.boto3()
         s3.create_bucket(Bucket="many")
-        # Enough objects for a rebalance to take seconds, so that a test can stop it midway.
+        # Write enough objects for the rebalance to take seconds, so that a test can stop it midway.
         for number in range(800):
             s3.put_object(Bucket="many", Key=f"key{number}", Body=os.urandom(30 * 2**10))
         for number in range(1, 5):
-            # Write through /proc, because the mounts exist only in the server's namespace.
+            # Fill the drive through /proc/PID/root, because its tmpfs is mounted only in the server's mount namespace.
             ballast = Path(f"/proc/{server.process.pid}/root{server.directory}/d{number}/ballast")
             ballast.write_bytes(bytes(10 * 2**20))
         while abs(free(server, "d") - free(server, "e")) < 2**20:
@@ -197,7 +197,7 @@ def test_running_pool_rebalance_can_be_stopped(uneven):
 
 @pytest.mark.nightly
 def test_pool_module_works_after_a_previously_rebalanced_pool_was_removed(tmp_path):
-    """MinIO's rebalance status fails if the last rebalance had more pools than exist now."""
+    """MinIO's rebalance status call fails once a pool from the last rebalance is gone. The module `pool` must tolerate that error."""
     with running(tmp_path, pools=("d", "e", "f")) as server:
         server.mc("admin", "rebalance", "start", "s3")
         run, deadline = runner(server), time.monotonic() + 30

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Before a pool is decommissioned, data that MinIO would damage is detected and protected.
+"""MinIO's pool decommission can lose or revert some objects and settings. The collection must find and protect them first.
 
 These tests use the unpatched build, which has these decommission bugs, with two pools of four
 drives. test_integrity_listings.py covers a decommission on the default build.
@@ -26,8 +26,8 @@ pytestmark = pytest.mark.nightly
 KEYS = [f"key {number}+é" for number in range(40)] + [
     f"directory {number}/" for number in range(10)
 ]
-# How many items of each kind to create. Nested keys (a and a/b) need many, because only one pair in
-# four has both keys in the decommissioned pool.
+# The number of test items of each kind. Pairs of nested keys ("a" and "a/b") need the most, because only one pair in four has
+# both keys in the pool that is decommissioned.
 NESTED, HIDDEN, POLICIES, BUCKETS = range(40), range(24), range(8), range(8)
 LEAVING = "d"
 
@@ -112,7 +112,7 @@ def content(s3, bucket, key):
 
 
 def tagged(s3, number):
-    """Return a bucket's tag, or None if the server has reverted to the untagged state."""
+    """Return the value of a bucket's tag, or None if the bucket has lost its tags."""
     try:
         return s3.get_bucket_tagging(Bucket=f"tagged{number}")["TagSet"][0]["Value"]
     except ClientError as error:
@@ -121,7 +121,7 @@ def tagged(s3, number):
 
 
 def damage(server, s3):
-    """Restart the server to reload its settings, and return the kinds of damage that clients see."""
+    """Restart MinIO, so that it reloads its settings from the drives. Return which kinds of objects or settings are now lost or outdated."""
     server.restart()
     # Read each key directly: listings omit objects nested under another object's name.
     keys = KEYS + [f"nested{number}{below}" for number in NESTED for below in ("", "/below/it")]
@@ -158,19 +158,21 @@ def server(tmp_path):
 
 
 def test_pool_decommission_without_the_safety_checks_damages_objects_and_settings(server):
-    """This reproduces the damage that the checks before a decommission must prevent."""
+    """Control test: it shows that MinIO's own decommission really causes the damage that the collection's checks prevent."""
     s3 = written(server)
     decommission(server)
     assert damage(server, s3) == {"old", "lost", "back", "settings"}
 
 
-def test_pool_decommission_damages_no_data_once_the_reported_risks_are_fixed(server):
+def test_pool_decommission_damages_no_data_after_the_objects_at_risk_are_rewritten_or_removed(
+    server,
+):
     s3 = written(server)
     s3.create_multipart_upload(Bucket="plain", Key="an upload")
     before = moving(server)
     assert len(before["problems"]) == 4 and before["settings"] and before["due"]
     assert survey(server)["uploads"] + survey(server, "e")["uploads"] == 1
-    # Both pools (d and e) must hold outdated copies of overwritten keys, but never of the same key.
+    # Check the test's setup: each of the two pools, named d and e, must hold outdated copies of some overwritten objects.
     kinds = {name: set(survey(server, name)["superseded"]["names"]) for name in "de"}
     assert kinds["d"] and kinds["e"] and not kinds["d"] & kinds["e"]
 
@@ -199,7 +201,7 @@ def test_pool_decommission_damages_no_data_once_the_reported_risks_are_fixed(ser
     assert damage(server, s3) == set()
 
 
-def test_upload_that_lands_in_the_decommissioned_pool_is_detected_and_moved(server):
+def test_upload_that_lands_in_a_decommissioned_pool_is_detected_and_moved_to_another_pool(server):
     s3 = server.boto3()
     s3.create_bucket(Bucket="plain")
     late = {}
@@ -215,7 +217,7 @@ def test_upload_that_lands_in_the_decommissioned_pool_is_detected_and_moved(serv
         connection.putrequest("PUT", f"{address.path}?{address.query}")
         connection.putheader("Content-Length", str(2**20))
         connection.endheaders(b"x" * 2**19)
-    # The server chooses an upload's pool before it creates the temporary files.
+    # Wait until each upload has a temporary file in one of the pools, which shows that MinIO has chosen its pool.
     begun = [server.directory / f"{name}1" / ".minio.sys/tmp" for name in "de"]
     assert eventually(
         lambda: sum(len(list(folder.rglob("part.1"))) for folder in begun) == len(late)
@@ -230,8 +232,8 @@ def test_upload_that_lands_in_the_decommissioned_pool_is_detected_and_moved(serv
         "no upload went to the decommissioned pool (by chance in 1 of 4,096 runs)"
     )
 
-    # Restart before the second decommission. Only this one-node setup needs it: the drives of its
-    # two pools disagree on whether MinIO's system directories exist.
+    # Restart MinIO before the second decommission. Otherwise, on this single-node test server, the two pools disagree on whether
+    # MinIO's system directories exist.
     server.restart()
     decommission(server, again=True)
     assert not pool_content.left({LEAVING: survey(server)}, [LEAVING])["left"]

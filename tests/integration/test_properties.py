@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Random sequences of bucket settings: each is idempotent, predicted, and visible to boto3."""
+"""Apply random sequences of bucket settings. Each task must be idempotent, match its check mode, and give the state that boto3 then reads."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from hypothesis import strategies as some
 LETTERS = some.characters(
     codec="utf-8", exclude_categories=("Cs", "Cc"), exclude_characters="\ufffe\uffff"
 )
-# Object keys may contain any character that XML can represent.
+# Generates text for object keys and prefixes, from all characters that XML can represent.
 TEXTS = some.text(
     some.one_of(some.sampled_from("\t\n\r <>&\"'/"), LETTERS), min_size=1, max_size=12
 )
@@ -87,7 +87,8 @@ FACETS = {
     "access": some.sampled_from(("private", "public-read", "public-write", "public")),
 }
 EXCLUSIONS = some.lists(TEXTS, max_size=3, unique=True)
-# Buckets with and without object lock each allow settings that the other kind rejects.
+# Generates settings for a bucket with object lock. It needs its own generator, because it allows other settings than a bucket
+# without.
 LOCKED = optional(**FACETS, default_retention=RETENTION, versioning=some.just("enabled"))
 UNLOCKED = some.one_of(
     optional(**FACETS),
@@ -104,7 +105,7 @@ HISTORIES = some.one_of(
 
 
 def expected(before, wish):
-    """Return the state that boto3 should see after a task: an independent model of the module."""
+    """Return the bucket settings that boto3 should read after a task, computed without the module's code."""
     after = dict(before)
     if "versioning" in wish:
         after["versioning"] = wish["versioning"]
@@ -124,7 +125,7 @@ def expected(before, wish):
 
 
 def brief(rule):
-    """Reduce a rule to the fields that the module's format and the S3 format have in common."""
+    """Reduce a lifecycle rule to the fields that both the module's options and the S3 API have, so that the two can be compared."""
     found = {
         name: rule[name]
         for name in (
@@ -222,7 +223,7 @@ def expiry(rule):
     return brief({name: value for name, value in found.items() if value})
 
 
-# No shrinking: it would take minutes, and a failing example is short enough to read.
+# Turn off Hypothesis's shrinking of failed examples: it would take minutes, and the examples are already short enough to read.
 @settings(
     max_examples=40,
     deadline=None,
@@ -230,7 +231,9 @@ def expiry(rule):
     suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
 )
 @given(HISTORIES)
-def test_random_sequence_of_bucket_settings_matches_the_model(converge, server, history):
+def test_random_sequence_of_bucket_tasks_leaves_the_bucket_with_the_expected_settings(
+    converge, server, history
+):
     made, wishes = history
     name, s3 = server.new("any"), server.boto3()
     converge("bucket", {"name": name, **made})

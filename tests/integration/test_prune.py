@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""prune removes unlisted objects of the given kinds, except dependencies and the calling account."""
+"""The option `prune` removes resources that the manifest does not list. It keeps those still in use, and the account that runs the task."""
 
 from __future__ import annotations
 
@@ -156,7 +156,7 @@ def test_pruning_iam_keeps_everything_that_the_manifest_lists_or_depends_on(conv
     assert there(run)["buckets"] == ["somebody-elses"]
 
 
-def test_policy_detached_in_the_same_run_is_pruned(converge, run):
+def test_prune_removes_an_unlisted_policy_that_the_same_run_detaches(converge, run):
     run(
         "apply",
         {
@@ -175,7 +175,7 @@ def test_policy_detached_in_the_same_run_is_pruned(converge, run):
 
 @pytest.mark.parametrize("by", ["user", "service_account"])
 def test_prune_keeps_the_calling_account_and_its_permissions(run, server, by):
-    """The caller is a user with permissions from a group, or a service account of that user."""
+    """The task runs as a user whose permissions come from a group, or as a service account of that user."""
     run(
         "apply",
         {
@@ -286,7 +286,7 @@ def test_prune_works_when_resources_are_read_one_by_one_instead_of_in_bulk(conve
     )
 
 
-def test_pruning_users_needs_confirmation_if_the_manifest_lists_none(run, server):
+def test_pruning_users_needs_confirmation_if_the_manifest_lists_no_users(run, server):
     run("user", {"name": "somebody", "user_secret_key": SECRET})
     for manifest in ({}, {"users": []}, {"users": [{"name": "somebody", "state": "absent"}]}):
         before = len(server.wire.requests)

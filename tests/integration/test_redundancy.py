@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How rolling restarts and playbooks handle pending repairs, on real servers."""
+"""How rolling restarts and heal.yml deal with writes that a node missed and that are not healed yet, on real MinIO servers."""
 
 from __future__ import annotations
 

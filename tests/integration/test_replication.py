@@ -28,7 +28,7 @@ def state(*rules, **options):
 
 
 def to(bucket, host="127.0.0.1", **attributes):
-    """Return a replication target on the second server. The fixture `located` fills in PORT.
+    """Return module options for a replication target on the second server. Its endpoint has the placeholder PORT, which tests replace later.
 
     Another host name for the same server counts as a different endpoint.
     """
@@ -41,7 +41,8 @@ def to(bucket, host="127.0.0.1", **attributes):
     }
 
 
-# The replication setups to test, in every ordered pair. The buckets "one" and "two" are on the second server.
+# The replication configurations to test. Each is changed into each other one. The target buckets "one" and "two" are on the
+# second server.
 STATES = [
     state(replication_authoritative=True),
     state({**RULE, "target": to("one")}, replication_authoritative=True),
@@ -152,7 +153,7 @@ def test_check_mode_predicts_each_change_of_bucket_replication_rules(
 def test_passing_returned_replication_rules_back_as_options_changes_nothing(
     run, server, located, number
 ):
-    """The returned rules lack the target's secret key. An existing target needs none, so exported rules can be applied."""
+    """The module's result lacks the target's secret key. Passing it back must still work, because an existing target needs no secret key."""
     wish = {"name": server.new("replicated"), **located(STATES[number])}
     run("bucket", wish)
     there = run("bucket", wish, check=True)["bucket"]
@@ -293,7 +294,7 @@ def test_mc_client_can_read_and_update_a_replication_rule_made_by_the_module(run
 
 
 def test_replication_rule_in_the_legacy_format_is_converted(converge, run, server, located):
-    """The legacy format has the target's ARN in the configuration's Role element."""
+    """S3's legacy replication format names the target in the configuration's Role element instead of in each rule."""
     name, s3 = server.new("replicated"), server.boto3()
     run("bucket", located({"name": name, **STATES[1]}))
     rule = s3.get_bucket_replication(Bucket=name)["ReplicationConfiguration"]["Rules"][0]
@@ -395,7 +396,7 @@ def test_replication_target_that_was_unused_before_the_task_is_not_removed(
         ),
     )
     assert targets(server, name) == [("127.0.0.1", "two"), ("localhost", "one")]
-    # The target exists, so a new rule for it needs no credentials.
+    # Add a rule for a replication target that the bucket already has. This must work without the target's credentials.
     known = to("one", "localhost")
     del known["secret_key"], known["access_key"]
     converge(
@@ -434,7 +435,7 @@ def test_replication_target_secret_is_sent_only_for_a_new_access_key_or_on_reque
 
     converge("bucket", wish("replica-1", "first-secret-of-it"))
     second.mc("admin", "user", "add", "s3", "replica-1", "second-secret-of-it")
-    # The server never returns the secret key, so a new secret key alone is not a change.
+    # Changing only the target's secret key must report no change, because MinIO never returns that key for comparison.
     assert run("bucket", wish("replica-1", "second-secret-of-it"))["changed"] is False
     always = wish("replica-1", "second-secret-of-it", update_secret="always")
     for _run in range(2):
@@ -598,7 +599,7 @@ def test_replication_rules_stay_unchanged_if_the_server_rejects_a_new_target(
 def test_old_replication_setup_is_restored_if_the_server_rejects_the_new_rules(
     run, server, second, located, restorable
 ):
-    """MinIO checks the target's object lock only when the rules are written, after the target."""
+    """MinIO accepts a new target without object lock, and only then rejects the rules that use it. The module must undo the first step."""
     name = server.new("locked")
     second.boto3().create_bucket(Bucket=name, ObjectLockEnabledForBucket=True)
     working = located({"name": name, "object_lock": True, **state({**RULE, "target": to(name)})})

@@ -82,7 +82,8 @@ def test_reporting_playbooks_still_cover_the_other_hosts_when_one_is_unreachable
         with tarfile.open(made) as archive:
             assert any("127.0.0.1/" in name for name in archive.getnames())
         assert "away: could not be reached" in done.stdout
-        # The diagnosis must fail, or the AWX workflow would succeed despite its failed step.
+        # When AWX runs diagnose.yml after a failed workflow step, the playbook must fail too. Otherwise AWX would show the
+        # workflow as successful.
         assert done.returncode != 0 and "an earlier step failed" in done.stdout
     else:
         assert done.returncode == 0 and "Hosts: away cannot be reached." in made.read_text()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bucket CORS rules as a browser sees them on each node. integrity.py explains @fixed_by."""
+"""Regression tests of our MinIO patch for per-bucket CORS rules: the response headers that a browser gets from each node."""
 
 from __future__ import annotations
 

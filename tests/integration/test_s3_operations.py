@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each S3 operation is either served or rejected, without harm. integrity.py explains @fixed_by."""
+"""Regression tests of our MinIO patches: every S3 operation is either carried out correctly, or rejected without changing any data."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from integrity import fixed_by
 from nodes import Nodes, must
 
 MODEL = botocore.session.get_session().get_service_model("s3")
-# For each operation: its method, whether its path has a key, and the query that selects it.
+# For each S3 operation: its HTTP method, whether its path has an object key, and the query string that identifies it.
 OPERATIONS = {
     name: (http["method"], "{Key+}" in http["requestUri"], http["requestUri"].partition("?")[2])
     for name in MODEL.operation_names
@@ -25,8 +25,8 @@ OPERATIONS = {
 
 
 @fixed_by("reject-unsupported")
-def test_no_s3_operation_is_misrouted_to_another_handler(nodes: Nodes) -> None:
-    """The operations come from botocore, so new S3 operations are covered automatically."""
+def test_minio_never_executes_one_s3_operation_as_a_different_one(nodes: Nodes) -> None:
+    """The test takes its list of S3 operations from botocore, so it covers new operations automatically."""
     full, empty = nodes.bucket(), nodes.bucket()
     harm = []
     for name, (method, has_key, query) in OPERATIONS.items():
@@ -70,7 +70,7 @@ def test_unsupported_s3_features_such_as_mfa_delete_are_rejected_with_501(nodes:
 
 
 @fixed_by("reject-unsupported", passes_unpatched=True)
-def test_unknown_query_parameters_are_ignored(nodes: Nodes) -> None:
+def test_minio_ignores_unknown_query_parameters_in_s3_requests(nodes: Nodes) -> None:
     key = f"{nodes.bucket()}/key"
     query = {"x-id": "PutObject", "session": "of-the-application", "nocache": ""}
     assert nodes.request(1, "PUT", key, query, body=b"x").status == 200

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Slow uploads, and drive operations for small objects. integrity.py explains @fixed_by."""
+"""Regression tests of our MinIO patches for slow uploads, and for the number of drive operations that small objects need."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def test_slow_but_steady_upload_does_not_hit_the_idle_timeout(nodes: Nodes) -> N
 
 
 def drive_calls(nodes: Nodes, call: str) -> int:
-    """Return the count of this storage call over all drives. It lags by a few seconds."""
+    """Return how often MinIO has made this kind of drive operation, summed over all drives. MinIO's counter lags by a few seconds."""
     info = json.loads(must(nodes.get(1, "/minio/admin/v3/storageinfo")).body)
     return sum(drive["metrics"]["apiCalls"].get(call, 0) for drive in info["Disks"])
 
@@ -58,7 +58,7 @@ def test_overwrites_of_any_size_leave_no_orphaned_data_directories(nodes: Nodes)
 def test_object_with_many_small_versions_stored_in_its_metadata_file_is_readable(
     nodes: Nodes,
 ) -> None:
-    """The object's xl.meta is too large for MinIO's multiplexed internode connection."""
+    """Many small versions make the object's metadata file larger than the messages that MinIO's nodes can normally exchange."""
     key = f"{nodes.bucket(versioned=True)}/key"
     for _version in range(12):
         must(nodes.put(1, key, content := os.urandom(30_000)))

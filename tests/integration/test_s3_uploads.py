@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checksums and multipart uploads as current SDKs send them. integrity.py explains @fixed_by."""
+"""Regression tests of our MinIO patches for checksums and multipart uploads, as current S3 SDKs send them."""
 
 from __future__ import annotations
 
@@ -122,7 +122,7 @@ def test_full_object_checksum_is_verified_with_or_without_part_checksums(
 
 
 @fixed_by("computed-checksums", environment=COMPRESSED)
-def test_copies_get_the_checksum_of_their_content(nodes: Nodes) -> None:
+def test_copied_objects_get_the_checksum_of_their_content(nodes: Nodes) -> None:
     bucket, s3, content = nodes.bucket()[1:], nodes.s3(), b"text " * (2 << 20)
     must(nodes.put(1, f"/{bucket}/source", content))
     source, algorithm = {"Bucket": bucket, "Key": "source"}, {"ChecksumAlgorithm": "CRC32"}
@@ -150,7 +150,7 @@ def test_retried_complete_multipart_upload_gets_the_same_response(
     assert (again.status, again.body, again.version) == (200, first.body, first.version)
     assert len(nodes.get(3, bucket, versions="").all("Version")) == 1
     assert not any("upload" in name for name in nodes.get(3, key).headers)
-    # Another upload with the same content is not mistaken for a retry.
+    # Completing a different upload with the same content must fail its If-None-Match condition, and not count as a retry.
     assert complete(nodes, key, rival, parts, if_none_match="*").status == 412
     must(nodes.delete(1, key, uploadId=rival))
     assert complete(nodes, key, rival, parts).status == 404

@@ -135,7 +135,7 @@ def test_audit_log_target_reaches_the_desired_state_from_any_initial_state(
     assert result["changed"] is True and TOKEN not in str(result)
 
 
-def test_omitted_config_keys_are_left_unchanged(converge, run, server):
+def test_server_config_keys_that_the_task_omits_are_left_unchanged(converge, run, server):
     name = f"audit_webhook:{server.new('kept')}"
     run(
         "config",
@@ -161,7 +161,7 @@ def test_omitted_config_keys_are_left_unchanged(converge, run, server):
     )
 
 
-def test_config_module_enables_a_new_target_but_leaves_a_disabled_one_disabled(
+def test_config_module_enables_a_new_webhook_target_but_leaves_a_disabled_one_disabled(
     converge, run, server, receiver
 ):
     name = f"audit_webhook:{server.new('new')}"
@@ -181,7 +181,7 @@ def test_config_module_enables_a_new_target_but_leaves_a_disabled_one_disabled(
 
 @pytest.mark.nightly
 def test_no_audit_log_entry_is_lost_while_the_receiver_is_down(run, server, client, tmp_path):
-    """The server is also restarted during the outage."""
+    """The test also restarts MinIO while the audit webhook is down, so the queued log entries must be on disk."""
     heard: set[str] = set()
 
     class Siem(BaseHTTPRequestHandler):
@@ -540,8 +540,10 @@ def test_error_for_an_unreachable_webhook_names_the_webhook_and_the_reason(run):
         ),
     ],
 )
-def test_value_with_special_characters_is_stored_verbatim_or_rejected(converge, run, client, value):
-    """The stored value is read from the health report's JSON, independently of our config parser."""
+def test_server_config_value_with_special_characters_is_stored_verbatim_or_rejected(
+    converge, run, client, value
+):
+    """The test reads the stored value from MinIO's JSON health report, so that a bug in the module's own config parser cannot hide a wrong value."""
     run("config", {"name": "api", "settings": {"comment": "another"}})
     result = run("config", {"name": "api", "settings": {"comment": value}})
     stored = config_module._stored(client, "api")["comment"]
@@ -556,7 +558,7 @@ def test_value_with_special_characters_is_stored_verbatim_or_rejected(converge, 
 
 
 def test_concurrent_config_writes_lose_no_update(server, client):
-    """Threads write in one process, as in apply. Without the module's lock, MinIO loses updates."""
+    """The module `apply` writes settings from several threads. MinIO loses concurrent config updates, so our code must serialize them."""
 
     def make(number: int) -> None:
         wanted = want(
@@ -578,8 +580,10 @@ def test_concurrent_config_writes_lose_no_update(server, client):
     } == set(range(16))
 
 
-def test_config_modules_table_of_defaults_and_restart_needs_matches_the_real_server(server, client):
-    """Checks the module's tables against every subsystem that the server lists."""
+def test_config_module_knows_each_minio_settings_default_and_whether_it_needs_a_restart(
+    server, client
+):
+    """The module `config` has built-in tables of each setting's default and need for a restart. They must cover every subsystem of the real server."""
     names = [
         item["key"]
         for item in client.admin("GET", "help-config-kv", {"subSys": "", "key": ""}).json()[

@@ -71,7 +71,7 @@ def served(directory: Path, **variables: str) -> Iterator[Server]:
     process.wait()
 
 
-# The parameter marks every test that uses this fixture as nightly.
+# The fixture has a single parameter only to mark every test that uses it as nightly.
 @pytest.fixture(scope="module", params=[pytest.param("kes", marks=pytest.mark.nightly)])
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     """A server that uses KES as its KMS."""

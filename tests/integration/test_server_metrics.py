@@ -34,7 +34,7 @@ def token(account: str, secret: str, check: bool = False, **more: Any) -> dict[s
 def kept(
     path: Any, account: str = ACCESS_KEY, secret: str = SECRET_KEY, **more: Any
 ) -> dict[str, Any]:
-    """Write the token file in check mode, for real, and again. Return the first real run's result."""
+    """Run the module prometheus_token three times: in check mode, for real, and again for idempotence. Return the first real run's result."""
     before = path.read_bytes() if path.exists() else None
     predicted = token(account, secret, check=True, path=str(path), **more)
     assert (path.read_bytes() if path.exists() else None) == before, "check mode wrote the file"
@@ -135,7 +135,7 @@ def test_metrics_token_file_is_rewritten_if_invalid_expiring_or_with_wrong_permi
     )
 
 
-def test_unwritable_path_and_invalid_token_options_are_reported(tmp_path):
+def test_prometheus_token_module_reports_an_unwritable_path_and_invalid_options(tmp_path):
     result = token(ACCESS_KEY, SECRET_KEY, path=str(tmp_path / "absent" / "token"))
     assert result["failed"] and result["msg"].startswith(
         f"prometheus_token {ACCESS_KEY}: cannot store the token in {tmp_path}/absent/token: No such file"

@@ -284,7 +284,7 @@ def test_invalid_tier_options_are_rejected_before_any_write(run, server, remote,
         ({"tier_endpoint": "http://127.0.0.1:9"}, "connection refused"),
     ],
 )
-def test_error_from_the_remote_storage_is_reported(run, remote, wish, words):
+def test_tier_module_reports_an_error_from_the_remote_storage(run, remote, wish, words):
     result = run("tier", {"name": "FAILING", **on(remote, type="s3", bucket="cold"), **wish})
     assert (
         result["failed"]
@@ -383,7 +383,7 @@ def stand_in() -> Iterator[StandIn]:
 
 
 def test_azure_tier_is_created_updated_and_removed(converge, run, server, stand_in):
-    """The mock validates nothing: this shows what MinIO sends, not that Azure would accept it."""
+    """The mock Azure accepts any request, so this test shows what MinIO sends, but not that the real Azure would accept it."""
     name = server.new("azure").upper()
     key = base64.b64encode(b"an-account-key-nobody-may-see").decode()
     wish = {
@@ -427,7 +427,7 @@ def test_azure_tier_is_created_updated_and_removed(converge, run, server, stand_
 def test_tier_module_reports_when_google_cloud_storage_credentials_are_rejected(
     run, server, stand_in
 ):
-    """Only Google's token endpoint can be mocked, so the test ends at the rejected login."""
+    """The test stops at a rejected login, because MinIO lets it mock only Google's token endpoint and not the storage API."""
     key = (
         rsa.generate_private_key(public_exponent=65537, key_size=2048)
         .private_bytes(

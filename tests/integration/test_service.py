@@ -20,7 +20,7 @@ def own(tmp_path_factory):
 
 
 def restart(server, **params):
-    """Restart the server directly: the recording proxy's connections do not survive a restart."""
+    """Restart MinIO with the module `service`. Connect without the tests' request-recording proxy, whose connections break at a restart."""
     return execute(
         "service",
         {**server.connection, "endpoint": server.direct, "action": "restart", **params},
@@ -46,7 +46,7 @@ def answers(server):
 
 
 def uptime(server):
-    # The server omits uptime during its first second.
+    # Default to 0, because MinIO omits the uptime during its first second.
     return server.mc("admin", "info", "s3")["info"]["servers"][0].get("uptime", 0)
 
 

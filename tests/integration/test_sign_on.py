@@ -59,7 +59,7 @@ def assumed(server: Server, action: str, **said: str) -> Any:
 
 
 def reads_reports_alone(s3: Any) -> bool:
-    """Assert that the client can read the bucket reports, but not write to it or read others."""
+    """Assert that the client can read the bucket `reports`, but can neither write to it nor read other buckets."""
     from botocore.exceptions import ClientError
 
     assert s3.get_object(Bucket="reports", Key="a")["Body"].read() == b"content"
@@ -79,7 +79,7 @@ def fill(server: Server) -> None:
 
 
 def applied(server: Server, manifest: dict[str, Any]) -> list[dict[str, Any]]:
-    """Apply a manifest, restart, and apply it again, as configure.yml does. Return both results."""
+    """Apply a manifest, restart MinIO, and apply the manifest again, as configure.yml does. Return the results of both runs."""
     found = []
     for restarts in (True, False):
         foretold = runner(server)("apply", {"manifest": manifest}, check=True)
@@ -150,7 +150,7 @@ def test_per_bucket_access_for_application_accounts_works_with_ldap_enabled(with
 
 
 def test_ldap_works_over_starttls_with_a_private_ca(with_directory, directory):
-    """The server tests the connection before it stores the settings."""
+    """MinIO connects to the LDAP server before it stores the settings, so a successful task proves that StartTLS works."""
     secure = {**directory.wish, "server_insecure": False, "server_starttls": True}
     result = execute("ldap", {**with_directory.connection, **secure}, False)
     assert result["changed"] is True, result
@@ -164,7 +164,7 @@ def test_ldap_user_can_log_in_to_the_console_only_with_a_policy(with_directory, 
 
 
 def permissions(server: Server, name: str) -> list[bool]:
-    """Return whether the user may PUT a replica, and PUT and list in each folder of `home`."""
+    """Return which test requests the user is allowed: a PUT with replication headers, and a PUT and a listing in each folder of the bucket `home`."""
     from botocore.exceptions import ClientError
 
     def replica(request: Any, **_more: Any) -> None:
@@ -327,7 +327,7 @@ def test_oidc_token_grants_the_policies_in_its_groups_claim(with_provider, provi
     tokens = {}
     for name in ("alice", "carol"):
         browser = requests.Session()
-        # Nothing listens at the redirect URI, so take the code from the failed request.
+        # Read the authorization code from the URL of the failed redirect. It fails because nothing listens at the redirect URI.
         with pytest.raises(requests.ConnectionError) as gone:
             provider.signed_on(browser, f"{known['authorization_endpoint']}?{query}", name)
         code = re.search(r"code=([^&]+)", gone.value.request.url)[1]
@@ -361,6 +361,6 @@ def test_oidc_user_logs_in_to_the_console_through_the_load_balancer(
         assert [item["name"] for item in listed.json()["objects"]] == ["a"]
         refused = provider.signed_on(requests.Session(), address + link, "carol")
         assert refused.status_code == 403 and "None of the given policies" in refused.text
-        # A callback URL works only in the browser that started the login.
+        # Open the OIDC callback URL without the cookies of the browser that started the login. The console must reject it.
         stolen = requests.get(refused.url, timeout=30)
         assert stolen.status_code == 403 and "not begun in this browser" in stolen.text

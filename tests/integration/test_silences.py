@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The silences for stopped nodes, on a real Alertmanager."""
+"""Tests on a real Alertmanager that a planned node stop silences that node's alerts."""
 
 from __future__ import annotations
 
@@ -85,7 +85,8 @@ def test_alertmanager_silences_only_the_alerts_of_a_stopped_node(ask: Callable[.
 
     assert eventually(lambda: len(ask("alerts")) == 2 and sent() == ["minio1"])
 
-    # Simulate the node's return: its existing silences must be shortened to a few minutes, not replaced.
+    # Simulate that the node has started again. Its existing silences must be shortened to a few minutes, not replaced by new
+    # ones.
     tell(0)
     ends = {one["id"]: datetime.fromisoformat(one["endsAt"]) for one in ask("silences")}
     assert ends.keys() == kept.keys()

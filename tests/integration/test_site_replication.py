@@ -53,7 +53,8 @@ def sites(clusters):
             server.text("admin", "replicate", "rm", "--all", "--force", "s3", check=False)
         for server in clusters.values():
             for bucket in server.boto3().list_buckets()["Buckets"]:
-                # MinIO may restore a bucket's replication rules while it removes the sites.
+                # Remove leftover bucket replication rules, which MinIO sometimes recreates while site replication is being
+                # removed.
                 server.text(
                     "replicate", "rm", "--all", "--force", f"s3/{bucket['Name']}", check=False
                 )
@@ -167,7 +168,7 @@ def test_site_replication_module_adds_and_removes_sites(sites):
 
 
 def test_verify_playbook_leaves_no_test_bucket_behind_on_replicated_sites(sites):
-    """Replicated buckets are versioned, and keep a deleted version until all sites have deleted it."""
+    """Site replication makes every bucket versioned, so verify.yml's test bucket is not empty until all sites have deleted its object versions."""
     runner(sites["berlin"])("site_replication", wish(sites, "berlin", "paris"))
     for name in ("berlin", "paris"):
         checked = verify.round_trip(
@@ -184,7 +185,7 @@ def test_verify_playbook_leaves_no_test_bucket_behind_on_replicated_sites(sites)
 
 
 def test_replication_metrics_used_by_alerts_and_panels_exist_with_site_replication(sites):
-    """With site replication, MinIO reports these metrics per site, not per bucket."""
+    """With site replication, MinIO reports its replication metrics per site instead of per bucket."""
     runner(sites["berlin"])("site_replication", wish(sites, "berlin", "paris"))
     for name in ("berlin", "paris"):
         sites[name].boto3().create_bucket(Bucket=f"from-{name}")
@@ -215,7 +216,7 @@ def test_replication_metrics_used_by_alerts_and_panels_exist_with_site_replicati
             if name in asked
         }
 
-    # The server updates these metrics once a minute.
+    # Poll, because MinIO updates its replication metrics only once a minute.
     assert eventually(lambda: exposed().get("minio_cluster_replication_sent_bytes", 0) >= 7, 90), (
         exposed()
     )
@@ -233,7 +234,7 @@ def test_module_takes_over_site_replication_that_the_mc_client_set_up(sites, mon
         ]
         is False
     )
-    # Credentials are needed only to add a site.
+    # A site that is already replicated can be listed by name alone, because its credentials are needed only to add it.
     assert (
         converge("site_replication", {"name": "berlin", "sites": [{"name": "paris"}]})["changed"]
         is False
@@ -260,7 +261,7 @@ def test_unlisted_sites_are_removed_from_replication_in_authoritative_mode(sites
     assert set(told(sites["berlin"])) == {"berlin", "rome"} and told(sites["paris"]) == {}
 
 
-def test_invalid_or_unsafe_site_list_is_rejected_before_any_write(sites):
+def test_invalid_or_unsafe_site_replication_options_are_rejected_before_any_write(sites):
     berlin, before = runner(sites["berlin"]), len(sites["berlin"].wire.writes)
     sites["rome"].boto3().create_bucket(Bucket="occupied")
     table = [
@@ -312,7 +313,7 @@ def test_invalid_or_unsafe_site_list_is_rejected_before_any_write(sites):
 def test_removing_site_replication_also_removes_its_bucket_replication_rules(
     sites, monkeypatch, answer
 ):
-    """MinIO's background heal can restore the rules during the removal, which may then fail."""
+    """MinIO's background heal can recreate a bucket's replication rules while site replication is being removed. The test simulates that."""
     berlin, paris = runner(sites["berlin"]), runner(sites["paris"])
     berlin("site_replication", wish(sites, "berlin", "paris"))
     sites["berlin"].boto3().create_bucket(Bucket="kept")
@@ -361,7 +362,7 @@ def test_removing_site_replication_also_removes_its_bucket_replication_rules(
     monkeypatch.setattr(site_replication, "_send", healed)
     ended = berlin("site_replication", {"name": "berlin", "state": "absent"})
     assert "end it there too" in ended["msg"] if answer else ended["changed"]
-    # Give the site paris leftover bucket replication rules too, although its site replication has ended.
+    # Simulate leftover bucket replication rules on the site "paris" too, although site replication has already ended there.
     put_back("paris", "berlin")
     for run, name, changed in (
         (berlin, "berlin", False),

@@ -18,8 +18,8 @@ from test_balancer import signed
 
 pytestmark = pytest.mark.nightly
 PAUSE = 45
-# The object's size. It exceeds all buffers between a drive and the client, so a paused client
-# stalls the transfer.
+# The size of the test object in bytes. It exceeds all buffers between drive and client, so a paused client really stalls the
+# transfer.
 SIZE = 96 << 20
 
 
@@ -31,8 +31,8 @@ def begin(balancer: Server, method: str, key: str, **headers: str) -> http.clien
     return client
 
 
-def test_transfers_survive_a_pause_of_45_seconds(tmp_path: Path) -> None:
-    """An upload, a download, and an upload that the node has rejected all share one pause."""
+def test_uploads_and_downloads_survive_a_client_pause_of_45_seconds(tmp_path: Path) -> None:
+    """To save time, three transfers pause at once: an upload, a download, and an upload that MinIO has already rejected."""
     content = os.urandom(SIZE)
     first, rest = content[: SIZE // 16], content[SIZE // 16 :]
     length = {"Content-Length": str(SIZE)}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Concurrent module runs for several hosts lose no update and do not fail each other."""
+"""When a task runs for several hosts at once against one cluster, no host's change is lost and no host fails."""
 
 from __future__ import annotations
 
@@ -58,9 +58,7 @@ def together(
 
 @pytest.fixture(autouse=True)
 def alone():
-    """Override the fixture in conftest.py that disables the modules' delay for concurrent writers. These tests need
-    that delay.
-    """
+    """Override conftest.py's fixture, so that the modules keep the pause in which they check whether another client overwrote their change."""
 
 
 @pytest.fixture(params=["one controller", "machines of their own"])
@@ -76,8 +74,8 @@ def rule(host: str) -> dict[str, Any]:
     return {"id": host, "prefix": f"{host}/", "expire_days": 7}
 
 
-# The cases in which several hosts add to one object. Each has the module, one host's addition, the
-# options that read the object, and a function that extracts the added names.
+# Test cases in which several hosts each add an item to one MinIO resource. Each case has the module name, one host's options, the
+# options that read the resource, and a function that extracts the added items.
 ADDED = {
     "rules of a lifecycle": (
         "bucket",
@@ -143,7 +141,7 @@ def hosts(server):
 @pytest.mark.parametrize(
     ("what", "there"),
     [
-        # Alternate between an existing and a new object. The other combinations run nightly.
+        # To keep `make test` short, run each case with either an existing or a new resource. The other variant runs nightly.
         pytest.param(what, there, marks=() if there is bool(number % 2) else pytest.mark.nightly)
         for number, what in enumerate(ADDED)
         for there in (True, False)
@@ -164,7 +162,7 @@ def test_concurrent_tasks_that_add_to_the_same_resource_lose_no_update(
 
 
 def test_concurrent_changes_to_different_bucket_settings_are_all_kept(run, server, places):
-    """The server stores all of a bucket's settings as one record."""
+    """MinIO stores all settings of a bucket in one file, so concurrent changes to different settings can overwrite each other."""
     sides = [
         {"tags": {"a": "b"}},
         {"lifecycle": [rule("a")]},
@@ -182,7 +180,7 @@ def test_concurrent_changes_to_different_bucket_settings_are_all_kept(run, serve
 
 
 def test_same_manifest_applied_by_all_hosts_concurrently_succeeds_for_all(run, server, places):
-    """Every host applies the manifest when a playbook lacks run_once. Both creation and removal must succeed."""
+    """Without run_once, every host of a play applies the manifest. All must succeed, whether it creates or removes resources."""
     bucket, user, group = server.new(), server.new("user"), server.new("group")
     manifest = {
         "buckets": [{"name": bucket, "tags": {"a": "b"}}],

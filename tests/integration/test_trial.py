@@ -19,7 +19,7 @@ REFUSED = [
     ({"MINIO_KMS_AUTO_ENCRYPTION": "on"}, "requires a valid KMS configuration"),
     ({"MINIO_ROOT_PASSWORD": "short"}, "FATAL"),
     ({"MINIO_IDLE_TIMEOUT": "soon"}, "exits with status 1"),
-    # Invalid settings that MinIO itself would only log, before it starts without them.
+    # The next settings are invalid, but do not stop MinIO: it logs an error and starts without them.
     ({"MINIO_SITE_NAME": "x"}, "site name 'x' is invalid"),
     ({"MINIO_API_REQUESTS_MAX": "many"}, "Invalid api configuration"),
     ({"MINIO_SCANNER_SPEED": "ludicrous"}, "unknown 'ludicrous' value"),
@@ -42,7 +42,7 @@ def attempt(
 def _nothing_stays(
     monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[None]:
-    """Assert that the smoke test leaves no files or processes behind, whatever its result."""
+    """After each test, assert that the temporary MinIO server has left no files or processes behind."""
     room = tmp_path_factory.mktemp("t")
     monkeypatch.setattr(tempfile, "tempdir", str(room))
     yield

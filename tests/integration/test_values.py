@@ -72,8 +72,8 @@ def test_bucket_policy_with_a_user_as_principal_is_rejected_because_minio_ignore
     s3.put_bucket_policy(Bucket=name, Policy=json.dumps({"Version": "2012-10-17", **policy}))
     with pytest.raises(ClientError, match="Access Denied"):
         server.boto3(f"{name}-alice", SECRET).get_object(Bucket=name, Key="a")
-    # A bucket policy that names a user is accepted if the bucket already has it, so that exported
-    # manifests can be applied.
+    # The module must accept such a policy, with a user as Principal, if the bucket already has it. Otherwise an exported manifest
+    # would fail.
     assert run("bucket", {"name": name, "policy": policy})["changed"] is False
 
 
@@ -107,7 +107,7 @@ def test_error_for_an_invalid_bucket_name_suggests_a_valid_one(run, server, name
     assert result["msg"].endswith(f"start and end with a letter or digit, such as {better}")
 
 
-# Unquoted YAML values, which Ansible passes to filters and modules as numbers, dates and booleans.
+# A valid manifest with unquoted values, which YAML turns into numbers, dates and booleans instead of strings.
 SOUND = """
 buckets:
   - name: abc
@@ -135,10 +135,10 @@ MISTAKES = {
 }
 
 
-def test_values_are_validated_alike_in_module_options_variables_and_manifest_files(
+def test_bucket_options_get_the_same_validation_in_a_task_a_variable_and_a_manifest_file(
     server, tmp_path
 ):
-    """One playbook passes a correct manifest (SOUND) and each entry of MISTAKES in all three ways."""
+    """The test passes one valid manifest and several invalid ones to the modules: as task options, through a variable, and as a file."""
     judged = "oracle1.minio.manifest_problems"
     (tmp_path / "sound.yml").write_text(SOUND)
     (tmp_path / "variables.yml").write_text("sound:" + SOUND.replace("\n", "\n  "))

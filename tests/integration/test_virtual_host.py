@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Virtual-hosted-style requests through the load balancer, with all blocking rules enabled."""
+"""Virtual-hosted-style S3 requests through the load balancer, with all nginx rules that block exploits enabled."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from deployment import deployed
 
 DOMAIN = "s3.oracle1.test"
 BUCKET = f"photos.{DOMAIN}"
-# A loopback address outside the admin networks.
+# A client address from which nginx must deny MinIO's admin API, because it is outside the configured admin networks.
 OUTSIDER = "127.0.0.7"
 
 
@@ -107,7 +107,7 @@ def test_virtual_hosted_multipart_upload_is_listed_and_completed(s3: Any) -> Non
         (f"not-{DOMAIN}", "/photos", False),
     ],
 )
-def test_load_balancer_filter_blocks_deleting_object_tags_but_not_bucket_tags(
+def test_nginx_rules_for_unpatched_minio_block_deleting_object_tags_but_not_bucket_tags(
     balancer: Server, host: str, path: str, is_object: bool
 ) -> None:
     answer = ask(balancer, "DELETE", host, f"{path}?tagging")
@@ -152,8 +152,8 @@ def test_request_for_an_object_named_health_is_not_mistaken_for_a_health_check(
     try:
         s3.put_object(Bucket="photos", Key="health", Body=b"held")
         assert s3.get_object(Bucket="photos", Key="health")["Body"].read() == b"held"
-        # nginx tried to reach the service that pauses requests during a restart. It is not running,
-        # so nginx logs an error and continues.
+        # nginx's error log must show that it called /hold, the helper that pauses requests during a restart. That helper is not
+        # running in this test.
         assert "/hold" in (balancer.directory / "errors").read_text()
         stopped.touch()
         assert b"stopped for maintenance" in ask(balancer, "GET", BUCKET, "/health").data

@@ -17,7 +17,7 @@ COLLECTION = "oracle1.minio"
 
 
 class Loader(yaml.CSafeLoader):
-    """Reads Ansible's own tags (!vault, !unsafe) as plain values."""
+    """A YAML loader that reads Ansible's tags !vault and !unsafe as plain values."""
 
 
 def _plain(loader: Loader, _suffix: str, node: yaml.Node) -> Any:
@@ -33,7 +33,7 @@ Loader.add_multi_constructor("!", _plain)
 
 @cache
 def files() -> tuple[str, ...]:
-    """Return the tracked and the untracked but not ignored files, without symlinks."""
+    """Return the repository's files that Git tracks or does not ignore. Symlinks are left out."""
     listed = subprocess.run(
         ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"],
         cwd=ROOT,
@@ -152,7 +152,7 @@ def plugins(kind: str) -> list[str]:
 
 
 def faults(paths: Iterable[str], rule: Callable[[str], list[str]]) -> list[str]:
-    """Apply a rule to each file, and return the violations as "path:line: message". Violations that span lines get no line number."""
+    """Run a style check on each file, and return the violations as "path:line: message". Violations that span lines get no line number."""
     found = []
     for path in paths:
         for fault in rule(text(path)):
@@ -166,5 +166,5 @@ def faults(paths: Iterable[str], rule: Callable[[str], list[str]]) -> list[str]:
 
 
 def agree(problems: list[str]) -> None:
-    """Assert that there are no problems, and print one per line otherwise."""
+    """Fail the test if the list of problems is not empty, and print one problem per line."""
     assert not problems, "\n" + "\n".join(problems)

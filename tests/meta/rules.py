@@ -1,4 +1,4 @@
-"""Project conventions that no linter checks. Each is a pure function that returns a list of violations."""
+"""Checks for the project conventions that no linter covers. Each check is a function that returns a list of violations."""
 
 from __future__ import annotations
 
@@ -22,7 +22,8 @@ from repository import COLLECTION, Task
 KEYWORDS = {*Handler.fattributes, *Block.fattributes, "local_action"}
 RUNS_ROLE = {f"ansible.builtin.{name}" for name in ("import_role", "include_role")}
 
-# Variables that Ansible sets regardless of inject_facts_as_vars. Any other ansible_* name is an injected fact.
+# The ansible_* variables that are not facts. Roles must read any other ansible_* value from ansible_facts, so that they work with
+# inject_facts_as_vars off.
 MAGIC = {
     *constants.INTERNAL_STATIC_VARS,
     *itertools.chain(*constants.MAGIC_VARIABLE_MAPPING.values()),
@@ -46,7 +47,8 @@ EXAMPLE_NETWORKS = [
     )
 ]
 
-# Where this repository is hosted, for links that also work on Ansible Galaxy.
+# A regex for the URLs of this repository. Some documents link to its files by URL, because relative links break on Ansible
+# Galaxy.
 HOSTED = r"https://github\.com/oracle1/oracle1\.minio/blob/main|https://raw\.githubusercontent\.com/oracle1/oracle1\.minio/main"
 PLAINER_IN_THE_MANUAL = {
     r"go(es)?\s+on": "continue",
@@ -102,7 +104,7 @@ def loops_with_a_label(task: Task) -> list[str]:
 
 
 def lets_one_module_install_packages(task: Task) -> list[str]:
-    """Only oracle1.minio.host may install packages. It refreshes missing package lists, while other modules fail on a new virtual machine."""
+    """Flag tasks that install packages with a module other than oracle1.minio.host, which also fetches the package lists that a new VM lacks."""
     module = module_of(task.data) or ""
     installs = (
         module.rpartition(".")[2] in ("package", "apt", "dnf")
@@ -125,7 +127,7 @@ def reads_english(task: Task) -> list[str]:
 
 
 def asks_hosts_directly(task: Task) -> list[str]:
-    """A proxy in /etc/environment must not receive requests to the cluster's hosts, or their passwords."""
+    """Flag `uri` tasks that do not set use_proxy. A proxy from /etc/environment would otherwise get requests to the cluster, with passwords."""
     module = module_of(task.data) or ""
     asks = module == "ansible.builtin.uri" and "use_proxy" not in task.data[module]
     return (
@@ -136,7 +138,7 @@ def asks_hosts_directly(task: Task) -> list[str]:
 
 
 def is_nobody_else_on_the_controller(task: Task) -> list[str]:
-    """Tasks on the controller must disable become in `vars`, because an inventory's `ansible_become: true` overrides the task keyword."""
+    """Flag tasks on the controller that do not disable become in `vars`. The keyword is not enough: an inventory's ansible_become overrides it."""
     given = task.data.get("vars") or {}
     found = (
         ["an inventory's ansible_become overrides become: false; set ansible_become: false in vars"]
@@ -175,7 +177,7 @@ def needs_a_declared_collection(task: Task, declared: Collection[str]) -> list[s
 
 
 def keeps_results_internal(task: Task) -> list[str]:
-    """A role's registered variables and facts must have private (`__`) names, because users must not rely on them."""
+    """Flag registered variables and facts in a role whose names lack the prefix `__`, which marks them as private."""
     if task.role is None:
         return []
     names = [task.data["register"]] if "register" in task.data else []
@@ -200,7 +202,7 @@ def injected_facts(text: str) -> list[str]:
 
 
 def real_addresses(text: str) -> list[str]:
-    """IPv4 addresses outside the documentation's ranges. A private network as a whole (ending in .0/n) may be named."""
+    """Find IPv4 addresses that are not reserved for documentation. A private network in CIDR notation, ending in .0/n, is allowed."""
     found = []
     for address, prefix in ADDRESS.findall(text):
         try:
@@ -248,7 +250,7 @@ def stiff_words(text: str, plainer: Mapping[str, str] = PLAINER) -> list[str]:
 
 def broken_links(path: str, text: str, known: Collection[str]) -> list[str]:
     """Broken links from a Markdown file into this repository, whether relative or by its hosted URL."""
-    # The generated changelog escapes punctuation with backslashes.
+    # Remove the backslashes with which the generated changelog escapes punctuation in its links.
     text = re.sub(r"\\([:._-])", r"\1", text)
     found = [
         f"{address} is not the address of this repository"
@@ -274,7 +276,7 @@ def broken_links(path: str, text: str, known: Collection[str]) -> list[str]:
 
 
 def absent_documents(text: str, known: Iterable[str]) -> list[str]:
-    """Mentions of upper-case documents, such as README.md, that are not in the repository."""
+    """Find mentions of files with upper-case names, such as README.md, that do not exist in the repository."""
     mentioned = sorted(set(re.findall(r"\b[A-Z]{3,}\.md\b", text)))
     return [
         f"{name} is mentioned and does not exist"
@@ -307,7 +309,7 @@ def untyped_options(options: dict[str, Any], free: Collection[str], prefix: str 
 
 
 def defaults_unlike_specs(defaults: dict[str, Any], options: dict[str, Any]) -> list[str]:
-    """Differences between defaults/main.yml and the argument specs.
+    """Find the variables whose default in a role's defaults/main.yml differs from the role's argument spec.
 
     For a templated default, the spec may repeat the template, describe it in words, or omit it.
     """
@@ -349,7 +351,7 @@ def _parse(template: str) -> nodes.Template:
 
 
 def unconverted_switches(value: Any, switches: Collection[str], key: str = "") -> list[str]:
-    """Boolean variables that a task, variable or template reads without `| bool`.
+    """Find boolean variables that are read without `| bool`. The string "false", for example from -e, would count as true.
 
     AWX surveys, -e and many inventories pass the string "false", which is truthy in Jinja and Python. Argument specs
     accept that string but do not convert it.
@@ -397,7 +399,7 @@ def documentation_blocks(source: str) -> dict[str, str]:
 
 
 def does_the_engines_work(source: str) -> list[str]:
-    """Find uses of check mode, diff, exit_json and fail_json in a module. The shared code in module_utils/_engine must handle these."""
+    """Find code in a module that handles check mode, diff, exit_json or fail_json itself. It must leave these to module_utils/_engine."""
     found = []
     for node in ast.walk(ast.parse(source)):
         if isinstance(node, ast.Attribute) and node.attr in ENGINE_ONLY:
@@ -414,7 +416,7 @@ def does_the_engines_work(source: str) -> list[str]:
 
 
 def imports(source: str, path: str = "") -> set[str]:
-    """Full names of what a file imports; `from a import b` gives a and a.b, since b may be a module.
+    """Return the full names of a file's imports. `from a import b` gives both a and a.b, because b can be a module.
 
     path: where the file is in the collection, for imports that start with a dot.
     """

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""docs/coverage.yml, the table of MinIO features and the modules that manage them, matches the modules and lists them all."""
+"""docs/coverage.yml says which module manages each MinIO feature. These tests keep it in line with the real modules and options."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ OF_HOSTS = {
 
 
 def options() -> dict[str, set[str]]:
-    """Module -> its documented options."""
+    """Return each module's documented options, by module name."""
     return {
         PurePosixPath(path).stem: set(
             yaml.safe_load(rules.documentation_blocks(repository.text(path))["DOCUMENTATION"])[

@@ -26,7 +26,7 @@ def loaded(path: str) -> dict[str, Any]:
     return json.loads(repository.text(path))
 
 
-def test_committed_dashboards_match_the_generator_output() -> None:
+def test_committed_grafana_dashboards_match_the_output_of_their_generator_script() -> None:
     wanted = {str(path): text for path, text in dashboards.files().items()}
     assert set(FILES) == set(wanted) and len(FILES) == 7
     agree(
@@ -79,7 +79,7 @@ def test_dashboard_and_panel_ids_and_titles_are_unique() -> None:
 
 
 @pytest.mark.parametrize("path", FILES)
-def test_panels_fit_the_grid_and_do_not_overlap(path: str) -> None:
+def test_dashboard_panels_fit_the_grid_and_do_not_overlap(path: str) -> None:
     cells = [
         (x, y)
         for place in (panel["gridPos"] for panel in loaded(path)["panels"])
@@ -153,7 +153,7 @@ def test_every_metric_in_a_dashboard_query_has_a_label_filter() -> None:
     )
 
 
-def test_panel_query_macros_expand_to_promql_label_filters_and_intervals() -> None:
+def test_placeholders_in_dashboard_queries_expand_to_promql_label_filters_and_intervals() -> None:
     query = 'sum(rate(x_total@node{api="a"}[rate])) / y@all'
     assert panels.expand(query) == (
         'sum(rate(x_total{job="minio-node",cluster=~"$cluster",node=~"$node",api="a"}[$__rate_interval]))'

@@ -1,4 +1,4 @@
-"""Every variable of release 0.1.0 still works, or is explained in roles/minio_cluster/files/former.yml."""
+"""Each variable of collection 0.1.0 either still works, or is listed as renamed or removed in roles/minio_cluster/files/former.yml."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def trust(value: Any) -> Any:
     return trust_as_template(value) if isinstance(value, str) else value
 
 
-def test_every_variable_dropped_since_release_0_1_0_is_in_the_migration_table() -> None:
+def test_every_variable_dropped_since_collection_0_1_0_is_listed_as_renamed_or_removed() -> None:
     refused = [name for entry in TABLE["refused"] for name in entry["names"]]
     table = [*TABLE["renamed"], *TABLE["kept"], *TABLE["fixed"], *refused]
     released = {
@@ -56,7 +56,7 @@ def test_old_name_of_a_renamed_variable_still_works(old: str) -> None:
     assert found in ("a value", ["a value"])
 
 
-def test_old_alert_threshold_variables_still_work() -> None:
+def test_alert_threshold_variables_of_collection_0_1_0_still_work() -> None:
     told = repository.role_file("minio_prometheus", "vars/main.yml")
     usual = told["__minio_prometheus_usual_limits"]
     assert {f"minio_prometheus_{name}" for name in usual} >= set(LIMITS)

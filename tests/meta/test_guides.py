@@ -1,4 +1,4 @@
-"""The commands and variables in the guides.
+"""Check that the shell commands and variable names in the documentation are valid.
 
 Each command must work as printed after the README's third step, and each variable must exist.
 """
@@ -29,7 +29,8 @@ GUIDES = [
 ]
 # The inventory paths that the guides may use. adopt.yml writes inventories/adopted, and docs/getting_started.md creates inventories/paris.
 INVENTORIES = ("inventories/prod", "inventories/adopted", "inventories/paris")
-# Variables that are in no role's argument spec: inputs of a playbook, or values passed to users' hook tasks.
+# Valid variable names that no role's argument spec declares: one is an input of destroy.yml, and move.yml passes the other to the
+# user's own tasks.
 FURTHER = {"minio_destroy_confirm", "minio_move_step"}
 GROUPS = {"minio_decommissioned", "minio_leaving", "minio_old"}
 PART = "minio_configure_manifest_"
@@ -40,7 +41,7 @@ ANSIBLE = {
     "ansible-vault": VaultCLI,
     "ansible-galaxy": GalaxyCLI,
 }
-# All commands that the guides may use. tests/integration/test_guide.py runs the mc commands, and bash parses the rest.
+# The programs that shell examples in the documentation are allowed to call.
 PROGRAMS = {
     *ANSIBLE,
     *"make python python3 pip mc systemctl journalctl systemd-analyze".split(),
@@ -114,7 +115,7 @@ def commands(text: str) -> list[list[str]]:
 
 @cache
 def units() -> frozenset[str]:
-    """Return all words in the roles' files. The systemd units and scripts that a guide names must be among them."""
+    """Return the set of all words in the roles' files, to check that a systemd unit or script named in a guide exists."""
     texts = [
         repository.text(path)
         for path in repository.under("roles/")
@@ -126,14 +127,14 @@ def units() -> frozenset[str]:
 
 
 def given(extra: str) -> set[str]:
-    """Return the variable names in the argument of -e."""
+    """Return the names of the variables that an ansible-playbook -e argument sets."""
     if extra.startswith("@"):
         return set()
     return set(json.loads(extra) if extra.startswith("{") else parse_kv(extra))
 
 
 def check_command(words: list[str]) -> list[str]:
-    """Return the problems that a command would have in a clone of this repository."""
+    """Return the reasons why a command from a guide would fail in a clone of this repository, such as an unknown option or a missing file."""
     program, *arguments = words
     program = program.rpartition("/")[2]
     if program not in PROGRAMS:
@@ -169,7 +170,7 @@ def check_command(words: list[str]) -> list[str]:
         return []
     cli = ANSIBLE[program](words)
     cli.init_parser()
-    # The parser exits on an unknown option.
+    # Parse the command with Ansible's own parser, which raises SystemExit on an unknown option.
     typed = cli.parser.parse_args(arguments)
     if program == "ansible-galaxy":
         return []
@@ -229,7 +230,7 @@ def test_guide_commands_pass_the_bash_syntax_check() -> None:
 
 
 def test_documented_commands_change_the_ansible_vault_password(tmp_path: Path) -> None:
-    """Runs the commands of docs/credentials.md, with the old password file set in the environment."""
+    """The test runs the commands from docs/credentials.md while ANSIBLE_VAULT_PASSWORD_FILE still names the old password file."""
     guide = repository.text("docs/credentials.md").partition("This changes it:")[2]
     password, vault = (
         tmp_path / ".minio-vault",
@@ -268,7 +269,6 @@ def unknown(text: str) -> list[str]:
 
 
 def test_every_variable_named_in_docs_comments_or_messages_exists() -> None:
-    """Each minio_* name in a guide, a comment or a message must exist."""
     texts = [
         path
         for path in repository.under(
@@ -283,7 +283,6 @@ def test_every_variable_named_in_docs_comments_or_messages_exists() -> None:
 
 
 def test_identifiers_named_in_the_contributor_docs_exist_in_the_code() -> None:
-    """Each module, function and file that docs/contributing mentions must exist."""
     code = "\n".join(
         repository.text(path)
         for path in repository.files()

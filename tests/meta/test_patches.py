@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every patch of the server has a test that fails without it."""
+"""Every patch that the collection applies to MinIO has a test that fails without the patch."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ PATCHES = {path.stem for path in ROOT.glob("roles/minio_cluster/files/correction
 
 
 def named(proving: bool) -> set[str]:
-    """Return the patch names in the integration tests' @fixed_by decorators. With `proving`, skip tests that also pass on an unpatched server."""
+    """Return the MinIO patches that integration tests name in @fixed_by. If `proving` is true, count only tests that fail without their patch."""
     return {
         ast.literal_eval(call.args[0])
         for path in ROOT.glob("tests/integration/test_*.py")
@@ -24,7 +24,8 @@ def named(proving: bool) -> set[str]:
 
 
 def test_every_minio_data_integrity_patch_has_a_regression_test() -> None:
-    # Exempt the patches that are tested elsewhere: security patches (CVE-*, SN-*) in test_corrections.py, console-sign-on in test_sign_on.py.
+    # The patches whose tests do not use @fixed_by: test_corrections.py covers the security patches (CVE-*, SN-*), and
+    # test_sign_on.py covers the patch "console-sign-on".
     others = {name for name in PATCHES if name.startswith(("CVE-", "SN-"))} | {"console-sign-on"}
     assert PATCHES - others - named(proving=True) == set()
 

@@ -14,7 +14,8 @@ from repository import agree
 
 ENGINE = ("plugins/module_utils/_engine/run.py", "plugins/module_utils/_engine/action.py")
 
-# Modules that call exit_json themselves, each with the reason. They manage no single MinIO resource, so module_utils/_engine does not fit.
+# The modules that are allowed to call exit_json themselves, each with the reason. All other modules leave that to the shared code
+# in module_utils/_engine.
 OWN_EXITS = {
     "apply": "reports one result for each object of the manifest",
     "manifest_info": "reads a whole cluster",
@@ -142,7 +143,7 @@ def test_every_module_has_documentation_examples_and_return_values() -> None:
         assert yaml.safe_load(blocks.get("RETURN", "")), f"{path}: RETURN is empty"
 
 
-def test_modules_leave_check_mode_diff_and_exit_json_to_the_shared_code() -> None:
+def test_modules_leave_check_mode_diff_and_exit_json_to_module_utils() -> None:
     others = [
         path
         for path in MODULES + repository.plugins("module_utils")

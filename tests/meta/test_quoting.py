@@ -1,4 +1,4 @@
-"""A variable that reaches an nginx, keepalived, systemd or Prometheus file is quoted for that file, or rejected by preflight.
+"""Each variable that is written into an nginx, keepalived, systemd or Prometheus file is either quoted correctly, or validated by preflight.
 
 Variables come from the roles' defaults and files from their templates, so new ones are tested, too.
 """
@@ -58,7 +58,7 @@ INVENTORY: dict[str, Any] = {
     "minio_prometheus_extra_scrape_configs": [{"job_name": "own"}],
     "minio_prometheus_receivers": [{"name": "own", "webhook": {"url": "https://example.com/a"}}],
 }
-# Facts and registered results that tasks would provide at run time.
+# Sample facts and registered results, which the templates need and a real playbook run would provide.
 FOUND = {
     "ansible_facts": {"os_family": "Debian", "distribution": "Debian"},
     "groups": GROUPS,
@@ -67,7 +67,8 @@ FOUND = {
     "__minio_server_trusted": [],
     "__minio_move_addresses": {"results": []},
     "__minio_prometheus_web_hash": "hash",
-    # Merge the settings of Prometheus, Alertmanager and the exporter, so that one rendered systemd drop-in has the arguments of all three.
+    # The variable `service` for the template of the monitoring systemd drop-ins. It merges Prometheus, Alertmanager and the
+    # exporter, so that one rendering covers the arguments of all three.
     "service": "{{ __minio_prometheus_service | combine(__minio_prometheus_alertmanager_service, "
     "__minio_prometheus_exporter_service, list_merge='append') }}",
 }
@@ -85,12 +86,12 @@ def _collections() -> None:
 
 
 def ours(name: str) -> Any:
-    """Import a Python module of the collection on first use. If it were imported before Ansible's loader starts, Ansible would not find its plugins."""
+    """Import one of the collection's Python modules late. An import before Ansible's collection loader starts would hide the plugins from Ansible."""
     return import_module(f"ansible_collections.oracle1.minio.plugins.{name}")
 
 
 def nginx(text: str) -> list[Any]:
-    """Tokenize an nginx configuration as ngx_conf_read_token does."""
+    """Split an nginx configuration into tokens, following nginx's own parser (ngx_conf_read_token)."""
     word = r"""\#.*|[;{}]|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|(?:\\.|\$\{|[^\s;{\\])+|\S"""
     escapes = {"t": "\t", "r": "\r", "n": "\n"}
     return [
@@ -116,7 +117,7 @@ def systemd(text: str) -> list[Any]:
         elif key and not key.startswith("#") and "_REVISION=" not in value:
             special = "[%$]" if key.startswith("Exec") else "%"
             words = shlex.split(re.sub(f"({special})(\\1)?", lambda hit: hit[2] or "?", value))
-            # The script of `sh -c` is parsed again, by the shell.
+            # Split the script of `sh -c` separately, because the shell parses it a second time after systemd.
             script = words.pop() if words[1:2] == ["-c"] else ""
             found.append(
                 [key, *words, *re.findall(r"""[\s;&|<>()`'"\\]|[^\s;&|<>()`'"\\]+""", script)]
@@ -130,7 +131,7 @@ def environment(text: str) -> Any:
 
 
 def reader(path: str) -> Callable[[str], Any] | None:
-    """The parser for a template's output. None for included fragments and for formats that are not tested here."""
+    """Return the function that parses a template's rendered output, or None if the template is a fragment or its format is not tested."""
     if re.search(r"^\[(Unit|Service)\]$", repository.text(path), re.MULTILINE):
         return systemd
     if path.endswith(".yml.j2") and "/adopt/" not in path:
@@ -148,7 +149,7 @@ TEMPLATES = [path for path in repository.under("roles/", suffix=".j2") if reader
 
 @cache
 def names_in(template: str) -> set[str]:
-    """The variables that a template may read, directly or through others."""
+    """Return the names of the variables that a template uses, directly or through other variables."""
     parts = repository.under(template.removesuffix(".conf.j2") + "/")
     texts, found = [repository.text(path) for path in [template, *parts]], set()
     while texts:
@@ -220,7 +221,7 @@ def problems(given: Mapping[str, Any]) -> list[str]:
 
 
 def changed(value: Any, tail: str) -> Iterator[Any]:
-    """Copies of the value, each with `tail` appended to one of its strings or numbers."""
+    """Return variants of a nested value. Each has the suffix `tail` appended to one of its strings or numbers."""
     if isinstance(value, (dict, list)):
         for key in value if isinstance(value, dict) else range(len(value))[:1]:
             for item in changed(value[key], tail):
@@ -232,7 +233,7 @@ def changed(value: Any, tail: str) -> Iterator[Any]:
 
 
 def comparable(parsed: Any, mark: str = MARK) -> str:
-    """Serialize a parsed configuration file for comparison: replace the test marker with `mark`, and drop the backslashes of regex escaping."""
+    """Serialize a parsed config file for comparison. Put `mark` in place of the test's placeholder text, and drop escaping backslashes."""
     text = json.dumps(parsed, ensure_ascii=False).replace(
         MARK, json.dumps(mark, ensure_ascii=False)[1:-1]
     )
@@ -262,7 +263,7 @@ def test_every_role_template_is_covered_by_the_quoting_tests_or_exempt() -> None
 
 
 def accepted(having: Callable[[str], dict[str, Any]]) -> list[str]:
-    """Return suffixes made of the special characters that preflight accepts in a variable. Few suffixes are used, because rendering is slow."""
+    """Return a few strings of the special characters that preflight allows in this variable. The test appends them to the variable's value."""
     tails: list[str] = []
     for odd in (f"{odd}x" for odd in ODD if not problems(having(f"{odd}x"))):
         if tails and not problems(having(tails[-1] + odd)):
@@ -276,7 +277,6 @@ def accepted(having: Callable[[str], dict[str, Any]]) -> list[str]:
 def test_special_characters_in_a_variable_cannot_alter_other_config_file_settings(
     name: str,
 ) -> None:
-    """Special characters in a value must not change any other setting, and must reach the parser unchanged."""
     usual = evaluate(f"{name} | default('')", {})
     templates = [template for template in TEMPLATES if name in names_in(template)]
     for place, marked in enumerate(changed(usual, MARK)):
@@ -287,7 +287,8 @@ def test_special_characters_in_a_variable_cannot_alter_other_config_file_setting
         tails = accepted(having)
         for template in templates if tails else ():
             plain = read(template, {})
-            # A numeric variable accepts no suffix except a newline, so compare with the file rendered from the unchanged value.
+            # The parsed file to compare with. For a number, the only suffix that preflight allows is a newline, which must leave
+            # the file unchanged.
             expected = read(template, {name: marked}) if tails != ["\n"] else plain
             for tail in tails if expected != plain or tails == ["\n"] else ():
                 allowed = [comparable(expected, tail), *[comparable(plain)] * tail.isspace()]
@@ -368,5 +369,5 @@ def test_string_quoted_for_systemd_is_read_back_unchanged_by_systemd(
     done = subprocess.run(
         ["systemd-analyze", "verify", unit], capture_output=True, text=True, check=False
     )
-    # systemd's warning about a relative path shows the path as it was parsed.
+    # systemd must have read the string unchanged. Its warning about a relative path shows the string as it was parsed.
     assert f"ignoring: {word}\n" in done.stderr, done.stderr

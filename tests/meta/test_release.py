@@ -44,7 +44,7 @@ PLAYBOOKS = [
 def run(
     cwd: Path, tool: str, *arguments: str, **variables: str
 ) -> subprocess.CompletedProcess[str]:
-    """Run an Ansible command without any Ansible configuration."""
+    """Run an Ansible command without this repository's ansible.cfg or any other Ansible settings, as a new user would."""
     env = {
         name: value
         for name, value in os.environ.items()
@@ -128,8 +128,8 @@ def test_release_tarball_contains_only_the_collection_files(tarball: Path) -> No
 
 
 def test_galaxy_importer_accepts_the_tarball(tarball: Path, tmp_path: Path) -> None:
-    # galaxy-importer needs an older attrs than our other tools, so it gets its own environment. uv ignores pip's
-    # variables.
+    # Pass pip's package index settings on to uv, which ignores them. uv installs galaxy-importer separately, because it needs an
+    # older attrs than our other tools.
     mirror = {
         new: os.environ[old]
         for old, new in (("PIP_INDEX_URL", "UV_DEFAULT_INDEX"), ("PIP_CERT", "SSL_CERT_FILE"))
@@ -142,7 +142,7 @@ def test_galaxy_importer_accepts_the_tarball(tarball: Path, tmp_path: Path) -> N
         "--from=galaxy-importer==0.4.44",
         f"--with=ansible-core=={metadata.version('ansible-core')}",
         *("python", "-m", "galaxy_importer.main", str(tarball)),
-        # `make lint` already runs ansible-lint.
+        # Skip galaxy-importer's ansible-lint run, because `make lint` already does one.
         GALAXY_IMPORTER_RUN_ANSIBLE_LINT="false",
         **mirror,
     )
@@ -150,7 +150,7 @@ def test_galaxy_importer_accepts_the_tarball(tarball: Path, tmp_path: Path) -> N
 
 
 def test_collection_installs_from_git(elsewhere: Path, tmp_path: Path) -> None:
-    """Installs the last commit, as docs/getting_started.md describes."""
+    """The test installs the last commit with the command from docs/getting_started.md, so it ignores uncommitted changes."""
     source, target = f"git+file://{repository.ROOT}", tmp_path / "git"
     done = run(
         tmp_path, "ansible-galaxy", "collection", "install", source, "-p", str(target), "--no-deps"
@@ -205,7 +205,7 @@ def test_site_playbook_with_tag_lb_runs_host_and_tls_roles_before_the_load_balan
 def test_placeholder_master_secret_is_rejected_before_any_host_is_contacted(
     elsewhere: Path, name: str
 ) -> None:
-    """The sample inventory has no real hosts, so any connection attempt would be reported as unreachable."""
+    """The sample inventory's hosts do not exist, so any connection attempt would show up as "unreachable" in the output."""
     done = playbook(elsewhere, name)
     output = done.stdout + done.stderr
     assert done.returncode == 2, output

@@ -42,7 +42,7 @@ def test_every_ansible_task_passes_each_style_check(rule: Callable[[Task], list[
 
 
 def test_task_names_that_molecule_tests_wait_for_exist_in_roles_or_playbooks() -> None:
-    """Molecule tests wait for tasks by name. A renamed task would otherwise fail only in the nightly run."""
+    """Molecule tests look for certain tasks by their names. Without this check, renaming such a task would fail only in the nightly run."""
     titles = {task.name for task in repository.tasks()}
     named = [
         (path, title)
@@ -130,7 +130,7 @@ def role_calls() -> Iterator[tuple[str, str, str, set[str]]]:
 
 @pytest.mark.parametrize("role", repository.roles())
 def test_role_argument_specs_declare_the_private_variables_that_callers_pass(role: str) -> None:
-    """Ansible evaluates every declared variable. If that is unsafe for a variable, the argument spec may name it in its description instead."""
+    """A variable that is not always defined can be named in the spec's description instead, because Ansible evaluates every declared option."""
     specs = repository.entry_points(role)
     code = " ".join(
         repository.text(path)
@@ -156,7 +156,7 @@ def test_role_argument_specs_declare_the_private_variables_that_callers_pass(rol
 
 @pytest.mark.parametrize("role", repository.roles())
 def test_each_entry_point_in_argument_specs_has_a_task_file_and_typed_options(role: str) -> None:
-    """Private variables get no default, because Ansible does not apply the defaults of a spec."""
+    """A private (`__`) variable must have no default in an argument spec, because Ansible would not apply it."""
     wrong = []
     for entry, spec in repository.entry_points(role).items():
         if entry != "cluster" and f"roles/{role}/tasks/{entry}.yml" not in repository.files():
@@ -191,12 +191,12 @@ def test_a_play_has_roles_or_tasks_and_not_both() -> None:
     agree(both)
 
 
-# Playbooks that only report problems. An unreachable host must not abort them.
+# The playbooks that need not set any_errors_fatal. They only report problems, and must continue if a host is unreachable.
 REPORTING = {"playbooks/diagnose.yml", "playbooks/report.yml"}
 
 
 def test_plays_that_change_minio_servers_set_any_errors_fatal() -> None:
-    """A node that fails must stop the others before they go on to the next step."""
+    """If a task fails on one node, the play must stop on all nodes, so that the others do not go on to restart or change."""
     wrong = [
         f"{path}: {play.get('name')}"
         for path, play in repository.plays()
@@ -207,7 +207,7 @@ def test_plays_that_change_minio_servers_set_any_errors_fatal() -> None:
 
 
 def test_plays_use_the_linear_strategy() -> None:
-    """Roles read the results of other hosts, so plays must override any strategy in ansible.cfg."""
+    """Roles read other hosts' results, which works only if all hosts run each task together. A strategy in the user's ansible.cfg must not apply."""
     free = [
         f"{path}: {play.get('name')}"
         for path, play in repository.plays()

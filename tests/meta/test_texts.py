@@ -100,7 +100,6 @@ def test_doc_files_named_anywhere_in_the_repository_exist() -> None:
 
 
 def test_git_ignores_files_that_playbooks_write_on_the_controller() -> None:
-    """The files that playbooks write on the controller include keys and secrets, which must not be committed by accident."""
     texts = [repository.text(path) for path in repository.under("roles/", suffix=".yml")]
     written = {
         name
@@ -163,7 +162,7 @@ def test_pinned_python_library_versions_satisfy_requirements_txt() -> None:
             if pinned.get(item.name) not in item.specifier
         ]
     )
-    # If the lock file is out of date, run `make lock`.
+    # The library versions in the lock file. If this test fails because they are outdated, run `make lock`.
     locked = {
         line.split()[0]
         for line in repository.text(".config/requirements.lock").splitlines()

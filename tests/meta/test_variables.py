@@ -17,7 +17,8 @@ from ansible.template import Templar, trust_as_template
 from jinja2 import Environment, nodes
 from repository import agree
 
-# Variables whose keys need no argument spec: free-form dictionaries, and the manifest, which the `apply` module and preflight validate.
+# Dictionary variables whose keys the argument specs need not describe: they are free-form, or they hold the manifest, which has
+# its own validation.
 FREE_FORM = {
     "minio_awx_notification",
     "minio_awx_secrets",
@@ -103,7 +104,7 @@ def strings(value: Any) -> Iterator[str]:
 
 
 def reads(value: Any) -> set[str]:
-    """Names of the variables that the templates in a value read."""
+    """Return the names of the variables that the Jinja expressions in a value use."""
     found: set[str] = set()
     for template in strings(value):
         found |= {node.name for node in JINJA.parse(template).find_all(nodes.Name)}
@@ -162,7 +163,7 @@ def internal(role: str) -> dict[str, Any]:
 
 
 def test_no_variable_is_defined_by_more_than_one_role() -> None:
-    """Variable names have no role prefix, so two roles could define the same name by accident."""
+    """Our variables share the prefix minio_ instead of a role's name, so two roles could define the same one by accident."""
     owners: dict[str, list[str]] = {}
     for role in repository.roles():
         for name in [*options(role), *internal(role)]:
@@ -188,7 +189,7 @@ def test_no_variable_is_defined_by_more_than_one_role() -> None:
 
 @pytest.mark.parametrize("role", repository.roles())
 def test_role_reads_only_its_own_or_shared_variables(role: str) -> None:
-    """A role may read its own variables and minio_cluster's. Those of other roles need a default, because they may not be loaded."""
+    """A role may use its own variables and those of the shared role minio_cluster. Any other needs `| default`, because its role may not be loaded."""
     texts = {
         path: re.sub(r"(^|\s)#(?!jinja2).*", "", repository.text(path))
         for path in repository.under(f"roles/{role}/")
@@ -211,7 +212,7 @@ def test_role_reads_only_its_own_or_shared_variables(role: str) -> None:
     }
     with_default = set(re.findall(r"(\w+) \| default\(", code))
     names = {name for name in read if re.match(r"_{0,2}minio_", name)} - known - with_default
-    # Tags, groups and handler topics also start with minio_, so only known variable names count.
+    # Report only names that some role defines as a variable, because tags, groups and handler topics also start with minio_.
     agree(
         [
             f"{role} reads {name}"
@@ -243,10 +244,11 @@ def known_variables() -> frozenset[str]:
             {"minio_lb_health_path": "/alive", "minio_lb_port": 443},
             "https://127.0.0.1:443/alive",
         ),
-        # AWX deletes a job's files when it ends, so under AWX the reports are also kept in a persistent directory.
+        # The next two cases: reports are copied to a persistent directory only under AWX, which deletes a job's files when the
+        # job ends.
         ("minio_report_keep_dir", {}, ""),
         ("minio_report_keep_dir", {"awx_job_id": 7}, "/var/lib/oracle1-minio/reports"),
-        # AWX runs jobs in pods only if the instance group is a container group.
+        # No pod settings are expected if AWX's instance group is not a container group, because jobs then do not run in pods.
         (
             "__minio_awx_pods",
             {"__minio_awx_found": {"groups": [{"name": "default", "is_container_group": False}]}},
@@ -324,7 +326,7 @@ def known_variables() -> frozenset[str]:
         ),
     ],
 )
-def test_derived_role_variables_follow_the_inventory_values_they_depend_on(
+def test_computed_role_variables_have_the_expected_values_for_given_inventory_settings(
     variable: str, changed: dict[str, Any], expected: Any
 ) -> None:
     every = {
@@ -344,7 +346,8 @@ def test_per_distribution_variables_cover_debian_and_red_hat() -> None:
         if isinstance(value, dict) and both & value.keys()
     }
     assert len(families) > 3
-    # Red Hat and its clones get upstream's archives instead of packages.
+    # Only the Prometheus package list may lack a Red Hat entry, because Red Hat hosts install Prometheus from upstream's
+    # archives.
     assert {
         name: both - value.keys() for name, value in families.items() if both - value.keys()
     } == {"__minio_prometheus_packages": {"RedHat"}}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run rows of the fault table on a lab, and update docs/resilience.md.
+"""Inject faults into a test cluster, measure their effect on clients, and update the tables in docs/resilience.md.
 
     python -m tests.resilience --lab NAME [--rows control,kill] [--modes plain,retries] [--repeat 5]
 
@@ -104,7 +104,7 @@ def main() -> int:
                 try:
                     result = run(cluster, row, retries=mode == "retries")
                 except (RuntimeError, TimeoutError) as error:
-                    # Continue with the other faults. A later run with --resume measures this one again.
+                    # Continue with the next fault. A later run with --resume retries the one that could not be measured.
                     print(f"  NOT MEASURED: {error}", flush=True)
                     bad += 1
                     continue

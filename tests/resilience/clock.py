@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Build a MinIO server whose clock can be shifted, because containers share the machine's clock.
+"""Build a MinIO binary whose clock can be shifted, for clock skew tests. Containers share the machine's clock, so it cannot be set per node.
 
 It has the same source and version stamps as the catalogue's release. Its Go standard library is patched, so that
 `time.Now` adds the seconds in the file MOVED. Monotonic time is unaffected, as when a real clock is set.
@@ -24,11 +24,12 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release import cata
 from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang  # noqa: E402
 from tests.releases import ROOT, builds
 
-# File on the host with the clock offset in seconds, which may be negative. The server reads it every 0.1 s.
+# The path of the file on a test host that holds MinIO's clock offset in seconds, which can be negative. The test build reads it
+# every 0.1 s.
 MOVED = "/run/clock_moved"
 READ = "	sec, nsec, mono := runtimeNow()\n"
-# Go source that is added to the package time. It uses only raw system calls, because timers call time.Now on the
-# scheduler's small stack.
+# Go code that is added to the standard package `time` to apply the clock offset. It uses only raw system calls, because time.Now
+# also runs on the Go scheduler's small stack.
 GO = """package time
 
 import (
@@ -68,7 +69,7 @@ func moved(mono int64) int64 {{
 
 
 def server(release: str) -> Path:
-    """Return the binary's path. It is built once per Go version and release, which takes minutes, and then cached."""
+    """Return the path of the MinIO binary with the shiftable clock. The first call builds it, which takes minutes, and later calls use a cache."""
     roles = ROOT / "roles"
     entry = catalogue.resolve(catalogue.parse(builds()["entries"]), "server", release)
     cache = Path(
@@ -92,7 +93,7 @@ def server(release: str) -> Path:
 
 def build(entry: catalogue.Entry, arch: str, go: golang.Go, cache: Path, work: Path) -> Path:
     environment = golang.build_environment(go, arch, cache, work / "gopath", True)
-    # Copy the toolchain: Go allows no overlay in its module cache, where a downloaded toolchain lives.
+    # Work on a copy of the Go toolchain. The original is in Go's module cache, whose files a build overlay cannot replace.
     root = work / "goroot"
     real = subprocess.check_output([go.executable, "env", "GOROOT"], env=environment, text=True)
     shutil.copytree(real.strip(), root, copy_function=shutil.copy)

@@ -27,14 +27,14 @@ from tests.resilience.settings import Settings
 
 ROOT = Path(__file__).resolve().parents[2]
 DRIVE = "/mnt/minio/drive1"
-# Seconds from a node's readiness until it serves all requests, for unpatched and patched builds (docs/contributing/internals.md).
+# Seconds that a node needs after it reports ready until it serves all requests: 17 for unpatched MinIO, and 2 with our patches.
 SETTLE, PATCHED_SETTLE = 17, 2
 HEALER = "/var/lib/minio-healer"
 
 
 @dataclass(frozen=True)
 class Cluster:
-    """A lab: its name, the inventories and variables for its playbooks, and a directory for their output.
+    """A test cluster: its name, the inventories and variables for its playbooks, and a directory for their output.
 
     `rate` is the clients' requests per second. `checkout` is the collection whose playbooks run.
     """
@@ -83,7 +83,7 @@ class Cluster:
 
     @property
     def balancer(self) -> str:
-        """The load balancer that currently holds the clients' address."""
+        """The load balancer host that currently receives the clients' requests."""
         return next(
             host
             for host in self.balancers
@@ -141,19 +141,19 @@ class Cluster:
         return self.health(node, "cluster") is not None
 
     def journal(self, node: str) -> int | None:
-        """Return the number of pending repairs in the server's journal, or None if it has no journal or is down."""
+        """Return how many repairs of missed writes the node has queued. Return None if it is down, or if its MinIO build keeps no repair journal."""
         pending = (self.health(node, "live") or {}).get("X-Minio-Repair-Pending")
         return None if pending is None else int(pending)
 
     def repairing(self, node: str) -> bool:
-        """Whether the node has pending repairs. Queries minio-healer if the server has no repair journal."""
+        """Whether the node has repairs left to do. If its MinIO build does not report that, ask the service minio-healer."""
         pending = self.journal(node)
         if pending is None:
             return bool(json.loads(self.on(node, "cat", f"{HEALER}/status.json"))["since"])
         return pending > 0
 
     def settled(self, node: str) -> bool:
-        """Whether the server has been ready long enough to have connected to its peers' drives."""
+        """Whether MinIO on the node has been ready for long enough to have connected to the other nodes' drives."""
         shown = self.on(
             node,
             "sh",
@@ -166,7 +166,7 @@ class Cluster:
         ) / 1e6 >= (SETTLE if self.journal(node) is None else PATCHED_SETTLE)
 
     def fenced(self, host: str) -> bool:
-        """Whether the watchdog on this host has fenced a node, that is, cut the connections to it."""
+        """Whether the watchdog service on this host has cut its connections to an unresponsive node (fencing)."""
         return "minio_watchdog" in self.on(host, "nft", "list", "tables", ok=False)
 
     def left_out(self) -> bool:
@@ -212,7 +212,7 @@ class Cluster:
 
     @contextlib.contextmanager
     def fencing(self) -> Iterator[None]:
-        """Temporarily let the watchdogs fence (cut off) unresponsive nodes. Each watchdog restarts when its settings change."""
+        """Temporarily allow each host's watchdog service to cut the connections to unresponsive nodes. Changing this restarts the watchdogs."""
 
         def write(fence: str) -> None:
             for host in {*self.nodes, *self.balancers}:
@@ -232,7 +232,7 @@ class Cluster:
 
     @contextlib.contextmanager
     def movable_clock(self) -> Iterator[None]:
-        """Temporarily run the build from clock.py on every node.
+        """Temporarily run a MinIO build with a shiftable clock (see clock.py) on every node.
 
         All nodes need it, because a server waits for peers that run the same binary.
         """
@@ -313,7 +313,7 @@ class Cluster:
 
     @contextlib.contextmanager
     def without(self, node: str) -> Iterator[None]:
-        """Stop the node's server temporarily, so that reads depend on all other drives."""
+        """Stop MinIO on the node temporarily. Reads then succeed only if the data on all other drives is intact."""
         self.on(node, "systemctl", "stop", "minio")
         try:
             yield
@@ -322,7 +322,7 @@ class Cluster:
             self.wait_whole()
 
     def make_scrub_due(self) -> None:
-        """Make minio-healer's periodic bitrot scan due now, by dating its last scan to 1970."""
+        """Make the service minio-healer start its periodic bit rot scan now, by recording 1970 as the time of its last scan."""
         edit = f"""sed -i 's/"scrub_began": [0-9.]*/"scrub_began": 0/' {HEALER}/state.json"""
         script = f"systemctl stop minio-healer && {edit} && systemctl start minio-healer"
         self.on(self.nodes[0], "sh", "-c", script)

@@ -40,13 +40,15 @@ READING = {"GET": 70, "HEAD": 25, "LIST": 5}
 PART = 5 * 1024 * KIB  # S3's minimum size for every part but the last
 LIVE = 150  # a worker with this many objects deletes instead of writing
 KEPT = 10  # objects that a worker writes before the measurement, and never overwrites or deletes
-# Sizes of the objects that are never overwritten. They cover both inline data in xl.meta and separate part files.
+# The sizes of the test objects that are never overwritten. MinIO stores the small ones inside their metadata file, and the large
+# one separately.
 KEPT_SIZES = [KIB, 40 * KIB, 600 * KIB]
 # The exceptions that count as a failed request. botocore raises urllib3's HTTPError if a TLS stream breaks midway.
 ERRORS = (BotoCoreError, ClientError, HTTPError)
 ATTEMPTS = 3  # with retries enabled; the SDK's default
 ABSENT = ""  # the digest that means "no object"
-# The kind of failure in which a listing omits an object that the next listing has. It is a known MinIO bug (docs/resilience.md).
+# The label for a failure in which one listing omits an object that the next listing includes. This is a known MinIO bug
+# (docs/resilience.md).
 OMITTED = "missing once"
 
 
@@ -63,7 +65,7 @@ class Failure:
 
 @dataclass
 class Report:
-    """The clients' results.
+    """The results of a load test: what the S3 clients sent, and which requests failed or got wrong responses.
 
     Times are in seconds. `wrong`, `lost` and `returned` refer to acknowledged writes and deletes.
     """
@@ -88,7 +90,7 @@ class Report:
         return sum(self.failed.values())
 
     def problems(self, failed: int | None = 0, gap: float | None = None) -> list[str]:
-        """Describe each way in which the results exceed the given limits. A limit of None means no limit.
+        """Return a message for each limit, such as the number of failed requests, that this load test exceeded. A limit of None is not checked.
 
         Lost objects and wrong responses always count, except for an object that only one listing omits.
         """
@@ -131,7 +133,7 @@ class Report:
 
 @dataclass
 class Worker:
-    """One client's keys, with the digests that each key may have now (`may`) and had earlier (`past`)."""
+    """One simulated client. For each of its keys, `may` has the checksums that a read could correctly return, and `past` has the outdated ones."""
 
     number: int
     random: random.Random
@@ -150,7 +152,7 @@ class Worker:
 
     def new_key(self) -> str:
         self.count += 1
-        # Key names need URL encoding, and are grouped in prefixes of about 50 objects.
+        # Use a space, "+" and "é" in the key to test URL encoding. Start a new prefix after every 50 keys.
         return f"w{self.number}/{self.count // 50}/object {self.count}+é"
 
     def acknowledge(self, key: str, digest: str) -> None:
@@ -162,7 +164,7 @@ class Worker:
         self.doubtful.add(key)
 
     def check_read(self, key: str, digest: str) -> str:
-        """Classify a read that returned this digest (ABSENT for 404). Returns an empty string if it is correct."""
+        """Return what is wrong with a read that gave this checksum (ABSENT for a 404), or an empty string if the read is correct."""
         may = self.may[key]
         if digest in may:
             return ""
@@ -174,11 +176,11 @@ class Worker:
 
 
 class Missing(Exception):
-    """A 404 for a key. The worker decides whether that is correct."""
+    """Raised when a read gets a 404. That is no error if the key was deleted, so the caller must check."""
 
 
 class Load:
-    """Workers that send requests for the duration of the `with` block.
+    """A load generator: simulated S3 clients that send requests for the duration of the `with` block.
 
     `rate` is the total requests per second, or None for no limit. A rate above the default takes CPU from
     playbooks on the same machine. `mix` has the relative frequency of each operation. With `retries`, the client
@@ -273,7 +275,7 @@ class Load:
         self.stopping.set()
         for thread in self.threads:
             thread.join()
-        # Raise the workers' errors only after their threads have ended, so that the last in-flight requests count too.
+        # Raise the clients' exceptions only now that their threads have ended, so that errors of the last requests are included.
         if self.errors:
             raise RuntimeError(
                 f"the load generator itself failed: {self.errors[0]!r}"
@@ -455,7 +457,7 @@ class Load:
     # -- checking -------------------------------------------------------------------------------
 
     def report(self, patience: float = 60) -> Report:
-        """Audit every object and deleted key, and return the report. Retries bad reads for `patience` seconds."""
+        """Read back every object and deleted key, and return the load test's report. A failed read is retried for `patience` seconds."""
         report = Report(
             seconds=self.ended - self.started,
             requests=sum(self.requests.values()),

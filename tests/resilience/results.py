@@ -17,7 +17,7 @@ from typing import Any
 from tests.resilience.load import Load, Report
 from tests.resilience.rows import ROWS, Row
 
-# Table headings, by whether the load balancers run on the MinIO nodes.
+# The headings of the two result tables. The key says whether the load balancers run on the MinIO nodes.
 HEADINGS = {
     True: "### Load balancers on the nodes, with a shared address\n\nAs in the sample inventory. A host that fails takes a node and a load balancer with it.",
     False: "### The load balancer on a host of its own",
@@ -38,7 +38,7 @@ def result(
     healed: float | None = None,
     shared: bool = False,
 ) -> dict[str, Any]:
-    """Return the record of one run. Times are in seconds, and "load" is the one-minute load average before the run.
+    """Return the stored result of one fault test. Times are in seconds, and "load" is the machine's load average before the test.
 
     `shared` is whether the load balancers run on the MinIO nodes.
     """
@@ -63,7 +63,7 @@ def read(path: Path) -> dict[str, Any]:
 
 
 def write(path: Path, document: dict[str, Any]) -> None:
-    """Write one run per line, so that diffs show which runs are new."""
+    """Write the results file with one test run per line, so that a Git diff shows which runs were added."""
     part = path.with_suffix(".part")
     runs = ",\n".join(json.dumps(run, ensure_ascii=False) for run in document["runs"])
     part.write_text(f'{{"machine": {json.dumps(machine())}, "runs": [\n{runs}\n]}}\n')
@@ -102,12 +102,12 @@ def count_failed(runs: list[dict[str, Any]]) -> str:
 
 
 def marked(title: str, runs: list[dict[str, Any]]) -> str:
-    """Return a fault's title, with a footnote mark if the test had to heal the cluster in any of the runs."""
+    """Return a fault's title for the results table. Add a footnote mark if, in any run, the cluster did not heal by itself."""
     return title if all(run.get("unaided") for run in runs) else f"{title} †"
 
 
 def line(row: Row, plain: list[dict[str, Any]], retried: list[dict[str, Any]]) -> str:
-    """Return a table row with the summed counts and the worst times."""
+    """Return one row of the results table for a fault: its request counts summed over all runs, and the worst times."""
     runs = plain + retried
     reports = [run["report"] for run in runs]
     whole, healed = (
@@ -135,7 +135,7 @@ def when(runs: list[dict[str, Any]]) -> str:
 
 
 def render(path: Path) -> None:
-    """Update the two pages beside the results file: a summary for users, and all rows for contributors."""
+    """Write the measurements into the documentation: a summary in resilience.md, and the full tables in the contributors' page."""
     document = read(path)
     parts = [
         f"{heading}\n\n{tables(runs)}"
@@ -148,7 +148,7 @@ def render(path: Path) -> None:
         "contributing/performance.md": "\n".join(parts),
     }.items():
         page = path.parent / name
-        # A results file outside docs/ has no pages beside it.
+        # Skip a page that does not exist, which is the case if the results file is outside docs/.
         if page.exists():
             page.write_text(
                 WRITTEN.sub(lambda found: f"{found[1]}\n{text}\n{found[2]}", page.read_text())
@@ -179,7 +179,7 @@ def summary(measured: list[dict[str, Any]]) -> str:
 
 
 def worst(runs: list[dict[str, Any]], mode: str) -> list[dict[str, Any]]:
-    """Return the runs of the fault and load balancer layout that had the highest share of failed requests."""
+    """Group the runs by fault and load balancer layout, and return the group with the highest share of failed requests."""
 
     def share(group: list[dict[str, Any]]) -> float:
         failed = sum(sum(run["report"]["failed"].values()) for run in group)
@@ -190,7 +190,7 @@ def worst(runs: list[dict[str, Any]], mode: str) -> list[dict[str, Any]]:
 
 
 def tables(measured: list[dict[str, Any]]) -> str:
-    """Return the full table, followed by a list of the failures by kind."""
+    """Return the Markdown table of all measured faults, followed by a list of the failed requests by error type."""
     table = [
         "| what | failed | with retries | gap | wrong | lost | whole | healed | aim |",
         "|---|---|---|---|---|---|---|---|---|",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The fault table: each row has a fault or procedure, and the client impact that is acceptable.
+"""The faults and maintenance procedures that the resilience tests run, each with the effect on clients that is acceptable.
 
 A row's action is a generator. Up to its `yield`, it runs under load, and ends the fault or finishes the
 operator's steps. The code after the `yield` runs once the cluster has healed, and may add checks.
@@ -29,7 +29,7 @@ from tests.resilience.load import Load
 Act = Callable[[Cluster, Load], Iterator[None]]
 # The node on which faults are injected. It is not the first node, because the tests run mc there.
 VICTIM = "minio3"
-# Seconds that a temporary fault lasts: longer than the watchdog needs to react, shorter than the clients' 60 s timeout.
+# Seconds that a temporary fault lasts: long enough for the watchdog service to detect it, but below the clients' 60 s timeout.
 HELD = 25
 # The MinIO releases that the upgrade tests move from and to. `make certify` overrides them.
 OLD, NEW = (
@@ -40,7 +40,7 @@ OLD, NEW = (
 
 @dataclass(frozen=True)
 class Row:
-    """One row of the fault table.
+    """One fault or maintenance procedure to test, and its acceptable effect on clients.
 
     `failed` and `gap` (seconds) are the aims without client retries. They are None where quorum, free space or
     the only load balancer is lost, or where all requests wait. `known` is the number of failures that a test
@@ -106,8 +106,9 @@ def reboots(cluster: Cluster, _load: Load) -> Iterator[None]:
 
 def start(cluster: Cluster, host: str) -> None:
     cluster.docker("start", host)
-    # In a container, systemd does not mount the devices in fstab. It also rejects commands in its first second.
+    # Mount the drives, because systemd in a container does not mount the devices in fstab.
     cluster.on(host, "mount", "-a")
+    # Retry the start of MinIO, because systemd rejects commands in its first second.
     cluster.on(
         host, "sh", "-c", "until systemctl start --no-block minio 2> /dev/null; do sleep 0.1; done"
     )
@@ -192,7 +193,7 @@ def wipe(cluster: Cluster, _load: Load) -> Iterator[None]:
         120,
     )
     yield
-    # Restart all nodes, so that the settings must come from the drives and not from memory.
+    # Restart all nodes, so that they must load the bucket and cluster settings from the drives instead of their caches.
     for node in cluster.nodes:
         cluster.on(node, "systemctl", "restart", "--no-block", "minio")
     cluster.wait_whole()
@@ -233,7 +234,7 @@ def fill(cluster: Cluster, _load: Load) -> Iterator[None]:
 
 
 def rot(cluster: Cluster, load: Load) -> Iterator[None]:
-    """Corrupt a part file of an object that is never overwritten, and trigger the monthly scrub."""
+    """Simulate bit rot: corrupt one object's data file on a drive, and start the monthly scan that should repair it."""
     kept = [
         f"{DRIVE}/{load.bucket}/{key}" for worker in load.workers for key in sorted(worker.kept)
     ]
@@ -274,7 +275,7 @@ def dynamic(cluster: Cluster, _load: Load) -> Iterator[None]:
 
 
 def certificates(cluster: Cluster, _load: Load) -> Iterator[None]:
-    # Use a different validity on each run, so that the certificates are always renewed.
+    # Pick a random certificate lifetime. It differs from the current one, so the playbook has to renew the certificates.
     days = 400 + random.randrange(1000)
     cluster.play(
         "deploy",

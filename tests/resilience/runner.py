@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run one row of the fault table: start the load, inject the fault, wait for the repair, and check the result.
+"""Run one resilience test: start the S3 clients, inject a fault, wait until the cluster has healed, and check the result.
 
 The runner never heals. It compares the drives before it audits the objects, because a read can trigger a repair.
 """
@@ -16,14 +16,14 @@ from tests.resilience import results
 from tests.resilience.cluster import DRIVE, Cluster
 from tests.resilience.rows import Row
 
-# Seconds of load before and after the fault.
+# Seconds for which the clients send requests before the fault (LEAD) and after it (TAIL).
 LEAD, TAIL = 3, 3
 
 
 def run(
     cluster: Cluster, row: Row, retries: bool = False, audit_patience: float = 60
 ) -> dict[str, Any]:
-    """Run a row and return its record for the results file. Times are in seconds.
+    """Run one fault test, and return its measurements for the results file. Times are in seconds.
 
     `whole` is the time from the end of the fault until every node is healthy and settled. `healed` is the time
     from then until no repairs are pending. `problems` describes each missed aim.
@@ -70,7 +70,7 @@ def measure(cluster: Cluster, row: Row, retries: bool, audit_patience: float) ->
     problems = report.problems(row.retried if retries else row.failed, None if retries else row.gap)
     if healed is None:
         problems.append("repairs are still pending after three minutes")
-    # Collect the keys whose write failed. They may be on only one drive, so they are exempt from the drive comparison.
+    # The keys whose write failed. Such a write can be on one drive only, so these keys are skipped when the drives are compared.
     doubtful = {
         f"{DRIVE}/{load.bucket}/{key}/xl.meta" for worker in load.workers for key in worker.doubtful
     }

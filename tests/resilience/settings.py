@@ -9,12 +9,12 @@ import json
 from collections.abc import Callable
 from typing import Any
 
-# The server setting whose survival is checked. No other test uses it.
+# The MinIO config setting that is set before each fault and checked afterwards. No other test uses it.
 SUBSYSTEM, KEY, VALUE = "scanner", "delay", "11"
 
 
 class Settings:
-    """Creates the settings on construction. `clients` maps nodes to boto3 clients, and `mc` has the alias `oracle1`."""
+    """Creates bucket and server settings, and later checks that every node still has them. `clients` maps each node to a boto3 client."""
 
     def __init__(self, clients: dict[str, Any], mc: Callable[..., Any], bucket: str) -> None:
         self.clients, self.mc, self.bucket = clients, mc, bucket
@@ -46,7 +46,7 @@ class Settings:
         assert self.lost() == []
 
     def lost(self) -> list[str]:
-        """Describe each setting that now differs on any node."""
+        """Return a message for each setting that a node no longer reports as it was created."""
         found = [
             f"{node}: {name} of {self.bucket} is {now!r}, was {self.before[name]!r}"
             for node, client in self.clients.items()
@@ -61,7 +61,7 @@ class Settings:
         )
 
     def _read(self, client: Any) -> dict[str, Any]:
-        """Return the bucket's settings from one node, with the error code in place of any that fails."""
+        """Return the bucket's settings as one node reports them. A setting that cannot be read has the S3 error code as its value."""
         found = {}
         for name in ("versioning", "policy", "lifecycle_configuration", "tagging"):
             try:

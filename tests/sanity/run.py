@@ -28,12 +28,12 @@ WORK = ROOT / "build" / "sanity"
 HOME = WORK / "home"
 TOOLS = Path(sys.prefix) / "bin"
 
-# Files that ansible-test reads, although a release omits them.
+# The files to copy for ansible-test in addition to those in the collection's release tarball.
 SETTINGS = ("tests/config.yml", "tests/sanity/ignore-*.txt")
 
 
 def is_released(path: str, build_ignore: list[str]) -> bool:
-    """Apply build_ignore as `ansible-galaxy collection build` does: ignoring a directory ignores its contents."""
+    """Return whether a file is part of the release tarball. As in ansible-galaxy, a directory in build_ignore excludes all its contents."""
     parts = path.split("/")
     prefixes = ("/".join(parts[: depth + 1]) for depth in range(len(parts)))
     return not any(
@@ -60,8 +60,8 @@ def make_copy() -> Path:
         if wanted and (ROOT / path).is_file():
             (copy / path).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy2(ROOT / path, copy / path)
-    # Give the copy its own Git repository. In the checkout's repository it is ignored, so ansible-test would silently
-    # skip it.
+    # Make the copy a Git repository of its own. The outer repository ignores this directory, so ansible-test would silently skip
+    # all its files.
     subprocess.run(["git", "init", "--quiet", str(copy)], check=True)
     return copy
 

@@ -58,7 +58,7 @@ def serving(command: list[Any], log: Path, address: tuple[str, int], **more: Any
 # -- Active Directory ------------------------------------------------------------------------------
 
 PEOPLE, GROUPS = "OU=People,DC=example,DC=com", "OU=Groups,DC=example,DC=com"
-# Account names. COMMON_NAMES has the CN of each account whose CN differs from its name.
+# The user accounts of the test domain. An account's LDAP common name (CN) equals its name, unless COMMON_NAMES has another.
 ACCOUNTS = ("alice", "reader", "nested", "primary", "jdoe", "zoe", "pat", "disabled", "deleted")
 COMMON_NAMES = {"jdoe": r"Doe\, Jane", "zoe": "Zoë Müller", "pat": "Pat Lee (extern)"}
 MEMBERS = {
@@ -110,7 +110,7 @@ def domain_entries() -> str:
 
 @dataclass
 class Samba:
-    """The domain controller of EXAMPLE.COM. Its ports are fixed, so it gets its own loopback address."""
+    """A Samba domain controller for EXAMPLE.COM. It listens on a loopback address of its own, because its port numbers are fixed."""
 
     folder: Path
     host: str = "127.0.57.1"
@@ -177,7 +177,7 @@ GROUPS_OF = {
 
 
 def realm(console: str) -> dict[str, Any]:
-    """Return the realm that docs/sign_on.md describes. The `groups` claim is there to test the guide's warning."""
+    """Return the Keycloak realm that docs/sign_on.md describes. It also has a `groups` claim, to test the risk that the guide warns about."""
     readers = {"clientRoles": {"minio": ["storage-readers"]}}
     mappers = {
         "oidc-usermodel-client-role-mapper": {

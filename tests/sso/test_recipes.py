@@ -35,7 +35,7 @@ LEAVERS = ("disabled", "deleted")
 
 
 def recipe(heading: str, printed_host: str, host: str) -> dict[str, Any]:
-    """Return the manifest from a section of the guide, plus a local user for an application."""
+    """Return the example manifest from a section of docs/sign_on.md, with one local MinIO user added."""
     text = "".join(
         re.findall(r"```yaml\n(.*?)```", GUIDE.partition(f"## {title}\n")[2], re.S)[0]
         for title in ("A policy for readers", heading)
@@ -216,7 +216,7 @@ def create_key(server: Server, session: Any, name: str) -> None:
 def test_disabled_and_deleted_users_lose_their_access_keys(
     with_samba, samba, with_keycloak, keycloak
 ):
-    """Covers both providers in one test, because MinIO purges such users only 5 to 15 minutes after it starts."""
+    """One test covers both Active Directory and Keycloak, to wait only once: MinIO removes such keys 5 to 15 minutes after it starts."""
     servers = (with_samba, with_keycloak)
     for name in ("reader", *LEAVERS):
         create_key(with_samba, by_password(with_samba, name), name)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run upstream's tests of the patched Go packages. Only the INTENDED tests may fail because of the patches.
+"""Run MinIO's own Go tests on the packages that we patch. Our patches must break none of them, except for a list of intended differences.
 
 Each Go test runs in its own process, because many change global state, and in a network namespace with only
 loopback. Tests that need more network fail in both builds. The regular expression UPSTREAM_TESTS selects Go
@@ -47,12 +47,13 @@ ISOLATED = [
 SECONDS_PER_TEST = 900
 # How often to retry a Go test that fails only with the patches, because some upstream tests are flaky.
 REPEATS = 1
-# Upstream tests that expect a behaviour which a patch removes, with the name of that patch.
+# The upstream Go tests that are expected to fail, each with the name of our patch that changes the tested behaviour on purpose.
 INTENDED = {
     "Test_decodeMinIOStringURL": "SN-2026-014",
     "TestJWTHMACType": "CVE-2026-33322",
     "TestListMultipartUploadsHandler": "list-uploads-by-prefix",
-    # These Go tests add x-amz-copy-source after signing the request, which the named security patch rejects.
+    # The next Go tests add the header x-amz-copy-source after signing the request. Our security patch SN-2026-011 rejects such
+    # unsigned headers.
     "TestAPICopyObjectHandler": "SN-2026-011",
     "TestAPICopyObjectPartHandler": "SN-2026-011",
     "TestAPICopyObjectPartHandlerSanity": "SN-2026-011",
@@ -102,7 +103,7 @@ class Source:
         return done.stdout.strip()
 
     def compile(self, package: str) -> list[str]:
-        """Compile the package's tests for `run`, and return the names of the selected tests."""
+        """Compile the test binary of a Go package, and return the names of the tests to run."""
         self.binary, copy = self.work / "package.test", self.work / "module"
         self.binary.unlink(missing_ok=True)
         self._go("test", "-c", "-vet=off", "-trimpath", "-o", str(self.binary), package)
@@ -128,7 +129,7 @@ class Source:
                 "HOME": str(self.work),
                 "TMPDIR": str(self.work),
                 "AWS_EC2_METADATA_DISABLED": "true",
-                # Use the same request limit as the test target in MinIO's Makefile.
+                # Use the limit on concurrent requests that MinIO's own Makefile sets for its tests.
                 "MINIO_API_REQUESTS_MAX": "10000",
             },
             stdin=subprocess.DEVNULL,
@@ -140,7 +141,7 @@ class Source:
         )
 
     def run(self, test: str) -> tuple[bool, str]:
-        """Return whether the test passes, and the end of its output."""
+        """Run one Go test. Return whether it passed, and the end of its output."""
         done = self._run(f"-test.run=^{test}$")
         return done.returncode == 0, done.stdout[-1500:]
 
@@ -155,14 +156,14 @@ def sources(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[Source, 
 
 
 @pytest.mark.parametrize("package", patched_packages())
-def test_upstream_minio_tests_pass_with_our_patches_except_for_known_differences(
+def test_our_patches_break_no_upstream_minio_test_except_those_listed_as_intended(
     sources: tuple[Source, Source], package: str
 ) -> None:
     names, patched_names = (source.compile(package) for source in sources)
     assert set(names) <= set(patched_names)
 
     def compare(name: str) -> tuple[bool, str]:
-        """Return whether the test passes with the patches, and its output if it passes only without them."""
+        """Run a Go test on the patched source, and return (passed, output). The output is empty unless the failure is caused by our patches."""
         for _attempt in range(1 + REPEATS):
             passes, output = sources[1].run(name)
             if passes or not sources[0].run(name)[0]:

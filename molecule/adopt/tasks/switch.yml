@@ -1,6 +1,6 @@
 ---
-# Hook for playbooks/move.yml (minio_move_tasks). Points the old load balancer at the new cluster, and holds client
-# requests until the new cluster is ready.
+# Tasks that playbooks/move.yml runs (as minio_move_tasks) to switch clients over during a migration. They point the old cluster's nginx at the new
+# cluster, and hold client requests until the new cluster is ready.
 - name: switch | Point nginx at the new cluster and hold client requests
   delegate_to: "{{ groups.minio_old[0] }}"
   when: minio_move_step == 'pause'
@@ -29,7 +29,7 @@
         mode: "0644"
 
     - name: switch | Reload nginx and pause it
-      # SIGSTOP holds new client requests. In-flight requests finish on the old cluster, but nginx holds their responses, too.
+      # Pause nginx with SIGSTOP, so that new client requests wait. In-flight requests finish on the old cluster, but their responses wait, too.
       ansible.builtin.shell:
         cmd: nginx -s reload && sleep 0.5 && systemctl kill --signal=STOP nginx
       changed_when: true

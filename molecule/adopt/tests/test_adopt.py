@@ -1,6 +1,4 @@
-"""Adoption of existing clusters: a container cluster migrates to three new hosts, and clusters that were installed
-manually or by another role stay on their hosts.
-"""
+"""Tests of taking over existing MinIO clusters: one in containers migrates to new hosts, and those installed by hand or by another role stay in place."""
 
 from __future__ import annotations
 
@@ -47,7 +45,7 @@ class Existing:
         return USER, _derive.secret(self.master, CLUSTER, "root", 1)
 
     def with_tls(self, host: str) -> Existing:
-        """Return the adopted cluster, reached over TLS at the given node or load balancer."""
+        """Return a copy of this cluster's connection details that uses HTTPS to reach the given node or load balancer."""
         ca = self.folder / "ca.crt"
         ca.write_text(_authority.authority(self.master, CLUSTER, 1).certificate)
         port = self.endpoint.rpartition(":")[2]
@@ -101,7 +99,7 @@ class Existing:
         return result
 
     def fill(self) -> dict[str, Any]:
-        """Create typical buckets, accounts, settings and objects, and return a snapshot of them."""
+        """Create typical buckets, accounts, settings and objects on the existing cluster, and return a snapshot for later comparison."""
         self.module(
             "apply",
             self.root,
@@ -155,7 +153,7 @@ class Existing:
         return self.everything(self.root)
 
     def everything(self, root: tuple[str, str]) -> dict[str, Any]:
-        """Return the configuration and all object versions.
+        """Return the cluster's exported manifest and all its object versions.
 
         Omits the old root account, which adoption turns into a user.
         """
@@ -194,9 +192,7 @@ class Existing:
 
 
 def give_account(host: str) -> None:
-    """Switch the server to an unprivileged user with the commands in docs/migrate.md. sed replaces the interactive
-    editor.
-    """
+    """Make an existing MinIO run as an unprivileged user, with the commands in docs/migrate.md. sed stands in for the guide's editor."""
     guide = (ROOT / "docs/migrate.md").read_text().partition("If your servers run as root")[2]
     commands = re.findall(r"^ {4}(\S.*)$", guide.partition("\n\nNames, paths")[0], re.M)
     assert [line.split()[0] for line in commands] == [
@@ -224,7 +220,7 @@ def containers() -> Existing:
 
 
 def installed(kind: str) -> Existing:
-    """Return a hand-installed or role-installed cluster that the collection takes over on its existing hosts."""
+    """Return the connection details of an existing test cluster. `kind` says how it was installed: "hand", or "role" (a third-party role)."""
     port, root, region = {
         "hand": (9000, ("minioadmin", "minio-secret-key-CHANGE-ME"), "us-east-1"),
         "role": (9091, ("theirs", "the-password-of-others"), "eu-west-1"),
@@ -267,7 +263,7 @@ def test_adopt_playbook_generates_an_inventory_from_a_minio_cluster_in_container
 def test_live_migration_copies_all_data_from_a_container_cluster_that_is_in_use(containers):
     before = containers.everything(containers.root)
     inventory = ["-i", str(containers.folder)]
-    # Port 9100 of the old load balancer always reaches the old cluster.
+    # Run clients against the old cluster. Port 9100 of its load balancer reaches it even after the switch to the new cluster.
     live = [
         *inventory,
         "-e",
@@ -292,7 +288,7 @@ def test_live_migration_copies_all_data_from_a_container_cluster_that_is_in_use(
         assert report.problems() == [], str(report)
     load.remove()
     moved.remove()
-    # Replication requires versioning.
+    # Enable versioning on the buckets, because a live migration uses replication, which requires it.
     for bucket in before["manifest"]["buckets"]:
         bucket["versioning"] = "enabled"
     assert new.everything(new.new_root) == containers.everything(containers.root) == before
@@ -381,22 +377,22 @@ def test_collection_takes_over_an_existing_cluster_on_the_same_hosts(kind):
         assert run.status == 0, run.text[-3000:]
     report = load.report()
     print(report)
-    # Allow an outage of up to 60 s: the root credentials change, so all nodes must restart at the same time.
+    # Allow an outage of up to 60 s: adoption changes the root credentials, so all nodes must restart at the same time.
     assert report.problems(failed=None, gap=60) == [], str(report)
     load.remove()
     assert cluster.everything(cluster.new_root) == before
     assert play("site", inventories=inventories).changed() == []
 
     if kind == "role":
-        # Enable TLS as the comment in the generated main.yml describes.
+        # Enable TLS in the inventory that adopt.yml generated, by following the comment in its main.yml.
         main = cluster.folder / "group_vars/all/main.yml"
         main.write_text(main.read_text().replace("minio_tls_source: none", ""))
         run = play("site", inventories=inventories)
         assert run.status == 0, run.text[-3000:]
         secure = cluster.with_tls(hosts[0])
         assert secure.everything(secure.new_root) == before
-        # The role that first installed this cluster set /etc/minio to mode 750, but Prometheus must be able to read its
-        # certificate there.
+        # Prometheus must be able to read its certificate under /etc/minio, although the third-party role set that directory to
+        # mode 750.
         assert (
             ssh(hosts[0], "runuser", "-u", "nobody", "--", "test", "-x", "/etc/minio").returncode
             == 0

@@ -66,7 +66,7 @@ class TestWhileAHostIsDead:
         assert run.status != 0 and run.changed() == []
         assert f"{DEAD} cannot be used" in run.text and "replace_node.yml" in run.text
 
-    # Not destroy.yml: with --limit it uninstalls the hosts that are up.
+    # destroy.yml is left out of this test, because it does accept --limit: it then uninstalls the hosts that are up.
     @pytest.mark.parametrize("playbook", ["restart", "rotate_ca", "expand"])
     def test_limit_does_not_bypass_the_check_that_all_hosts_are_up(self, playbook):
         run = play(playbook, "--limit", f"!{DEAD}")
@@ -74,7 +74,9 @@ class TestWhileAHostIsDead:
 
     @LIMITS
     @pytest.mark.parametrize("playbook", ["heal", "resync", "status", "report"])
-    def test_api_only_playbook_succeeds_or_points_to_the_unreachable_host(self, playbook, limit):
+    def test_playbook_that_only_calls_the_minio_api_succeeds_or_names_the_host_that_is_down(
+        self, playbook, limit
+    ):
         run = play(playbook, *limit)
         errors = run.text.partition("\nFAILED ")[2]
         assert run.status == 0 or DEAD in errors or "verify.yml shows" in errors, run.text[-3000:]
@@ -120,7 +122,7 @@ class TestWhileAHostIsDead:
         assert "Pending: minio1 gets /etc/default/minio" in play("deploy", "-e", NEW).text
 
 
-def test_postponed_changes_are_applied_once_the_dead_host_is_back():
+def test_changes_postponed_while_a_host_was_down_are_applied_once_it_is_back():
     MACHINES.wait_whole()
     with clients():
         assert "Pending" not in succeeds("site", "-e", NEW).text

@@ -9,7 +9,7 @@ from changes import clients, footprint, holders, inventory, succeeds, switched_o
 from conftest import GROUPS, LAB, NODES, play, secret, ssh, wait_until
 
 BALANCERS = [*GROUPS["minio_lb"], "util4"]
-# The mock Grafana package repository runs on the first monitoring host only.
+# Playbook arguments that skip Grafana. Only the original monitoring host can install it, from its local mock package repository.
 NO_GRAFANA = ("--skip-tags", "grafana")
 
 
@@ -118,7 +118,7 @@ def test_managed_block_in_etc_hosts_is_removed_only_if_node_names_resolve_withou
     assert "MinIO nodes of" in ssh("minio2", "cat", "/etc/hosts").stdout
 
 
-def test_renaming_a_node_in_the_inventory_requires_permission_for_an_outage(tmp_path, s3):
+def test_renaming_a_node_in_the_inventory_is_rejected_unless_the_user_allows_downtime(tmp_path, s3):
     s3.put_object(Bucket="oracle1-cache", Key="renamed", Body=b"kept")
     renamed = inventory(tmp_path, renamed={"minio2": "store2"})
     refused = play("site", inventories=renamed)

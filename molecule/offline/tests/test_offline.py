@@ -15,7 +15,7 @@ FOLDER = "/root/oracle1.minio"
 
 
 def inside(*argv: str, ok: bool = True) -> str:
-    """Run a command on the controller."""
+    """Run a command in the container that acts as the air-gapped Ansible controller."""
     done = subprocess.run(
         [
             "docker",
@@ -51,7 +51,7 @@ def test_offline_bundle_has_packages_for_each_requested_architecture(tmp_path):
 
 def test_air_gapped_cluster_installs_from_the_bundle(tmp_path):
     subprocess.run([sys.executable, str(ROOT / "lab/bundle.py"), "make", str(FILE)], check=True)
-    # Confirm the air gap: Docker gives internal networks a default route, but it leads nowhere.
+    # Prove that the controller has no internet access: `apt-get update` must fail.
     assert inside("apt-get", "update", "--error-on=any", ok=False) != "0"
 
     inventory = {

@@ -1,11 +1,11 @@
-"""After a run is killed, the next run finishes its work: all nodes have the desired settings and none stays drained."""
+"""After a playbook run is killed, the next run finishes the work: all nodes have the new settings and get requests from the load balancer."""
 
 from __future__ import annotations
 
 import pytest
 from conftest import NODES, drained, interrupt, play, ssh
 
-# Points at which the playbook is killed. Each is the end of a task's title, and the occurrence of that title.
+# The moments at which the test kills the playbook: description -> (end of a task's title, which occurrence of that title).
 POINTS = {
     "settings written, no node restarted": (
         "service | Compare the running servers with the inventory",
@@ -18,7 +18,7 @@ POINTS = {
 
 
 def setting(value: str) -> list[str]:
-    # Skip the waits between nodes, because this test runs no clients.
+    # Skip the rolling restart's waits between nodes. They protect clients, and this test has none.
     return [
         "-e",
         "__minio_server_settle_seconds=0",

@@ -34,7 +34,7 @@ OLD, NEW = "RELEASE.2025-09-07T16-13-09Z", installed()
 
 
 def drain(*nodes: str) -> None:
-    """Drain the given nodes on all load balancers, as a playbook or an operator would."""
+    """Make all load balancers stop sending requests to the given nodes."""
     subprocess.run(
         [
             str(Path(sys.executable).with_name("ansible")),
@@ -102,7 +102,7 @@ def refusing(node: str, condition: str) -> Iterator[None]:
 
 
 def clients(cluster) -> Load:
-    """Return clients that write, read and delete through the load balancer and record acknowledged writes."""
+    """Return a load generator that writes, reads and deletes objects through the load balancer, and records each acknowledged write."""
     return Load(cluster.endpoint, cluster.access_key, cluster.secret_key, ca=cluster.ca)
 
 
@@ -163,7 +163,6 @@ def test_rolling_restart_is_rejected_while_a_node_is_down():
         assert [started(node) for node in NODES[:2]] == before and not drained()
     finally:
         ssh("minio3", "systemctl", "restart", "minio")
-    # Wait until minio3 has fully started, so that its startup does not disturb the next test.
     wait_until("minio3 uses all drives", lambda: settled("minio3"))
 
 

@@ -75,7 +75,7 @@ def test_backup_archive_is_encrypted_with_the_configured_public_key(cluster):
         'oracle1_minio_backup_failed{cluster="oracle1",backup="cluster"} 0'
         in ssh("minio1", "cat", f"{METRICS}/oracle1_minio_backup.prom").stdout
     )
-    # Restore rejects a cluster that is not empty, and a wrong cluster name.
+    # restore.yml must fail in two cases: the cluster is not empty, or the confirmation names another cluster.
     for confirm, words in (
         ("oracle1", "the cluster is not empty"),
         ("other", "confirm with -e minio_backup_restore_confirm=oracle1"),
@@ -111,14 +111,14 @@ def report(tmp_path):
 def test_drift_report_names_the_changed_bucket_and_the_host_with_the_changed_file(
     cluster, report, tmp_path
 ):
-    # Earlier tests changed the cluster's settings. Deploy first, so that only this test's drift is reported.
+    # Run deploy.yml first to undo the changes of earlier tests, so that the report shows only the drift that this test creates.
     assert play("deploy").status == 0
     cluster.mc("version", "suspend", "oracle1/oracle1-backups")
     ssh("minio2", "chmod", "600", "/etc/minio/certs/CAs/ca.crt")
     try:
         status, found, output = report()
     finally:
-        # Undo the drift now: minio2 could not read its CA certificate if it restarted.
+        # Undo both manual changes at once, because minio2 could not read its CA certificate after a restart.
         cluster.mc("version", "enable", "oracle1/oracle1-backups")
         ssh("minio2", "chmod", "644", "/etc/minio/certs/CAs/ca.crt")
     assert status == 2, output[-3000:]
@@ -207,7 +207,7 @@ def test_restore_recovers_the_configuration_after_total_data_loss(cluster):
             ]
         )
 
-    # Create objects that are not in the inventory, so that only the backup can restore them.
+    # Create a user and other resources that are not in the inventory, so that only the backup can bring them back.
     cluster.mc("admin", "user", "add", "oracle1", "by-hand", "by-hand-secret")
     cluster.mc("admin", "group", "add", "oracle1", "hands", "by-hand")
     cluster.mc("admin", "policy", "attach", "oracle1", "readonly", "--group", "hands")

@@ -1,4 +1,4 @@
-"""Credential rotation by key version: one run of rotate_credentials.yml applies it, even after an interrupted run."""
+"""Raising a credential's key version and running rotate_credentials.yml once rotates it, even if an earlier run was interrupted."""
 
 from __future__ import annotations
 
@@ -72,8 +72,8 @@ def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket)
     assert cluster.refusals(cluster.access_key, old) == {"SignatureDoesNotMatch"}
     assert not set(certificates()) & set(shown)
 
-    # The rotated user `edge` has a new secret, and other users keep theirs. The old service account and its
-    # replacement, device-2, both work.
+    # Expected after the rotation: only the user `edge` has a new secret key, and both the old service account and its replacement
+    # (device-2) work.
     successor = ("device-2", secret("service_account:device-2"))
     for account in (
         ("edge", secret("user:edge", 2)),

@@ -1,4 +1,4 @@
-"""One run of configure.yml enables LDAP login, including the restarts.
+"""One run of configure.yml enables LDAP login, and does the rolling restart that MinIO needs for it.
 
 Must run last in its scenario, because LDAP stays enabled.
 """
@@ -28,7 +28,7 @@ def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(
             {"entity": f"ldap_group:cn=readers,{GROUPS}", "policies": ["readonly"]}
         ],
     }
-    # Find the current key version of the credentials, because an earlier test may have rotated them.
+    # Find out whether the cluster uses version 1 or 2 of its derived passwords, because an earlier test may have rotated them.
     generation = 1 if cluster.secret_key == secret("root") else 2
     generations = {"root": generation, "user:edge": generation}
     inventory = {
@@ -36,13 +36,13 @@ def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(
         "minio_secret_generations": generations,
     }
     wished = ["-e", json.dumps(inventory)]
-    # Earlier tests left accounts outside the manifest, which LDAP would lock out.
+    # Remove the accounts that earlier tests created outside the manifest, because enabling LDAP would lock them out.
     cluster.mc("admin", "user", "svcacct", "rm", "oracle1", "device-2", ok=False)
     cluster.mc("admin", "user", "rm", "oracle1", "by-hand", ok=False)
     run = play("configure", *wished)
     assert run.status == 0, run.text[-3000:]
     assert directory.password not in run.text
-    # The restart is rolling: one node at a time.
+    # Collect the hosts that each restart task changed, to check that the nodes restarted one at a time.
     restarts = [
         {host for host, result in task["hosts"].items() if result.get("changed")}
         for task in run.tasks

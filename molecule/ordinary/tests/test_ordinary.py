@@ -1,4 +1,4 @@
-"""site.yml on servers that are already in use: it works, or it names the conflict. The tests depend on their order."""
+"""On servers that already run other software, site.yml either works or names the conflict. These tests must run in file order."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ def test_cluster_runs_on_hosts_that_already_run_other_services():
 
 
 @pytest.mark.nightly
-def test_second_run_changes_nothing_after_docker_adds_a_network():
+def test_second_site_playbook_run_changes_nothing_after_docker_adds_a_network_to_a_host():
     for host in LAB:
         ssh(
             host,

@@ -1,4 +1,4 @@
-"""Install a cluster with an earlier release and its sample inventory, then run the current collection under load.
+"""Install a cluster with an earlier release of this collection, then update it with the current code while clients send requests.
 
 The tests depend on their order.
 """
@@ -32,7 +32,8 @@ RELEASES = {
     "1.0.0": "7be67a1",
     "0.1.0": "5cc2ea1",
 }
-# Variables that an old release's inventory lacks, by release. Each dict has those that one preflight run demands.
+# For each old collection release, the variables that must be added to its inventory before the upgrade. preflight.yml asks for
+# them over several runs, so there is one dict per run.
 ASKED: dict[str, list[dict[str, object]]] = {
     "0.1.0": [
         {"minio_master_secret": "a-master-secret-that-only-protects-hosts-of-tests-7Qx2vT9s"},
@@ -45,21 +46,22 @@ SECRETS = {
     "minio_server_root_password": "a-password-that-only-protects-hosts-of-tests-5Gh1",
 }
 NODES = ("minio1", "minio2", "minio3")
-# A virtual IP in the test network. It replaces the one in a release's sample inventory.
+# The cluster's virtual IP. It replaces the sample address in the old release's inventory, which is outside the test network.
 VIP = "198.18.18.10"
 BACKUPS = "/var/backups/minio"
 MACHINES = Machines("molecule-releases", (), (), STATE)
-# The bucket that is filled before the upgrade. The load generator never reads it, because a read can repair an object.
+# The name of a bucket that the tests fill before the upgrade. The background clients never read it: a read can repair an object,
+# and so hide damage.
 FILLED = "filled"
 SIZES = (100, 3000, 200_000, 1_500_000)
 
 
 class Cluster:
-    """A checkout of a release, its inventory, and the cluster that it installs."""
+    """A checkout of an earlier release of this collection, with its inventory and the cluster that it installs."""
 
     def __init__(self, version: str, folder: Path) -> None:
         self.version, self.checkout = version, folder
-        # Expected content of each key in FILLED; None if the key was deleted.
+        # The expected content of each key in the bucket "filled", or None if the key was deleted.
         self.held: dict[str, bytes | None] = {}
         check_out(RELEASES[version], folder)
         self.inventory = folder / "inventories" / "prod"
@@ -74,7 +76,7 @@ class Cluster:
         return f"{found[1]}: {SECRETS[found[1]]}"
 
     def play(self, playbook: str, *arguments: str, checkout: Path = ROOT) -> Run:
-        """Run a playbook, by default from the current collection."""
+        """Run a playbook on this cluster, by default from the current code instead of the earlier release."""
         return play(
             playbook,
             *arguments,
@@ -104,14 +106,14 @@ class Cluster:
         return Load(f"https://{self.address}:9000", *self.root(), ca=str(authority), rate=20)
 
     def write(self, client: Any, kind: str) -> None:
-        """Write 100 objects with random content under a prefix of FILLED."""
+        """Write 100 objects with random content under a prefix of the bucket "filled"."""
         for number in range(100):
             key, body = f"{kind}/{number}", random.randbytes(SIZES[number % len(SIZES)])
             client.put_object(Bucket=FILLED, Key=key, Body=body)
             self.held[key] = body
 
     def misread(self, client: Any) -> list[str]:
-        """Return the keys of FILLED whose content or listing differs from the acknowledged writes."""
+        """Return the keys in the bucket "filled" for which a read or a listing contradicts the acknowledged writes."""
         pages = client.get_paginator("list_objects_v2").paginate(Bucket=FILLED)
         listed = {item["Key"] for page in pages for item in page.get("Contents", [])}
         present = {key for key, body in self.held.items() if body}
@@ -146,7 +148,7 @@ class Cluster:
 
 
 def words(value: object) -> list[str]:
-    """Return the sorted words of a value, because the server writes actions and tags in any order."""
+    """Split a setting into sorted words for comparison, because MinIO exports policy actions and tags in any order."""
     return sorted(re.findall(r"[^\s\"'<>,{}\[\]]+", str(value)))
 
 
@@ -181,7 +183,9 @@ def test_earlier_collection_release_installs_the_cluster_for_the_upgrade_tests(c
     cluster.green("backup", checkout=cluster.checkout)
 
 
-def test_preflight_asks_for_variables_that_the_earlier_release_lacked(cluster):
+def test_preflight_names_the_new_variables_that_an_inventory_of_an_older_collection_release_needs(
+    cluster,
+):
     answers: dict[str, object] = {}
     for asked in ASKED.get(cluster.version, []):
         told = cluster.play("preflight")
@@ -206,7 +210,8 @@ def test_collection_upgrade_under_load_loses_no_data(cluster):
     assert cluster.misread(load.patient) == []
     after = cluster.settings()
     changed = [name for name, value in settings.items() if words(after.get(name)) != words(value)]
-    # The upgrade is allowed to add Deny statements to a policy only if check mode announced that change.
+    # The IAM policies that check mode said would change. The upgrade may add Deny statements to these, and must change no other
+    # setting.
     announced = {
         f"iam-assets/policies.json {name}" for name in re.findall(r"policy ([\w-]+)", said)
     }
@@ -227,7 +232,7 @@ def test_collection_upgrade_under_load_loses_no_data(cluster):
 
 
 def test_backup_made_by_the_earlier_collection_release_is_still_readable(cluster):
-    """Restores in check mode, which reads the backup and lists its contents without changing the cluster."""
+    """The restore runs in check mode, which reads the backup and lists its contents without changing the cluster."""
     name = next(
         name for name in ssh("minio1", "ls", BACKUPS).stdout.split() if name.endswith(".tar.cms")
     )
@@ -260,7 +265,7 @@ def boot(host: str) -> None:
 
 
 def test_rebooting_two_hosts_a_minute_apart_loses_no_data(cluster: Cluster) -> None:
-    """Imitates reboots by unattended upgrades: no playbook drains or heals the nodes. The load balancer stays up.
+    """Imitates reboots after automatic OS updates, where no playbook drains or heals the nodes. The load balancer stays up.
 
     The data is read while the second host is down, so the first host must have healed by then.
     """
@@ -279,13 +284,15 @@ def test_rebooting_two_hosts_a_minute_apart_loses_no_data(cluster: Cluster) -> N
     boot("minio3")
     print(report)
     assert misread == []
-    # An in-flight request may fail when its host goes down, because the load does not retry.
+    # Check only for lost or wrong data. Failed requests are expected, because these clients do not retry when a host goes down.
     assert report.problems(failed=None) == []
     assert report.wrong == {} and report.unreadable_at_first == 0
 
 
 @pytest.mark.parametrize("cluster", ["1.1.0"], indirect=True)
-def test_rollback_to_the_old_minio_build_under_load_loses_no_data(cluster: Cluster) -> None:
+def test_rollback_to_the_minio_build_of_an_earlier_collection_release_under_load_loses_no_data(
+    cluster: Cluster,
+) -> None:
     """The security patches do not change the on-disk format, so the old build can read data that the new build wrote."""
     old = {"minio_release_corrections": [cluster.version]}
     with cluster.load() as load:

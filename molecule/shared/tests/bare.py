@@ -1,4 +1,4 @@
-"""Check mode on fresh hosts. molecule/shared/prepare.yml runs this file before the converge step."""
+"""Tests check mode on hosts without MinIO. molecule/shared/prepare.yml runs this file before Molecule installs the cluster."""
 
 from __future__ import annotations
 

@@ -47,7 +47,8 @@ WRITTEN = {
     },
     "group_vars/all/vault.yml": {"CHANGE_ME_master_secret": MASTER},
 }
-# Variables added to the README's inventory: settings that later tests expect, and SSH settings for the test hosts.
+# Variables that the test adds to the README's sample inventory: settings that later tests expect, and SSH settings for the test
+# hosts.
 FURTHER = {
     **yaml.safe_load((ROOT / "molecule/inventory/group_vars/all/main.yml").read_text()),
     **SCENARIO_VARIABLES,
@@ -110,7 +111,7 @@ class Controller:
                 "__molecule_state",
             )
         }
-        # Ansible loads place.yml after main.yml (alphabetical order), so its values win.
+        # Put the test's extra variables into place.yml. Ansible loads it after main.yml (alphabetical order), so its values win.
         (self.inventory / "group_vars/all/place.yml").write_text(yaml.safe_dump(further))
 
     def type(self, line: str) -> str:
@@ -157,7 +158,7 @@ class Controller:
 @pytest.fixture(scope="module", name="first")
 def fixture_first(tmp_path_factory) -> Controller:
     controller = Controller(tmp_path_factory.mktemp("first"))
-    # Share this machine's build caches, so that MinIO and its Go packages are not compiled again.
+    # Give the simulated controller this machine's build caches, so that it need not compile MinIO again.
     (controller.home / ".cache").mkdir()
     for name in (".cache/oracle1.minio", ".cache/go-build", "go"):
         (Path.home() / name).mkdir(parents=True, exist_ok=True)
@@ -206,7 +207,7 @@ def changed(output: str) -> list[str]:
 
 def test_following_the_readme_steps_produces_a_working_cluster(first):
     clone, environment, install, *lock, preflight, site, verify = STEPS
-    # The README does not require DNS, so the node names must not resolve yet.
+    # Confirm that the nodes cannot resolve each other's names, to prove that the README's steps work without DNS.
     assert ssh(NODES[0], "getent", "hosts", NODES[1]).returncode == 2
     first.get_collection(clone)
     first.type(environment)

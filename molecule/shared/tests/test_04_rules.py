@@ -1,4 +1,4 @@
-"""The load balancer blocks requests that exploit an unpatched server, until test_05_resilience.py upgrades it."""
+"""The load balancer blocks known exploits while MinIO is unpatched. These tests run before test_05_resilience.py installs the patched build."""
 
 from __future__ import annotations
 
@@ -86,7 +86,7 @@ def ask(
 
 
 def credential(cluster) -> str:
-    """Return an X-Amz-Credential value for root. It holds no secret: any presigned URL reveals it."""
+    """Return an X-Amz-Credential value for the root user. An attacker can know this value, because any presigned URL reveals it."""
     return f"{cluster.access_key}/{datetime.datetime.now(datetime.timezone.utc):%Y%m%d}/us-east-1/s3/aws4_request"
 
 
@@ -116,7 +116,7 @@ def test_load_balancer_blocks_requests_that_exploit_a_minio_vulnerability(
 def test_underscores_in_a_header_name_do_not_bypass_the_load_balancers_exploit_filter(
     cluster, s3, bucket
 ):
-    """nginx treats X_Amz_Content_Sha256 as X-Amz-Content-Sha256, but MinIO does not."""
+    """nginx reads X_Amz_Content_Sha256 as X-Amz-Content-Sha256 but MinIO does not, so an attacker could show each of them a different value."""
     forged = [
         ("X_Amz_Content_Sha256", "UNSIGNED-PAYLOAD"),
         ("X-Amz-Content-Sha256", UNSIGNED),

@@ -1,4 +1,4 @@
-"""An upgrade while clients write, and some rows of the fault table in docs/resilience.md."""
+"""Upgrade MinIO while clients write, and inject some of the faults that docs/resilience.md lists."""
 
 from __future__ import annotations
 
@@ -17,9 +17,10 @@ from tests.resilience.cluster import Cluster  # noqa: E402
 from tests.resilience.rows import NEW, OLD, ROWS  # noqa: E402
 from tests.resilience.runner import run  # noqa: E402
 
-# The faults from docs/resilience.md that this file injects. The `operations` scenario covers restart, upgrade and a damaged file.
+# The faults that this file injects: "kill" kills a MinIO server, and "wipe" empties a drive.
 SHORT = ["kill", "wipe"]
-# Use a third of the default request rate, because each object is read four times afterwards.
+# The scenario's cluster. Its clients send a third of the default request rate, because the final check reads each object four
+# times.
 LAB = Cluster(
     f"molecule-{SCENARIO}",
     (str(ROOT / "molecule/inventory"),),
@@ -36,7 +37,7 @@ def releases() -> list[str]:
 
 def test_upgrade_under_load_causes_no_failed_requests(request):
     """In nightly runs, the first upgrade run is killed midway, and a second run finishes the upgrade."""
-    # Pretend that a node has two releases of earlier years, and a user's directory.
+    # Create two fake old MinIO releases and an unrelated directory on a node. The upgrade must delete only the older release.
     for year in ("2020", "2021"):
         plant = f"mkdir /opt/minio/{year} && touch -d {year}-01-01 /opt/minio/{year}/minio.sha256"
         LAB.on(NODES[0], "sh", "-c", f"{plant} && mkdir -p /opt/minio/theirs")
@@ -46,7 +47,7 @@ def test_upgrade_under_load_causes_no_failed_requests(request):
     before = releases()[0]
     LAB.wait_whole()
     wanted = ["-e", f"minio_release={NEW}"]
-    # A higher rate would take CPU from the playbook. `make resilience` tests higher rates.
+    # Send only 15 requests per second, because more would take CPU from the playbook. `make resilience` tests higher rates.
     with LAB.load(rate=15) as load:
         began = time.time()
         if "not nightly" not in request.config.option.markexpr:
@@ -62,8 +63,8 @@ def test_upgrade_under_load_causes_no_failed_requests(request):
     installed = set(LAB.on(NODES[0], "ls", "/opt/minio").split())
     LAB.on(NODES[0], "rm", "-rf", "/opt/minio/2021", "/opt/minio/theirs")
     assert {before, "2021", "theirs"} <= installed and "2020" not in installed
-    # Until the rolling restart ends, the playbook must neither reload nginx (it keeps its exploit filters)
-    # nor change the drained nodes.
+    # The upgrade must not change which nodes are drained. It must also not reload nginx before the last node has restarted,
+    # because unpatched nodes still need nginx's rules that block exploits.
     changed = last.changed()
     assert not any("Drain the nodes" in name for name in changed)
     rounds = max(number for number, name in enumerate(changed) if "minio_server :" in name)
@@ -81,7 +82,7 @@ def test_upgrade_under_load_causes_no_failed_requests(request):
         for failure in report.failures
     )
     problems = report.problems(failed=min(closed, len(load.workers)))
-    # On failure, the journals show whether a load balancer exited or lost the VIP.
+    # Collect the load balancers' logs for the failure message: they show whether nginx exited or a host lost the VIP.
     journals = (
         [
             LAB.on(node, "journalctl", "-n", "40", "-u", "nginx", "-u", "minio-lb*", ok=False)
@@ -95,8 +96,8 @@ def test_upgrade_under_load_causes_no_failed_requests(request):
 
 
 @pytest.mark.nightly
-def test_unpaused_host_does_not_commit_old_writes_that_clients_retried_on_other_nodes():
-    """If the resumed host finished an old write, it would bring back an object that was deleted in the meantime."""
+def test_host_that_resumes_after_a_freeze_does_not_commit_stale_writes_that_clients_retried_elsewhere():
+    """A paused host still has unfinished writes. If it completed them after resuming, objects that were deleted in the meantime would reappear."""
     load, keys = LAB.load(workers=12), [f"write-{number}" for number in range(24)]
     victim = next(node for node in reversed(LAB.nodes) if node != LAB.balancer)
 

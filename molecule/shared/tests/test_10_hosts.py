@@ -72,7 +72,7 @@ def test_no_secret_appears_in_the_systemd_journal(hosts, cluster, node):
     assert "MinIO Object Storage Server" in journal and cluster.secret_key not in journal
 
 
-def test_every_node_runs_the_same_settings(hosts):
+def test_every_node_runs_minio_with_the_same_configuration(hosts):
     def served(node: str) -> list[str]:
         pid = hosts[node].run("systemctl show minio -p MainPID --value").stdout.strip()
         lines = hosts[node].run(f"tr '\\0' '\\n' < /proc/{pid}/environ").stdout.splitlines()
@@ -94,7 +94,6 @@ def test_three_drives_form_one_erasure_set_with_parity_one(cluster):
 
 @pytest.mark.parametrize("node", NODES)
 def test_systemd_sandbox_makes_system_directories_read_only_for_minio(node):
-    """Writes through /proc/PID/root, which shows the file system as the unit sees it."""
     pid = ssh(node, "systemctl", "show", "minio", "-p", "MainPID", "--value").stdout.strip()
     written = ssh(node, "touch", f"/proc/{pid}/root/usr/local/bin/x")
     assert written.returncode != 0 and "Read-only" in written.stderr
@@ -104,7 +103,7 @@ def test_systemd_sandbox_makes_system_directories_read_only_for_minio(node):
     ("unit", "most"), [("minio", 15), ("nginx", 30), ("minio-watchdog", 27), ("minio-healer", 27)]
 )
 def test_systemd_units_of_minio_and_nginx_are_hardened(unit, most):
-    """`most` is the highest allowed systemd-analyze exposure score, where 100 means no hardening."""
+    """`most` is the highest exposure score that `systemd-analyze security` may give the unit. 100 means no hardening."""
     analysis = ssh(
         NODES[0] if unit.startswith("minio") else BALANCER,
         "systemd-analyze",

@@ -1,4 +1,4 @@
-"""S3 through the load balancer, with common clients and the requests that misconfigured proxies break."""
+"""S3 requests through the load balancer, from common clients. They include the kinds of request that a misconfigured reverse proxy breaks."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ def test_boto3_handles_keys_with_special_characters(s3, bucket, key):
     ],
 )
 def test_slashes_in_keys_reach_the_server_unchanged(cluster, s3, bucket, key, answer):
-    """MinIO rejects some keys and strips leading slashes. A proxy that merged slashes would break the signature."""
+    """Keys with extra slashes must get the same response through nginx as directly from MinIO. Merging slashes would break the signature."""
     for client in (s3, cluster.boto3(node_url("minio1"))):
         try:
             client.put_object(Bucket=bucket, Key=key, Body=b"odd")
@@ -161,7 +161,7 @@ def test_minio_client_mc_copies_files_through_the_load_balancer(cluster, bucket)
     assert cluster.mc("stat", f"oracle1/{bucket}/a b/python3").stdout
 
 
-def test_only_the_documents_bucket_is_publicly_readable(cluster, s3):
+def test_documents_bucket_is_the_only_sample_bucket_that_is_publicly_readable(cluster, s3):
     context = ssl.create_default_context(cafile=cluster.ca)
     for name, public in (
         ("oracle1-documents", True),
@@ -210,6 +210,6 @@ def test_console_loads_and_accepts_websocket_upgrades(cluster):
                 "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"
             ).encode()
         )
-        # 101 and 403 (no console session) both show that nginx passed the WebSocket upgrade on. nginx's own errors are
-        # 400 and 502.
+        # Status 101 or 403 (not logged in) comes from the console, so nginx forwarded the WebSocket upgrade. nginx itself would
+        # return 400 or 502.
         assert link.recv(64).split()[1] in (b"101", b"403")

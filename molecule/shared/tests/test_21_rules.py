@@ -1,4 +1,4 @@
-"""Legitimate requests pass the load balancer's blocking rules."""
+"""The nginx rules that block exploits and limit login attempts do not reject legitimate requests."""
 
 from __future__ import annotations
 
@@ -76,7 +76,7 @@ def test_login_attempts_are_rate_limited(cluster):
     assert said.count(400) <= 32 + time.monotonic() - began
 
 
-# Clients that Debian packages. They run on minio1, which trusts the cluster's CA. Other tests cover mc and two SDKs.
+# S3 clients from Debian's packages to test. They run on the host minio1, because it trusts the cluster's CA.
 OTHER_CLIENTS = {
     "rclone": "unset AWS_CA_BUNDLE; rclone copy /usr/share/doc/bash :s3:$BUCKET/a && rclone sync :s3:$BUCKET/a :s3:$BUCKET/b && rclone check /usr/share/doc/bash :s3:$BUCKET/b",
     "restic": "restic () { command restic --cacert $AWS_CA_BUNDLE $@; }; restic init && restic backup /usr/share/doc/bash && restic check --read-data && restic restore latest --target /tmp/restic "
@@ -88,7 +88,7 @@ OTHER_CLIENTS = {
 
 @pytest.mark.nightly
 @pytest.mark.parametrize("client", OTHER_CLIENTS)
-def test_other_s3_clients_work_through_the_load_balancer(cluster, bucket, client):
+def test_s3_clients_packaged_by_debian_work_through_the_load_balancer(cluster, bucket, client):
     authority = "/etc/minio/certs/CAs/ca.crt"
     settings = {
         "BUCKET": bucket,

@@ -1,6 +1,4 @@
-"""Firewall rules. The controller's address is allowed, and a second address on the controller acts as an untrusted
-client.
-"""
+"""Tests of the hosts' firewall. The controller connects from an allowed IP address, and from a second address that acts as an untrusted client."""
 
 from __future__ import annotations
 
@@ -27,7 +25,7 @@ def reaches(host: str, port: int, source: str = "") -> bool:
 
 @pytest.fixture(scope="module")
 def stranger():
-    """An address in the hosts' network that is on no allow list."""
+    """An IP address in the hosts' subnet that the firewall does not allow to reach MinIO."""
     links = json.loads(
         subprocess.run(
             ["ip", "-json", "address"], capture_output=True, text=True, check=True

@@ -39,7 +39,7 @@ def fixture_load(cluster):
         retries=True,
     ) as load:
         yield load
-    # Do not limit how long requests stall during a failover: that depends on the machine's load. `make resilience` measures it.
+    # Check for failed requests, but not for how long clients stalled: the failover time depends on the test machine's load.
     assert load.report().problems() == []
     load.remove()
 
@@ -51,13 +51,13 @@ def test_vip_fails_over_on_shutdown_without_failed_requests(load):
     ssh(first, "systemctl", "start", UNIT)
     (second,) = holders()
     assert second != first
-    # The host that held the VIP must have let its clients finish before it released the VIP.
+    # The log of the stopped host must show an orderly release of the VIP, after its clients' requests finished.
     assert f"gives {ADDRESS} up" in ssh(first, "journalctl", "-u", UNIT, "--since", "-60s").stdout
 
 
 @pytest.mark.nightly
 def test_host_that_pauses_for_a_second_keeps_the_vip():
-    """Virtual machines pause for snapshots and live migration.
+    """Snapshots and live migration pause a virtual machine briefly, which must not trigger a failover.
 
     A needless failover would fail the in-flight requests.
     """
@@ -65,7 +65,6 @@ def test_host_that_pauses_for_a_second_keeps_the_vip():
     with LAB.load() as load:
         for _time in range(5):
             LAB.docker("pause", first)
-            # Keep the host paused for a second. The docker commands make the real pause a little longer.
             time.sleep(1)
             LAB.docker("unpause", first)
             time.sleep(3)

@@ -16,7 +16,7 @@ def test_nodes_and_load_balancers_connect_only_through_the_wireguard_tunnel():
             entry["local"] for entry in shown[0]["addr_info"] if entry["scope"] == "global"
         }
     for node in NODES:
-        # List the host's outgoing connections to the MinIO port. MinIO, nginx, the watchdog and Prometheus open them.
+        # List the host's outgoing connections to MinIO's port on any node, whichever service opened them.
         lines = ssh(
             node, "ss", "-Htn", "state", "established", "dport", "=", ":9001"
         ).stdout.splitlines()

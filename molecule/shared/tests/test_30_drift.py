@@ -1,6 +1,4 @@
-"""Configuration drift made with mc: check mode shows it, a run repairs and reports it, and the next run changes
-nothing.
-"""
+"""For changes made with the mc client: check mode shows them, a playbook run reverts them, and the next run changes nothing."""
 
 from __future__ import annotations
 
@@ -15,7 +13,7 @@ FOREIGN_RULE = "ilm rule add --expire-days 3 --prefix theirs/ oracle1/oracle1-ca
 
 @pytest.fixture(scope="module")
 def drift(cluster_by_hand):
-    """Make five changes outside the manifest, and return the field that should be reported for each object."""
+    """Make five changes that contradict the manifest. Return, for each changed resource, the field that the playbook should report."""
     cluster_by_hand.mc("version", "suspend", "oracle1/oracle1-backups")
     cluster_by_hand.mc("anonymous", "set", "none", "oracle1/oracle1-documents")
     cluster_by_hand.mc(
@@ -38,7 +36,7 @@ def cluster_by_hand(cluster):
 
 
 def differences(run) -> dict[str, list[str]]:
-    """Map each object to the keys that its diff changes."""
+    """Return, for each resource in the playbook's diff, the names of the fields that differ."""
     found = {}
     for diff in run.result(TASK).get("diff", []):
         before, after = diff["before"], diff["after"]

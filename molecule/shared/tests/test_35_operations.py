@@ -97,7 +97,7 @@ def test_certificates_are_renewed_without_a_restart(cluster):
 
 @pytest.mark.nightly
 def test_custom_admin_user_runs_all_playbooks_with_root_access_disabled(cluster, tmp_path):
-    """Follows the recipe in docs/credentials.md."""
+    """The admin user is set up as docs/credentials.md describes."""
 
     def variables(root_access: bool, **more: str) -> str:
         manifest = {
@@ -131,7 +131,7 @@ def test_custom_admin_user_runs_all_playbooks_with_root_access_disabled(cluster,
 
 
 def test_wrong_master_secret_is_rejected_before_any_change():
-    """Another master secret derives another CA, so the nodes would no longer trust each other."""
+    """The CA is derived from the master secret. With a wrong secret, nodes would get certificates that the other nodes do not trust."""
     run = play("deploy", "-e", "minio_master_secret=the-secret-of-somebody-else-entirely-0815")
     assert (
         run.status != 0
@@ -173,7 +173,8 @@ def test_invalid_server_setting_fails_the_run_before_any_node_restarts(s3, bucke
     reader = Reader(s3, bucket)
     reader.start()
     try:
-        # Deploy an invalid setting that MinIO only logs. tests/integration/test_trial.py covers settings that make MinIO exit.
+        # Deploy an invalid setting for which MinIO logs an error but still starts. tests/integration/test_trial.py covers
+        # settings that make it exit.
         run = play(
             "deploy",
             "--tags",

@@ -18,7 +18,8 @@ from pathlib import Path
 import pytest
 from conftest import MASTER, NODES, PATIENCE, PLAN, ROOT, SCENARIO, STATE, command, secret
 
-# ansible-core and Python version of the controller, by the lab's distribution. The controller uses the hosts' image.
+# The ansible-core and Python versions to test, chosen by the scenario's Debian release: the oldest supported on Debian 12, the
+# newest on 13.
 VERSION, PYTHON = {
     "bookworm": ("ansible-core==2.19.14", "3.11"),
     "trixie": ("ansible-core==2.22.0", "3.13"),
@@ -57,7 +58,7 @@ def libraries() -> Path:
 
 @contextlib.contextmanager
 def watched_processes() -> Iterator[set[str]]:
-    """Collect the names of secrets that appear in the arguments or environment of any process, also on the hosts.
+    """Watch all processes of the controller and the test hosts, and collect the names of secrets seen in their arguments or environment.
 
     MinIO's own environment is exempt, because it needs the root password.
     """

@@ -26,7 +26,7 @@ TEMPLATES = {
         "__minio_awx_templates"
     ]
 }
-# Answers to the AWX survey, by job template. REFUSED has the expected errors of jobs that cannot run on this cluster.
+# For each AWX job template, the values that a user would enter in its survey (the form shown at launch).
 ANSWERS = {
     "Restart": {"minio_server_reboot": "false"},
     "Upgrade": {"minio_upgrade_allow_downgrade": "false"},
@@ -42,13 +42,13 @@ ANSWERS = {
 }
 REFUSED = {"Decommission a pool": "pool", "Rebalance": "there is only one pool"}
 CHECKED = {"Replace a node", "Stop"}
-# The files that a job leaves on the hosts.
+# For each AWX job template that writes a report, the file pattern that it must leave on the hosts.
 KEPT = {"Report": "*.html", "Diagnose": "*-diagnosis.tar.gz"}
 
 
 @pytest.fixture(scope="module")
 def runner(tmp_path_factory) -> Path:
-    """The job directory as AWX prepares it, without the playbook and the survey answers."""
+    """Return an ansible-runner directory as AWX prepares it for a job. Each test adds its playbook and extra variables."""
     folder = tmp_path_factory.mktemp("awx")
     python = subprocess.run(
         [
@@ -91,7 +91,7 @@ def runner(tmp_path_factory) -> Path:
     )
     (folder / "env").mkdir()
     shutil.copy(LAB[NODES[0]]["ansible_ssh_private_key_file"], folder / "env/ssh_key")
-    # Take the inventory arguments from the scenario's command line, to write the inventory into the AWX project.
+    # Get the scenario's ansible-playbook arguments. ansible-inventory needs them to export the inventory into the AWX project.
     _ansible, _playbook, *arguments = command("site")
     listed = subprocess.run(
         [
@@ -108,7 +108,7 @@ def runner(tmp_path_factory) -> Path:
     ).stdout
     known = json.loads(listed)
     variables = known["all"].setdefault("vars", {})
-    # ansible-inventory omits the variables that the scenario passes with -e.
+    # Add the scenario's vars.yml. It is normally passed with -e, so the output of ansible-inventory lacks it.
     variables.update(yaml.safe_load((ROOT / "molecule" / SCENARIO / "vars.yml").read_text()))
     variables.pop("minio_master_secret")
     for variables in known["_meta"]["hostvars"].values():
@@ -123,7 +123,8 @@ def runner(tmp_path_factory) -> Path:
         for name, group in known.items()
     }
     (folder / "project/lab.json").write_text(json.dumps(groups))
-    # Make AWX's copy of the inventory stale: another node order, and a variable that is no longer in Git.
+    # Give the job an outdated AWX copy of the inventory, with another node order and a variable that is no longer in Git. The job
+    # must ignore both.
     write_script(
         folder,
         {
@@ -209,7 +210,7 @@ def test_awx_job_template_runs_under_ansible_runner(runner, tmp_path, name):
     else:
         assert done.returncode == 0, done.stdout[-4000:] + done.stderr[-2000:]
     if name in KEPT:
-        # Jobs keep their reports in this directory, which neither AWX nor destroy.yml deletes.
+        # The directory on the hosts in which AWX jobs store their reports. Neither AWX nor destroy.yml deletes it.
         reports = "/var/lib/oracle1-minio/reports"
         assert ssh(NODES[0], "sh", "-c", f"test -s {reports}/{KEPT[name]}").returncode == 0
         for host in LAB:

@@ -1,6 +1,4 @@
-"""Node failures while clients write: no acknowledged write is lost, errors are clean, and playbooks report the
-cause.
-"""
+"""Nodes fail while clients write: no acknowledged write is lost, clients get proper S3 errors, and playbooks report the cause."""
 
 from __future__ import annotations
 
@@ -77,7 +75,7 @@ def lost(s3, bucket: str, acknowledged: dict[str, str]) -> list[str]:
 
 @dataclass
 class Outage:
-    """The writes during a node outage: digests by key, and errors."""
+    """The results of the writes made while a node was down: the checksum of each stored object, and the errors."""
 
     bucket: str
     written: dict[str, str]
@@ -86,7 +84,7 @@ class Outage:
 
 @pytest.fixture(scope="module")
 def outage(cluster, s3):
-    """One outage shared by several tests: the node AWAY is killed and kept down.
+    """Kill MinIO on one node and keep it down. Several tests share this outage.
 
     The last of these tests restarts it.
     """
@@ -136,7 +134,8 @@ def test_diagnose_playbook_names_the_stopped_node(diagnosed):
     assert "cluster: 2 of 3 servers" in summary and re.search(
         f"{AWAY}: minio.service is (inactive|failed)", summary
     )
-    # The number of failed requests varies: nginx may reach the dead node just before the watchdog drains it.
+    # Accept any number of failed requests in the report: nginx may reach the dead node before the watchdog service takes it out
+    # of rotation.
     assert re.search(rf"{BALANCER}: \d+ requests, \d+ failed", summary)
 
 
@@ -185,7 +184,6 @@ def test_cluster_without_quorum_rejects_writes_but_keeps_acknowledged_data(clust
 
     for node in ("minio2", "minio3"):
         ssh(node, "systemctl", "start", "--no-block", "minio")
-    # Two nodes that start together cannot use each other's drives at first. Until they can, only the third node gets requests.
     wait_until("the cluster serves again", lambda: balance(cluster)["status"] == "serving")
     known = json.loads(ssh(BALANCER, "cat", "/etc/nginx/minio_lb.json").stdout)["addresses"]
     assert balance(cluster)["drained"] == ["minio2", "minio3"] and balance(cluster)[
@@ -259,14 +257,17 @@ def overloaded(cluster) -> Iterator[None]:
 @pytest.mark.parametrize(
     "slowly", [starved, stalled, overloaded], ids=lambda slowly: slowly.__name__
 )
-def test_watchdog_does_not_kill_a_slow_server(cluster, s3, bucket, slowly):
+def test_watchdog_service_does_not_kill_a_minio_server_that_is_slow_but_not_hung(
+    cluster, s3, bucket, slowly
+):
     before = ssh(SLOW, "systemctl", "show", "minio", "-p", "MainPID").stdout
     with ThreadPoolExecutor(1) as pool, slowly(cluster):
         pool.submit(write, s3, bucket, "meanwhile", 5)
         time.sleep(20 * PATIENCE)
     assert ssh(SLOW, "systemctl", "show", "minio", "-p", "MainPID").stdout == before
     if slowly is starved:
-        # MinIO was unresponsive for longer than the watchdog's limit, but the watchdog saw that it was busy and did not kill it.
+        # The watchdog service must not have killed MinIO. MinIO was unresponsive for longer than the watchdog's limit, but it was
+        # busy, not hung.
         assert (
             "is busy: not killed"
             in ssh(SLOW, "journalctl", "-u", "minio-watchdog", "--since", "-60s").stdout

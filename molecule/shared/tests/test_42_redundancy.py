@@ -1,4 +1,4 @@
-"""After an outage the cluster restores redundancy by itself, and the status checks fail until it has."""
+"""After an outage, the cluster heals the missed writes by itself. verify.yml and status.yml fail until it has finished."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ METRICS = "/var/lib/prometheus/node-exporter/oracle1_minio_host.prom"
 
 
 def pending_metric() -> float:
-    """Return the pending repairs metric, summed over the nodes that stayed up."""
+    """Return the number of pending repairs that the metrics report, summed over the nodes that stayed up."""
     return sum(
         float(line.split()[1])
         for node in NODES[:-1]
@@ -44,7 +44,7 @@ def test_verify_and_status_playbooks_fail_after_an_outage_until_all_objects_are_
         assert play("status").status != 0
         verified = play("verify")
         assert verified.status != 0 and "redundancy: " in verified.text, verified.text[-3000:]
-        # The pending repairs must survive a crash of the node that recorded them.
+        # Kill a node that has queued repairs for the stopped node, to check that its queue survives a crash.
         ssh(NODES[0], "systemctl", "kill", "-s", "KILL", "minio", "minio-healer")
     verified = play("verify")
     assert verified.status == 0, verified.text[-3000:]
@@ -57,7 +57,7 @@ def test_verify_and_status_playbooks_fail_after_an_outage_until_all_objects_are_
 
 
 @pytest.mark.nightly
-def test_background_scrub_repairs_an_object_with_bit_rot(s3, bucket):
+def test_periodic_background_scan_repairs_an_object_with_bit_rot(s3, bucket):
     s3.put_object(Bucket=bucket, Key="rotten", Body=bytes(300_000))
     part = ssh(AWAY, "find", f"/mnt/minio/drive1/{bucket}", "-name", "part.1").stdout.strip()
     good = ssh(AWAY, "sha256sum", part).stdout

@@ -1,4 +1,4 @@
-"""A node that starts with an empty drive (wiped, swapped or after a boot) does not lose bucket or IAM settings."""
+"""The cluster keeps its bucket and IAM settings when a node starts with an empty drive."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ DRIVE = "/mnt/minio/drive1"
 
 
 def refused_without_its_key(node: str) -> None:
-    """Assert that MinIO does not start if it cannot read its TLS key, because it would serve plain HTTP."""
+    """Assert that MinIO's unit fails to start if the TLS key is unreadable. MinIO itself would fall back to plain HTTP."""
     ssh(node, "chmod", "600", "/etc/minio/certs/node.key")
     try:
         assert ssh(node, "systemctl", "start", "minio").returncode != 0
@@ -28,13 +28,15 @@ def refused_without_its_key(node: str) -> None:
         ssh(node, "chmod", "640", "/etc/minio/certs/node.key")
 
 
-def test_a_node_that_starts_with_an_empty_drive_keeps_every_setting(cluster, bucket):
+def test_cluster_keeps_bucket_and_iam_settings_when_a_node_starts_with_an_empty_drive(
+    cluster, bucket
+):
     # Query each node directly, because the load balancer could get the settings from another node.
     clients = {node: cluster.boto3(node_url(node)) for node in NODES}
     settings = Settings(clients, cluster.mc, bucket)
 
-    # Stop minio3 too. With only one peer up, minio2 is tempted to load the settings from its own empty drive. With both
-    # peers up, that window lasts only milliseconds.
+    # Stop minio3 too, so that minio2 starts with only one peer. A buggy server then loads the settings from its own empty drive.
+    # With both peers up, that bug is very hard to trigger.
     for node in ("minio2", "minio3"):
         ssh(node, "systemctl", "stop", "minio")
     ssh("minio2", "find", DRIVE, "-mindepth", "1", "-delete")
@@ -49,7 +51,7 @@ def test_a_node_that_starts_with_an_empty_drive_keeps_every_setting(cluster, buc
     wait_until("the cluster is healthy", whole)
     assert settings.lost() == []
 
-    # Restart all nodes, so that the settings cannot come from memory.
+    # Restart all nodes, so that they must load the bucket and IAM settings from the drives instead of their caches.
     for node in NODES:
         ssh(node, "systemctl", "restart", "--no-block", "minio")
     wait_until("the cluster is healthy", whole)

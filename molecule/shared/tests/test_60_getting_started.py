@@ -26,7 +26,7 @@ def of_this_cluster(cluster, text: str) -> str:
 
 
 @pytest.mark.parametrize("number", range(len(PYTHON)))
-def test_python_example_from_the_guide_runs(cluster, number):
+def test_python_example_from_the_getting_started_guide_runs(cluster, number):
     done = subprocess.run(
         [sys.executable, "-c", of_this_cluster(cluster, PYTHON[number])],
         capture_output=True,
@@ -38,7 +38,7 @@ def test_python_example_from_the_guide_runs(cluster, number):
 
 
 @pytest.mark.parametrize("number", range(len(CURL)))
-def test_curl_example_from_the_guide_runs(cluster, number):
+def test_curl_example_from_the_getting_started_guide_runs(cluster, number):
     done = subprocess.run(
         [*of_this_cluster(cluster, CURL[number]).split(), "--fail", "-sS"],
         capture_output=True,
@@ -48,7 +48,7 @@ def test_curl_example_from_the_guide_runs(cluster, number):
     assert done.returncode == 0, done.stderr
 
 
-def test_mc_examples_from_the_guide_run():
+def test_mc_examples_from_the_getting_started_guide_run():
     for line in MC:
         done = ssh("minio1", *line.split())
         assert done.returncode == 0, (line, done.stderr)

@@ -1,4 +1,4 @@
-"""Monitoring of a live cluster: its permissions and its metrics. The `tls` scenario tests the alerts."""
+"""Prometheus on a live cluster: access control, and the presence of all metrics. The Molecule scenario `tls` tests the alerts."""
 
 from __future__ import annotations
 
@@ -25,7 +25,8 @@ TARGETS = {
     "prometheus": 1,
     "alertmanager": 1,
 }
-# Metrics that exist only after some event, and so can be absent. All other metrics in the alert rules must be present.
+# Matches the metrics that may be missing, because they appear only after an event such as an error. All other metrics in the
+# alert rules must exist.
 ONLY_WHEN_IT_HAPPENS = re.compile(
     r"minio_(s3_requests_5xx_errors_total|(bucket|cluster)_replication_last_minute_failed_count|node_replication_link_online"
     r"|node_tier_requests_failure)|oracle1_minio_(backup|drift)_|minio:cluster:days_until_full|minio-bucket-requests"
@@ -124,7 +125,7 @@ def test_minio_account_of_prometheus_has_no_s3_permissions(cluster):
             call()
 
 
-def test_secrets_are_in_files_that_only_prometheus_can_read(hosts):
+def test_prometheus_credentials_are_in_files_that_only_prometheus_can_read(hosts):
     folder = hosts[MONITOR].file("/etc/prometheus/secrets")
     assert (folder.user, folder.group, folder.mode) == ("root", "prometheus", 0o750)
     assert all(
@@ -165,7 +166,7 @@ def test_every_metric_used_by_a_prometheus_rule_exists(prometheus):
             )
         )
     selectors = {selector for selector in selectors if not ONLY_WHEN_IT_HAPPENS.search(selector)}
-    # Usage metrics appear after the scanner's first cycle over some data, and rates need two scrapes.
+    # Wait up to 150 s for the metrics: MinIO reports usage only after its first scan of the data, and a rate needs two scrapes.
     deadline = time.monotonic() + 150
     while empty := {
         selector for selector in selectors if not prometheus.query(f"count({selector})")
@@ -176,7 +177,7 @@ def test_every_metric_used_by_a_prometheus_rule_exists(prometheus):
 
 @pytest.mark.nightly
 def test_every_query_of_the_dashboards_has_data(prometheus):
-    # Rates need several scrapes, and usage metrics appear after the scanner's first cycle.
+    # Wait up to 120 s for data: a rate needs several scrapes, and MinIO reports usage only after its first scan of the data.
     deadline = time.monotonic() + 120
     while found := list(dashboards.problems(prometheus)):
         assert time.monotonic() < deadline, found

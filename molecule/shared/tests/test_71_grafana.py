@@ -1,4 +1,4 @@
-"""Grafana, installed from packages by the upstream role. tests/grafana provides stand-in packages."""
+"""Tests of the Grafana installation. They use a mock Grafana package from tests/grafana."""
 
 from __future__ import annotations
 
@@ -80,20 +80,21 @@ def test_existing_grafana_keeps_its_default_data_source():
     )
     run = play("monitoring", *GRAFANA, "-e", json.dumps({"minio_grafana_install": False}))
     ssh(MONITOR, "rm", f"{sources}/own.yml")
-    # The run must succeed although a default data source already exists. Grafana does not start with two defaults.
+    # The run must succeed although Grafana already has a default data source. Adding a second default would keep Grafana from
+    # starting.
     assert run.status == 0, run.text[-3000:]
     assert ask("datasources/uid/minio-prometheus/health")["status"] == "OK"
 
 
 @pytest.mark.nightly
-def test_new_password_and_certificate_are_applied_after_a_failed_run():
+def test_grafana_gets_its_new_password_and_certificate_even_if_the_previous_run_failed():
     new = (
         "-e",
         json.dumps(
             {"minio_grafana_admin_password": NEW, "minio_tls_extra_names": ["grafana.oracle1.test"]}
         ),
     )
-    # An installed Grafana must be configurable without the package repository.
+    # Stop the package repository, to check that reconfiguring an installed Grafana does not need it.
     ssh(MONITOR, "systemctl", "stop", "grafana-packages")
     ssh(MONITOR, "chmod", "0400", "/var/lib/grafana/password")
     failed = play("monitoring", *GRAFANA, *new)

@@ -41,7 +41,7 @@ def test_destroy_playbook_uninstalls_the_cluster_but_keeps_the_data():
 
 @pytest.mark.nightly
 def test_destroy_restores_files_that_existed_before_the_installation():
-    # Simulate an nginx that the user installed before this collection, with a file of their own but no site.
+    # Simulate an nginx that the user installed before this collection: it has one file of the user's, but serves no website.
     ssh(
         BALANCER,
         "sh",

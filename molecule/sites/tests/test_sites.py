@@ -1,4 +1,4 @@
-"""Site replication between two clusters, set up as docs/backup.md describes. The tests depend on their order."""
+"""Site replication between two clusters, set up as docs/backup.md describes. These tests must run in file order."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def root(site: str) -> str:
 
 
 def as_documented(text: str, site: str) -> dict:
-    """Return a YAML block of the guide with this lab's addresses, for the given site."""
+    """Return a YAML example from docs/backup.md, adapted to the given site and to the test hosts' addresses."""
     networks = {
         "192.0.2.0/24": "198.18.17.0/24",
         "198.51.100.0/24": f"{ADDRESSES[OTHER[site]]}/32",

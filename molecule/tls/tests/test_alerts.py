@@ -26,7 +26,8 @@ HOLDERS = (
     "oracle1-minio-collect.timer",
     "oracle1-minio-collect.service",
 )
-# Alerts that are tolerated as side effects: FAILING when requests fail or wait, and AWAY when nodes are down.
+# Alerts that may also fire while a test triggers another alert. FAILING lists those for failed or slow requests, and AWAY those
+# for nodes that are down.
 FAILING = frozenset(
     {
         "MinioErrorRatio",
@@ -236,7 +237,8 @@ def test_full_drives_expiring_certificate_and_unreachable_node_raise_separate_al
         ssh(BALANCER, "ip", "route", "add", "blackhole", f"{LAB['minio3']['ansible_host']}/32")
         prometheus.wait_for(expected, 150)
         receiver.wait_for(expected - {"MinioCertificateExpiry"}, "firing")
-        # The expiry warning must not be sent, because Alertmanager inhibits it while the critical alert fires.
+        # The certificate expiry warning must not reach the webhook: Alertmanager suppresses it while the critical expiry alert
+        # fires.
         assert ("MinioCertificateExpiry", "firing") not in receiver.seen
     finally:
         ssh(BALANCER, "ip", "route", "del", "blackhole", f"{LAB['minio3']['ansible_host']}/32")
@@ -244,7 +246,8 @@ def test_full_drives_expiring_certificate_and_unreachable_node_raise_separate_al
         ssh(BALANCER, "rm", "-f", certificate)
         for node in NODES:
             ssh(node, "rm", "-f", f"{DRIVE}/.ballast")
-    # Each node caches its usage figures for a minute, so the alert may resolve and fire again.
+    # A query for "the drives were over 80% full in the last 30 s". One sample is not enough, because each node caches its usage
+    # for a minute, so the value can flap.
     full = "max_over_time(minio:cluster:used_ratio[30s]) > 0.8"
     eventually(
         "the drives are still reported as full",
@@ -254,8 +257,8 @@ def test_full_drives_expiring_certificate_and_unreachable_node_raise_separate_al
 
 
 def test_loss_of_quorum_raises_alerts(prometheus, receiver):
-    # Without quorum, requests wait instead of failing, and so does the scrape of the cluster metrics. The quorum metric
-    # is therefore visible only briefly or not at all.
+    # The alerts that must fire. The quorum alert is not among them: without quorum, Prometheus's scrape of the cluster metrics
+    # hangs, so the quorum metric is usually missing.
     expected = {"MinioNodeDown", "MinioBalancerNotServing", "MinioClusterMetricsMissing"}
     try:
         for node in NODES[1:]:
@@ -278,7 +281,7 @@ def failing_drives(*nodes: str) -> Iterator[None]:
             assert ssh(node, "xfs_io", "-x", "-c", "shutdown", DRIVE).returncode == 0
         yield
     finally:
-        # Before remounting, stop every unit whose own mount namespace keeps the failed file system mounted.
+        # Stop the services before remounting, because their private mount namespaces keep the failed file system mounted.
         for command in (
             ("systemctl", "stop", *HOLDERS),
             ("umount", DRIVE),
@@ -302,7 +305,7 @@ def test_failed_drive_raises_drive_alerts_but_not_the_node_down_alert(prometheus
 
 
 def test_5xx_responses_are_counted_and_raise_alerts(prometheus, receiver, cluster, bucket):
-    # Nodes that run without enough drives respond with 5xx.
+    # The alerts that must fire when two of three drives fail, because MinIO then responds with 5xx.
     expected = {"MinioErrorRatio", "MinioApiErrors"}
     with failing_drives("minio2", "minio3"), writing(cluster, bucket):
         took = prometheus.wait_for(
@@ -313,7 +316,7 @@ def test_5xx_responses_are_counted_and_raise_alerts(prometheus, receiver, cluste
         receiver.wait_for(expected, "firing")
         print(f"5xx: {took:.0f} s")
         assert prometheus.ask("query", query="minio_s3_requests_5xx_errors_total")["result"]
-    # Bucket metrics are available only with quorum. minio1 stayed up, so it has counted the errors.
+    # Check the per-bucket error metric only now, because MinIO serves bucket metrics only while it has quorum.
     metric = "minio_bucket_requests_5xx_errors_total"
     eventually(metric, lambda: prometheus.ask("query", query=metric)["result"], 120)
     prometheus.wait_until_quiet(240)

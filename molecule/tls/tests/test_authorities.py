@@ -87,7 +87,7 @@ def clients(cluster, tmp_path: Path, certificates: str) -> Load:
 
 
 def noticed(load: Load) -> list[str]:
-    """Return the clients' problems. Allows each client one closed idle connection per nginx reload."""
+    """Return the errors that the S3 clients saw, except for the idle connections that the nginx reloads closed."""
     report = load.report()
     print(report, report.failures)
     closed = sum(
@@ -120,7 +120,9 @@ def test_deploy_playbook_does_not_rotate_the_ca():
     assert {trusted(host) for host in LAB} == {OLD}
 
 
-def test_clients_with_only_the_old_ca_keep_working_in_phase_one_of_a_ca_rotation(cluster, tmp_path):
+def test_clients_that_trust_only_the_old_ca_keep_working_after_the_first_run_of_a_ca_rotation(
+    cluster, tmp_path
+):
     before = {node: started(node) for node in NODES}
     with clients(cluster, tmp_path, OLD) as load:
         run = play("rotate_ca", *SECOND, *DOCUMENTED[0])
@@ -134,7 +136,7 @@ def test_clients_with_only_the_old_ca_keep_working_in_phase_one_of_a_ca_rotation
     )
 
 
-def test_phase_two_of_a_ca_rotation_removes_the_old_ca_without_failed_requests(cluster, tmp_path):
+def test_second_run_of_a_ca_rotation_removes_the_old_ca_without_failed_requests(cluster, tmp_path):
     with clients(cluster, tmp_path, OLD + NEW) as load:
         run = play("rotate_ca", *SECOND, *DOCUMENTED[1])
     assert run.status == 0, run.text[-3000:]

@@ -1,4 +1,4 @@
-"""Add and remove pools, and replace drives and nodes, while clients write. The tests depend on their order."""
+"""Add and remove pools, and replace drives and nodes, while clients write. These tests must run in file order."""
 
 from __future__ import annotations
 
@@ -31,7 +31,8 @@ EXPANDED, SHRUNK, REPLACED = (
 FIRST, SECOND = ["minio1", "minio2", "minio3"], ["minio4", "minio5", "minio6"]
 SECOND_POOL = ["-e", "minio_topology_pool=2"]
 STOPPED, ASIDE = "-eminio_topology_writes_stopped=true", "-eminio_topology_set_aside=true"
-# Number of slow uploads that span the decommission. The chance that none goes to the second pool is 1 in 2**LATE.
+# The number of slow uploads that stay open during a pool's decommission. MinIO picks a pool at random, so with six, at least one
+# almost always goes to that pool.
 LATE = 6
 DRIVE = ["-e", "minio_topology_host=minio2", "-e", "minio_topology_drive=/mnt/minio/drive1"]
 
@@ -72,7 +73,7 @@ def ballast(nodes: list[str], mebibytes: int) -> Iterator[None]:
             ssh(node, "fallocate", "-l", f"{mebibytes}M", "/mnt/minio/drive1/ballast").returncode
             == 0
         )
-    # Wait until the servers have noticed the new usage.
+    # Wait until MinIO has noticed how full the drives are now.
     time.sleep(10)
     try:
         yield
@@ -121,7 +122,7 @@ def test_pool_is_added_while_clients_write(cluster):
     assert not [name for name in again.changed() if "minio_server" in name or "switch" in name]
 
 
-def test_inventory_that_omits_a_pool_is_rejected():
+def test_inventory_that_omits_an_existing_server_pool_is_rejected():
     refused(play("site"), "minio_server_pools lacks a pool of the cluster")
     refused(play("remove_pool", *SHRUNK), "still holds objects (serving)")
 
@@ -134,7 +135,7 @@ def test_decommission_is_rejected_if_the_other_pools_lack_space():
 
 
 def write(cluster) -> Load:
-    """Run clients for a minute, so that both pools have objects and some were overwritten in the other pool."""
+    """Run clients for a minute. Both pools then hold objects, and some keys have an old copy in one pool and a newer copy in the other."""
     with clients(cluster) as load:
         time.sleep(60)
     kept(load)
@@ -210,7 +211,9 @@ def rewritten(cluster):
     return write(cluster)
 
 
-def test_decommission_is_rejected_if_it_would_bring_back_stale_objects(rewritten, policies):
+def test_pool_decommission_is_rejected_if_it_would_revert_objects_to_older_versions(
+    rewritten, policies
+):
     seen = play("decommission", *SECOND_POOL, STOPPED, *EXPANDED)
     refused(seen, "objects would revert to an older version")
     assert (
@@ -254,7 +257,7 @@ def slow_upload(
 def test_upload_that_finishes_after_a_pool_decommission_is_not_lost(
     cluster, written, rewritten, policies
 ):
-    """An upload that starts before the decommission and ends after it still goes to its original pool."""
+    """MinIO picks the pool when an upload starts, so a slow upload can land in a pool that has been decommissioned in the meantime."""
     status: dict[str, int] = {}
     ending = threading.Event()
     late = [
@@ -290,12 +293,13 @@ def test_empty_pool_is_removed_while_clients_write(cluster, written, rewritten, 
         cluster.boto3().head_object(Bucket=written.bucket, Key=f"late-{number}")
         for number in range(LATE)
     )
-    # The nodes have restarted and reloaded their IAM data from the drives. No policy may have reverted to an older version.
+    # No IAM policy may have reverted to an older version, now that the restarted nodes have reloaded the policies from the
+    # drives.
     assert policies() == []
     green(play("verify"))
 
 
-def test_healthy_drive_is_not_replaced():
+def test_replace_drive_playbook_does_not_replace_a_healthy_drive():
     refused(play("replace_drive", *DRIVE, *REPLACED), "a healthy drive is not replaced")
 
 
@@ -314,7 +318,7 @@ def test_dead_drive_is_replaced_while_clients_write(cluster):
 
 
 def reinstall(host: str) -> None:
-    """Replace the host with a fresh system of the same name, and wipe its drive's signature."""
+    """Simulate a reinstalled server: replace the host with a fresh one of the same name, and make its drive look unformatted."""
     subprocess.run(
         ["docker", "rm", "-f", f"molecule-{SCENARIO}-{host}"], check=True, capture_output=True
     )

@@ -30,7 +30,7 @@ from tests.resilience.settings import Settings  # noqa: E402
 
 MACHINES = Machines(f"molecule-{SCENARIO}", PLAN)
 VICTIM = "minio3"
-# The VIP, as set in vars.yml.
+# The cluster's virtual IP. It must match molecule/vm/vars.yml.
 ADDRESS = "198.18.30.10"
 DRIVE = "/mnt/minio/drive1"
 
@@ -65,7 +65,7 @@ def clients(cluster) -> Iterator[Load]:
         yield load
     wait_until("the cluster is healthy", whole, 300 * PATIENCE)
     report = load.report()
-    # On failure, keep the bucket for debugging.
+    # Assert before the bucket is deleted, so that it remains for debugging if the test fails.
     assert not report.problems(failed=None), f"{report}\n{report.problems(failed=None)}"
     load.remove()
 
@@ -141,7 +141,7 @@ def test_freezing_one_virtual_machine_loses_no_data(cluster):
 
 
 def test_unplugged_drive_loses_no_data(cluster):
-    """The drive is removed from the virtual machine until the next boot."""
+    """The test detaches a drive from a running virtual machine. The drive returns at the next boot."""
     with clients(cluster):
         MACHINES.monitor(VICTIM, "device_del", id="drive1")
         time.sleep(90)
@@ -151,7 +151,7 @@ def test_unplugged_drive_loses_no_data(cluster):
 
 
 def test_drive_with_io_errors_loses_no_data(cluster):
-    """The device mapper fails all I/O on the drive. The node recovers when it restarts with the working drive."""
+    """The test makes all I/O on a drive fail, using Linux's device mapper. It then restores the drive and restarts the node."""
     size = ssh(VICTIM, "blockdev", "--getsz", "/dev/vdb").stdout.strip()
 
     def table(target: str) -> None:
@@ -174,7 +174,7 @@ def test_drive_with_io_errors_loses_no_data(cluster):
         ssh(VICTIM, "systemctl", "start", "minio")
 
 
-def test_replacing_a_host_loses_no_settings(cluster, bucket):
+def test_replacing_a_host_loses_no_bucket_or_server_settings(cluster, bucket):
     # Allow one retry, because the client's pooled connection to the host no longer works.
     clients_of_nodes = {
         node: cluster.boto3(node_url(node), retries={"max_attempts": 1}) for node in NODES

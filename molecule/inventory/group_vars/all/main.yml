@@ -1,6 +1,6 @@
 ---
-# Variables for all scenarios. Each scenario has its own variables in molecule/NAME/vars.yml, and its hosts and groups
-# in lab.json.
+# Variables that all Molecule scenarios share. A scenario's own variables are in molecule/NAME/vars.yml, and its hosts and groups in
+# molecule/NAME/lab.json.
 __molecule_state: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}"
 
 minio_master_secret: a-master-secret-that-only-protects-hosts-of-tests-7Qx2vT9s
@@ -10,10 +10,10 @@ minio_server_drives:
     format: true
 minio_preflight_resources: warn
 
-# Allow the test network, because the tests connect from the controller directly to the nodes.
+# Let the whole test network reach MinIO's ports, because some tests bypass the load balancer and connect directly to a node.
 minio_server_networks: ["{{ ansible_host | regex_replace('\\.[0-9]+$', '.1') }}"]
 
-# For virtual-host style requests, where each bucket is a subdomain of this domain.
+# The S3 domain, for tests of virtual-hosted-style requests (BUCKET.s3.oracle1.test).
 minio_domain: s3.oracle1.test
 
 # Cut Prometheus's intervals and alert delays to a tenth, so that alerts fire quickly. Alerts go to the tests' webhook
