@@ -30,7 +30,9 @@ from tests.releases import installed  # noqa: E402
 CATALOGUE, CERTIFIED = (
     ROOT / "roles/minio_cluster/files" / name for name in ("releases.yml", "certified.yml")
 )
-HEADER = "---\n# The results of the certification tests, by MinIO release. Written by `make certify`.\n"
+HEADER = (
+    "---\n# The results of the certification tests, by MinIO release. Written by `make certify`.\n"
+)
 CACHE = Path.home() / ".cache/oracle1.minio/artifacts/server"
 ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()]
 WORK = ROOT / "build/certify"

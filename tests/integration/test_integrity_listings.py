@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import random
 import shutil
 import tempfile
 import threading
@@ -465,3 +466,25 @@ def test_buckets_created_or_deleted_during_an_outage_are_synced_to_all_drives_of
     nodes.await_repairs()
     assert list(nodes.directory.glob(f"pool*{deleted}")) == []
     assert len(list(nodes.directory.glob(f"pool*{created}"))) == 16
+
+
+@pytest.mark.nightly
+@fixed_by("random-call-ids", environment=NO_SCANNER)
+def test_abandoned_listings_on_one_node_do_not_fail_requests_on_another(nodes: Nodes) -> None:
+    """Each node numbers its calls to a peer. Upstream's server fails a call if the peer has just abandoned its own call of that number."""
+    bucket, written = nodes.bucket(), nodes.bucket()
+    fill(nodes, bucket, [f"{number}/key" for number in range(40)])
+    nodes.stop(1, 2, 3)
+    nodes.start(2, 3)
+
+    def ask(node: int) -> list[int]:
+        with nodes.send(node, "GET", bucket):
+            time.sleep(random.uniform(0, 0.05))
+        write = nodes.put(node, f"{written}/{uuid.uuid4()}", b"x")
+        return [write.status, nodes.list(node, bucket).status]
+
+    # The nodes take turns at getting more requests, so that their call numbers keep overtaking each other.
+    order = [node for turn in range(2, 8) for node in [2, 3, 2 + turn % 2] * 2**turn]
+    with ThreadPoolExecutor(24) as pool:
+        statuses = Counter(status for found in pool.map(ask, order) for status in found)
+    assert set(statuses) == {200}, statuses

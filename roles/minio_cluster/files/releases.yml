@@ -594,3 +594,8 @@ integrity_faults:
     title: "With vendor: keycloak, the hourly purge deletes local users that own access keys"
     fixed_in: []
     covered_by: []
+  - id: DATA-27
+    severity: medium
+    title: "With a node down, an abandoned listing can fail unrelated requests"
+    fixed_in: []
+    covered_by: []
