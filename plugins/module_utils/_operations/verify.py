@@ -145,6 +145,7 @@ def check_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]
         # suffix only in its commit id, so copy it from there.
         + "".join(str(server.get("commitID")).partition(".")[1:])
         for node, server in servers.items()
+        if server.get("state") == "online"
     }
     other = [
         f"{node} runs {stamp}, {expected.release} expected"

@@ -86,6 +86,14 @@ def test_verify_playbook_fails_only_the_check_that_matches_the_cluster_fault(cha
     assert failed["name"] == name and words in failed["detail"]
 
 
+def test_verify_playbook_does_not_report_a_wrong_release_for_an_offline_node():
+    info, _probes = cluster()
+    info["servers"][0]["version"] = "1"
+    info["servers"][1]["state"] = "offline"
+    checks = verify.check_info(verify.Expected(list(NODES), 0, 2, "RELEASE.1", 0), info)
+    assert [check["name"] for check in checks if not check["ok"]] == ["nodes"]
+
+
 def test_verify_playbook_accepts_a_node_that_the_inventory_marks_as_drained():
     info, probes = cluster()
     probes["minio2"]["load_balancer"]["drained"] = ["minio1"]
