@@ -88,7 +88,8 @@ class TestWhileAHostIsDead:
             "restore", *limit, *(f"-eminio_backup_restore_{k}={v}" for k, v in options.items())
         )
         assert run.result("restore | Restore the backup")["restore"]["problems"] == []
-        assert f"Pending: {DEAD} is down" in run.text, run.text[-3000:]
+        # The playbook ends with verify.yml, which fails while a node is down.
+        assert f"nodes: {DEAD} is offline" in run.text, run.text[-3000:]
 
     def test_root_password_rotation_is_rejected_while_a_host_is_down(self):
         run = play("rotate_credentials", "-e", '{"minio_secret_generations": {"root": 2}}')
