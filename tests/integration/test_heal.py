@@ -304,7 +304,7 @@ def listed(s3):
 
 
 @pytest.mark.nightly
-def test_unpatched_server_reports_no_such_bucket_if_a_new_drive_lacks_its_directory(tmp_path):
+def test_unpatched_server_answers_nosuchbucket_if_a_new_drive_lacks_the_buckets_directory(tmp_path):
     """An unpatched server lists from three drives, and fails if even one reports "no such bucket".
 
     That is why replace_drive.yml and replace_node.yml create the bucket directories on a new drive.

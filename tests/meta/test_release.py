@@ -175,7 +175,7 @@ def test_every_playbook_passes_the_syntax_check_by_its_fqcn(elsewhere: Path) -> 
     assert str(repository.ROOT) not in done.stdout + done.stderr
 
 
-def test_site_playbook_lists_the_tasks_of_the_main_roles_with_list_tasks(elsewhere: Path) -> None:
+def test_option_list_tasks_shows_the_main_roles_of_the_site_playbook(elsewhere: Path) -> None:
     done = playbook(elsewhere, "--list-tasks", "oracle1.minio.site")
     assert done.returncode == 0, done.stderr
     for role in (

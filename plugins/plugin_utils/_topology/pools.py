@@ -44,7 +44,8 @@ def change(plan: Facts, info: Facts, kind: str) -> dict[str, Any]:
         )
     elif kind == "append" and removed:
         problems.append(
-            f"minio_server_pools is missing {_show([live[number] for number in removed])}; "
+            f"the cluster has {_show([live[number] for number in removed])}, which is not in "
+            "minio_server_pools; put it back, or "
             "remove a pool with playbooks/decommission.yml and remove_pool.yml"
         )
     elif kind == "remove" and added:
