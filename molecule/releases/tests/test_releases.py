@@ -137,7 +137,9 @@ class Cluster:
         )
         done = ssh("minio1", "sh", "-c", script)
         assert done.returncode == 0, done.stdout + done.stderr
-        found = {"config": self.mc("admin", "config", "export", "oracle1")}
+        config = self.mc("admin", "config", "export", "oracle1")
+        # The export shows environment variables as comments. Releases up to 1.1.0 left the parity to MinIO's default, which is EC:1 here.
+        found = {"config": config.replace("# MINIO_STORAGE_CLASS_STANDARD=EC:1\n", "")}
         for name, text in json.loads(done.stdout).items():
             if name.startswith("iam-assets/"):
                 entries = json.loads(re.sub(r'"updatedAt":"[^"]*"', '"updatedAt":""', text))
