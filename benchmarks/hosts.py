@@ -99,7 +99,7 @@ def timed(cluster: Cluster) -> tuple[float, float]:
     took, after = time.monotonic() - start, os.times()
     computed = after.children_user + after.children_system
     computed -= before.children_user + before.children_system
-    print(f"{cluster.lab}: {took:.1f} s, processor {computed:.1f} s", file=sys.stderr)
+    print(f"{cluster.lab}: {took:.1f} s, CPU {computed:.1f} s", file=sys.stderr)
     return took, computed
 
 
@@ -126,7 +126,7 @@ def main() -> None:
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     run(sys.executable, str(ROOT / "tests/run.py"), "binaries")
     print(f"{platform.machine()}, {os.cpu_count()} cores\n")
-    print("| hosts | version | first run, s | no changes, s | controller's processor for that, s |")
+    print("| hosts | version | first run, s | no changes, s | controller's CPU for that, s |")
     print("|---|---|---|---|---|")
     for nodes in given.nodes:
         for row in rows(nodes, [given.against, ""] if given.against else [""], given.rounds):
