@@ -45,7 +45,7 @@ def old_releases(
     newest_first = sorted(checksums, key=lambda file: file["mtime"], reverse=True)
     folders = [Path(file["path"]).parent for file in newest_first]
     earlier = [folder for folder in folders if folder != Path(new)]
-    needed = {in_use["release"], in_use["running_release"]}
+    needed = {in_use.get("release"), in_use.get("running_release")}
     return [str(folder) for folder in earlier[EARLIER_RELEASES:] if folder.name not in needed]
 
 

@@ -70,6 +70,7 @@
     - name: copy_binary | Read which release is in use
       oracle1.minio.server_info:
       register: __minio_server_in_use
+      when: __minio_server_installed.files | oracle1.minio.server_old_releases(__minio_server_release_dir, {}) | length > 0
 
     - name: copy_binary | Delete old releases
       ansible.builtin.file:
