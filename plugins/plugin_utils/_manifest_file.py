@@ -172,7 +172,7 @@ def parse(text: str, path: str) -> Any:
     template = re.search(r"\{\{.{0,60}", written)
     if template:
         raise AnsibleError(
-            f"the manifest file {path} is not templated, but contains the Jinja expression "
+            f"{path} is not templated, but contains "
             f"{template[0]}. Define the object in a variable instead, or write {{\\{{ for a "
             "literal {{"
         )

@@ -177,7 +177,7 @@ def encrypt(plain: bytes, recipient: str) -> bytes:
     )
     if done.returncode != 0 or not done.stdout:
         raise Failed(
-            f"openssl cannot encrypt the backup with the certificate {recipient} (minio_backup_recipient): {done.stderr.decode('utf-8', 'replace').strip()[-300:]}"
+            f"cannot encrypt the backup with the certificate {recipient} (minio_backup_recipient): {done.stderr.decode('utf-8', 'replace').strip()[-300:]}"
         )
     return done.stdout
 

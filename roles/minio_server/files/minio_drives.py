@@ -142,7 +142,7 @@ def main(action: str, user: str, group: str, *paths: str) -> None:
     if action == "before" and os.path.exists(MOVING):
         sys.exit(
             f"MinIO does not start during a migration: the drives have only a part of the old cluster's data. "
-            f"Run playbooks/move.yml with -e minio_move_switch=true to copy the rest and start MinIO. To discard that data, empty the drives and remove {MOVING}."
+            f"Run playbooks/move.yml -e minio_move_switch=true to copy the rest and start MinIO. To discard that data, empty the drives and remove {MOVING}."
         )
     # Read the mounts of PID 1. In the unit's sandbox, ReadWritePaths= makes every drive path look mounted.
     with open("/proc/1/mountinfo", encoding="utf-8") as file:

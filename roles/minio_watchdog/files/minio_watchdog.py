@@ -680,7 +680,7 @@ def speak(settings: Mapping[str, Any]) -> Voice | None:
     except OSError as error:
         # Keep running although the port cannot be opened, so that a hung local MinIO is still killed. This node then cannot vote on blocking another server.
         say(
-            f"cannot listen on port {port} to tell the other watchdogs which servers this node cannot reach: {error}. Free the port or set minio_watchdog_vote_port"
+            f"cannot listen on port {port} to tell other watchdogs which servers this node cannot reach: {error}. Free the port or set minio_watchdog_vote_port"
         )
         return None
     voice.start()
@@ -795,7 +795,7 @@ def act(watch: Watch, verb: str, name: str) -> None:
     elif verb == "fence":
         watch.fenced, watch.doubted = name, 0
         say(
-            f"fenced {name}: connections to this server are blocked, because it missed {watch.tracks[name].alone} health checks while all other servers responded"
+            f"fenced {name}: connections to this server are blocked, because it missed {watch.tracks[name].alone} health checks while all others responded"
         )
         own = watch.settings["own"]
         fence(

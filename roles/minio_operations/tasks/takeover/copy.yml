@@ -21,8 +21,8 @@
 - name: takeover | copy | Show the progress
   ansible.builtin.debug:
     msg: >-
-      Space used on the new drives: {{ __minio_move_used.stdout_lines[1:] | map('trim') | join('; ') }}
-      {{- '; still copying' if __minio_move_again else '; the copy is up to date' }}
+      Space used on the new drives: {{ __minio_move_used.stdout_lines[1:] | map('trim') | join('; ') }}.
+      {{ 'The copy continues.' if __minio_move_again else 'The copy is up to date.' }}
 
 - name: takeover | copy | Continue an unfinished copy
   ansible.builtin.include_tasks: takeover/copy.yml
