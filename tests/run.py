@@ -70,7 +70,7 @@ SUITES: dict[str, list[list[str]]] = {
     # The unit suite also fails if coverage is below the limit in .config/coverage.ini. `make test` does not measure coverage.
     "unit": [[*PARALLEL, "tests/unit", "--cov", "--cov-config=.config/coverage.ini"]],
     "meta": [[*PARALLEL, "tests/meta"]],
-    # Build the patched and the unpatched MinIO one after the other, so that the second build reuses the Go packages that the
+    # Build the patched and the unpatched MinIO in sequence, so that the second build reuses the Go packages that the
     # first compiled.
     "binaries": [
         [

@@ -8,7 +8,7 @@ all:
     minio_server_drives: [{path: /mnt/minio/drive1}]
     minio_preflight_resources: warn
     minio_lb_address: 198.18.20.10
-    # Fail on a missing Grafana only if MOLECULE_IMAGE is set. Whoever pulls a public image has the internet access that installing Grafana needs.
+    # Fail on a missing Grafana only if MOLECULE_IMAGE is set. A machine that pulls a public image has the internet access that installing Grafana needs.
     minio_grafana_required: "{{ lookup('ansible.builtin.env', 'MOLECULE_IMAGE') | length > 0 }}"
   children:
     minio_server:

@@ -221,7 +221,7 @@ def test_object_that_cannot_be_healed_is_reported_until_healing_succeeds(nodes, 
 @pytest.mark.nightly
 def test_healing_service_does_not_abort_a_heal_that_an_operator_started(nodes, scrubber):
     bucket = nodes.bucket()
-    # Create over 1000 objects. A heal then stalls until somebody reads its results, so the simulated operator's heal stays
+    # Create over 1000 objects. A heal then stalls until a client reads its results, so the simulated operator's heal stays
     # active.
     for number in range(1010):
         must(nodes.put(1, f"{bucket}/{number}", b""))

@@ -24,7 +24,7 @@ UNITS = {
 }
 EXPORTER = "prometheus-node-exporter"
 ANOTHER_MONITOR = "put a different host in the group minio_monitoring, or leave the group empty"
-# Message texts for a service that somebody else has already installed on a host: service ->
+# Message texts for a service on a host that this collection did not install: service ->
 # (description, fix).
 REMEDIES = {
     "minio": (

@@ -86,7 +86,7 @@ def listener(name, port, process, unit="session-3.scope"):
 
 
 def used(name, program, *by):
-    """Simulate that a service such as nginx on the host `name` was set up by somebody else. `by` lists the files or units that reveal this."""
+    """Simulate that a service such as nginx on the host `name` was not set up by this collection. `by` lists the files or units that reveal this."""
     return lambda cluster: cluster.facts[name]["programs"][program].update(used=list(by))
 
 
