@@ -17,8 +17,8 @@ demo-down:  ## Remove everything that `make demo` created
 	@$(PYTHON3) lab/demo.py down
 
 test: lab  ## Run the tests that every change must pass, as CI does: all except those marked `nightly`
-	@$(RUN) PYTEST_ADDOPTS='-m "not nightly" --no-cov' python tests/run.py lint+sanity-short+unit+meta binaries \
-		integration clients checker molecule-default molecule-ordinary
+	@$(RUN) PYTEST_ADDOPTS='-m "not nightly" --no-cov' python tests/run.py unit+meta binaries \
+		integration clients checker+sanity-short molecule-default+lint
 
 test-nightly: tools  ## Run all tests, including the long scenarios (several hours)
 	@$(RUN) python tests/run.py lint+docs+sanity+unit+meta binaries integration clients sso checker molecule-default molecule-ordinary upstream arm64 \

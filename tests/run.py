@@ -90,6 +90,8 @@ SUITES: dict[str, list[list[str]]] = {
         for scenario in sorted(ROOT.glob("molecule/*/molecule.yml"))
     },
 }
+# These suites have no timeouts, so they run at the lowest CPU priority and do not slow down a suite beside them.
+BACKGROUND = ("lint", "sanity-short")
 
 
 def failures(report: Path) -> list[str]:
@@ -113,8 +115,9 @@ def run(suite: str, number: int, command: list[str]) -> tuple[int, int, list[str
     reports = [report] if counted else [REPORTS / f"{suite}{part}.xml" for part in ("-bare", "")]
     for path in reports:
         path.unlink(missing_ok=True)
+    priority = ["nice", "-n19"] if suite in BACKGROUND else []
     done = subprocess.run(
-        command + ([f"--junitxml={report}"] if counted else []), cwd=ROOT, check=False
+        priority + command + ([f"--junitxml={report}"] if counted else []), cwd=ROOT, check=False
     )
     lines = [line for path in reports for line in failures(path)]
     if not counted or not report.exists():

@@ -13,6 +13,8 @@ from conftest import ROOT, execute, running
 sys.path.insert(0, str(ROOT))
 from tests.manifests import OBJECTS, PYTHON, SETTINGS, TODAY, cases, manifests  # noqa: E402
 
+pytestmark = pytest.mark.nightly
+
 
 @pytest.mark.parametrize(
     ("count", "seed"), [cases(30, 1), cases(10_000, TODAY, pytest.mark.nightly)]

@@ -20,6 +20,8 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils import _releases as 
 sys.path.insert(0, str(ROOT))
 from tests.awx import TOKEN, Awx  # noqa: E402
 
+pytestmark = pytest.mark.nightly
+
 SECRETS = {
     "minio_master_secret": "the-master-secret-that-nobody-may-see-0815",
     "vault_slack_token": "the-token-of-the-chat-0815",
@@ -136,7 +138,6 @@ def credential(awx: Awx, name: str) -> dict[str, Any]:
     return awx.named("credentials")[f"{NAME} {name}"]["inputs"]
 
 
-@pytest.mark.nightly
 def test_rerunning_the_awx_playbook_does_not_overwrite_credentials_that_a_user_entered_in_awx(awx):
     repository, awx.repository = awx.repository, None
     away = run(awx)
@@ -263,7 +264,6 @@ def test_awx_setup_rejects_a_second_cluster_with_the_same_name(awx):
     )
 
 
-@pytest.mark.nightly
 def test_automation_platform_job_sees_the_same_inventory_as_the_command_line(awx):
     """AWX's imported copy of the inventory keeps deleted variables, reorders hosts and lacks files, so jobs must not
     rely on it.
@@ -296,7 +296,6 @@ def test_automation_platform_job_sees_the_same_inventory_as_the_command_line(awx
     assert awx.launch(f"{NAME} - Site", "probe.yml").stdout.count("failed: [staging1]") == 3
 
 
-@pytest.mark.nightly
 def test_execution_environment_contains_the_binaries_and_python_requirements():
     subprocess.run(["make", "execution-environment"], cwd=ROOT, check=True, capture_output=True)
     context = ROOT / "build/execution-environment"

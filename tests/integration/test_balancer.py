@@ -234,6 +234,7 @@ def ask(balancer: Server) -> Any:
     return call
 
 
+@pytest.mark.nightly
 def test_metric_of_remaining_request_capacity_is_zero_on_a_node_at_its_request_limit(
     balancer, nodes, ask
 ):
@@ -354,6 +355,7 @@ SIGNED = {"Authorization": "AWS4-HMAC-SHA256 Credential=somebody"}
 FORM = {"Content-Type": "application/x-www-form-urlencoded"}
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(
     ("path", "headers", "limited"),
     [
@@ -472,6 +474,7 @@ def test_503_for_one_object_does_not_make_the_load_balancer_fail_requests_for_ot
     assert statuses[1::2] == [200] * 3 and set(statuses[::2]) <= {502, 503}
 
 
+@pytest.mark.nightly
 def test_heal_started_through_the_load_balancer_is_polled_on_the_node_that_runs_it(
     balancer, nodes, ask
 ):
@@ -560,6 +563,7 @@ def abandon(server: Server, method: str, path: str, size: int = 0, seen_as: str 
     return Slow.waited[seen_as]
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(
     ("method", "path", "size", "waits"),
     [
@@ -593,6 +597,7 @@ def test_request_paused_by_the_load_balancer_is_dropped_if_its_client_disconnect
     assert "/bucket/late" not in Slow.arrived
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(
     "path", ["/minio/admin/v3/trace?s3=true&err=true", "/full?events=s3%3AObjectCreated%3A%2A"]
 )

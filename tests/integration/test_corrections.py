@@ -1404,6 +1404,7 @@ def test_patched_minio_blocks_each_known_exploit(corrected: Site, name: str) -> 
     assert not EXPLOITS[name](corrected)
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("name", EXPLOITS)
 def test_each_known_exploit_succeeds_on_unpatched_minio(upstream: Site, name: str) -> None:
     """Control: an exploit that also failed on the unpatched server would prove nothing about its patch."""

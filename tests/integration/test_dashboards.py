@@ -31,6 +31,8 @@ from dashboards import EVERYTHING, panels  # noqa: E402
 from packages import program  # noqa: E402
 from test_tiles import TILES, is_coloured  # noqa: E402
 
+pytestmark = pytest.mark.nightly
+
 NODES = ["127.0.0.1", "127.0.0.2", "127.0.0.3"]
 
 
@@ -113,7 +115,7 @@ def measured(three: list[str], tmp_path_factory: pytest.TempPathFactory) -> Iter
 
 @pytest.fixture(
     scope="module",
-    params=["through a balancer", pytest.param("from each server", marks=pytest.mark.nightly)],
+    params=["through a balancer", "from each server"],
 )
 def prometheus(
     request: pytest.FixtureRequest,
@@ -233,7 +235,6 @@ def test_dashboard_check_reports_a_syntax_error_and_an_unknown_metric(
     assert "parse error" in broken
 
 
-@pytest.mark.nightly
 def test_no_dashboard_status_panel_is_green_while_most_nodes_are_down(tmp_path: Path) -> None:
     public = {"MINIO_PROMETHEUS_AUTH_TYPE": "public"}
     with (
@@ -309,7 +310,6 @@ def provisioned(
     return {"text": done.stdout + done.stderr, **result["stats"]["localhost"]}
 
 
-@pytest.mark.nightly
 def test_existing_grafana_gets_the_data_source_and_dashboards(tmp_path: Path) -> None:
     authority = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"
     wishes = {
@@ -542,7 +542,6 @@ def test_cluster_report_is_one_valid_self_contained_html_page(page: Path) -> Non
     assert "quiet-one" not in text and page.stat().st_mode & 0o7 == 0
 
 
-@pytest.mark.nightly
 def test_report_renders_in_a_browser_in_light_and_dark_mode(page: Path, tmp_path: Path) -> None:
     shots = []
     for scheme in (1, 0):

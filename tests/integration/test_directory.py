@@ -14,6 +14,8 @@ import pytest
 from conftest import pairs, round_trip, running
 from directory import GROUPS, ODD
 
+pytestmark = pytest.mark.nightly
+
 SECRET = "one-account-secret-nobody-may-see"
 ALICE, NOBODY = "uid=alice,ou=people,dc=example,dc=com", "uid=nobody,ou=people,dc=example,dc=com"
 READERS = "cn=readers,ou=groups,dc=example,dc=com"
@@ -125,7 +127,6 @@ def changes(result):
     return [(entry["action"], entry["name"]) for entry in result["results"] if entry["changed"]]
 
 
-@pytest.mark.nightly
 def test_export_and_prune_handle_ldap_group_names_with_special_characters(run, server):
     names, policy = sorted(f"cn={name},{GROUPS}" for name in ODD), server.new("policy")
     entries = [{"entity": f"ldap_group:{name}", "policies": [policy]} for name in names]

@@ -9,9 +9,12 @@ import json
 from collections.abc import Iterator
 from pathlib import Path
 
+import pytest
 from conftest import Server, Wire, execute, start
 from deployment import role_variables
 from test_playbooks import MASTER, play
+
+pytestmark = pytest.mark.nightly
 
 TEXT = b"what nobody may read on a drive. "
 

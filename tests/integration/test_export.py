@@ -11,6 +11,8 @@ import pytest
 from conftest import KMS_KEY, add_tier, equipped, execute, round_trip, running
 from test_bucket import STATES, named
 
+pytestmark = pytest.mark.nightly
+
 READ = {
     "Version": "2012-10-17",
     "Statement": [

@@ -132,6 +132,7 @@ def test_bucket_access_levels_also_work_for_groups_policies_and_service_accounts
     assert allowed(server, "revoked", "data", "a/") == set()
 
 
+@pytest.mark.nightly
 def test_policy_generated_for_a_users_bucket_access_is_removed_with_the_user(converge, run, server):
     def changes(params):
         results = converge("apply", params)["results"]

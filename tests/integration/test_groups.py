@@ -392,6 +392,7 @@ WISHES = st.one_of(
 )
 
 
+@pytest.mark.nightly
 @settings(
     max_examples=10,
     deadline=None,

@@ -25,6 +25,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.heals import He
 from ansible_collections.oracle1.minio.plugins.module_utils._node import readiness
 from ansible_collections.oracle1.minio.plugins.module_utils._node.restart import Order
 
+pytestmark = pytest.mark.nightly
+
 NOTHING = {"healed": 0, "failed": 0, "removed": 0, "bytes_healed": 0, "problems": []}
 SIZE = 300_000
 
@@ -303,7 +305,6 @@ def listed(s3):
         return error.response["Error"]["Code"]
 
 
-@pytest.mark.nightly
 def test_unpatched_server_answers_nosuchbucket_if_a_new_drive_lacks_the_buckets_directory(tmp_path):
     """An unpatched server lists from three drives, and fails if even one reports "no such bucket".
 

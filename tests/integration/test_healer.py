@@ -27,6 +27,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node import (
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
 
+pytestmark = pytest.mark.nightly
+
 TAGS = b"<Tagging><TagSet><Tag><Key>team</Key><Value>ocr</Value></Tag></TagSet></Tagging>"
 
 
@@ -99,7 +101,6 @@ def healers(nodes) -> Iterator[Healers]:
     nodes.start(*(set(nodes.all) - set(nodes.processes)))
 
 
-@pytest.mark.nightly
 def test_writes_that_a_node_missed_are_healed_even_if_the_healing_services_were_killed(
     nodes, healers
 ):
@@ -218,7 +219,6 @@ def test_object_that_cannot_be_healed_is_reported_until_healing_succeeds(nodes, 
     assert (copy / "xl.meta").exists() and not healers.backlog(1).pending
 
 
-@pytest.mark.nightly
 def test_healing_service_does_not_abort_a_heal_that_an_operator_started(nodes, scrubber):
     bucket = nodes.bucket()
     # Create over 1000 objects. A heal then stalls until a client reads its results, so the simulated operator's heal stays

@@ -175,6 +175,7 @@ def test_replication_headers_require_an_explicit_replicate_object_permission(run
     client.put_object(Bucket=bucket, Key="a replica", Body=b"1")
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(("policy", "changed"), [(document("s3:*"), True), (READ, False)])
 def test_deny_statement_that_collection_1_0_0_added_to_policies_is_replaced_only_by_a_stricter_one(
     converge, run, server, policy, changed

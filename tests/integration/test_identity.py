@@ -16,6 +16,8 @@ import yaml
 from conftest import pairs, refusing, round_trip, running
 from test_playbooks import play
 
+pytestmark = pytest.mark.nightly
+
 SECRET = "one-client-secret-nobody-may-see"
 LDAP: list[dict[str, Any]] = [
     {"user_dn_attributes": ["mail", "cn"], "enabled": True},
@@ -180,7 +182,7 @@ def test_stored_ldap_bind_password_is_overwritten_only_on_request(run, server, d
     assert run("ldap", {**directory.wish, "update_secret": "always"})["changed"] is True
 
 
-@pytest.mark.parametrize("restarted", [True, pytest.param(False, marks=pytest.mark.nightly)])
+@pytest.mark.parametrize("restarted", [True, False])
 def test_module_reports_no_change_for_equivalent_ldap_settings_made_by_mc(
     run, server, directory, restarted
 ):
@@ -379,7 +381,6 @@ def test_openid_settings_from_the_servers_environment_cannot_be_changed(director
                 )
 
 
-@pytest.mark.nightly
 def test_ldap_and_openid_module_examples_run_without_printing_secrets(
     server, directory, provider, tmp_path
 ):
@@ -400,7 +401,6 @@ def test_ldap_and_openid_module_examples_run_without_printing_secrets(
     assert directory.password not in output and SECRET not in output
 
 
-@pytest.mark.nightly
 def test_openid_settings_are_exported_before_and_after_the_restart(run, server, provider):
     for entry in run("manifest_info", {"kinds": ["openid"]})["manifest"]["openid"]:
         run("openid", {"name": entry["name"], "state": "absent"})

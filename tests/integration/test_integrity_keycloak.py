@@ -23,6 +23,8 @@ from integrity import fixed_by
 from minio.crypto import encrypt
 from nodes import ROOT_USER, Nodes, must
 
+pytestmark = pytest.mark.nightly
+
 SECRET = "a-secret-key-of-this-test"
 
 

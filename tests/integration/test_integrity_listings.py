@@ -152,6 +152,7 @@ def test_listing_with_start_after_does_not_end_early_after_many_skipped_keys(nod
     assert listed(nodes, bucket, 2, **{"start-after": "a/1"}) == ["a/2", "b"]
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("versioned", [False, True], ids=["unversioned", "versioned"])
 @fixed_by("listings-by-quorum", passes_unpatched=True)
 def test_listing_is_served_during_writes_with_a_node_down(nodes: Nodes, versioned: bool) -> None:
@@ -397,6 +398,7 @@ def test_bucket_deleted_during_an_outage_stays_deleted(nodes: Nodes) -> None:
     assert {deleted, again, created} & set(bucket_names(nodes, 2)) == {again, created}
 
 
+@pytest.mark.nightly
 @fixed_by("deleted-bucket-stays-deleted", own=True)
 def test_bucket_requests_get_503_if_one_node_is_down_and_the_other_two_disagree(
     nodes: Nodes,

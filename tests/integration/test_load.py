@@ -15,6 +15,8 @@ sys.path.insert(0, str(ROOT))
 
 from tests.resilience.load import ABSENT, Load, Worker  # noqa: E402
 
+pytestmark = pytest.mark.nightly
+
 
 def load(server, **options) -> Load:
     return Load(server.direct, ACCESS_KEY, SECRET_KEY, rate=None, **options)

@@ -9,6 +9,8 @@ import pytest
 from conftest import Receiver, running
 from test_playbooks import play
 
+pytestmark = pytest.mark.nightly
+
 SECRET = "one-secret-nobody-may-see"
 READ = {"Statement": [{"Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::*"}]}
 

@@ -12,6 +12,8 @@ import pytest
 from conftest import ACCESS_KEY, SECRET_KEY, eventually, runner, running, takes_writes
 from minio import Minio
 
+pytestmark = pytest.mark.nightly
+
 
 @pytest.fixture
 def away(tmp_path):

@@ -17,6 +17,8 @@ import pytest
 import yaml
 from conftest import ROOT
 
+pytestmark = pytest.mark.nightly
+
 
 class Proxy(ThreadingHTTPServer):
     """An HTTP server that records each request's path and responds with 404."""

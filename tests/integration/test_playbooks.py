@@ -162,6 +162,7 @@ def test_tasks_written_for_collection_version_0_1_0_still_run(server, tmp_path):
     assert server.signs(name, "a-secret-of-release-0-1-0")
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("reachable", [True, pytest.param(False, marks=pytest.mark.nightly)])
 def test_configure_playbook_needs_a_reachable_cluster_except_in_check_mode(
     server, tmp_path, reachable
@@ -234,6 +235,7 @@ def test_configure_playbook_needs_a_reachable_cluster_except_in_check_mode(
         assert "changed=0" in configure().stdout
 
 
+@pytest.mark.nightly
 def test_misspelt_manifest_key_fails_before_any_request(server, tmp_path):
     book = tmp_path / "role.yml"
     book.write_text(
@@ -280,6 +282,7 @@ def test_misspelt_manifest_key_fails_before_any_request(server, tmp_path):
     assert len(server.wire.requests) == before
 
 
+@pytest.mark.nightly
 def test_apply_prints_its_progress_in_verbose_mode(server, tmp_path):
     """The module must print a progress line while it runs, before Ansible prints the task's result."""
     number = server.new("progress")
@@ -294,6 +297,7 @@ def test_apply_prints_its_progress_in_verbose_mode(server, tmp_path):
     assert line and line.start() < output.index("changed: [localhost]")
 
 
+@pytest.mark.nightly
 def test_new_master_secret_changes_the_keys_of_existing_accounts_only_on_request(server, tmp_path):
     task = {
         "oracle1.minio.apply": {

@@ -8,10 +8,13 @@ from __future__ import annotations
 import datetime
 import json
 
+import pytest
 from botocore.exceptions import ClientError
 from conftest import KMS_KEY, NOTIFICATION_TARGET
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as some
+
+pytestmark = pytest.mark.nightly
 
 LETTERS = some.characters(
     codec="utf-8", exclude_categories=("Cs", "Cc"), exclude_characters="\ufffe\uffff"

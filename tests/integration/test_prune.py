@@ -122,12 +122,14 @@ def test_prune_removes_only_the_selected_resource_types(converge, run):
     }
 
 
+@pytest.mark.nightly
 def test_user_excluded_from_pruning_is_kept_with_its_policies(converge, run):
     run("apply", {"manifest": STRANGERS})
     wish = {"manifest": MANIFEST, "prune": ["policies", "users"], "prune_keep": ["stray"]}
     assert removed(converge("apply", wish)) == set()
 
 
+@pytest.mark.nightly
 def test_pruning_iam_keeps_everything_that_the_manifest_lists_or_depends_on(converge, run, server):
     run("apply", {"manifest": STRANGERS})
     manifest = {
@@ -156,6 +158,7 @@ def test_pruning_iam_keeps_everything_that_the_manifest_lists_or_depends_on(conv
     assert there(run)["buckets"] == ["somebody-elses"]
 
 
+@pytest.mark.nightly
 def test_prune_removes_an_unlisted_policy_that_the_same_run_detaches(converge, run):
     run(
         "apply",
@@ -275,6 +278,7 @@ def test_tier_is_not_pruned_while_a_lifecycle_rule_uses_it(converge, run, server
     assert removed(result) == {"tier USED", "bucket user-of-it"} and kept(result) == {}
 
 
+@pytest.mark.nightly
 def test_prune_works_when_resources_are_read_one_by_one_instead_of_in_bulk(converge, run):
     run("apply", {"manifest": STRANGERS})
     result = converge(

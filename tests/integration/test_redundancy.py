@@ -18,6 +18,8 @@ from nodes import VERSIONING, Nodes, must, until
 
 from ansible_collections.oracle1.minio.plugins.module_utils._node import readiness, restart
 
+pytestmark = pytest.mark.nightly
+
 BODY = b"written while a node was away"
 
 
@@ -59,7 +61,6 @@ def test_rolling_restart_waits_for_minios_own_repairs_instead_of_starting_a_full
             assert on_drive(nodes, node, paths)
 
 
-@pytest.mark.nightly
 def test_rolling_update_to_the_patched_server_heals_the_writes_that_each_node_missed(tmp_path):
     with Nodes(tmp_path, executable=binary("MINIO_UNPATCHED_BINARY", "minio", [])) as nodes:
         bucket = nodes.bucket()
@@ -108,7 +109,6 @@ def play(server, playbook: str, *arguments: str) -> subprocess.CompletedProcess[
     )
 
 
-@pytest.mark.nightly
 @pytest.mark.parametrize("patched", [True, False], ids=["patched", "unpatched"])
 def test_heal_playbook_repairs_objects_and_reports_those_it_cannot_check(tmp_path, patched):
     executable = "" if patched else binary("MINIO_UNPATCHED_BINARY", "minio", [])

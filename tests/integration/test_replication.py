@@ -633,6 +633,7 @@ def test_missing_or_unversioned_target_bucket_is_reported(run, server, second, l
         assert words in result["msg"] and SECRET_KEY not in result["msg"]
 
 
+@pytest.mark.nightly
 def test_1000_replication_rules_are_accepted_and_1001_are_rejected(
     run, server, located, monkeypatch
 ):

@@ -14,6 +14,8 @@ import pytest
 import yaml
 from conftest import ROOT, free_port
 
+pytestmark = pytest.mark.nightly
+
 MASTER = "a master secret of these tests alone, long enough"
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import io
 import zipfile
 
+import pytest
 from integrity import fixed_by
 from nodes import Nodes, Response, must
 
@@ -40,6 +41,7 @@ def allowed(response: Response) -> str:
     return response.headers.get("access-control-allow-origin", "")
 
 
+@pytest.mark.nightly
 @fixed_by("bucket-cors")
 def test_bucket_cors_rules_override_the_global_origins_on_all_nodes_at_once(nodes: Nodes) -> None:
     bucket = nodes.bucket()

@@ -9,8 +9,11 @@ import json
 import os
 import time
 
+import pytest
 from integrity import fixed_by
 from nodes import Nodes, must, receive, until
+
+pytestmark = pytest.mark.nightly
 
 
 @fixed_by("slow-transfers", environment={"MINIO_IDLE_TIMEOUT": "2s"})

@@ -121,6 +121,7 @@ def test_full_object_checksum_is_verified_with_or_without_part_checksums(
     assert (wrong.status, right.status, right.one("ChecksumType")) == (400, 200, "FULL_OBJECT")
 
 
+@pytest.mark.nightly
 @fixed_by("computed-checksums", environment=COMPRESSED)
 def test_copied_objects_get_the_checksum_of_their_content(nodes: Nodes) -> None:
     bucket, s3, content = nodes.bucket()[1:], nodes.s3(), b"text " * (2 << 20)

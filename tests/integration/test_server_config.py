@@ -281,6 +281,7 @@ def test_changed_password_in_a_postgresql_connection_string_is_detected_and_upda
         )
 
 
+@pytest.mark.nightly
 def test_stored_setting_that_still_needs_a_restart_is_not_reported_as_changed_again(
     converge, run, server, client, receiver
 ):
@@ -316,6 +317,7 @@ def test_stored_setting_that_still_needs_a_restart_is_not_reported_as_changed_ag
     assert run("config", {"name": name, "state": "absent"})["restart_needed"] is False
 
 
+@pytest.mark.nightly
 def test_module_reports_no_change_for_equivalent_server_settings_made_by_mc(run, server, receiver):
     server.mc(
         "admin", "config", "set", "s3", "site", "name=here", "region=eu-west-7", "comment=of mc"
@@ -508,6 +510,7 @@ def test_error_for_an_unreachable_webhook_names_the_webhook_and_the_reason(run):
     assert "connection refused" in result["msg"]
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(
     "value",
     [
@@ -557,6 +560,7 @@ def test_server_config_value_with_special_characters_is_stored_verbatim_or_rejec
         )
 
 
+@pytest.mark.nightly
 def test_concurrent_config_writes_lose_no_update(server, client):
     """The module `apply` writes settings from several threads. MinIO loses concurrent config updates, so our code must serialize them."""
 

@@ -12,6 +12,8 @@ from botocore.config import Config
 from botocore.exceptions import ReadTimeoutError
 from conftest import ACCESS_KEY, SECRET_KEY, execute, free_port, runner, running
 
+pytestmark = pytest.mark.nightly
+
 
 @pytest.fixture(scope="module")
 def own(tmp_path_factory):

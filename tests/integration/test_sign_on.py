@@ -22,6 +22,8 @@ from conftest import ACCESS_KEY, Server, execute, free_port, nginx, runner, runn
 from directory import GROUPS
 from test_balancer import rendered
 
+pytestmark = pytest.mark.nightly
+
 PASSWORD, CLIENT_SECRET = "one-password-nobody-may-see", "one-client-secret-nobody-may-see"
 APPLICATION = {"name": "reports", "secret_key": "one-secret-key-nobody-may-see"}
 READERS = {

@@ -30,6 +30,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import P
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import verify
 from ansible_collections.oracle1.minio.plugins.module_utils._resources import site_replication
 
+pytestmark = pytest.mark.nightly
+
 NAMES = ("berlin", "paris", "rome")
 
 

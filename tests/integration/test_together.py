@@ -13,6 +13,8 @@ from typing import Any
 import pytest
 from conftest import NOTIFICATION_TARGET, Server, execute
 
+pytestmark = pytest.mark.nightly
+
 FORKS = multiprocessing.get_context("fork")
 HOSTS = ["web1", "web2", "web3", "web4", "web5", "web6"]
 
@@ -138,15 +140,8 @@ def hosts(server):
     )
 
 
-@pytest.mark.parametrize(
-    ("what", "there"),
-    [
-        # To keep `make test` short, run each case with either an existing or a new resource. The other variant runs nightly.
-        pytest.param(what, there, marks=() if there is bool(number % 2) else pytest.mark.nightly)
-        for number, what in enumerate(ADDED)
-        for there in (True, False)
-    ],
-)
+@pytest.mark.parametrize("what", ADDED)
+@pytest.mark.parametrize("there", [True, False])
 def test_concurrent_tasks_that_add_to_the_same_resource_lose_no_update(
     run, server, hosts, places, what, there
 ):

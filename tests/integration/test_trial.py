@@ -12,6 +12,8 @@ from conftest import ACCESS_KEY, SECRET_KEY, binary
 
 from ansible_collections.oracle1.minio.plugins.module_utils._node import trial
 
+pytestmark = pytest.mark.nightly
+
 REFUSED = [
     ({"MINIO_STORAGE_CLASS_RRS": "EC:seven"}, "Invalid storage class value"),
     ({"MINIO_STORAGE_CLASS_STANDARD": "EC:2"}, "parity 2 should be less than or equal to 1"),
@@ -67,7 +69,6 @@ def test_smoke_test_before_a_restart_fails_on_an_invalid_server_setting(
         attempt(settings)
 
 
-@pytest.mark.nightly
 @pytest.mark.parametrize("drives", [(1,), (2,), (3,), (16,), (4, 6)], ids=str)
 def test_smoke_test_of_new_server_settings_passes_for_every_erasure_set_size(
     drives: tuple[int, ...],

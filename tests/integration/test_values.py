@@ -13,6 +13,8 @@ import yaml
 from botocore.exceptions import ClientError
 from test_playbooks import play
 
+pytestmark = pytest.mark.nightly
+
 NOON = datetime.datetime(2030, 1, 1, 12, tzinfo=datetime.timezone.utc)
 SECRET = "first-secret-nobody-may-see"
 

@@ -16,6 +16,8 @@ from botocore.config import Config
 from conftest import ACCESS_KEY, SECRET_KEY, Server, free_port, runner
 from deployment import deployed
 
+pytestmark = pytest.mark.nightly
+
 DOMAIN = "s3.oracle1.test"
 BUCKET = f"photos.{DOMAIN}"
 # A client address from which nginx must deny MinIO's admin API, because it is outside the configured admin networks.
@@ -29,7 +31,6 @@ OUTSIDER = "127.0.0.7"
         pytest.param(
             {"minio_server_settings": {"MINIO_DOMAIN": f"s3.other.test,{DOMAIN}"}},
             id="MINIO_DOMAIN",
-            marks=pytest.mark.nightly,
         ),
     ],
 )

@@ -229,6 +229,7 @@ def test_guide_commands_pass_the_bash_syntax_check() -> None:
     assert done.returncode == 0 and not done.stderr, done.stderr
 
 
+@pytest.mark.nightly
 def test_documented_commands_change_the_ansible_vault_password(tmp_path: Path) -> None:
     """The test runs the commands from docs/credentials.md while ANSIBLE_VAULT_PASSWORD_FILE still names the old password file."""
     guide = repository.text("docs/credentials.md").partition("This changes it:")[2]

@@ -127,6 +127,7 @@ def test_release_tarball_contains_only_the_collection_files(tarball: Path) -> No
     assert present == wanted
 
 
+@pytest.mark.nightly
 def test_galaxy_importer_accepts_the_tarball(tarball: Path, tmp_path: Path) -> None:
     # Pass pip's package index settings on to uv, which ignores them. uv installs galaxy-importer separately, because it needs an
     # older attrs than our other tools.
@@ -149,6 +150,7 @@ def test_galaxy_importer_accepts_the_tarball(tarball: Path, tmp_path: Path) -> N
     assert done.returncode == 0 and "ERROR" not in done.stdout, done.stdout[-3000:] + done.stderr
 
 
+@pytest.mark.nightly
 def test_collection_installs_from_git(elsewhere: Path, tmp_path: Path) -> None:
     """The test installs the last commit with the command from docs/getting_started.md, so it ignores uncommitted changes."""
     source, target = f"git+file://{repository.ROOT}", tmp_path / "git"
@@ -175,6 +177,7 @@ def test_every_playbook_passes_the_syntax_check_by_its_fqcn(elsewhere: Path) -> 
     assert str(repository.ROOT) not in done.stdout + done.stderr
 
 
+@pytest.mark.nightly
 def test_option_list_tasks_shows_the_main_roles_of_the_site_playbook(elsewhere: Path) -> None:
     done = playbook(elsewhere, "--list-tasks", "oracle1.minio.site")
     assert done.returncode == 0, done.stderr
@@ -192,6 +195,7 @@ def test_option_list_tasks_shows_the_main_roles_of_the_site_playbook(elsewhere: 
         )
 
 
+@pytest.mark.nightly
 def test_site_playbook_with_tag_lb_runs_host_and_tls_roles_before_the_load_balancer(
     elsewhere: Path,
 ) -> None:
@@ -201,6 +205,7 @@ def test_site_playbook_with_tag_lb_runs_host_and_tls_roles_before_the_load_balan
     assert first == sorted(first)
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("name", ["oracle1.minio.preflight", "oracle1.minio.site"])
 def test_placeholder_master_secret_is_rejected_before_any_host_is_contacted(
     elsewhere: Path, name: str

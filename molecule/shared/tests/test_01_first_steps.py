@@ -41,8 +41,6 @@ WRITTEN = {
         "ansible_user: ansible": "ansible_user: root",
         "/dev/sdb": "/dev/vdb",
         "minio_preflight_resources: fail": "minio_preflight_resources: warn",
-        # Install without patches, so that test_05_resilience.py can test the upgrade.
-        "minio_release: RELEASE.2026-02-12T20-18-48Z": "minio_release: RELEASE.2026-02-12T20-18-48Z\nminio_release_corrections: []",
         "192.0.2.10": ADDRESS,
     },
     "group_vars/all/vault.yml": {"CHANGE_ME_master_secret": MASTER},
@@ -54,6 +52,9 @@ FURTHER = {
     **SCENARIO_VARIABLES,
     **{key: value for key, value in LAB[NODES[0]].items() if key != "ansible_host"},
 }
+# Nightly runs install without patches, so that test_04_rules.py can test the exploit filter and test_05_resilience.py the upgrade.
+if "not nightly" not in os.environ.get("PYTEST_ADDOPTS", ""):
+    FURTHER["minio_release_corrections"] = []
 
 
 def published(to: Path) -> Path:

@@ -9,6 +9,8 @@ import ssl
 import pytest
 from conftest import API, PATIENCE
 
+pytestmark = pytest.mark.nightly
+
 UNSIGNED = "STREAMING-UNSIGNED-PAYLOAD-TRAILER"
 # "hello" as an unsigned aws-chunked body with a trailing checksum.
 CHUNKS = b"5\r\nhello\r\n0\r\nx-amz-checksum-crc32:NhCmhg==\r\n\r\n"

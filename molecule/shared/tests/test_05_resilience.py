@@ -35,8 +35,9 @@ def releases() -> list[str]:
     return [LAB.release(node) for node in NODES]
 
 
-def test_upgrade_under_load_causes_no_failed_requests(request):
-    """In nightly runs, the first upgrade run is killed midway, and a second run finishes the upgrade."""
+@pytest.mark.nightly
+def test_upgrade_under_load_causes_no_failed_requests():
+    """The first upgrade run is killed midway, and a second run finishes the upgrade."""
     # Create two fake old MinIO releases and an unrelated directory on a node. The upgrade must delete only the older release.
     for year in ("2020", "2021"):
         plant = f"mkdir /opt/minio/{year} && touch -d {year}-01-01 /opt/minio/{year}/minio.sha256"
@@ -50,13 +51,12 @@ def test_upgrade_under_load_causes_no_failed_requests(request):
     # Send only 15 requests per second, because more would take CPU from the playbook. `make resilience` tests higher rates.
     with LAB.load(rate=15) as load:
         began = time.time()
-        if "not nightly" not in request.config.option.markexpr:
-            interrupt(
-                "upgrade",
-                lambda titles: sum("Show which node is next" in title for title in titles) == 2,
-                *wanted,
-            )
-            assert set(releases()) == {before, NEW}
+        interrupt(
+            "upgrade",
+            lambda titles: sum("Show which node is next" in title for title in titles) == 2,
+            *wanted,
+        )
+        assert set(releases()) == {before, NEW}
         last = play("upgrade", *wanted)
     assert last.status == 0, last.text[-3000:]
     assert releases() == [NEW] * 3

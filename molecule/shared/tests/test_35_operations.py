@@ -130,6 +130,7 @@ def test_custom_admin_user_runs_all_playbooks_with_root_access_disabled(cluster,
     assert play("deploy", "--tags", "client").status == 0
 
 
+@pytest.mark.nightly
 def test_wrong_master_secret_is_rejected_before_any_change():
     """The CA is derived from the master secret. With a wrong secret, nodes would get certificates that the other nodes do not trust."""
     run = play("deploy", "-e", "minio_master_secret=the-secret-of-somebody-else-entirely-0815")

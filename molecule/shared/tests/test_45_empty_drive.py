@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 import time
 
+import pytest
 from conftest import NODES, PATIENCE, ROOT, node_url, ssh, wait_until, whole
 
 sys.path.insert(0, str(ROOT))
@@ -28,6 +29,7 @@ def refused_without_its_key(node: str) -> None:
         ssh(node, "chmod", "640", "/etc/minio/certs/node.key")
 
 
+@pytest.mark.nightly
 def test_cluster_keeps_bucket_and_iam_settings_when_a_node_starts_with_an_empty_drive(
     cluster, bucket
 ):

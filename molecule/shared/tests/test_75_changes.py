@@ -11,6 +11,7 @@ from changes import MACHINES, clients, footprint, holders, inventory, succeeds, 
 from conftest import GROUPS, play, ssh
 
 
+@pytest.mark.nightly
 def test_site_playbook_creates_buckets_but_postpones_restarts_while_a_host_is_down(s3):
     MACHINES.wait_whole()
     wanted = {
@@ -30,6 +31,7 @@ def test_site_playbook_creates_buckets_but_postpones_restarts_while_a_host_is_do
     s3.delete_bucket(Bucket="made-without-minio2")
 
 
+@pytest.mark.nightly
 def test_host_removed_from_the_load_balancer_group_releases_the_vip(tmp_path):
     (holder,) = holders()
     others = [host for host in GROUPS["minio_lb"] if host != holder]

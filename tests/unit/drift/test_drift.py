@@ -11,6 +11,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _drift as drift
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -105,6 +107,7 @@ def test_drift_metrics_include_hosts_without_drift():
     assert "/a\\|b" in drift.markdown(report)
 
 
+@pytest.mark.nightly
 def test_drift_run_for_another_cluster_does_not_overwrite_the_report(tmp_path):
     (tmp_path / "drift.yml").write_text(
         "- hosts: all\n  gather_facts: false\n  tasks:\n"

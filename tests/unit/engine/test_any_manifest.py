@@ -42,6 +42,7 @@ def told(call: Any, *arguments: Any) -> Any:
         return str(problem)
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(
     ("count", "seed"), [cases(300, 1), cases(20_000, TODAY, pytest.mark.nightly)]
 )

@@ -137,6 +137,7 @@ def test_manifest_file_over_a_size_or_complexity_limit_is_rejected_before_loadin
     assert peak < 20 * 2**20
 
 
+@pytest.mark.nightly
 def test_manifest_file_with_50000_buckets_that_share_a_yaml_anchor_is_accepted():
     text = "buckets:\n- &all {name: first, versioning: enabled, quota: 1GiB, tags: {team: a}}\n"
     text += "".join(f"- {{<<: *all, name: bucket-{number}}}\n" for number in range(1, 50_000))

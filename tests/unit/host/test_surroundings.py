@@ -54,6 +54,7 @@ def play(place, playbook, *arguments, **environment):
     )
 
 
+@pytest.mark.nightly
 def test_credentials_playbook_works_without_sudo_or_the_repositorys_ansible_cfg(tmp_path):
     chosen = ("-e", "minio_credentials=root", "-e", f"minio_credentials_file={tmp_path}/root.json")
     done = play(tmp_path, "credentials.yml", *chosen)
@@ -62,6 +63,7 @@ def test_credentials_playbook_works_without_sudo_or_the_repositorys_ansible_cfg(
     assert (tmp_path / "root.json").stat().st_mode & 0o777 == 0o600
 
 
+@pytest.mark.nightly
 def test_relative_credentials_file_path_is_resolved_against_the_working_directory(tmp_path):
     chosen = ("-e", "minio_credentials=ca", "-e", "minio_credentials_file=oracle1-ca.crt")
     done = play(tmp_path, "credentials.yml", *chosen)
@@ -85,6 +87,7 @@ def test_credentials_playbook_prints_the_keys_of_a_user_defined_in_the_manifest_
     assert done.returncode == 0 and '"access_key": "bulk"' in done.stdout, done.stdout + done.stderr
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("chosen", [False, True])
 def test_hosts_use_the_system_python_unless_an_interpreter_is_configured(tmp_path, chosen):
     """A fake ssh runs Ansible's remote commands in a local shell."""
@@ -122,6 +125,7 @@ def test_hosts_use_the_system_python_unless_an_interpreter_is_configured(tmp_pat
     assert len(sent) == 3 and all((str(newer) in line) is chosen for line in sent), sent
 
 
+@pytest.mark.nightly
 def test_unrecognized_sudo_password_prompt_fails_with_a_hint_to_set_ansible_become_exe(tmp_path):
     for name, text in {
         "ssh": 'while [ $# -gt 2 ]; do shift; done\nexec sh -c "$2"',
@@ -143,6 +147,7 @@ def test_unrecognized_sudo_password_prompt_fails_with_a_hint_to_set_ansible_beco
     ), done.stdout
 
 
+@pytest.mark.nightly
 def test_preflight_runs_even_if_ansible_is_configured_with_the_free_strategy(tmp_path):
     done = play(tmp_path, "preflight.yml", ANSIBLE_STRATEGY="free")
     assert "UNREACHABLE" in done.stdout, done.stdout + done.stderr

@@ -86,6 +86,7 @@ def fixture_preflight(tmp_path):
     return run
 
 
+@pytest.mark.nightly
 def test_invalid_server_variables_fail_before_any_ssh_connection(preflight, tmp_path):
     manifest = tmp_path / "manifest.yml"
     manifest.write_text("buckets: [{name: reports, quoota: 1GiB}]")
@@ -110,6 +111,7 @@ def test_invalid_server_variables_fail_before_any_ssh_connection(preflight, tmp_
         assert message in output
 
 
+@pytest.mark.nightly
 def test_invalid_monitoring_variables_fail_before_any_connection(preflight):
     output, status, connected = preflight(
         {
@@ -197,6 +199,7 @@ def test_common_inventory_mistakes_fail_before_any_connection(
         assert message in output
 
 
+@pytest.mark.nightly
 def test_preflight_connects_to_the_hosts_if_all_variables_are_valid(preflight):
     output, status, connected = preflight(GOOD)
     assert (status != 0, connected) == (True, True)
@@ -219,6 +222,7 @@ def test_sample_prod_inventory_fails_only_on_its_placeholder_secret(preflight):
     assert "minio_master_secret is a placeholder" in problems[0]
 
 
+@pytest.mark.nightly
 def test_reference_to_an_undefined_variable_is_reported(preflight):
     output, status, connected = preflight(
         {**GOOD, "minio_server_root_password": "{{ vault_of_nobody }}"}
@@ -243,6 +247,7 @@ PLACES = {
 }
 
 
+@pytest.mark.nightly
 def test_two_clusters_with_the_same_host_names_share_no_controller_files_or_secrets(
     preflight, tmp_path, monkeypatch
 ):

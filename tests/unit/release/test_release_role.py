@@ -153,6 +153,7 @@ def test_every_host_gets_the_path_of_the_cached_minio_binary_as_a_fact(play, giv
     assert re.search(r"^ok: \[minio1 -> localhost\]", output, re.MULTILINE)
 
 
+@pytest.mark.nightly
 def test_check_mode_succeeds_when_no_binary_is_cached_yet(play, given, tmp_path):
     code, output, facts = play(given, "minio_server", "--check")
     assert code == 0, output
@@ -164,6 +165,7 @@ def test_check_mode_succeeds_when_no_binary_is_cached_yet(play, given, tmp_path)
     assert not (tmp_path / "cache").exists()
 
 
+@pytest.mark.nightly
 def test_binaries_are_prepared_for_each_cpu_architecture_in_the_host_facts(play, given):
     for files in given["minio_release_files"].values():
         files[FOREIGN] = {"path": "/not/read/in/check/mode", "sha256": SHA256}
@@ -191,6 +193,7 @@ def test_preflight_rejects_an_unknown_release_and_lists_the_known_ones(play, giv
     assert RELEASE in text and "RELEASE.2026-02-12T20-18-48Z" in text
 
 
+@pytest.mark.nightly
 def test_preflight_prints_each_unfixed_security_advisory_once(play, given):
     code, output, _facts = play(given, "minio_preflight")
     assert code == 0, output
@@ -223,6 +226,7 @@ def examples() -> dict[str, dict]:
     }
 
 
+@pytest.mark.nightly
 def test_documented_custom_release_example_works(play, server, given):
     content = archive(
         {
@@ -244,6 +248,7 @@ def test_documented_custom_release_example_works(play, server, given):
     assert server.seen == ["/minio/minio_linux_amd64.tar.gz"]
 
 
+@pytest.mark.nightly
 def test_documented_air_gapped_example_works(play, given, tmp_path):
     variables = yaml.safe_load(examples()["Use binaries that you have"])
     for component, files in variables["minio_release_files"].items():

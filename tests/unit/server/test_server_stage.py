@@ -137,6 +137,7 @@ def test_corrupted_minio_binary_is_restored_from_another_node_not_from_the_contr
     assert hosts.builds() == ["their build"] * 3
 
 
+@pytest.mark.nightly
 def test_new_node_copies_the_minio_binary_from_peers_even_if_ansible_limit_excludes_them(hosts):
     for node in ("minio1", "minio3"):
         hosts.have(node, "their build", "their build")

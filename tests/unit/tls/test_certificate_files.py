@@ -309,6 +309,7 @@ def test_load_balancer_certificate_must_cover_minio_domain_and_its_wildcard(cove
     assert [problem.split("does not cover ")[1].split(",")[0] for problem in problems] == missing
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("playbook", ["preflight", "role"])
 def test_expired_certificate_is_rejected_before_anything_is_installed(playbook, tmp_path):
     """Both preflight and the role minio_tls on its own reject an expired certificate, without connecting to the hosts."""

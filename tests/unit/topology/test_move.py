@@ -22,6 +22,7 @@ PLAY = """
 """
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(
     "held, accepted",
     [(None, True), ({"deployment_id": "old"}, True), ({"deployment_id": "another"}, False)],

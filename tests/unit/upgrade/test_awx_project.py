@@ -77,6 +77,7 @@ def script(project: Path, source: str) -> Path:
     return write_script(project.parent, {**COPY, **group})
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("source", ["prod", "prod/hosts.yml"])
 def test_awx_job_sees_the_same_inventory_as_a_command_line_run(project: Path, source: str) -> None:
     laptop = run(project, "ansible-playbook", "probe.yml", "-i", source)
