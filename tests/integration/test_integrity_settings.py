@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import itertools
 import json
 import subprocess
 import threading
@@ -197,6 +198,39 @@ def test_node_reloads_bucket_settings_and_iam_after_a_network_partition(nodes: N
     # The node must catch up within seconds. Unpatched MinIO reloads users only after about ten minutes, and buckets after
     # fifteen.
     assert eventually(lambda: not stale()), stale()
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("changed", ["attachment", "policy"])
+@fixed_by("settings-after-partition", own=True, passes_unpatched=True)
+def test_iam_reload_does_not_undo_a_concurrent_change_on_another_node(
+    nodes: Nodes, changed: str
+) -> None:
+    """While a peer is down, a patched node reloads IAM every few seconds. Unpatched MinIO has the same race every ten minutes."""
+    names, admin = [f"name{number}" for number in range(30)], "/minio/admin/v3"
+
+    def write(name: str, value: str) -> None:
+        if changed == "attachment":
+            query = {"userOrGroup": name, "isGroup": "false", "policyName": value}
+            must(nodes.request(1, "PUT", f"{admin}/set-user-or-group-policy", query))
+            return
+        allow = {"Effect": "Allow", "Action": "s3:GetObject", "Resource": f"arn:aws:s3:::{value}/*"}
+        body = json.dumps({"Version": "2012-10-17", "Statement": [allow]}).encode()
+        must(nodes.request(1, "PUT", f"{admin}/add-canned-policy", {"name": name}, body=body))
+
+    def read(name: str) -> bytes:
+        path = "user-info" if changed == "attachment" else "info-canned-policy"
+        return must(nodes.get(2, f"{admin}/{path}", accessKey=name, name=name)).body
+
+    for name in names:
+        nodes.mc(1, "admin", "user", "add", "s3", name, f"secret-of-{name}")
+    nodes.stop(3)
+    end, values = time.monotonic() + 30, itertools.cycle(["readonly", "writeonly"])
+    while time.monotonic() < end:
+        value = next(values)
+        for name in names:
+            write(name, value)
+        assert [name for name in names if value.encode() not in read(name)] == []
 
 
 @fixed_by("settings-after-partition", own=True, passes_unpatched=True)
