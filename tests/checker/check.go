@@ -140,10 +140,10 @@ func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 		replaced := func(next Op) bool {
 			return next.Verb == write.Verb && next.Outcome == Done && next.Call > write.Return && next.Return < since
 		}
-		// Allow a stale read if the node that handled the write failed during it. The other nodes were
-		// then not notified, and see the write only when they reload their caches.
+		// Allow a stale read if a node failed during the write. The other nodes may then not have been
+		// notified, or not have been able to read the change. They see it when they reload their caches.
 		unannounced := read.Call <= write.Return+cacheGrace && slices.ContainsFunc(h.Faults, func(fault Fault) bool {
-			return slices.Contains(fault.Nodes, write.Node) && write.Call <= fault.From && fault.From <= write.Return
+			return len(fault.Nodes) > 0 && write.Call <= fault.From && fault.From <= write.Return
 		})
 		if write.writes() && (write.Return >= since || unannounced || write.indeterminate() && !slices.ContainsFunc(r.Ops, replaced)) {
 			earliest = min(earliest, write.Call)
