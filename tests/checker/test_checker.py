@@ -14,14 +14,6 @@ import pytest
 
 REPORTS = Path(__file__).resolve().parents[2] / "build/reports"
 NO_VIOLATION, VIOLATIONS = 0, 1
-# Matches the one kind of violation in the checker's output that a test may tolerate: a 503 response while one node is down, which
-# loses no data.
-REFUSAL = re.compile(r"^VIOLATION: .*one node.* down\n.*: 503\b", re.MULTILINE)
-
-
-def counted(output: str) -> int:
-    total = re.search(r"faults injected, (\d+) violations", output)
-    return int(total[1]) if total else 0
 
 
 @pytest.fixture
@@ -29,7 +21,7 @@ def check(checker: Path, request: pytest.FixtureRequest) -> Callable[..., str]:
     """Run the checker, assert its exit status and return its output. The log is kept in build/reports."""
     log = REPORTS / f"checker-{re.sub(r'[^a-z0-9]+', '-', request.node.name).strip('-')}.log"
 
-    def run(binary: Path, *options: str, status: int = NO_VIOLATION, refusals: int = 0) -> str:
+    def run(binary: Path, *options: str, status: int = NO_VIOLATION) -> str:
         REPORTS.mkdir(parents=True, exist_ok=True)
         with log.open("w") as stream:
             done = subprocess.run(
@@ -41,8 +33,6 @@ def check(checker: Path, request: pytest.FixtureRequest) -> Callable[..., str]:
             )
         output = log.read_text()
         print(output)
-        if 0 < len(REFUSAL.findall(output)) == counted(output) <= refusals:
-            status = VIOLATIONS
         assert done.returncode == status, f"see {log}: {output[-500:]}"
         # Require real traffic, because a cluster that rejects every request also has no violations.
         assert int(re.search(r"(\d+) acknowledged writes", output)[1]) > 200
@@ -60,9 +50,8 @@ def test_consistency_checker_passes_its_own_go_unit_tests(go: Callable[..., None
 def test_default_minio_build_loses_no_write_in_two_minutes_of_fault_injection(
     check, server: Path
 ) -> None:
-    # Use a fixed seed and tolerate two 503 responses (known cases, see docs/resilience.md). The
-    # nightly tests use random seeds and tolerate none.
-    check(server, "-duration=2m", "-seed=807009", refusals=2)
+    # Only this test has a fixed seed. The nightly tests use random seeds.
+    check(server, "-duration=2m", "-seed=807009")
 
 
 @pytest.mark.nightly
