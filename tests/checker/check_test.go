@@ -119,6 +119,7 @@ func TestGoodHistoryPasses(t *testing.T) {
 		"delete after the hold is released":     sequence(versioned, put(1), hold, deleteFirst.is(Refused), Op{Verb: SetHold, Version: 1}, deleteFirst),
 		"stale cache in a partition":            partitioned(sequence(cached, put(1), put(2), get(1)), 1, 15, 25),
 		"writer fails before it has announced":  partitioned(sequence(cached, put(1), put(2).during(19, 21), get(1).during(25, 26).on(2)), 1, 20, 22),
+		"third node fails during the write":     partitioned(sequence(cached, put(1), put(2).during(19, 21), get(1).during(25, 26).on(2)), 3, 20, 22),
 		"caches differ during a write":          sequence(cached, put(1), put(2).during(15, 50), get(2), get(1)),
 		"503 of a key that was being committed": withOutage(sequence(plain, put(1).is(Failed).during(14, 15), get(0).is(Failed)), 0),
 		"timeout of a key that may be locked":   withOutage(sequence(plain, put(1), get(0).is(TimedOut)), 0),
