@@ -245,9 +245,11 @@ def test_missing_patch_dependency_is_reported(role, tmp_path, correction):
     assert chosen(role, mine, correction) == ["SN-1", "mine"]
 
 
-def test_patches_of_collection_1_1_0_still_produce_the_build_name_that_1_1_0_used(role):
-    catalogue, name = role["releases"]["catalogue"], f"{DEFAULT}.oracle1.d74f2a11"
-    assert releases.builds(catalogue, DEFAULT, ["1.1.0"])["release"] == name
+@pytest.mark.parametrize(("version", "digest"), [("1.1.0", "d74f2a11"), ("1.2.0", "96c26819")])
+def test_patches_of_a_collection_release_keep_producing_the_same_build_name(role, version, digest):
+    """Users pin and roll back to these builds. So a released patch file never changes: a fix is a new patch."""
+    catalogue, name = role["releases"]["catalogue"], f"{DEFAULT}.oracle1.{digest}"
+    assert releases.builds(catalogue, DEFAULT, [version])["release"] == name
     assert name in {item["release"] for item in releases.builds(catalogue, DEFAULT)["entries"]}
 
 
