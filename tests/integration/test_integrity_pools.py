@@ -1,9 +1,12 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Regression test of a MinIO patch: in a cluster with several pools, each object is stored in only one pool."""
+"""Regression tests of a MinIO patch: in a cluster with several pools, each object has one pool and one lock."""
 
 from __future__ import annotations
+
+import http.client
+import json
 
 from integrity import fixed_by
 from nodes import Nodes, must
@@ -27,3 +30,25 @@ def test_conditional_put_finds_the_existing_object_in_a_cluster_with_two_pools(
     assert len(list(nodes.directory.glob(f"pool*-node1-drive1{key}/xl.meta"))) == 1
     must(nodes.delete(2, key))
     assert nodes.get(3, key).status == 404
+
+
+@fixed_by("one-pool-per-object", pools=2)
+def test_pools_do_not_compete_for_the_lock_of_an_object_during_a_heal(nodes: Nodes) -> None:
+    """A pool that finds the lock taken sleeps for up to 250 ms, which slows the heal to a few objects per second."""
+    bucket, objects = nodes.bucket(), 50
+    for number in range(objects):
+        must(nodes.put(1, f"{bucket}/{number}", b"content"))
+    query = {"internal": "true", "s3": "true"}
+    with nodes.send(1, "GET", "/minio/admin/v3/trace", query) as connection:
+        trace = http.client.HTTPResponse(connection)
+        trace.begin()
+        nodes.heal(bucket)
+        nodes.get(1, f"{bucket}/end-of-trace")
+        requests = 0
+        while b"end-of-trace" not in (line := trace.readline()):
+            call = json.loads(line)
+            requests += call["funcname"] == "lockR.LockLock" and call["nodename"] == nodes.address(
+                2
+            )
+    # Each object is locked twice: to remove abandoned parts, and to heal it.
+    assert 2 * objects <= requests < 3 * objects
