@@ -129,6 +129,14 @@ def test_clients_that_trust_only_the_old_ca_keep_working_after_the_first_run_of_
     assert run.status == 0, run.text[-3000:]
     assert noticed(load) == []
     assert {trusted(host) for host in LAB} == {OLD + NEW}
+    # The run takes the lock at its start, and checks it again before each node restarts.
+    locks = [
+        task
+        for task in run.tasks
+        if task["task"]["name"].endswith("Take the run lock")
+        and not all(result.get("skipped") for result in task["hosts"].values())
+    ]
+    assert len(locks) > len(NODES)
     assert (
         verified(OLD) == set(SERVICES)
         and verified(NEW) == set()

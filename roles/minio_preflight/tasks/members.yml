@@ -37,5 +37,8 @@
 
     - name: members | Store the cluster membership for later plays
       ansible.builtin.set_fact:
-        __minio_run: "{{ __minio_preflight_members | combine({'needs': __minio_needs | default('')}) }}"
+        # Keep the lock's result here: a playbook that is imported later skips the lock task, which overwrites __minio_locked.
+        __minio_run: >-
+          {{ __minio_preflight_members | combine({'needs': __minio_needs | default(''),
+          'locked': __minio_locked.results | default([]) | selectattr('held', 'defined') | selectattr('held') | length > 0}) }}
       run_once: true # noqa: run-once[task] one cluster for all hosts

@@ -13,7 +13,7 @@
   vars:
     minio_lock_timeout: 0
   when:
-    - __minio_locked.results | default([]) | selectattr('held', 'defined') | selectattr('held') | length > 0
+    - __minio_run.locked | default(false)
     - inventory_hostname == __minio_server_round.nodes[0]
 
 - name: round | Check that the node is safe to stop
