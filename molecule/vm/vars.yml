@@ -3,5 +3,7 @@ minio_lb_address: 198.18.30.10
 minio_server_manage_hosts_file: true
 # Seconds to wait until a node serves requests. Raised because an emulated machine is about ten times slower than a real one.
 minio_server_serve_timeout: 1800
+# Seconds that verify.yml waits for repairs, raised for the same reason.
+minio_verify_repair_timeout: 1200
 # Disable the watchdog service, because three emulated machines on two cores have no CPU to spare for it. Other scenarios test it.
 minio_watchdog_enabled: false

@@ -94,5 +94,5 @@ def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket)
         "InvalidAccessKeyId"
     } and cluster.refusals(*successor) == {""}
     # Restore the original credentials for later tests.
-    assert play("rotate_credentials").status == 0
+    assert play("rotate_credentials", "-e", "minio_secret_update=true").status == 0
     cluster.secret_key = old

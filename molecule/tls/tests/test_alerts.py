@@ -21,6 +21,7 @@ URL = f"http://{LAB[MONITOR]['ansible_host']}:{PORT}"
 
 HOLDERS = (
     "minio",
+    "minio-healer",
     "minio-watchdog",
     "prometheus-node-exporter",
     "oracle1-minio-collect.timer",
@@ -173,6 +174,7 @@ def test_stopped_node_alerts_fire_and_resolve(prometheus, receiver):
         "MinioDriveOffline",
         "MinioQuorumMarginGone",
         "MinioBalancerUpstreamFailing",
+        "MinioRedundancyReduced",
     }
     ssh("minio2", "systemctl", "stop", "minio")
     try:
