@@ -5,4 +5,6 @@ minio_server_drives:
     device: /dev/vdb
     format: true
 minio_preflight_resources: warn
+# Leave Grafana out. Nothing listens at this address, so the scenario never contacts Grafana's package repository.
 minio_grafana_required: false
+grafana_apt_key: http://127.0.0.1:8099/gpg.key
