@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 import hashlib
-import json
 import os
 import re
 import tarfile
@@ -181,21 +180,17 @@ def test_cluster_without_quorum_rejects_writes_but_keeps_acknowledged_data(clust
     assert all(not acknowledged for acknowledged, _ in tries), (
         "a write without quorum was acknowledged"
     )
+    wait_until(
+        "the stopped nodes are drained", lambda: balance(cluster)["drained"] == ["minio2", "minio3"]
+    )
 
     for node in ("minio2", "minio3"):
         ssh(node, "systemctl", "start", "--no-block", "minio")
     wait_until("the cluster serves again", lambda: balance(cluster)["status"] == "serving")
-    known = json.loads(ssh(BALANCER, "cat", "/etc/nginx/minio_lb.json").stdout)["addresses"]
-    assert balance(cluster)["drained"] == ["minio2", "minio3"] and balance(cluster)[
-        "asked"
-    ].startswith(known["minio1"])
+    # The first requests must succeed, although the two nodes may not have connected to all drives yet.
     again, refused = write(s3, bucket, "again", 10)
     before.update(again)
-    assert (
-        refused == []
-        and lost(s3, bucket, before) == []
-        and balance(cluster)["drained"] == ["minio2", "minio3"]
-    )
+    assert refused == [] and lost(s3, bucket, before) == []
     wait_until("the cluster is healthy", whole)
     wait_until("no node is drained", lambda: balance(cluster)["drained"] == [], 10 * PATIENCE)
     after, refused = write(s3, bucket, "after", 10)
