@@ -44,7 +44,8 @@
   when: __minio_topology_replacement.unmount
   block:
     - name: replace_drive | Read the cluster state again
-      ansible.builtin.import_tasks: pools/state.yml
+      # Not an import: its skipped task would overwrite the state that was read first.
+      ansible.builtin.include_tasks: pools/state.yml
 
     - name: replace_drive | Fail if the drive is no longer safe to remove
       ansible.builtin.fail:
