@@ -10,7 +10,7 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -134,17 +134,36 @@ def test_decommission_is_rejected_if_the_other_pools_lack_space():
     )
 
 
-def write(cluster) -> Load:
-    """Run clients for a minute. Both pools then hold objects, and some keys have an old copy in one pool and a newer copy in the other."""
+@pytest.fixture(scope="module")
+def written(cluster):
+    """Run clients for a minute, so that both pools hold objects."""
     with clients(cluster) as load:
         time.sleep(60)
     kept(load)
     return load
 
 
-@pytest.fixture(scope="module")
-def written(cluster):
-    return write(cluster)
+def copy_to_both_pools(folder: str) -> None:
+    """Copy the objects in a folder of the drives to the pool that lacks them. The next overwrite then leaves an old copy behind.
+
+    A server without the patch one-pool-per-object leaves such copies by itself. The patched server does so only if a pool is full.
+    """
+    for source, target in (*zip(FIRST, SECOND), *zip(SECOND, FIRST)):
+        packed = ssh(source, "sh", "-c", f"cd /mnt/minio/drive1 && tar -c {folder} | base64")
+        unpack = "base64 -d | tar -x --skip-old-files -C /mnt/minio/drive1"
+        done = ssh(target, "sh", "-c", unpack, stdin=packed.stdout)
+        assert done.returncode == 0, done.stderr
+
+
+def overwrite(cluster, bucket: str, prefix: str) -> Callable[[], set[bytes]]:
+    """Give four objects an old copy in one pool and a new copy in the other. Return a function that reads their contents."""
+    s3, keys = cluster.boto3(), [f"{prefix}/{number}" for number in range(4)]
+    for key in keys:
+        s3.put_object(Bucket=bucket, Key=key, Body=b"old")
+    copy_to_both_pools(f"{bucket}/{prefix}")
+    for key in keys:
+        s3.put_object(Bucket=bucket, Key=key, Body=b"new")
+    return lambda: {s3.get_object(Bucket=bucket, Key=key)["Body"].read() for key in keys}
 
 
 def test_rebalance_skips_pools_that_are_already_balanced():
@@ -162,6 +181,7 @@ def test_rebalance_skips_pools_that_are_already_balanced():
 
 
 def test_pools_are_rebalanced_while_clients_read(cluster, written):
+    contents = overwrite(cluster, "oracle1-cache", "rebalanced")
     with ballast(FIRST, 700):
         with clients(cluster):
             foreseen = green(play("rebalance", "--check", *EXPANDED))
@@ -177,26 +197,32 @@ def test_pools_are_rebalanced_while_clients_read(cluster, written):
         done.result("Show the rebalance result")["msg"].startswith("complete: ")
         and "complete: 0 " not in done.text
     )
-    assert written.report().problems(failed=None) == []
+    assert written.report().problems(failed=None) == [] and contents() == {b"new"}
 
 
 POLICIES = """set -e
-for version in old middle new; do for number in $(seq 16); do
-  echo "{'Version': '2012-10-17', 'Statement': [{'Effect': 'Allow', 'Action': ['s3:GetObject'], 'Resource': ['arn:aws:s3:::$version/*']}]}" \\
+for number in 1 2 3 4; do
+  echo "{'Version': '2012-10-17', 'Statement': [{'Effect': 'Allow', 'Action': ['s3:GetObject'], 'Resource': ['arn:aws:s3:::$1/*']}]}" \\
     | tr "'" '"' > /tmp/policy.json
   mc admin policy create oracle1 replaced-$number /tmp/policy.json
-done; done
+done
 """
 
 
 @pytest.fixture(scope="module")
 def policies(cluster):
-    """Overwrite 16 policies twice. Return a function that lists the policies whose content is stale."""
-    created = ssh("minio1", "sh", "-s", stdin=POLICIES)
-    assert created.returncode == 0, created.stderr
+    """Give four policies an old copy in one pool and a new copy in the other. Return a function that lists those with the old content."""
+
+    def create(version: str) -> None:
+        done = ssh("minio1", "sh", "-s", version, stdin=POLICIES)
+        assert done.returncode == 0, done.stderr
+
+    create("old")
+    copy_to_both_pools(".minio.sys/config/iam/policies/replaced-*")
+    create("new")
     return lambda: [
         name
-        for name in (f"replaced-{number}" for number in range(1, 17))
+        for name in (f"replaced-{number}" for number in range(1, 5))
         if "arn:aws:s3:::new/" not in cluster.mc("admin", "policy", "info", "oracle1", name).stdout
     ]
 
@@ -208,7 +234,7 @@ def test_pool_decommission_requires_confirmation_that_no_client_writes():
 
 @pytest.fixture(scope="module")
 def rewritten(cluster):
-    return write(cluster)
+    return overwrite(cluster, "oracle1-cache", "decommissioned")
 
 
 def test_pool_decommission_is_rejected_if_it_would_revert_objects_to_older_versions(
@@ -274,7 +300,7 @@ def test_upload_that_finishes_after_a_pool_decommission_is_not_lost(
     assert status == {f"late-{number}": 200 for number in range(LATE)}
     kept(reading, "decommission")
     assert "decommission of pool 2: " in moved.text
-    assert [load.report().problems(failed=None) for load in (written, rewritten)] == [[], []]
+    assert written.report().problems(failed=None) == [] and rewritten() == {b"new"}
 
     refused(play("remove_pool", *SHRUNK), "MinIO reports the pool as decommissioned, but ")
     green(play("decommission", *SECOND_POOL, STOPPED, *EXPANDED))
@@ -288,7 +314,7 @@ def test_empty_pool_is_removed_while_clients_write(cluster, written, rewritten, 
     assert [ssh(node, "systemctl", "is-active", "minio").stdout.strip() for node in SECOND] == [
         "inactive"
     ] * 3
-    assert [load.report().problems(failed=None) for load in (written, rewritten)] == [[], []]
+    assert written.report().problems(failed=None) == [] and rewritten() == {b"new"}
     assert all(
         cluster.boto3().head_object(Bucket=written.bucket, Key=f"late-{number}")
         for number in range(LATE)
