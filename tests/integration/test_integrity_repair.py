@@ -114,6 +114,25 @@ def test_writes_that_a_node_missed_are_healed_even_if_the_repair_queue_overflows
     assert_repaired(nodes, bucket, held)
 
 
+@pytest.mark.nightly
+@fixed_by("repair-journal", own=True)
+def test_cluster_starts_with_one_node_down_after_a_hot_swap_of_another_nodes_drive(
+    nodes: Nodes,
+) -> None:
+    """Each server must read pool.bin before it starts. Upstream's heal of a new drive leaves that file out."""
+    key = f"{nodes.bucket()}/key"
+    must(nodes.put(1, key, b"content"))
+    nodes.await_repairs()
+    for entry in nodes.drive(3).iterdir():
+        entry.rename(nodes.directory / f"old-{entry.name}")
+    until("the heal of the drive", nodes.file(3, f"{key}/xl.meta").exists, 120)
+    assert eventually(nodes.file(3, "/.minio.sys/pool.bin/xl.meta").exists, PROMISE)
+    nodes.await_repairs()
+    nodes.stop(1, 2, 3)
+    nodes.start(2, 3)
+    assert nodes.get(3, key).body == b"content"
+
+
 @fixed_by("repair-journal")
 def test_minio_health_endpoints_report_missed_writes_that_are_not_healed_yet(nodes: Nodes) -> None:
     def may_stop(node: int) -> int:
