@@ -25,3 +25,4 @@ bugfixes:
   - apply - prune removed a policy, user, group or access key that the manifest named with extra slashes, such as ``/team-readers``.
   - apply - errors about an unknown option or an invalid choice name the object.
   - manifest_info - no longer uses ``remove_values``, which ansible-core deprecates.
+  - site_replication - adding a site no longer times out after 30 seconds while MinIO copies the buckets' settings and users to it.

@@ -16,6 +16,8 @@ description:
   - When a site is added, only the cluster at O(endpoint) may contain buckets, and all sites must
     use the same identity providers. The module checks both conditions first if it can reach the
     other sites.
+  - MinIO responds only after it has copied the buckets' settings, users and policies to the new
+    site. The module waits for that for 10 minutes, or for O(timeout) if that is longer.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:

@@ -224,12 +224,13 @@ class Client:
     def like(self, **changes: Any) -> Client:
         """Return a copy of this client with some connection options changed.
 
-        The copy shares this client's request counters, unless the endpoint is changed.
+        Unless the endpoint is changed, the copy shares this client's request counters and starts
+        at the endpoint that responded last.
         """
         other = Client(replace(self.connection, **changes), self._check_mode)
         other.region = self.region
         if "endpoint" not in changes:
-            other._lock, other._sent = self._lock, self._sent
+            other._lock, other._sent, other._at = self._lock, self._sent, self._at
         return other
 
     def probe(self) -> None:

@@ -31,6 +31,8 @@ SITES: dict[str, Any] = {
     },
 }
 VERSION = {"api-version": "1"}
+# MinIO copies all buckets' settings, users and policies to a new site before it responds.
+INITIAL_SYNC_SECONDS = 600
 WRONG_CREDENTIALS = ("SignatureDoesNotMatch", "InvalidAccessKeyId", "AccessDenied")
 
 
@@ -249,7 +251,8 @@ def _link(client: Client, wanted: Wanted, sites: Mapping[str, str], expiry: bool
         for name, endpoint in sites.items()
     ]
     query = {"replicateILMExpiry": "true" if expiry else "false"}
-    _send(client, "add", body, "add the sites", query, encrypted=True, repeatable=False)
+    patient = client.like(timeout=max(client.connection.timeout, INITIAL_SYNC_SECONDS))
+    _send(patient, "add", body, "add the sites", query, encrypted=True, repeatable=False)
 
 
 def _send(

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import ssl
 import subprocess
+import threading
+from types import SimpleNamespace
 
 import pytest
 from things import execute
@@ -23,6 +25,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import r
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
     verify as verify_module,
 )
+from ansible_collections.oracle1.minio.plugins.module_utils._resources import site_replication
 
 NOBODY = "http://127.0.0.1:1"
 
@@ -99,6 +102,18 @@ def test_connection_repr_hides_the_secret_key_and_session_token():
         Connection([NOBODY], "access", "the-secret-key", session_token="the-token")
     ) + repr(client(NOBODY)._endpoints)
     assert "the-secret-key" not in shown and "the-token" not in shown
+
+
+def test_adding_replication_sites_outlasts_the_timeout_at_the_endpoint_that_works(serve):
+    def slowly(line):
+        threading.Event().wait(1.5 if "site-replication/add" in line else 0)
+        return 200, b"{}"
+
+    (first, asked_first), (second, asked_second) = serve(lambda line: (0, b"")), serve(slowly)
+    both = client(first, second, timeout=1)
+    both.s3("GET", "bucket")
+    site_replication._link(both, SimpleNamespace(name="a", options={}), {"a": second}, False)
+    assert (len(asked_first), len(asked_second)) == (1, 2)
 
 
 def test_client_keeps_using_the_second_endpoint_after_a_failover(serve):
