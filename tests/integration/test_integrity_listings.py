@@ -444,6 +444,8 @@ def test_automatic_repair_does_not_delete_a_non_minio_directory_on_a_drive(nodes
     foreign.touch()
     bucket = nodes.bucket()
     fill(nodes, bucket, ["key"])
+    # A repair of the key that is still pending could never finish without two of its three shards.
+    nodes.await_repairs()
     for node in (2, 3):
         shutil.rmtree(nodes.file(node, bucket))
     assert {"/operators-notes", bucket} & set(bucket_names(nodes, 1)) == set()

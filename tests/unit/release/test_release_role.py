@@ -102,7 +102,7 @@ def play(tmp_path):
                 *arguments,
             ],
             cwd=ROOT,
-            env={**os.environ, "ANSIBLE_NOCOLOR": "1"},
+            env={**os.environ, "ANSIBLE_NOCOLOR": "1", "ANSIBLE_STDOUT_CALLBACK": "default"},
             text=True,
             capture_output=True,
             check=False,
