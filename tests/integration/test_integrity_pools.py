@@ -47,8 +47,6 @@ def test_pools_do_not_compete_for_the_lock_of_an_object_during_a_heal(nodes: Nod
         requests = 0
         while b"end-of-trace" not in (line := trace.readline()):
             call = json.loads(line)
-            requests += call["funcname"] == "lockR.LockLock" and call["nodename"] == nodes.address(
-                2
-            )
+            requests += (call["funcname"], call["nodename"]) == ("lockR.LockLock", nodes.address(2))
     # Each object is locked twice: to remove abandoned parts, and to heal it.
     assert 2 * objects <= requests < 3 * objects
