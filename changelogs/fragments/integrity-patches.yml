@@ -8,7 +8,7 @@ release_summary: >-
   ``docs/update.md`` has the steps, and ``docs/releases.md`` lists each fault.
 major_changes:
   - >-
-    The default server is built with patches for the data integrity faults DATA-1 to DATA-27, by which upstream's server loses acknowledged
+    The default server is built with patches for the data integrity faults DATA-1 to DATA-28, by which upstream's server loses acknowledged
     writes or returns wrong data (``docs/releases.md``). ``site.yml`` installs it by a rolling restart.
     ``minio_release_corrections: [1.1.0]`` selects the patches of 1.1.0 instead.
   - >-

@@ -20,6 +20,18 @@ from nodes import Nodes, SetupError, must, until
 PROMISE = 60
 INLINE_BLOCK = "MINIO_STORAGE_CLASS_INLINE_BLOCK"
 JOURNAL = "/.minio.sys/repair"
+POOL_FILE = "/.minio.sys/pool.bin/xl.meta"
+
+
+def hot_swap_drive_of_node_3(nodes: Nodes) -> str:
+    """Write an object, empty the drive while MinIO runs, and wait until the object is back on it. Return the object's path."""
+    key = f"{nodes.bucket()}/key"
+    must(nodes.put(1, key, b"content"))
+    nodes.await_repairs()
+    for entry in nodes.drive(3).iterdir():
+        entry.rename(nodes.directory / f"old-{entry.name}")
+    until("the heal of the drive", nodes.file(3, f"{key}/xl.meta").exists, 120)
+    return key
 
 
 def delete_many(nodes: Nodes, bucket: str, names: Iterable[str]) -> None:
@@ -120,17 +132,25 @@ def test_cluster_starts_with_one_node_down_after_a_hot_swap_of_another_nodes_dri
     nodes: Nodes,
 ) -> None:
     """Each server must read pool.bin before it starts. Upstream's heal of a new drive leaves that file out."""
-    key = f"{nodes.bucket()}/key"
-    must(nodes.put(1, key, b"content"))
-    nodes.await_repairs()
-    for entry in nodes.drive(3).iterdir():
-        entry.rename(nodes.directory / f"old-{entry.name}")
-    until("the heal of the drive", nodes.file(3, f"{key}/xl.meta").exists, 120)
-    assert eventually(nodes.file(3, "/.minio.sys/pool.bin/xl.meta").exists, PROMISE)
+    key = hot_swap_drive_of_node_3(nodes)
+    assert eventually(nodes.file(3, POOL_FILE).exists, PROMISE)
     nodes.await_repairs()
     nodes.stop(1, 2, 3)
     nodes.start(2, 3)
     assert nodes.get(3, key).body == b"content"
+
+
+@pytest.mark.nightly
+def test_restart_after_a_hot_swap_restores_pool_bin_on_the_unpatched_build(tmp_path) -> None:
+    """docs/topology.md gives this remedy for DATA-28."""
+    with Nodes(tmp_path, executable=unpatched()) as nodes:
+        hot_swap_drive_of_node_3(nodes)
+        nodes.heal()
+        assert not nodes.file(3, POOL_FILE).exists()
+        for node in nodes.all:
+            nodes.stop(node)
+            nodes.start(node)
+        assert eventually(nodes.file(3, POOL_FILE).exists, PROMISE)
 
 
 @fixed_by("repair-journal")

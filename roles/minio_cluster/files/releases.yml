@@ -599,3 +599,8 @@ integrity_faults:
     title: "With a node down, an abandoned listing can fail unrelated requests"
     fixed_in: []
     covered_by: []
+  - id: DATA-28
+    severity: medium
+    title: "After a hot swap of a drive, no node starts while another is down"
+    fixed_in: []
+    covered_by: []
