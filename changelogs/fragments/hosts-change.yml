@@ -31,3 +31,4 @@ bugfixes:
   - A bucket named ``null`` can be given in ``minio_heal_buckets`` and ``minio_resync_buckets``.
   - A drive that is not mounted is reported as that, not as empty.
   - A former ``minio_backup_host`` stops making backups.
+  - The watchdog no longer exits if the server that it wants to kill has just ended, or if systemd responds late.

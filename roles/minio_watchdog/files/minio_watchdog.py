@@ -589,23 +589,18 @@ def kill(unit: str, watch: Watch, fenced: bool = False) -> bool:
 
     `fenced`: another node has blocked this server, so it is killed even if busy.
     """
-    done = subprocess.run(
-        [
-            "systemctl",
-            "show",
-            unit,
-            "-p",
-            "MainPID",
-            "-p",
-            "ActiveState",
-            "-p",
-            "ActiveEnterTimestampMonotonic",
-        ],
-        stdout=subprocess.PIPE,
-        text=True,
-        check=False,
-        timeout=5,
-    )
+    properties = "MainPID,ActiveState,ActiveEnterTimestampMonotonic"
+    try:
+        done = subprocess.run(
+            ["systemctl", "show", unit, "-p", properties],
+            stdout=subprocess.PIPE,
+            text=True,
+            check=False,
+            timeout=5,
+        )
+    except subprocess.TimeoutExpired:
+        say(f"systemd did not report the process of {unit} in time: not killed")
+        return False
     shown = dict(line.split("=", 1) for line in done.stdout.splitlines() if "=" in line)
     pid, age = (
         int(shown.get("MainPID", 0)),
@@ -620,7 +615,11 @@ def kill(unit: str, watch: Watch, fenced: bool = False) -> bool:
             )
         watch.spared = True
         return False
-    os.kill(pid, signal.SIGKILL)
+    try:
+        os.kill(pid, signal.SIGKILL)
+    except ProcessLookupError:
+        # The process exited after systemd reported it.
+        return False
     say(
         f"killed process {pid} of {unit}: this MinIO server did not respond to health checks while all other servers did"
         + (

@@ -668,6 +668,23 @@ def test_watchdog_kills_even_a_busy_minio_process_if_its_peers_have_firewalled_i
     assert process.wait(5) == -signal.SIGKILL
 
 
+def test_watchdog_keeps_running_if_the_process_exits_just_before_the_kill(unit):
+    unit("true").wait()
+    watch = watchdog.Watch({**SETTINGS, "unit": "minio.service"})
+    watchdog.act(watch, "kill fenced", "minio1")
+    assert watch.killed < 0
+
+
+def test_watchdog_keeps_running_if_systemd_times_out(monkeypatch, capsys):
+    def hang(argv, timeout, **_options):
+        raise subprocess.TimeoutExpired(argv, timeout)
+
+    monkeypatch.setattr(watchdog.subprocess, "run", hang)
+    watch = watchdog.Watch({**SETTINGS, "unit": "minio.service"})
+    watchdog.act(watch, "kill fenced", "minio1")
+    assert watch.killed < 0 and "not killed" in capsys.readouterr().out
+
+
 def test_unresponsive_minio_process_is_not_killed_while_it_is_using_cpu(unit, capsys):
     process = unit("while :; do :; done")
     watch = watchdog.Watch({**SETTINGS, "unit": "minio.service"})
