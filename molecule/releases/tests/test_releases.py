@@ -204,7 +204,9 @@ def test_collection_upgrade_under_load_loses_no_data(cluster):
     with cluster.load() as load:
         cluster.green("site")
     # Allow two failed requests: an nginx reload closes idle connections, which a client may be about to use.
-    problems = load.report().problems(failed=2)
+    # An update from 0.1.0 also reopens the ports once, which can fail one request of each client.
+    reopened = len(load.workers) if cluster.version == "0.1.0" else 0
+    problems = load.report().problems(failed=2 + reopened)
     assert problems == [], "\n".join(problems)
     for node in NODES:
         running = ssh(node, "sh", "-c", "/proc/$(pidof minio)/exe --version").stdout
