@@ -525,3 +525,282 @@ releases:
       - stop-and-start.yml
       - updates.yml
     release_date: '2026-12-25'
+  1.2.0:
+    changes:
+      bugfixes:
+        - A bucket named ``null`` can be given in ``minio_heal_buckets`` and ``minio_resync_buckets``.
+        - A client that needs more than 30 seconds to send a rejected PUT, or pauses
+          in it, gets the error instead of a connection reset.
+        - A drive that is not mounted is reported as that, not as empty.
+        - A folder marker in a bucket with default retention can be written again,
+          which pyarrow does for each file.
+        - A former ``minio_backup_host`` stops making backups.
+        - A full system disk no longer fails uploads while a node is drained.
+        - AWX jobs read the inventory files of their project. AWX's copy kept variables
+          that were deleted from ``group_vars/all``, reordered hosts, and broke paths
+          with ``inventory_dir``. Run ``awx.yml`` again. If you have your own ``ansible.cfg``,
+          it names the line to add. Move inventory variables that you entered in AWX
+          to Git, or to the extra variables of the templates.
+        - Ansible Galaxy accepts the archive. It rejected the roles with former names,
+          which had no README.
+        - Graphs show negative values, all panels fit the grid, and the table of targets
+          is coloured.
+        - In front of servers without the patch for DATA-1, nginx lets a write finish
+          when its client disconnects (``proxy_ignore_client_abort``). Such a disconnect
+          could destroy the object that was being overwritten.
+        - In virtual-host style the load balancer answered requests for the key ``health``
+          itself, so a PUT returned 200 and stored nothing.
+        - Paths with spaces, such as ``minio_backup_dir`` and ``minio_lb_access_log``,
+          and URLs with percent signs are quoted in the files of nginx and systemd.
+          Preflight rejects values that these files cannot hold.
+        - The backup tries its own node first, and its settings file no longer changes
+          between runs.
+        - The encryption guide says that the secret keys of existing users stay readable
+          on the drives until you rotate them.
+        - The load balancer no longer answers 413 to small uploads in tiny ``aws-chunked``
+          pieces.
+        - The module names ``diagnosis``, ``pool_content``, ``probe`` and ``server_state``
+          of 0.1.0 work again. The filters ``adoption``, ``drive_content`` and ``server_environment``
+          take the arguments of 1.0.0 again.
+        - The patched server rejects a new policy with a misspelt key, such as ``Conditions``,
+          instead of dropping the key.
+        - The servers always get the planned parity. ``mc admin config set`` could
+          lower it, and ``parity`` in ``minio_server_pools`` was ignored.
+        - The watchdog no longer exits if the server that it wants to kill has just
+          ended, or if systemd responds late.
+        - Tiles of the dashboards stayed green for six hours after the cluster went
+          down. They show the present now, and none is green in an outage.
+        - Uploads slower than 35 kB/s no longer fail on a cluster with the patched
+          server.
+        - With a node down, a 503 for one key no longer makes the load balancer fail
+          all other requests for a second.
+        - '``MinioHealFailing`` fires only for objects that cannot be repaired, not
+          after every outage. It has the label ``node`` instead of ``server``.'
+        - '``awx.yml`` refuses a second cluster with the same ``minio_cluster_name``,
+          which took over the first one''s templates.'
+        - '``awx.yml`` refuses to create templates whose jobs cannot run, for lack
+          of an execution environment or an SSH credential.'
+        - '``awx.yml`` shows why AWX cannot import an inventory, accepts nodes in
+          several inventory files, and works in check mode after a failed run.'
+        - '``configure.yml`` creates a notification target and a bucket notification
+          that uses it in one run. It used to fail before the restart that the target
+          needs.'
+        - '``heal.yml`` also repairs the server configuration, IAM and bucket settings.
+          For a release without the integrity patches it says what it cannot repair,
+          and names hidden objects.'
+        - '``make demo`` explains that Ubuntu 22.04 needs a newer ``debian-archive-keyring``,
+          instead of blaming the mirror.'
+        - '``minio_server_manage_hosts_file: false`` removes the block from ``/etc/hosts``.
+          Preflight refuses a node''s name that resolves to another machine.'
+        - '``replace_drive.yml`` restarts a server that does not see the new drive''s
+          mount at all, instead of failing with a template error.'
+        - '``replace_drive.yml`` restores redundancy before it removes a drive that
+          works.'
+        - '``restart.yml`` checks the quorum again directly before a reboot. ``stop.yml``
+          and ``replace_drive.yml`` check again before they stop a node or unmount
+          a drive.'
+        - apply - LDAP is not switched on while a user would lose permissions or be
+          locked out, for example by a name that is too long for an access key. With
+          LDAP, a user keeps the permission to replicate, and prune keeps the user's
+          policies.
+        - 'apply - ``vendor: keycloak`` is rejected where the server would delete
+          users that own service accounts, or crash because another provider has no
+          vendor.'
+        - apply - an LDAP user or group outside of the search bases is rejected before
+          anything is written.
+        - apply - errors about an unknown option or an invalid choice name the object.
+        - apply - prune removed a policy, user, group or access key that the manifest
+          named with extra slashes, such as ``/team-readers``.
+        - apply, manifest_info, policy_attachment - distinguished names are compared
+          without case, and may have escaped commas and plus signs. Prune detached
+          policies that the manifest held, failed, or missed attachments.
+        - bucket - a rejected change of a replication target deleted the working replication.
+          The new target is checked first, and the old one is restored after a later
+          failure.
+        - bucket - lifecycle exports of older ``mc`` versions, and of the AWS CLI
+          without transitions, are accepted.
+        - 'bucket - unknown keys inside a lifecycle rule in the form of ``mc`` or
+          AWS are rejected. ``Filter: {prefix: tmp/}`` expired the whole bucket. Unknown
+          keys in a policy''s ``Principal`` and duplicate keys in JSON text are rejected,
+          too.'
+        - manifest_info - no longer uses ``remove_values``, which ansible-core deprecates.
+        - minio_grafana - the default data source works with your own certificates,
+          with ``minio_prometheus_listen_address``, and with a path in ``minio_prometheus_external_url``.
+        - minio_lb - keepalived runs without ``NoNewPrivileges`` where SELinux is
+          enabled. With it, RHEL's policy denies the socket for the virtual IP.
+        - minio_prometheus - intervals and the pace may be numbers in quotes, as ``-e``
+          and INI inventories give them.
+        - site_replication - adding a site no longer times out after 30 seconds while
+          MinIO copies the buckets' settings and users to it.
+        - site_replication - when linking a site fails, the error names the sites
+          that the same run has removed.
+      deprecated_features:
+        - The module ``server_tuning`` and the filters ``drive_identity`` and ``pool_switch``,
+          which 1.1.0 had removed, work again. They are deprecated, and will be removed
+          in 2.0.0.
+      major_changes:
+        - A host that leaves ``minio_lb``, ``minio_monitoring`` or the inventory gives
+          up that role, the VIP first. If it cannot be reached, the run says what
+          it still has.
+        - A run that changes something locks the cluster (``minio_lock``, ``minio_lock_timeout``).
+        - Redundancy comes back without an operator. For releases without the integrity
+          patches the new service ``minio-healer`` heals the cluster after every outage,
+          bucket settings included (``minio_server_auto_heal``). A reboot needs no
+          ``heal.yml`` afterwards.
+        - 'The default server is built with patches for the data integrity faults
+          DATA-1 to DATA-28, by which upstream''s server loses acknowledged writes
+          or returns wrong data (``docs/releases.md``). ``site.yml`` installs it by
+          a rolling restart. ``minio_release_corrections: [1.1.0]`` selects the patches
+          of 1.1.0 instead.'
+        - 'The patched server rejects operations and protections that it lacks with
+          501. Upstream runs some of them as a plain PUT or DELETE: RenameObject and
+          UpdateObjectEncryption overwrite the object, and DeletePublicAccessBlock
+          deletes an empty bucket.'
+        - The patched server returns 503 where the result depends on a drive that
+          does not respond, honours ``If-Match`` on DELETE and conditions on the target
+          of CopyObject, and gives uploads with a legal hold header the bucket's default
+          retention.
+        - '``site.yml``, ``configure.yml``, ``monitoring.yml``, ``rotate_credentials.yml``,
+          ``stop.yml`` and ``start.yml`` work while a host is down, and say what is
+          pending (``minio_start_timeout``, ``minio_forget_hosts``).'
+      minor_changes:
+        - A deep scrub verifies the checksums of all objects every 30 days (``minio_server_scrub_days``,
+          ``minio_server_scrub_mib_per_second``).
+        - A node keeps the three MinIO releases that were copied last, and the one
+          in use. Older ones are deleted from ``/opt/minio``.
+        - A patch can name others in its header ``needs``, and ``minio_release_corrections``
+          pulls them in.
+        - Play names, task names, messages, panel titles and alert texts use the same
+          terms. Adapt scripts that match their text, or that use ``--start-at-task``.
+          Variables, options, tags and the names of alerts and metrics are unchanged.
+        - Preflight refuses an ansible-core older than 2.19, and warns about fapolicyd
+          and about a device that is larger than its file system.
+        - Small objects are faster. The patched server stores them inline unless ``minio_server_inline_objects``
+          is ``false``; other servers keep them in files of their own unless it is
+          ``true``.
+        - The AWX guide names the API prefix of Ansible Automation Platform 2.5 and
+          later.
+        - The build writes all patches as one unified diff, ``patches.diff``, beside
+          the binary.
+        - The callback ``oracle1.minio.brief`` hides tasks that did nothing, and ends
+          with a summary. The checkout's ``ansible.cfg`` selects it.
+        - The documentation of each internal module, lookup and filter says that it
+          is internal.
+        - The drift report shows which lines of a file differ, and names units and
+          drained nodes.
+        - The manual uses the usual terms (CA, VIP, rolling restart, air-gapped),
+          and its table of variables has types and defaults.
+        - The metrics ``oracle1_minio_repair_*``, dashboard panels and the alert ``MinioRedundancyReduced``
+          show whether objects lack redundancy, and since when.
+        - The new page "Applications" has tested examples for common clients, and
+          guides for object lock and bucket notifications.
+        - The nodes keep the order of the existing cluster, whatever order the inventory
+          has. A node can be renamed.
+        - The patched server verifies checksums of every algorithm, computes those
+          of copied parts, answers a repeated CompleteMultipartUpload, lists unfinished
+          uploads by prefix, and honours conditions in DeleteObjects. It accepts GetCallerIdentity
+          and storage classes such as ``STANDARD_IA``.
+        - The sample manifest uses the short form. Its users reach the same objects
+          as before. They can now also use HeadBucket and read tags, attributes and
+          retention; change tags where they write; and, on a whole bucket, watch for
+          events and list the unfinished uploads where they write. If you take over
+          the new sample, its five policies ``oracle1-*`` are detached, and stay until
+          you prune policies.
+        - The servers get ``MINIO_IDLE_TIMEOUT=150s`` unless ``minio_server_settings``
+          has a value, so a client may pause for the 120 seconds that the load balancer
+          allows. The next run of ``site.yml`` does a rolling restart for it.
+        - With the patched server a rolling restart waits for the repair journals
+          instead of healing all objects after each node, and the waits of 17 seconds
+          are gone. The update to that server heals before the first node and after
+          the last.
+        - '``credentials.yml`` writes a folder that S3 clients read as it is, with
+          the CA, an ``env`` file, an AWS profile, ``rclone.conf``, an alias for ``mc``
+          and a Kubernetes Secret (``minio_credentials_dir``, ``minio_credentials_install_dir``,
+          ``minio_credentials_endpoint``).'
+        - '``make execution-environment`` includes MinIO for x86-64 and ARM, and the
+          further releases that you name in ``RELEASES``.'
+        - '``minio_awx_vault_credential`` gives AWX jobs a Vault credential, for example
+          for encrypted TLS keys.'
+        - '``minio_domain`` switches on virtual-host style. Certificates, servers
+          and load balancers follow it, and preflight checks it and your own certificates.
+          ``MINIO_DOMAIN`` in ``minio_server_settings`` keeps working.'
+        - '``preflight.yml`` and ``upgrade.yml`` list the data integrity faults of
+          a release beside its security advisories, and preflight warns of those that
+          are open. Entries of ``minio_release_extra`` can name fixed ones in ``fixed_faults``.'
+        - '``verify.yml`` also checks the links and names between nodes, the parity,
+          the holders of the VIP and drained nodes. It shows its table when it fails,
+          too.'
+        - '``verify.yml`` and ``status.yml`` fail while objects lack redundancy or
+          cannot be repaired. ``verify.yml`` first waits for up to ``minio_verify_repair_timeout``
+          seconds.'
+        - apply - a bucket whose notification needs a restart gets its other settings
+          at once. Only the notification waits.
+        - apply - a manifest has at most 60,000 objects. A manifest file has at most
+          20 MiB and 2,000,000 values, of which aliases may stand for 1,000,000. An
+          empty file gets a warning.
+        - apply - in a manifest, ``{\{``, ``{\%`` and ``{\#`` stand for ``{{``, ``{%``
+          and ``{#``, except in secrets. Add a backslash to keep one between these
+          characters.
+        - apply - users, groups, service accounts and policies of the manifest take
+          ``buckets``, a short form that grants a bucket or a prefix as ``read-only``,
+          ``write-only``, ``read-write`` or ``append-only``.
+        - 'bucket - ``cors: []`` removes the rules of a bucket. Leave the option out
+          to keep rules that clients set.'
+        - bucket - the option ``cors`` manages the CORS rules of a bucket on the patched
+          server. The manifest, ``manifest_info``, drift detection, backup and restore
+          include them.
+        - heal - the result ``buckets`` has the counts of each bucket.
+        - minio_grafana - after installing Grafana, the role runs the health check
+          of the data source, and fails if Grafana cannot query Prometheus.
+        - minio_prometheus - the alert ``MinioSystemDiskFull`` fires when ``/`` or
+          ``/var`` of a host has less than ``system_free_percent`` free.
+        - nginx' logs have a size limit (``minio_lb_log_mib``). Preflight checks the
+          free space of ``/`` and ``/var``.
+      release_summary: '**Update soon: the server of 1.1.0 and earlier can lose acknowledged
+        data.** A short outage of one node, a client that disconnects during an overwrite,
+        or a setting that changes during a restart is enough. It can lose objects,
+        serve old content, or drop a bucket''s versioning, object lock or legal holds.
+        This release patches those faults, and ``site.yml`` heals the cluster before
+        and after its rolling restart. Then run ``heal.yml``, which names the objects
+        that it cannot repair, and ``configure.yml --check --diff``, which shows bucket
+        settings that differ from your manifest. No heal finds an object that was
+        lost on all drives: compare with a backup or a second site. ``docs/update.md``
+        has the steps, and ``docs/releases.md`` lists each fault.'
+      security_fixes:
+        - SSO guide - the recipes for Active Directory and Keycloak now remove the
+          access keys of disabled and deleted people. The Keycloak recipe uses client
+          roles, because the name of a subgroup could grant any policy. Compare your
+          settings with the guide.
+        - adopt.yml - passwords, settings, names and paths of the old cluster are
+          written so that Ansible never runs them as templates.
+        - apply - with LDAP, ``${aws:username}`` in a user's policy stood for the
+          root user, so all users shared one folder. It is now replaced by the user's
+          name, and a condition on the user's name is rejected.
+        - manifest_info - text that any MinIO user can write, such as the description
+          of an access key, ran as a template on the controller once the export was
+          stored as variables. Template markers are now escaped (``{{`` as ``{\{``),
+          and ``apply`` reads them back. Search files from earlier exports and from
+          ``adopt.yml`` for ``{{``, ``{%`` and ``#jinja2``.
+    fragments:
+      - applications.yml
+      - awx-and-platforms.yml
+      - bucket-cors.yml
+      - dashboards-and-quoting.yml
+      - hosts-change.yml
+      - integrity-patches.yml
+      - manifest-safety.yml
+      - manual-terms.yml
+      - redundancy.yml
+      - s3-compatibility.yml
+      - sso.yml
+      - virtual-host-style.yml
+    plugins:
+      callback:
+        - description: Show changes, failures and messages, and end with a summary.
+          name: brief
+          namespace: null
+      inventory:
+        - description: Let jobs in AWX read the inventory files of their project.
+          name: awx_project
+          namespace: null
+    release_date: '2026-12-27'
