@@ -97,14 +97,25 @@ def compare(old: Path, new: Path) -> list[str]:
     return done.stdout.splitlines()
 
 
+@pytest.fixture(scope="module")
+def current(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A file with the interface of this checkout. It is read once, because ansible-doc is slow."""
+    path = tmp_path_factory.mktemp("interface") / "current.txt"
+    command = [sys.executable, str(COMPAT / "interface.py"), str(repository.ROOT)]
+    path.write_bytes(subprocess.check_output(command))
+    return path
+
+
 @pytest.mark.parametrize("release", sorted(COMPAT.glob("*.txt")), ids=lambda path: path.stem)
-def test_public_interface_is_backward_compatible_with_every_earlier_release(release: Path) -> None:
+def test_public_interface_is_backward_compatible_with_every_earlier_release(
+    release: Path, current: Path
+) -> None:
     known = {*CORRECTED, *(BEFORE_1_0_0 if release.stem == "0.1.0" else ())}
     known |= {*BEFORE_1_1_0} if release.stem in ("0.1.0", "1.0.0") else set()
     repository.agree(
         [
             line
-            for line in compare(release, repository.ROOT)
+            for line in compare(release, current)
             if not known & {line, line.split()[0]}
             and not (
                 re.fullmatch(r"variable/.* gone", line) and re.search(rf"\b{name(line)}\b", FORMER)
@@ -113,13 +124,15 @@ def test_public_interface_is_backward_compatible_with_every_earlier_release(rele
     )
 
 
-def test_backward_compatibility_check_also_covers_internal_plugins(tmp_path: Path) -> None:
+def test_backward_compatibility_check_also_covers_internal_plugins(
+    tmp_path: Path, current: Path
+) -> None:
     """And what a filter's function takes counts where the documentation no longer names it."""
     old = tmp_path / "old"
     old.write_text(
         'filter/url {"": {}, "option/port": {}, "option/path": {}}\nfilter/absent {"": {}}\n'
     )
-    missed = [line for line in compare(old, repository.ROOT) if line.endswith(" gone")]
+    missed = [line for line in compare(old, current) if line.endswith(" gone")]
     assert missed == ["filter/absent gone", "filter/url/option/path gone"]
     for release in COMPAT.glob("*.txt"):
         assert all(
