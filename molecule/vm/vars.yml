@@ -7,3 +7,5 @@ minio_server_serve_timeout: 1800
 minio_verify_repair_timeout: 1200
 # Disable the watchdog service, because three emulated machines on two cores have no CPU to spare for it. Other scenarios test it.
 minio_watchdog_enabled: false
+# A busy emulated machine can need more than the 10 seconds of ansible.cfg to accept an SSH connection.
+ansible_ssh_args: -o ControlMaster=auto -o ControlPersist=300s -o ConnectTimeout=80
