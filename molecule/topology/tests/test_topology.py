@@ -17,10 +17,11 @@ from typing import Any
 from urllib.parse import urlsplit
 
 import pytest
-from conftest import ROOT, SCENARIO, Run, play, ssh
+from conftest import ROOT, SCENARIO, STATE, Run, play, ssh
 
 sys.path.insert(0, str(ROOT))
 from tests.resilience import results  # noqa: E402
+from tests.resilience.cluster import Cluster  # noqa: E402
 from tests.resilience.load import READING, Load  # noqa: E402
 from tests.resilience.rows import ROWS  # noqa: E402
 
@@ -104,6 +105,17 @@ def kept(load: Load, name: str | None = None) -> None:
             },
         )
     assert report.problems(failed=None) == [] and report.failures_counted <= 2, str(report)
+
+
+def redundant(load: Load) -> None:
+    """Assert that every object is readable while minio1 is stopped, which needs the shards on the new drive.
+
+    Call this before `kept`, because a read with all nodes running can repair an object.
+    """
+    lab = Cluster(f"molecule-{SCENARIO}", (), (), STATE)
+    assert lab.wait_repaired() is not None, "repairs are still pending"
+    with lab.without("minio1"):
+        assert load.report().problems(failed=None) == []
 
 
 def test_site_playbook_rejects_a_new_pool_and_points_to_the_expand_playbook():
@@ -335,10 +347,11 @@ def test_dead_drive_is_replaced_while_clients_write(cluster):
         refused(play("replace_drive", *DRIVE), "set the device, uuid or label of the new drive")
         others = [process(node) for node in ("minio1", "minio3")]
         done = green(play("replace_drive", *DRIVE, *REPLACED))
-    kept(load, "replace-drive")
     assert done.result("Wait until the drives are healed")["heal"]["failed"] == 0
     assert "/dev/vdc" in ssh("minio2", "findmnt", "-nfo", "SOURCE", "/mnt/minio/drive1").stdout
     assert [process(node) for node in ("minio1", "minio3")] == others
+    redundant(load)
+    kept(load, "replace-drive")
     again = green(play("replace_drive", *DRIVE, *REPLACED))
     assert again.changed() == []
 
@@ -372,6 +385,7 @@ def test_reinstalled_host_rejoins_as_a_node(cluster):
         others = [process(node) for node in ("minio1", "minio2")]
         green(play("replace_node", "-e", "minio_topology_host=minio3", *REPLACED))
         assert [process(node) for node in ("minio1", "minio2")] == others
+    redundant(load)
     kept(load, "replace-node")
     green(play("verify", *REPLACED))
 
