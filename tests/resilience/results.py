@@ -46,7 +46,6 @@ def result(
         "row": row.name,
         "mode": "retries" if load.retries else "plain",
         "shared": shared,
-        "unaided": True,
         "date": time.strftime("%Y-%m-%d %H:%M", time.gmtime()),
         "load": round(load.busy, 1),
         "took": round(took, 1),
@@ -93,17 +92,12 @@ def add(path: Path, run: dict[str, Any]) -> None:
 
 def machine() -> str:
     pages = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES")
-    return f"{os.cpu_count()} cores, {pages / 2**30:.0f} GiB, {platform.machine()}, Linux {platform.release().split('-')[0]}"
+    return f"{os.cpu_count()} cores, {pages / 2**30:.0f} GiB, {platform.machine()}"
 
 
 def count_failed(runs: list[dict[str, Any]]) -> str:
     failed = sum(sum(run["report"]["failed"].values()) for run in runs)
     return f"{failed} of {sum(run['report']['requests'] for run in runs)}" if runs else "-"
-
-
-def marked(title: str, runs: list[dict[str, Any]]) -> str:
-    """Return a fault's title for the results table. Add a footnote mark if, in any run, the cluster did not heal by itself."""
-    return title if all(run.get("unaided") for run in runs) else f"{title} †"
 
 
 def line(row: Row, plain: list[dict[str, Any]], retried: list[dict[str, Any]]) -> str:
@@ -114,7 +108,7 @@ def line(row: Row, plain: list[dict[str, Any]], retried: list[dict[str, Any]]) -
         [run[name] for run in runs if run[name] is not None] for name in ("whole", "healed")
     )
     cells = [
-        marked(row.title, runs),
+        row.title,
         count_failed(plain),
         count_failed(retried),
         f"{max(report['gap'] for report in reports):.1f}",
@@ -168,7 +162,7 @@ def summary(measured: list[dict[str, Any]]) -> str:
             continue
         reports = [run["report"] for run in runs]
         cells = [
-            marked(event, runs),
+            event,
             *(count_failed(worst(runs, mode)) for mode in ("plain", "retries")),
             f"{max(report['gap'] for report in reports):.1f} s",
             sum(sum(report["wrong"].values()) for report in reports),

@@ -13,7 +13,7 @@ from tests.resilience.results import summary  # noqa: E402
 def run(row: str, failed: int, gap: float, mode: str = "plain", shared: bool = True, lost=()):
     report = {"requests": 100, "failed": {"PUT": failed}, "gap": gap, "wrong": {}, "returned": []}
     report["lost"] = lost
-    return {"row": row, "mode": mode, "shared": shared, "unaided": True, "report": report}
+    return {"row": row, "mode": mode, "shared": shared, "report": report}
 
 
 def test_outage_results_table_shows_the_worst_run_of_each_failure_scenario():
