@@ -107,6 +107,10 @@ func operations(h *History, r *Register, ops []Op, answers int) (history []porcu
 			op.Call = allowCachedReads(h, r, op)
 		}
 		history = append(history, porcupine.Operation{Input: op, Call: int64(op.Call), Return: int64(op.Return)})
+		if r.DisablesFirst && op.Verb == Delete {
+			op.Verb = Disable
+			history = append(history, porcupine.Operation{Input: op, Call: int64(op.Call), Return: int64(op.Return)})
+		}
 	}
 	return history
 }

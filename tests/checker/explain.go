@@ -72,6 +72,8 @@ func (op Op) String() string {
 func number(value int) string {
 	if value == 0 {
 		return "none"
+	} else if value == disabled {
+		return "disabled"
 	}
 	return fmt.Sprintf("#%d", value)
 }

@@ -24,6 +24,7 @@ const (
 	SetTag
 	SetHold
 	SetRetention
+	Disable // the first step of a user's deletion; never sent as a request
 	Get
 	List
 	ListVersions
@@ -75,6 +76,7 @@ type Semantics struct {
 	Versioned        bool
 	DefaultRetention bool // new versions get the retention 1
 	Cached           bool // nodes respond from an in-memory cache: see allowCachedReads
+	DisablesFirst    bool // a Delete disables the key, then removes it; it may fail in between
 }
 
 // A Register holds all recorded requests on one item under test: an object, a bucket, a setting, a

@@ -13,13 +13,13 @@ import (
 const adminAPI = "/minio/admin/v3/"
 
 // A user is an IAM user that the test clients create, change and delete. Its recorded value is 1
-// while it exists. Its recorded tag is the index of its policy in the list `attachable`.
+// while it exists. Its recorded tag is the index of its policy in the list `attachable`, or `disabled`.
 type user struct{}
 
 var attachable = []string{"", "readonly", "writeonly", "readwrite", "diagnostics"}
 
 func (l *load) newUser(*rand.Rand) *key {
-	return l.add("user", l.newName("user"), Semantics{Cached: true}, user{})
+	return l.add("user", l.newName("user"), Semantics{Cached: true, DisablesFirst: true}, user{})
 }
 
 func (user) choose(k *key, random *rand.Rand) Op {
@@ -50,9 +50,12 @@ func (user) perform(l *load, k *key, n *node, op Op) {
 		op.expectAbsent(answer, "XMinioAdminNoSuchUser")
 	}
 	if op.Verb == GetTag && answer.ok() {
-		var info struct{ PolicyName string }
+		var info struct{ PolicyName, Status string }
 		must(json.Unmarshal(answer.body, &info))
 		op.Value = slices.Index(attachable, info.PolicyName)
+		if info.Status == "disabled" {
+			op.Value = disabled
+		}
 	}
 	l.finish(k, op)
 }

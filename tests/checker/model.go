@@ -13,6 +13,9 @@ import (
 // A version is one version of an object in the model. The value 0 stands for a delete marker.
 type version struct{ value, tag, hold, retention int }
 
+// disabled is the tag that a disabled user has, whatever its policy is.
+const disabled = -2
+
 // A state is the list of versions that a correct server would hold for a key, oldest first. Without
 // versioning there is at most one.
 type state []version
@@ -71,6 +74,11 @@ func (s Semantics) write(before state, op Op) (Outcome, state) {
 			return Done, append(after, version{})
 		}
 		return Done, after
+	case Disable:
+		if index >= 0 {
+			after[index].tag = disabled
+		}
+		return Done, after
 	case DeleteVersion:
 		if index < 0 {
 			return Done, before
@@ -83,7 +91,9 @@ func (s Semantics) write(before state, op Op) (Outcome, state) {
 	case index < 0:
 		return Missing, before
 	case op.Verb == SetTag:
-		after[index].tag = op.Value
+		if after[index].tag != disabled {
+			after[index].tag = op.Value
+		}
 	case op.Verb == SetHold:
 		after[index].hold = op.Value
 	case op.Value < before[index].retention: // COMPLIANCE can only be extended.

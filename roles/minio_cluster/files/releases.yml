@@ -604,3 +604,13 @@ integrity_faults:
     title: "After a hot swap of a drive, no node starts while another is down"
     fixed_in: []
     covered_by: []
+  - id: DATA-29
+    severity: high
+    title: "A client that disconnects can leave a change of users or settings half applied"
+    fixed_in: []
+    covered_by: [nginx's proxy_ignore_client_abort]
+  - id: DATA-30
+    severity: medium
+    title: "An interrupted deletion leaves a user active with only some of its policies"
+    fixed_in: []
+    covered_by: []

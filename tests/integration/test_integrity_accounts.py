@@ -1,0 +1,180 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Regression tests of our MinIO patches: an interrupted change of a user or a server setting is not left half applied."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+import io
+import json
+import subprocess
+import time
+from collections.abc import Iterator
+
+import pytest
+from conftest import eventually
+from integrity import fixed_by
+from minio.crypto import decrypt, encrypt
+from nodes import ROOT_USER, Nodes, SetupError, must, until
+from urllib3 import HTTPResponse
+
+ADMIN, CONFIG = "/minio/admin/v3", "/.minio.sys/config"
+SECRET = "a-secret-key-of-this-test"
+ROUNDS = 10
+
+
+@functools.cache
+def sealed(text: str) -> bytes:
+    return encrypt(text.encode(), ROOT_USER[1])
+
+
+def attach(nodes: Nodes, policy: str, name: str, group: bool = False) -> None:
+    query = {"userOrGroup": name, "isGroup": json.dumps(group), "policyName": policy}
+    must(nodes.request(1, "PUT", f"{ADMIN}/set-user-or-group-policy", query))
+
+
+def add_user(nodes: Nodes, name: str) -> None:
+    body = sealed(json.dumps({"secretKey": SECRET, "status": "enabled"}))
+    must(nodes.request(1, "PUT", f"{ADMIN}/add-user", {"accessKey": name}, body=body))
+    attach(nodes, "readwrite", name)
+
+
+def add_access_key(nodes: Nodes, user: str) -> str:
+    keys = ["--access-key", f"key-{user}", "--secret-key", SECRET]
+    nodes.mc(1, "admin", "user", "svcacct", "add", "s3", user, *keys)
+    return f"key-{user}"
+
+
+def states(nodes: Nodes, user: str) -> set[str]:
+    """Return the different states in which the nodes see a user."""
+
+    def state(node: int) -> str:
+        response = must(nodes.get(node, f"{ADMIN}/user-info", accessKey=user), 200, 404)
+        info = json.loads(response.body)
+        return "deleted" if response.status == 404 else f"{info['status']} {info.get('policyName')}"
+
+    return set(map(state, nodes.all))
+
+
+@contextlib.contextmanager
+def first_write(nodes: Nodes, *paths: str) -> Iterator[None]:
+    """At the end of the block, wait until node 1 has changed or deleted one of these files on its drive."""
+
+    def contents() -> Iterator[bytes | None]:
+        for path in paths:
+            try:
+                yield nodes.file(1, f"{CONFIG}/{path}/xl.meta").read_bytes()
+            except FileNotFoundError:
+                yield None
+
+    before = list(contents())
+    yield
+    end = time.monotonic() + 30
+    # Poll without a pause, because the server's next step follows within a millisecond.
+    while list(contents()) == before:
+        if time.monotonic() > end:
+            raise SetupError(f"none of {paths} changed")
+
+
+@pytest.mark.parametrize(
+    ("method", "call", "query", "result"),
+    [
+        ("DELETE", "remove-user", {}, "deleted"),
+        ("PUT", "set-user-status", {"status": "disabled"}, "disabled readwrite"),
+    ],
+    ids=["delete", "disable"],
+)
+@fixed_by("commit-survives-disconnect")
+def test_change_of_a_user_reaches_all_nodes_although_the_client_disconnects(
+    nodes: Nodes, method: str, call: str, query: dict[str, str], result: str
+) -> None:
+    for user in (f"{call}-{number}" for number in range(ROUNDS)):
+        add_user(nodes, user)
+        with first_write(
+            nodes, f"iam/users/{user}/identity.json", f"iam/policydb/users/{user}.json"
+        ):
+            connection = nodes.send(1, method, f"{ADMIN}/{call}", {"accessKey": user, **query})
+        connection.close()
+        assert eventually(lambda u=user: states(nodes, u) == {result}, 10), states(nodes, user)
+
+
+@pytest.mark.nightly
+@fixed_by("commit-survives-disconnect")
+def test_stored_server_setting_takes_effect_although_the_client_disconnects(nodes: Nodes) -> None:
+    def in_effect(setting: str) -> bool:
+        for node in nodes.all:
+            body = must(nodes.get(node, f"{ADMIN}/get-config-kv", key="scanner")).body
+            response = HTTPResponse(io.BytesIO(body), preload_content=False)
+            if setting.encode() not in decrypt(response, ROOT_USER[1]):
+                return False
+        return True
+
+    for setting in (f"alert_excess_folders={7000 + number}" for number in range(ROUNDS)):
+        with first_write(nodes, "config.json"):
+            body = sealed(f"scanner {setting}")
+            connection = nodes.send(1, "PUT", f"{ADMIN}/set-config-kv", body=body)
+        connection.close()
+        assert eventually(lambda s=setting: in_effect(s), 10), setting
+
+
+@fixed_by("disable-before-delete")
+def test_node_that_dies_while_it_deletes_a_user_does_not_give_the_user_more_permissions(
+    nodes: Nodes,
+) -> None:
+    user, secret = "restricted", f"{nodes.bucket()}/secret"
+    must(nodes.put(1, secret, b"content"))
+    add_user(nodes, user)
+    # MinIO removes the user from its groups in alphabetical order. The other groups leave time to kill the node.
+    for group in ["denied", *(f"other-{number}" for number in range(50))]:
+        body = json.dumps({"group": group, "members": [user]}).encode()
+        must(nodes.request(1, "PUT", f"{ADMIN}/update-group-members", body=body))
+    deny = {"Effect": "Deny", "Action": "s3:GetObject", "Resource": f"arn:aws:s3:::{secret[1:]}"}
+    body = json.dumps({"Version": "2012-10-17", "Statement": [deny]}).encode()
+    must(nodes.request(1, "PUT", f"{ADMIN}/add-canned-policy", {"name": "deny"}, body=body))
+    attach(nodes, "deny", "denied", group=True)
+    credentials = [(name, SECRET) for name in (user, add_access_key(nodes, user))]
+    for keys in credentials:
+        must(nodes.request(2, "GET", secret, keys=keys), 403)
+
+    with first_write(nodes, "iam/groups/other-0/members.json"):
+        connection = nodes.send(1, "DELETE", f"{ADMIN}/remove-user", {"accessKey": user})
+    # Restart all nodes, because running nodes serve users from their cache.
+    nodes.kill(*nodes.all)
+    connection.close()
+    nodes.start(*nodes.all)
+    for node in nodes.all:
+        until(
+            "the users",
+            lambda n=node: nodes.get(n, f"{ADMIN}/user-info", accessKey=user).status == 200,
+        )
+
+    assert [nodes.request(2, "GET", secret, keys=keys).status for keys in credentials] == [403, 403]
+    assert states(nodes, user) == {"disabled readwrite"}
+    must(nodes.delete(2, f"{ADMIN}/remove-user", accessKey=user))
+    assert states(nodes, user) == {"deleted"}
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(
+    "stuck", ["policydb/users/leaver.json", "service-accounts/key-leaver/identity.json"]
+)
+@fixed_by("disable-before-delete", own=True)
+def test_deletion_of_a_user_fails_if_its_policies_or_access_keys_stay_on_the_drives(
+    nodes: Nodes, stuck: str
+) -> None:
+    """Needs root, to make files immutable."""
+    add_user(nodes, "leaver")
+    add_access_key(nodes, "leaver")
+    folders = [nodes.file(node, f"{CONFIG}/iam/{stuck}") for node in nodes.all]
+    subprocess.run(["chattr", "+i", *folders], check=True)
+    try:
+        status = nodes.delete(1, f"{ADMIN}/remove-user", accessKey="leaver").status
+    finally:
+        subprocess.run(["chattr", "-i", *folders], check=True)
+    assert status != 200
+    assert states(nodes, "leaver") == {"disabled readwrite"}
+    must(nodes.delete(1, f"{ADMIN}/remove-user", accessKey="leaver"))
+    assert states(nodes, "leaver") == {"deleted"}
+    assert [folder for folder in folders if folder.exists()] == []
