@@ -648,7 +648,7 @@ releases:
           bucket settings included (``minio_server_auto_heal``). A reboot needs no
           ``heal.yml`` afterwards.
         - 'The default server is built with patches for the data integrity faults
-          DATA-1 to DATA-30, by which upstream''s server loses acknowledged writes
+          DATA-1 to DATA-32, by which upstream''s server loses acknowledged writes
           or returns wrong data (``docs/releases.md``). ``site.yml`` installs it by
           a rolling restart. ``minio_release_corrections: [1.1.0]`` selects the patches
           of 1.1.0 instead.'

@@ -32,6 +32,8 @@ const (
 	checkTimeout = 30 * time.Second
 	// How long after a fault a node may serve users, policies and server settings from a stale cache.
 	cacheGrace = 10 * time.Second
+	// MinIO looks for new drives at this interval.
+	formatDelay = 10 * time.Second
 )
 
 type Violation struct {
@@ -67,7 +69,9 @@ func checkAnswers(_ *History, r *Register) *Violation {
 }
 
 func checkLinearizable(h *History, r *Register) *Violation {
-	ops := slices.DeleteFunc(slices.Clone(r.Ops), func(op Op) bool { return !op.answered() && !op.indeterminate() })
+	ops := slices.DeleteFunc(slices.Clone(r.Ops), func(op Op) bool {
+		return !op.answered() && !op.indeterminate() || h.ListsFailedWrites && listsFailedWrite(r, op)
+	})
 	slices.SortStableFunc(ops, func(a, b Op) int { return cmp.Compare(a.Return, b.Return) })
 	check := func(ops []Op, answers int) porcupine.CheckResult {
 		return porcupine.CheckOperationsTimeout(r.model(), operations(h, r, ops, answers), checkTimeout)
@@ -84,6 +88,13 @@ func checkLinearizable(h *History, r *Register) *Violation {
 		changed := slices.Clone(ops)
 		changed[first] = other
 		return check(changed, first+1) == porcupine.Ok
+	})
+}
+
+// listsFailedWrite reports whether op is a listing that shows a Put which was not acknowledged.
+func listsFailedWrite(r *Register, op Op) bool {
+	return (op.Verb == List || op.Verb == ListVersions) && slices.ContainsFunc(r.Ops, func(put Op) bool {
+		return put.Verb == Put && put.indeterminate() && put.Call <= op.Return && slices.Contains(op.Versions, put.Value)
 	})
 }
 
@@ -147,11 +158,23 @@ func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 		// Allow a stale read if a node failed during the write. The other nodes may then not have been
 		// notified, or not have been able to read the change. They see it when they reload their caches.
 		unannounced := read.Call <= write.Return+cacheGrace && slices.ContainsFunc(h.Faults, func(fault Fault) bool {
-			return len(fault.Nodes) > 0 && write.Call <= fault.From && fault.From <= write.Return
+			// Beside an empty drive, a node that returns is needed for the read, and not all reach it yet.
+			from := write.Call
+			if afterEmptyDrive(h, fault) && write.Call <= fault.To {
+				from = fault.From
+			}
+			return len(fault.Nodes) > 0 && from <= fault.From && fault.From <= write.Return
 		})
 		if write.writes() && (write.Return >= since || unannounced || write.indeterminate() && !slices.ContainsFunc(r.Ops, replaced)) {
 			earliest = min(earliest, write.Call)
 		}
 	}
 	return earliest
+}
+
+// afterEmptyDrive reports whether a fault began before MinIO could format a new drive.
+func afterEmptyDrive(h *History, fault Fault) bool {
+	return slices.ContainsFunc(h.Faults, func(earlier Fault) bool {
+		return earlier.Name == "empty-drive" && earlier.To <= fault.From && fault.From <= earlier.To+formatDelay
+	})
 }

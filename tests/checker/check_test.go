@@ -52,6 +52,18 @@ func partitioned(h *History, node int, from, to time.Duration) *History {
 	return h
 }
 
+func besideEmptyDrive(h *History) *History {
+	h.Faults = append(h.Faults, Fault{Name: "empty-drive", Span: Span{12 * time.Second, 14 * time.Second}, Nodes: []int{1}})
+	return h
+}
+
+func withLowParity(h *History) *History {
+	h.ListsFailedWrites = true
+	return h
+}
+
+func listed(value int) Op { return Op{Verb: List, Value: value, Versions: []int{value}} }
+
 // withOutage adds an outage of node 2 from second 15 to 35.
 func withOutage(h *History, keyCreated time.Duration) *History {
 	h.Outages = []Outage{{Node: 2, Stopping: 15 * time.Second, Span: Span{16 * time.Second, 35 * time.Second}}}
@@ -65,44 +77,47 @@ func TestBadHistoryViolatesItsRule(t *testing.T) {
 		history *History
 		rule    string
 	}{
-		"false 404":                             {sequence(plain, put(1), notFound), wrongRead},
-		"stale read":                            {sequence(plain, put(1), put(2), get(1)), wrongRead},
-		"value that nobody wrote":               {sequence(plain, put(1), get(7)), wrongRead},
-		"read before the write":                 {sequence(plain, get(1), put(1)), wrongRead},
-		"lost at the end":                       {sequence(plain, put(1), notFound.final()), lostWrite},
-		"deleted key is listed":                 {sequence(plain, put(1), Op{Verb: Delete}, Op{Verb: List, Value: 1}), wrongRead},
-		"disconnect destroys the object":        {sequence(plain, put(1), put(2).is(Failed), notFound), wrongRead},
-		"failed write appears and disappears":   {sequence(plain, put(1), put(2).is(Failed), get(2), get(1)), wrongRead},
-		"write that was never sent appears":     {sequence(plain, put(1), put(2).is(NotSent), get(2)), wrongRead},
-		"refused write appears":                 {sequence(plain, put(1), put(2).when(IfAbsent).is(Refused), get(2)), wrongRead},
-		"two winners of If-None-Match":          {sequence(plain, put(1).when(IfAbsent).during(1, 3), put(2).when(IfAbsent).during(2, 4)), wrongWrite},
-		"two winners of If-Match":               {sequence(versioned, put(1), put(2).when(1), put(3).when(1)), wrongWrite},
-		"false 412":                             {sequence(plain, put(1), put(2).when(1).is(Refused)), wrongWrite},
-		"DELETE ignores If-Match":               {sequence(plain, put(1), put(2), Op{Verb: Delete, If: 1}), wrongWrite},
-		"tag is lost":                           {sequence(plain, put(1), Op{Verb: SetTag, Value: 2}, Op{Verb: GetTag}), wrongRead},
-		"tag survives an overwrite":             {sequence(plain, put(1), Op{Verb: SetTag, Value: 2}, put(3), Op{Verb: GetTag, Value: 2}), wrongRead},
-		"old version is lost":                   {sequence(versioned, put(1), put(2), notFound.of(1)), wrongRead},
-		"deleted version returns":               {sequence(versioned, put(1), deleteFirst, get(1).of(1)), wrongRead},
-		"versions are out of order":             {sequence(versioned, put(1), put(2), Op{Verb: ListVersions, Value: 2, Versions: []int{1, 2}}), wrongRead},
-		"delete marker is ignored":              {sequence(versioned, put(1), Op{Verb: Delete}, Op{Verb: ListVersions, Value: 1, Versions: []int{1}}), wrongRead},
-		"legal hold is lost":                    {sequence(versioned, put(1), hold, Op{Verb: GetHold, Version: 1}), wrongRead},
-		"version under legal hold is deleted":   {sequence(versioned, put(1), hold, deleteFirst), wrongWrite},
-		"retained version is deleted":           {sequence(retained, put(1), deleteFirst), wrongWrite},
-		"default retention is missing":          {sequence(retained, put(1), Op{Verb: GetRetention, Version: 1}), wrongRead},
-		"retention is shortened":                {sequence(versioned, put(1), Op{Verb: SetRetention, Value: 5}, Op{Verb: SetRetention, Value: 4}), wrongWrite},
-		"corrupt content":                       {sequence(plain, put(1), get(1).is(Invalid)), invalidReply},
-		"503 at the end":                        {sequence(plain, put(1), get(0).is(Failed).final()), notReadable},
-		"stale cache on a healthy cluster":      {sequence(cached, put(1), put(2), get(1)), wrongRead},
-		"stale cache long after a partition":    {partitioned(sequence(cached, put(1), put(2), get(1).during(40, 41)), 1, 15, 25), wrongRead},
-		"stale cache on an unaffected node":     {partitioned(sequence(cached, put(1), put(2), get(1)), 2, 15, 35), wrongRead},
-		"cache is older than the partition":     {partitioned(sequence(cached, put(1), put(2), get(1)), 1, 25, 35), wrongRead},
-		"user is lost in a partition":           {partitioned(sequence(cached, put(1), notFound.final()), 1, 5, 35), lostWrite},
-		"interrupted deletion drops the policy": {sequence(account, put(1), attach, cutShort, tag(0).final()), lostWrite},
-		"user is disabled without a deletion":   {sequence(account, put(1), tag(disabled)), wrongRead},
-		"deleted user is only disabled":         {sequence(account, put(1), Op{Verb: Delete}, tag(disabled)), wrongRead},
-		"stale object in a partition":           {partitioned(sequence(plain, put(1), put(2), get(1)), 1, 15, 35), wrongRead},
-		"503 with one node down":                {withOutage(sequence(plain, put(1), get(0).is(Failed)), 0), notAvailable},
-		"timeout of a new key with one down":    {withOutage(sequence(plain, put(1).is(TimedOut).during(20, 40)), 20), notAvailable},
+		"false 404":                              {sequence(plain, put(1), notFound), wrongRead},
+		"stale read":                             {sequence(plain, put(1), put(2), get(1)), wrongRead},
+		"value that nobody wrote":                {sequence(plain, put(1), get(7)), wrongRead},
+		"read before the write":                  {sequence(plain, get(1), put(1)), wrongRead},
+		"lost at the end":                        {sequence(plain, put(1), notFound.final()), lostWrite},
+		"deleted key is listed":                  {sequence(plain, put(1), Op{Verb: Delete}, Op{Verb: List, Value: 1}), wrongRead},
+		"disconnect destroys the object":         {sequence(plain, put(1), put(2).is(Failed), notFound), wrongRead},
+		"failed write appears and disappears":    {sequence(plain, put(1), put(2).is(Failed), get(2), get(1)), wrongRead},
+		"write that was never sent appears":      {sequence(plain, put(1), put(2).is(NotSent), get(2)), wrongRead},
+		"refused write appears":                  {sequence(plain, put(1), put(2).when(IfAbsent).is(Refused), get(2)), wrongRead},
+		"two winners of If-None-Match":           {sequence(plain, put(1).when(IfAbsent).during(1, 3), put(2).when(IfAbsent).during(2, 4)), wrongWrite},
+		"two winners of If-Match":                {sequence(versioned, put(1), put(2).when(1), put(3).when(1)), wrongWrite},
+		"false 412":                              {sequence(plain, put(1), put(2).when(1).is(Refused)), wrongWrite},
+		"DELETE ignores If-Match":                {sequence(plain, put(1), put(2), Op{Verb: Delete, If: 1}), wrongWrite},
+		"tag is lost":                            {sequence(plain, put(1), Op{Verb: SetTag, Value: 2}, Op{Verb: GetTag}), wrongRead},
+		"tag survives an overwrite":              {sequence(plain, put(1), Op{Verb: SetTag, Value: 2}, put(3), Op{Verb: GetTag, Value: 2}), wrongRead},
+		"old version is lost":                    {sequence(versioned, put(1), put(2), notFound.of(1)), wrongRead},
+		"deleted version returns":                {sequence(versioned, put(1), deleteFirst, get(1).of(1)), wrongRead},
+		"versions are out of order":              {sequence(versioned, put(1), put(2), Op{Verb: ListVersions, Value: 2, Versions: []int{1, 2}}), wrongRead},
+		"delete marker is ignored":               {sequence(versioned, put(1), Op{Verb: Delete}, Op{Verb: ListVersions, Value: 1, Versions: []int{1}}), wrongRead},
+		"legal hold is lost":                     {sequence(versioned, put(1), hold, Op{Verb: GetHold, Version: 1}), wrongRead},
+		"version under legal hold is deleted":    {sequence(versioned, put(1), hold, deleteFirst), wrongWrite},
+		"retained version is deleted":            {sequence(retained, put(1), deleteFirst), wrongWrite},
+		"default retention is missing":           {sequence(retained, put(1), Op{Verb: GetRetention, Version: 1}), wrongRead},
+		"retention is shortened":                 {sequence(versioned, put(1), Op{Verb: SetRetention, Value: 5}, Op{Verb: SetRetention, Value: 4}), wrongWrite},
+		"corrupt content":                        {sequence(plain, put(1), get(1).is(Invalid)), invalidReply},
+		"503 at the end":                         {sequence(plain, put(1), get(0).is(Failed).final()), notReadable},
+		"stale cache on a healthy cluster":       {sequence(cached, put(1), put(2), get(1)), wrongRead},
+		"stale cache long after a partition":     {partitioned(sequence(cached, put(1), put(2), get(1).during(40, 41)), 1, 15, 25), wrongRead},
+		"stale cache on an unaffected node":      {partitioned(sequence(cached, put(1), put(2), get(1)), 2, 15, 35), wrongRead},
+		"cache is older than the partition":      {partitioned(sequence(cached, put(1), put(2), get(1)), 1, 25, 35), wrongRead},
+		"user is lost in a partition":            {partitioned(sequence(cached, put(1), notFound.final()), 1, 5, 35), lostWrite},
+		"interrupted deletion drops the policy":  {sequence(account, put(1), attach, cutShort, tag(0).final()), lostWrite},
+		"user is disabled without a deletion":    {sequence(account, put(1), tag(disabled)), wrongRead},
+		"deleted user is only disabled":          {sequence(account, put(1), Op{Verb: Delete}, tag(disabled)), wrongRead},
+		"stale cache while a third node is away": {partitioned(sequence(cached, put(1), put(2), get(1).during(25, 26).on(2)), 3, 15, 22), wrongRead},
+		"failed write is listed":                 {sequence(plain, put(1), put(2).is(Failed), listed(2), get(1)), wrongRead},
+		"old write is listed with low parity":    {withLowParity(sequence(plain, put(1), put(2), listed(1))), wrongRead},
+		"stale object in a partition":            {partitioned(sequence(plain, put(1), put(2), get(1)), 1, 15, 35), wrongRead},
+		"503 with one node down":                 {withOutage(sequence(plain, put(1), get(0).is(Failed)), 0), notAvailable},
+		"timeout of a new key with one down":     {withOutage(sequence(plain, put(1).is(TimedOut).during(20, 40)), 20), notAvailable},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if found := checkHistory(c.history); len(found) != 1 || found[0].Rule != c.rule {
@@ -115,23 +130,25 @@ func TestBadHistoryViolatesItsRule(t *testing.T) {
 func TestGoodHistoryPasses(t *testing.T) {
 	hold, deleteFirst := Op{Verb: SetHold, Version: 1, Value: 1}, Op{Verb: DeleteVersion, Version: 1}
 	for name, history := range map[string]*History{
-		"concurrent writes in any order":         sequence(plain, put(1).during(1, 4), put(2).during(2, 3), get(1)),
-		"failed write has no effect":             sequence(plain, put(1), put(2).is(Failed), get(1), put(3).when(1)),
-		"failed write takes effect late":         sequence(plain, put(1), put(2).is(TimedOut), get(1), get(2)),
-		"failed write explains a 412":            sequence(plain, put(1).is(Failed), put(2).when(IfAbsent).is(Refused)),
-		"failed read":                            sequence(plain, put(1), get(0).is(Failed)),
-		"503 at the end without any write":       sequence(plain, put(1).is(Failed), get(0).is(Failed).final()),
-		"If-None-Match after a delete marker":    sequence(versioned, put(1), Op{Verb: Delete}, put(2).when(IfAbsent), get(1).of(1)),
-		"version delete uncovers a marker":       sequence(versioned, put(1), Op{Verb: Delete}, put(2), Op{Verb: DeleteVersion, Version: 2}, notFound),
-		"delete after the hold is released":      sequence(versioned, put(1), hold, deleteFirst.is(Refused), Op{Verb: SetHold, Version: 1}, deleteFirst),
-		"stale cache in a partition":             partitioned(sequence(cached, put(1), put(2), get(1)), 1, 15, 25),
-		"writer fails before it has announced":   partitioned(sequence(cached, put(1), put(2).during(19, 21), get(1).during(25, 26).on(2)), 1, 20, 22),
-		"third node fails during the write":      partitioned(sequence(cached, put(1), put(2).during(19, 21), get(1).during(25, 26).on(2)), 3, 20, 22),
-		"caches differ during a write":           sequence(cached, put(1), put(2).during(15, 50), get(2), get(1)),
-		"interrupted deletion disables the user": sequence(account, put(1), cutShort, attach, tag(disabled).final()),
-		"user is disabled during its deletion":   sequence(account, put(1), Op{Verb: Delete}.during(15, 35), tag(disabled)),
-		"503 of a key that was being committed":  withOutage(sequence(plain, put(1).is(Failed).during(14, 15), get(0).is(Failed)), 0),
-		"timeout of a key that may be locked":    withOutage(sequence(plain, put(1), get(0).is(TimedOut)), 0),
+		"concurrent writes in any order":           sequence(plain, put(1).during(1, 4), put(2).during(2, 3), get(1)),
+		"failed write has no effect":               sequence(plain, put(1), put(2).is(Failed), get(1), put(3).when(1)),
+		"failed write takes effect late":           sequence(plain, put(1), put(2).is(TimedOut), get(1), get(2)),
+		"failed write explains a 412":              sequence(plain, put(1).is(Failed), put(2).when(IfAbsent).is(Refused)),
+		"failed read":                              sequence(plain, put(1), get(0).is(Failed)),
+		"503 at the end without any write":         sequence(plain, put(1).is(Failed), get(0).is(Failed).final()),
+		"If-None-Match after a delete marker":      sequence(versioned, put(1), Op{Verb: Delete}, put(2).when(IfAbsent), get(1).of(1)),
+		"version delete uncovers a marker":         sequence(versioned, put(1), Op{Verb: Delete}, put(2), Op{Verb: DeleteVersion, Version: 2}, notFound),
+		"delete after the hold is released":        sequence(versioned, put(1), hold, deleteFirst.is(Refused), Op{Verb: SetHold, Version: 1}, deleteFirst),
+		"stale cache in a partition":               partitioned(sequence(cached, put(1), put(2), get(1)), 1, 15, 25),
+		"writer fails before it has announced":     partitioned(sequence(cached, put(1), put(2).during(19, 21), get(1).during(25, 26).on(2)), 1, 20, 22),
+		"third node fails during the write":        partitioned(sequence(cached, put(1), put(2).during(19, 21), get(1).during(25, 26).on(2)), 3, 20, 22),
+		"third node returns beside an empty drive": besideEmptyDrive(partitioned(sequence(cached, put(1), put(2), get(1).during(25, 26).on(2)), 3, 15, 22)),
+		"failed write is listed with low parity":   withLowParity(sequence(plain, put(1), put(2).is(Failed), listed(2), get(1))),
+		"caches differ during a write":             sequence(cached, put(1), put(2).during(15, 50), get(2), get(1)),
+		"interrupted deletion disables the user":   sequence(account, put(1), cutShort, attach, tag(disabled).final()),
+		"user is disabled during its deletion":     sequence(account, put(1), Op{Verb: Delete}.during(15, 35), tag(disabled)),
+		"503 of a key that was being committed":    withOutage(sequence(plain, put(1).is(Failed).during(14, 15), get(0).is(Failed)), 0),
+		"timeout of a key that may be locked":      withOutage(sequence(plain, put(1), get(0).is(TimedOut)), 0),
 	} {
 		t.Run(name, func(t *testing.T) {
 			if found := checkHistory(history); len(found) != 0 {

@@ -113,6 +113,8 @@ type History struct {
 	Outages    []Outage
 	Requests   map[string]int // counts by request type; a LIST counts once, although it reads many keys
 	violations []Violation
+	// A listing needs half of the drives. If a GET needs more, a listing can show a failed write.
+	ListsFailedWrites bool
 }
 
 func (h *History) count(name string) {

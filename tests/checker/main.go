@@ -72,7 +72,8 @@ func main() {
 	must(err)
 	logf("seed %d, layout %+v, TLS %t, encryption %t, in %s", o.seed, o.layout, o.tls, o.encrypt, directory)
 
-	history := &History{}
+	setSize := o.layout.nodes * o.layout.drives
+	history := &History{ListsFailedWrites: setSize-o.layout.parity > (setSize+1)/2}
 	cluster := newCluster(o, directory, history)
 	load := newLoad(o, cluster, history)
 	nemesis := newNemesis(o, cluster, load, history)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Regression tests of our MinIO patches: an interrupted change of a user or a server setting is not left half applied."""
+"""Regression tests of our MinIO patches: changes of users, groups, policies and server settings are neither half applied nor lost."""
 
 from __future__ import annotations
 
@@ -15,9 +15,10 @@ from collections.abc import Iterator
 
 import pytest
 from conftest import eventually
+from drives import missed
 from integrity import fixed_by
 from minio.crypto import decrypt, encrypt
-from nodes import ROOT_USER, Nodes, SetupError, must, until
+from nodes import ROOT_USER, Nodes, SetupError, must, receive, until
 from urllib3 import HTTPResponse
 
 ADMIN, CONFIG = "/minio/admin/v3", "/.minio.sys/config"
@@ -39,6 +40,11 @@ def add_user(nodes: Nodes, name: str) -> None:
     body = sealed(json.dumps({"secretKey": SECRET, "status": "enabled"}))
     must(nodes.request(1, "PUT", f"{ADMIN}/add-user", {"accessKey": name}, body=body))
     attach(nodes, "readwrite", name)
+
+
+def add_member(nodes: Nodes, group: str, user: str) -> None:
+    body = json.dumps({"group": group, "members": [user]}).encode()
+    must(nodes.request(1, "PUT", f"{ADMIN}/update-group-members", body=body))
 
 
 def add_access_key(nodes: Nodes, user: str) -> str:
@@ -128,8 +134,7 @@ def test_node_that_dies_while_it_deletes_a_user_does_not_give_the_user_more_perm
     add_user(nodes, user)
     # MinIO removes the user from its groups in alphabetical order. The other groups leave time to kill the node.
     for group in ["denied", *(f"other-{number}" for number in range(50))]:
-        body = json.dumps({"group": group, "members": [user]}).encode()
-        must(nodes.request(1, "PUT", f"{ADMIN}/update-group-members", body=body))
+        add_member(nodes, group, user)
     deny = {"Effect": "Deny", "Action": "s3:GetObject", "Resource": f"arn:aws:s3:::{secret[1:]}"}
     body = json.dumps({"Version": "2012-10-17", "Statement": [deny]}).encode()
     must(nodes.request(1, "PUT", f"{ADMIN}/add-canned-policy", {"name": "deny"}, body=body))
@@ -178,3 +183,71 @@ def test_deletion_of_a_user_fails_if_its_policies_or_access_keys_stay_on_the_dri
     must(nodes.delete(1, f"{ADMIN}/remove-user", accessKey="leaver"))
     assert states(nodes, "leaver") == {"deleted"}
     assert [folder for folder in folders if folder.exists()] == []
+
+
+def undone_unnoticed(nodes: Nodes, path: str) -> contextlib.AbstractContextManager[None]:
+    """Undo the block's changes on the drives only. To the nodes, this looks like a change whose notification they missed."""
+    return missed(nodes, f"{CONFIG}/iam/{path}", *nodes.all)
+
+
+@pytest.mark.parametrize(
+    ("call", "query"),
+    [
+        ("set-user-status", {"status": "enabled"}),
+        ("set-user-or-group-policy", {"isGroup": "false", "policyName": "readonly"}),
+    ],
+    ids=["enable", "attach"],
+)
+@fixed_by("settings-lock")
+def test_node_that_missed_the_deletion_of_a_user_writes_nothing_for_that_user(
+    nodes: Nodes, call: str, query: dict[str, str]
+) -> None:
+    user = f"gone-{call}"
+    files = f"users/{user}", f"policydb/users/{user}.json"
+    with undone_unnoticed(nodes, files[0]), undone_unnoticed(nodes, files[1]):
+        add_user(nodes, user)
+    query = {"accessKey": user, "userOrGroup": user, **query}
+    assert nodes.request(2, "PUT", f"{ADMIN}/{call}", query).status == 404
+    assert [name for name in files if nodes.file(2, f"{CONFIG}/iam/{name}").exists()] == []
+
+
+@fixed_by("settings-lock")
+def test_node_that_missed_the_removal_of_a_member_does_not_add_it_again(nodes: Nodes) -> None:
+    for user in ("first", "removed", "last"):
+        add_user(nodes, user)
+    add_member(nodes, "team", "first")
+    with undone_unnoticed(nodes, "groups/team"):
+        add_member(nodes, "team", "removed")
+    add_member(nodes, "team", "last")
+    found = json.loads(must(nodes.get(2, f"{ADMIN}/group", group="team")).body)
+    assert sorted(found["members"]) == ["first", "last"]
+
+
+@fixed_by("settings-lock")
+def test_node_that_missed_the_detachment_of_a_policy_does_not_attach_it_again(nodes: Nodes) -> None:
+    add_user(nodes, "demoted")
+    attach(nodes, "readonly", "demoted")
+    with undone_unnoticed(nodes, "policydb/users/demoted.json"):
+        attach(nodes, "consoleAdmin", "demoted")
+    nodes.mc(2, "admin", "policy", "attach", "s3", "writeonly", "--user", "demoted")
+    assert states(nodes, "demoted") == {"enabled readonly,writeonly"}
+
+
+@pytest.mark.nightly
+@fixed_by("settings-lock")
+def test_nodes_agree_with_the_drives_after_a_policy_is_written_and_deleted_at_once(
+    nodes: Nodes,
+) -> None:
+    allow = {"Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::unused/*"}
+    body = json.dumps({"Version": "2012-10-17", "Statement": [allow]}).encode()
+    for name in (f"contested-{number}" for number in range(5 * ROUNDS)):
+        must(nodes.request(1, "PUT", f"{ADMIN}/add-canned-policy", {"name": name}, body=body))
+        changes = [
+            nodes.send(1, "DELETE", f"{ADMIN}/remove-canned-policy", {"name": name}),
+            nodes.send(2, "PUT", f"{ADMIN}/add-canned-policy", {"name": name}, body=body),
+        ]
+        for change in changes:
+            must(receive(change))
+        stored = nodes.file(1, f"{CONFIG}/iam/policies/{name}/policy.json").exists()
+        seen = {nodes.get(n, f"{ADMIN}/info-canned-policy", name=name).status for n in nodes.all}
+        assert seen == {200 if stored else 404}

@@ -6,13 +6,14 @@
 from __future__ import annotations
 
 import os
+import resource
 import shutil
 import time
 from collections.abc import Iterable
 
 import pytest
 from conftest import eventually
-from drives import differing, missed
+from drives import data_directories, differing, missed
 from integrity import fixed_by, unpatched
 from nodes import Nodes, SetupError, must, until
 
@@ -231,3 +232,53 @@ def test_objects_that_an_unpatched_server_healed_incorrectly_are_still_readable(
     if heal:
         nodes.heal(bucket)
     assert unreadable_without_node_1(nodes, held) == {}
+
+
+@fixed_by("shard-write-errors", own=True)
+def test_heal_does_not_commit_an_object_if_the_end_of_a_part_cannot_be_written(
+    nodes: Nodes,
+) -> None:
+    key, parts = f"{nodes.bucket()}/key", [os.urandom(5 << 20), b"last part"]
+    with missed(nodes, key, 3):
+        upload = nodes.begin_upload(1, key)
+        etags = [
+            must(nodes.upload_part(1, key, upload, number, part)).etag
+            for number, part in enumerate(parts, 1)
+        ]
+        must(nodes.complete_upload(1, key, upload, *etags))
+    shard = data_directories(nodes.file(1, key))[0] / "part.1"
+
+    # The file size limit stands in for a drive that fails or fills up at the end of the shard.
+    server, unlimited = nodes.processes[3].pid, resource.RLIM_INFINITY
+    resource.prlimit(server, resource.RLIMIT_FSIZE, (shard.stat().st_size - 1, unlimited))
+    nodes.heal()
+    assert not nodes.file(3, f"{key}/xl.meta").exists()
+
+    resource.prlimit(server, resource.RLIMIT_FSIZE, (unlimited, unlimited))
+    nodes.heal()
+    nodes.stop(1)
+    assert nodes.get(2, key).body == b"".join(parts)
+
+
+@pytest.mark.nightly
+@fixed_by("shard-write-errors", own=True)
+def test_heal_logs_the_object_that_it_deletes_for_lack_of_parts(nodes: Nodes) -> None:
+    key = f"{nodes.bucket()}/key"
+    must(nodes.put(1, key, os.urandom(1 << 20)))
+    for node in (2, 3):
+        shutil.rmtree(data_directories(nodes.file(node, key))[0])
+    nodes.heal()
+    assert f"{key[1:]} is lost and will be deleted" in "".join(map(nodes.log, nodes.all))
+
+
+@pytest.mark.nightly
+@fixed_by("repair-journal", count=4, environment={"MINIO_STORAGE_CLASS_STANDARD": "EC:1"})
+def test_remains_of_a_failed_part_do_not_make_its_upload_unreadable(nodes: Nodes) -> None:
+    key = f"{nodes.bucket()}/key"
+    upload = nodes.begin_upload(1, key)
+    # The undo of a failed part leaves its empty directory on the drives that took it.
+    for node in (1, 2):
+        (metadata,) = nodes.file(node, "/.minio.sys/multipart").glob("*/*/xl.meta")
+        data_directories(metadata.parent)[0].mkdir()
+    listing = nodes.get(1, key, uploadId=upload)
+    assert (listing.status, listing.all("PartNumber")) == (200, [])

@@ -614,3 +614,13 @@ integrity_faults:
     title: "An interrupted deletion leaves a user active with only some of its policies"
     fixed_in: []
     covered_by: []
+  - id: DATA-31
+    severity: high
+    title: "A write error at the end of a shard is ignored, so a heal can omit a part"
+    fixed_in: []
+    covered_by: []
+  - id: DATA-32
+    severity: medium
+    title: "A node that has missed a change of a user or group undoes it"
+    fixed_in: []
+    covered_by: []
