@@ -35,6 +35,13 @@ func (op Op) during(from, to time.Duration) Op {
 	return op
 }
 
+// noSuchUser records the response that MinIO gives if it does not find the user.
+func (op Op) noSuchUser() Op {
+	op.Outcome = Invalid
+	op.expectAbsent(response{status: 404, body: []byte(`{"Code":"XMinioAdminNoSuchUser"}`)}, "XMinioAdminNoSuchUser")
+	return op
+}
+
 // sequence builds a history in which operation i runs on node 1 for one second, from second
 // 10*(i+1). An operation may set its own node or times.
 func sequence(semantics Semantics, ops ...Op) *History {
@@ -111,6 +118,8 @@ func TestBadHistoryViolatesItsRule(t *testing.T) {
 		"user is lost in a partition":            {partitioned(sequence(cached, put(1), notFound.final()), 1, 5, 35), lostWrite},
 		"interrupted deletion drops the policy":  {sequence(account, put(1), attach, cutShort, tag(0).final()), lostWrite},
 		"user is disabled without a deletion":    {sequence(account, put(1), tag(disabled)), wrongRead},
+		"enabled user cannot get a policy":       {sequence(account, put(1), attach.noSuchUser()), wrongRead},
+		"disabled user cannot be deleted":        {sequence(account, put(1), cutShort, Op{Verb: Delete}.noSuchUser(), tag(disabled).final()), lostWrite},
 		"deleted user is only disabled":          {sequence(account, put(1), Op{Verb: Delete}, tag(disabled)), wrongRead},
 		"stale cache while a third node is away": {partitioned(sequence(cached, put(1), put(2), get(1).during(25, 26).on(2)), 3, 15, 22), wrongRead},
 		"failed write is listed":                 {sequence(plain, put(1), put(2).is(Failed), listed(2), get(1)), wrongRead},
@@ -146,6 +155,7 @@ func TestGoodHistoryPasses(t *testing.T) {
 		"failed write is listed with low parity":   withLowParity(sequence(plain, put(1), put(2).is(Failed), listed(2), get(1))),
 		"caches differ during a write":             sequence(cached, put(1), put(2).during(15, 50), get(2), get(1)),
 		"interrupted deletion disables the user":   sequence(account, put(1), cutShort, attach, tag(disabled).final()),
+		"disabled user cannot get a policy":        sequence(account, put(1), cutShort, attach.noSuchUser(), tag(disabled).final()),
 		"user is disabled during its deletion":     sequence(account, put(1), Op{Verb: Delete}.during(15, 35), tag(disabled)),
 		"503 of a key that was being committed":    withOutage(sequence(plain, put(1).is(Failed).during(14, 15), get(0).is(Failed)), 0),
 		"timeout of a key that may be locked":      withOutage(sequence(plain, put(1), get(0).is(TimedOut)), 0),

@@ -13,7 +13,7 @@ import (
 var verbNames = [...]string{
 	Put: "PUT", Delete: "DELETE", DeleteVersion: "DELETE version", SetTag: "set tag", SetHold: "set legal hold",
 	SetRetention: "set retention", Get: "GET", List: "LIST", ListVersions: "LIST versions", GetTag: "get tag",
-	GetHold: "get legal hold", GetRetention: "get retention", Upload: "multipart upload",
+	GetHold: "get legal hold", GetRetention: "get retention", GetEnabled: "get enabled user", Upload: "multipart upload",
 }
 
 // name returns the type of the request. The summary of a run counts requests by this name.

@@ -31,7 +31,8 @@ const (
 	GetTag
 	GetHold
 	GetRetention
-	Upload // a step of a multipart upload before its completion; recorded only if it fails
+	GetEnabled // whether a user exists and is enabled; never sent as a request
+	Upload     // a step of a multipart upload before its completion; recorded only if it fails
 )
 
 type Outcome int

@@ -65,7 +65,11 @@ func (user) perform(l *load, k *key, n *node, op Op) {
 func (op *Op) expectAbsent(answer response, code string) {
 	op.expect(answer, Missing, code)
 	if op.Outcome == Missing && op.writes() {
-		op.Verb, op.Value, op.Detail = Get, 0, "in answer to "+op.request()
+		read := Get
+		if op.Verb == SetTag {
+			read = GetEnabled // MinIO also gives this response if the user is disabled.
+		}
+		op.Verb, op.Value, op.Detail = read, 0, "in answer to "+op.request()
 	}
 }
 

@@ -116,6 +116,9 @@ func (s state) explains(op Op) bool {
 		return op.Value == s.current() && slices.Equal(op.Versions, values)
 	}
 	index := s.find(op.Version)
+	if op.Verb == GetEnabled && index >= 0 && s[index].tag == disabled {
+		index = -1
+	}
 	if index < 0 || op.Outcome == Missing {
 		return index < 0 && op.Outcome == Missing
 	}
