@@ -8,11 +8,10 @@ import subprocess
 import threading
 import time
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from botocore.exceptions import BotoCoreError, ClientError
-from conftest import BALANCER, LAB, MONITOR, NODES, secret, settled, ssh
+from conftest import BALANCER, LAB, MONITOR, NODES, node_url, secret, settled, ssh
 from monitoring import load, prometheus, receiver  # noqa: F401 fixtures
 
 DRIVE = "/mnt/minio/drive1"
@@ -325,24 +324,42 @@ def test_5xx_responses_are_counted_and_raise_alerts(prometheus, receiver, cluste
     receiver.wait_for(expected, "resolved", 90)
 
 
-def test_wiped_drive_raises_the_healing_alert_until_it_is_healed(prometheus, receiver, s3, bucket):
-    with ThreadPoolExecutor(8) as pool:
-        list(
-            pool.map(
-                lambda number: s3.put_object(
-                    Bucket=bucket, Key=f"{number % 40}/{number}", Body=bytes(200_000)
-                ),
-                range(1500),
-            )
-        )
-    mc("admin", "config", "set", "oracle1", "heal", "drive_workers=1")
+@contextlib.contextmanager
+def slow_healing(cluster, bucket: str, node: str) -> Iterator[None]:
+    """Limit the node's healing to one object per second, whatever the speed of its drive.
+
+    MinIO pauses after each object only while the node serves `max_io` requests, so a slow upload stays open.
+    """
+    url = cluster.boto3(node_url(node)).generate_presigned_url(
+        "put_object", {"Bucket": bucket, "Key": "slow-upload"}
+    )
+    upload = ("curl", "-sk", "--limit-rate", "20k", "-T", "/usr/bin/prometheus", url)
+    mc("admin", "config", "set", "oracle1", "heal", "drive_workers=1", "max_io=1", "max_sleep=1s")
     try:
+        done = ssh(MONITOR, "systemd-run", "--collect", "--unit", "slow-upload", *upload)
+        assert done.returncode == 0, done.stderr
+        yield
+    finally:
+        ssh(MONITOR, "systemctl", "stop", "slow-upload")
+        mc("admin", "config", "reset", "oracle1", "heal")
+
+
+def test_wiped_drive_raises_the_healing_alert_until_it_is_healed(
+    prometheus, receiver, cluster, s3, bucket
+):
+    for number in range(300):
+        s3.put_object(Bucket=bucket, Key=f"{number % 40}/{number}", Body=bytes(200_000))
+    with slow_healing(cluster, bucket, "minio3"):
         ssh("minio3", "find", DRIVE, "-mindepth", "1", "-delete")
         took = prometheus.wait_for({"MinioDriveHealing"}, 150, FAILING)
         receiver.wait_for({"MinioDriveHealing"}, "firing")
         print(f"drive healing: {took:.0f} s")
-    finally:
-        mc("admin", "config", "reset", "oracle1", "heal")
+        # The load balancer sends each scrape to another node. All nodes must report the healing drive: a single sample
+        # of 0 would restart the hours that MinioHealBacklog waits.
+        time.sleep(30)
+        lowest = "min_over_time(minio_cluster_health_erasure_set_healing_drives[20s])"
+        (series,) = prometheus.ask("query", query=lowest)["result"]
+        assert series["value"][1] == "1"
     receiver.wait_for({"MinioDriveHealing"}, "resolved", 240)
 
 
