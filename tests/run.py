@@ -58,13 +58,13 @@ SUITES: dict[str, list[list[str]]] = {
         "sphinx-build --quiet --fail-on-warning --jobs auto --conf-dir docs . build/site".split()
     ],
     "sanity": [["python", "tests/sanity/run.py"]],
-    # A faster selection of ansible-test's sanity tests. It omits `import` and `pylint`, which are slow, and `changelog` and
-    # `yamllint`, which the suite `lint` largely covers.
+    # A faster selection of ansible-test's sanity tests. It omits `import`, which is slow, and `changelog` and `yamllint`,
+    # which the suite `lint` largely covers.
     "sanity-short": [
         [
             "python",
             "tests/sanity/run.py",
-            *(f"--skip-test={test}" for test in ("import", "pylint", "changelog", "yamllint")),
+            *(f"--skip-test={test}" for test in ("import", "changelog", "yamllint")),
         ]
     ],
     # The unit suite also fails if coverage is below the limit in .config/coverage.ini. `make test` does not measure coverage.

@@ -90,9 +90,8 @@ def _excess(text: str) -> str | None:
     # is the stack of unfinished lists and dicts, each with its anchor and the totals so far.
     anchors: dict[str, tuple[int, int]] = {}
     opened: list[tuple[str | None, int, int]] = []
-    scalar = yaml.ScalarEvent
     for event in iter(Loader(text).get_event, None):
-        if type(event) is scalar:
+        if isinstance(event, yaml.ScalarEvent):
             values += 1
             size += len(event.value)
             if event.anchor:

@@ -42,8 +42,9 @@ def _sets(release: str) -> dict[str, list[str]]:
 def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> list[Path]:
     """Return the chosen MinIO patch files, plus all the patches that they depend on."""
     found = list(dict.fromkeys(chosen))
-    # Patches appended to `found` are visited too, which resolves transitive dependencies.
-    for path in found:
+    unread = list(found)
+    while unread:
+        path = unread.pop(0)
         for name in corrections.read(path).needs:
             if any(other.stem == name for other in found):
                 continue
@@ -54,6 +55,7 @@ def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> list[Path]:
                     "minio_release_corrections"
                 )
             found.append(own[name])
+            unread.append(own[name])
     return found
 
 

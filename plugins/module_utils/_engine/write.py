@@ -143,6 +143,7 @@ def verify(
     """
     expected, unlocked, alone = planned, wanted.resource.unlocked, True
     shown: Plan | None = None
+    overwritten: list[NotKept] = []
     for tried in range(TRIES if unlocked else 2):
         if tried:
             source = client
@@ -154,7 +155,8 @@ def verify(
         try:
             shown = wait_until_shown(source, client, wanted, observed, expected)
         except NotKept as problem:
-            shown, alone, lost = None, False, problem
+            shown, alone = None, False
+            overwritten.append(problem)
             continue
         unchanged = unmarked(shown.after) == unmarked(expected.after)
         if not unlocked or (unchanged and alone):
@@ -167,6 +169,7 @@ def verify(
         # if a retry did not send the secret again.
         after = {**shown.after, **_secret_mark(wanted, planned)}
         return Plan(planned.before, after, planned.send_secret or shown.send_secret)
+    lost = overwritten[-1]
     if unlocked:
         lost.reason += (
             ". If several hosts write to this object at the same time, set throttle: 1 on the "

@@ -331,7 +331,8 @@ class Healer:
 
     def _say(self, text: str) -> None:
         if text != self._said:
-            print(text, flush=True)
+            sys.stdout.write(f"{text}\n")
+            sys.stdout.flush()
         self._said = text
 
 

@@ -403,7 +403,7 @@ def _apply_patches(
     if listed.returncode != 0:
         raise _failure(f"go list {' '.join(wanted)}", listed.stderr, environment, cache)
     for line in listed.stdout.splitlines():
-        module, _, version = line.partition(" ")
+        module, _space, version = line.partition(" ")
         if version != wanted[module]:
             raise ReleaseError(
                 f"the patches are for {module} {wanted[module]}, but the build would use "

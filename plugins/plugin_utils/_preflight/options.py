@@ -68,6 +68,20 @@ class Rule(NamedTuple):
     fix: str
 
 
+def _is(kind: str, value: Any) -> bool:
+    text = str(value).strip()
+    if kind == "bool":
+        # Reject a true value with surrounding spaces, such as " true ": Ansible's `bool` filter
+        # would read it as false.
+        return text.lower() in TRUTHS and (text == str(value) or not boolean(text, strict=False))
+    if kind in ("int", "float"):
+        pattern = r"[+-]?[0-9]+" if kind == "int" else r"[+-]?[0-9]+(\.[0-9]*)?"
+        return not isinstance(value, (bool, list, dict)) and bool(re.fullmatch(pattern, text))
+    if kind in ("str", "path"):
+        return not isinstance(value, (list, dict))
+    return {"list": isinstance(value, list), "dict": isinstance(value, dict)}.get(kind, True)
+
+
 def between(names: str, low: float, high: float | None = None) -> Rule:
     words = f"a number from {low} to {high}" if high is not None else f"{low} or more"
     return Rule(
@@ -557,20 +571,6 @@ def _check_value(place: str, value: Any, option: Data, problems: list[str]) -> b
                     f"{says[0].lower() + says[1:] if isinstance(says, str) else 'add it'}"
                 )
     return len(problems) > before
-
-
-def _is(kind: str, value: Any) -> bool:
-    text = str(value).strip()
-    if kind == "bool":
-        # Reject a true value with surrounding spaces, such as " true ": Ansible's `bool` filter
-        # would read it as false.
-        return text.lower() in TRUTHS and (text == str(value) or not boolean(text, strict=False))
-    if kind in ("int", "float"):
-        pattern = r"[+-]?[0-9]+" if kind == "int" else r"[+-]?[0-9]+(\.[0-9]*)?"
-        return not isinstance(value, (bool, list, dict)) and bool(re.fullmatch(pattern, text))
-    if kind in ("str", "path"):
-        return not isinstance(value, (list, dict))
-    return {"list": isinstance(value, list), "dict": isinstance(value, dict)}.get(kind, True)
 
 
 def _example(option: Data) -> str:
