@@ -295,7 +295,8 @@ with tempfile.NamedTemporaryFile("w", suffix=".conf") as file, tempfile.Temporar
     pathlib.Path(drained).chmod(0o755)
     for node in sys.argv[2:]:
         pathlib.Path(drained, node).touch()
-    file.write(text.replace("/etc/nginx/minio_lb_drained", drained))
+    # Ignore the real marks of drained and rejoining nodes, which an earlier test can leave.
+    file.write(re.sub("/etc/nginx/minio_lb_drained|/run/nginx_minio_returning", drained, text))
     file.flush()
     subprocess.run(["nginx", "-c", file.name], check=True)
     try:
