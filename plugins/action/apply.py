@@ -23,8 +23,8 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as de
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged, read
 from ansible_collections.oracle1.minio.plugins.plugin_utils._progress import Watched
 
-# The manifest sections that list accounts: section -> (the option with the account's name, the
-# prefix that the lookup oracle1.minio.secret expects before that name, as in "user:ocr").
+# Manifest section -> (the option that names an account, the prefix of its secret's name).
+# For example, the secret key of the user "ocr" is derived under the name "user:ocr".
 ACCOUNTS = {"users": ("name", "user"), "service_accounts": ("access_key", "service_account")}
 
 

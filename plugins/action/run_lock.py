@@ -115,7 +115,7 @@ class ActionModule(ActionBase):
         return {**result, "held": True, "waited": answer["waited"]}
 
     def _call(self, lock: list[str], text: str) -> dict[str, Any]:
-        """Take or renew the run lock on the host for the owner `text`, or release it if empty."""
+        """Take or renew the run lock. `text` names its owner; an empty `text` releases it."""
         return self._low_level_execute_command(shlex.join(["sh", "-c", SCRIPT, "sh", *lock, text]))
 
     def _take(self, lock: list[str], text: str, timeout: int) -> dict[str, Any]:

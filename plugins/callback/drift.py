@@ -78,8 +78,7 @@ class CallbackModule(CallbackBase):
 
     def v2_playbook_on_start(self, playbook: Any) -> None:
         self._playbook = Path(playbook._file_name).name
-        # Turn the callback off for every playbook but drift.yml, since ansible.cfg always enables
-        # it.
+        # ansible.cfg enables this callback for all playbooks, but only drift.yml needs it.
         self.disabled = self._playbook != "drift.yml"
 
     def v2_runner_on_ok(self, result: Any) -> None:

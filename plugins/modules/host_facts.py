@@ -459,8 +459,8 @@ def main() -> None:
             system.ssh_client() if module.params["admin_networks"] else "",
             module.params["admin_networks"],
         ),
-        # The addresses that neither accept nor refuse a TCP connection attempt. The 5 s timeout
-        # leaves time for a lost SYN packet to be resent twice, after 1 s and 3 s.
+        # The addresses to which a TCP connection times out. The 5 s timeout leaves time for a lost
+        # SYN packet to be resent twice, after 1 s and 3 s.
         "silent": system.silent(module.params["reached"], 5),
         "shared_address": vip.holder(module.params["shared_address"], 1)
         if module.params["shared_address"]

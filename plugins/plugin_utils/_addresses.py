@@ -68,7 +68,7 @@ def host_addresses(
 def vpn_hosts(
     hosts: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]], secrets: Iterable[str]
 ) -> list[dict[str, str]]:
-    """List each host's name, addresses and key secret, to build the WireGuard configuration.
+    """List each host's name, addresses, and the secret from which its WireGuard key is derived.
 
     An endpoint must be an IP address, because node names resolve to VPN addresses. Raises
     ValueError if a host's IP address is unknown.

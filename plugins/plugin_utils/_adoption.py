@@ -225,7 +225,7 @@ def _check_cluster(found: Mapping[str, Sequence[Server]], servers: Sequence[Serv
         if drive["format_error"]
     ]
     problems += [
-        f"{server['machine']}: the data of the MinIO server with process {server['pid']} was not "
+        f"{server['machine']}: the data of the MinIO server (PID {server['pid']}) was not "
         f"found ({' '.join(server['volumes']) or 'it has no volumes'}); write the inventory for "
         "this cluster manually"
         for server in servers

@@ -122,8 +122,8 @@ def recipient(
 ) -> KeyPair:
     """The key pair that encrypts and decrypts backups.
 
-    `former`: the certificate, key and passphrase from release 0.1.0, which remain generation 1. The
-    key may be missing because it is stored offline.
+    `former`: the certificate, key and passphrase that version 0.1.0 of this collection stored. They
+    count as generation 1. The key is empty if the operator keeps it offline.
     """
     own = key_pair(master, cluster, "backup", f"{cluster} MinIO backups", generation)
     certificate, key, passphrase = former
@@ -153,9 +153,9 @@ def _plain(private: Any) -> str:
 
 @dataclass(frozen=True)
 class Host:
-    """The state of one host in a CA rotation: which CA versions it trusts, and which signed it.
+    """The CA versions that a host trusts, and the version that signed the host's certificate.
 
-    `foreign`: the names of the other CAs that it trusts.
+    `foreign`: the names of trusted CAs that do not belong to this cluster.
     """
 
     trusted: frozenset[int]

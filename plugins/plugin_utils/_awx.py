@@ -221,8 +221,8 @@ def _check_other_cluster(
     path, url = found["sources"][0]["source_path"], found["projects"][0]["scm_url"]
     old, new = PurePosixPath(path), PurePosixPath(given["inventory"])
     same_path = old in (new, new.parent) or old.parent == new
-    # Decide whether AWX's project is this Git repository. It is if the URL is equal, or, after a
-    # change of URL, if a host in AWX has the same ansible_host as in this inventory.
+    # AWX's project counts as this Git repository if the URLs match. Because a URL can change, it
+    # also counts if any host has the same ansible_host in AWX and in this inventory.
     same_repository = url == given["project_url"] or any(
         (yaml.safe_load(str(host["variables"])) or {}).get("ansible_host", "")
         == given["hosts"][host["name"]]

@@ -18,8 +18,8 @@ from ._manifest import merged, read
 
 # Name of the mc alias and of the rclone remote.
 ALIAS = "minio"
-# The first line of the generated shell file `env`. By this line, a later run of credentials.yml
-# recognizes that it wrote the folder and can overwrite it.
+# The first line of the generated shell file `env`. It marks the folder as written by
+# credentials.yml, so that a later run may overwrite it.
 MARK = "# Written by credentials.yml of oracle1.minio."
 _ENDPOINT = re.compile(r"https?://(?:[A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(?::\d{1,5})?/?")
 # Matches characters that a value in an INI file, such as an AWS profile, must not contain. INI has

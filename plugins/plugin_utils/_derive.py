@@ -71,7 +71,7 @@ class Secrets:
             )
         if not isinstance(master, str):
             raise ValueError(
-                f"{MASTER} is a number to YAML, not a string, so YAML may change its digits; put "
+                f"{MASTER} is not a string, and YAML may change the digits of a number; put "
                 "it in quotes"
             )
         self.master, self.cluster, self.generations = master, str(cluster), generations or {}

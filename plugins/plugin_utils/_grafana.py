@@ -22,7 +22,7 @@ def state(install: bool, binary: Data, repository: Data, check_mode: bool) -> di
 
     download: the package repository is reachable.
     available: Grafana is installed, can be installed, or is managed by the operator.
-    present: Grafana exists after the install step. In check mode a missing one stays missing.
+    present: Grafana exists after the install step. Check mode installs nothing.
     """
     missing = install and not binary.get("stat", {}).get("exists")
     download = repository.get("status") == 200

@@ -69,7 +69,7 @@ def firewall(
     server_networks: Sequence[str],
     admin_networks: Sequence[str],
 ) -> dict[str, Any]:
-    """Build the nftables rules that allow cluster hosts and trusted networks to restricted ports.
+    """Build nftables rules that open the restricted ports to cluster hosts and trusted networks.
 
     `addresses`: the source addresses of each host. `ports`: the result of `services`.
 

@@ -40,11 +40,12 @@ def layout(
 def groups(servers: Sequence[str]) -> list[list[str]]:
     """List every set of nodes that a rolling restart might drain at the same time.
 
-    These are single nodes, pairs of neighbours, and prefixes and suffixes of the node list.
-
-    Prefixes: a node with new settings waits until half of the others have them too, so up to half
-    of the nodes plus one are drained at once. Suffixes: when the list of pools changes, the first
-    half switches first. The other nodes are drained, and resume one per step.
+    The sets are:
+    - Each node, and each pair of neighbours.
+    - The first N nodes, up to half of the nodes plus one. A node with new settings stays drained
+      until half of the other nodes have them too.
+    - The last N nodes. When a pool is added or removed, the first half of the nodes restarts first.
+      The rest are then drained, and return to service one per step.
 
     The number of sets grows linearly with the number of nodes.
     """
@@ -81,7 +82,7 @@ def node_status(
 
     up: the nodes that are not down, or all nodes if all are down. A node that is down does not
     count, because it can only rejoin with the release of the others.
-    unchecked: the nodes in `up` that preflight has not read, as with --limit.
+    unchecked: the nodes in `up` without preflight facts, for example because of --limit.
     """
     up = [node for node in nodes if node not in down] or list(nodes)
     return {

@@ -46,8 +46,8 @@ def same_mount(tables: Iterable[Result], path: str) -> bool:
 def unpatched_nodes(hosts: Sequence[str], hostvars: HostVars) -> list[str]:
     """The reachable nodes if all of them run MinIO without our patches, else an empty list.
 
-    Only the patched server tracks pending repairs itself, which redundancy_info reports as the
-    source `server`.
+    A node is patched if redundancy_info returns `source: server`, which means that MinIO itself
+    tracks its pending repairs.
     """
     results = {host: hostvars[host].get("__minio_report_redundancy", {}) for host in hosts}
     sources = {

@@ -170,7 +170,7 @@ def _renamed(seen: Mapping[str, Facts], members: Collection[str]) -> dict[str, s
 def _surplus(
     seen: Mapping[str, Facts], members: Mapping[str, Facts], ignored: Collection[str]
 ) -> dict[str, dict[str, Any]]:
-    """Find the services, such as nginx, that a host still runs but the inventory has taken away.
+    """Find the services, such as nginx, that a host runs but should not, given the inventory.
 
     A reachable host reports its own components. For other hosts, the newest member list stored on a
     node is used.
@@ -202,7 +202,7 @@ def _surplus(
 def _spare_nodes(
     surplus: Mapping[str, Facts], listed: Collection[str]
 ) -> tuple[dict[str, Facts], dict[str, Facts]]:
-    """Split the services that the inventory has taken from hosts into (uninstall now, keep).
+    """Split the services that hosts should no longer run into (uninstall now, keep for now).
 
     A node that is still in MinIO's volume arguments loses only its load balancer and monitoring.
     """

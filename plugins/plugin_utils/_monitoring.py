@@ -47,7 +47,8 @@ def plan(
 ) -> dict[str, Any]:
     """List the monitoring packages or archives to install on a host, and the units to run.
 
-    `packages`: package names by OS family and part. Families that are missing get `archives`.
+    `packages`: package names by OS family, then by "monitor" (monitoring hosts) or "host" (all
+    hosts). An OS family that is not listed installs `archives` instead.
     `paths`: config, rules, stamps, versions.
 
     Returns packages, archives, units (for the module `host`) and secrets_inside: whether
@@ -56,8 +57,8 @@ def plan(
     parts = ("monitor", "host") if is_monitor else ("host",)
     packaged = facts["os_family"] in packages
     by_part = packages[facts["os_family"]] if packaged else {}
-    # Extra files whose change restarts the monitoring services. Without OS packages that is the
-    # `versions` file, which changes whenever new binaries are unpacked.
+    # When installing from archives, restart the services if the `versions` file changes, because
+    # new binaries were then unpacked.
     binaries = [] if packaged else [paths["versions"]]
 
     def unit(name: str, *reloaded_for: str) -> dict[str, Any]:

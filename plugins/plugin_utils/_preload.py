@@ -63,6 +63,6 @@ def _load() -> None:
     table("releases.yml")
     options.former()
     options.specs()
-    # Exclude the loaded objects from garbage collection. Otherwise a collection in a forked Ansible
-    # worker would touch them all, and the kernel would copy their memory pages.
+    # Exclude the loaded objects from garbage collection. Otherwise the garbage collector of each
+    # forked Ansible worker would touch them all, and the kernel would copy their memory pages.
     gc.freeze()

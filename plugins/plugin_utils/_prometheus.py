@@ -144,7 +144,7 @@ def config(inputs: Data) -> dict[str, Any]:
         }
 
     def relabelled(dropped: str) -> list[dict[str, Any]]:
-        """Build relabel rules so that a cluster-wide metric has equal labels from every node."""
+        """Build rules that give a cluster-wide metric the same labels, whichever node sent it."""
         name, servers = ["__name__"], inputs["servers"]
         rules: list[dict[str, Any]] = [
             {"source_labels": name, "regex": WHOLE, "target_label": "server", "replacement": ""}

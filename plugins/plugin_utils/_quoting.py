@@ -18,7 +18,7 @@ _PLAIN = re.compile(r"[\w/.,:=@+%$*\[\]-]+", re.ASCII)
 def quoted(value: object, syntax: str) -> str:
     """Quote a value so that nginx, systemd or YAML reads it as one literal token.
 
-    `syntax`: nginx; systemd for a list of paths; command for an argument of ExecStart; yaml.
+    `syntax`: "nginx", "yaml", "systemd" (in a list of paths) or "command" (in ExecStart).
     nginx has no escape for a dollar: preflight rejects it where nginx would expand a variable.
     """
     text = str(value)

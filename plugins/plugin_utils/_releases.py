@@ -149,7 +149,7 @@ def rules(
     hosts: Mapping[str, Mapping[str, Any]],
     asked: Iterable[Mapping[str, Any]] = (),
 ) -> list[Mapping[str, Any]]:
-    """Select the nginx rules that block CVEs of the wanted MinIO release or of one on a node.
+    """Select the nginx rules that block the CVEs of the target and the current MinIO releases.
 
     An unknown release needs all rules, and so does an unreachable node.
     `asked`: task results with the paths of the binaries on nodes that preflight has not read.
@@ -208,10 +208,9 @@ def integrity_faults(
     entry = resolve(parse(catalogue), "server", release)
     names = [item["id"] for item in described if entry.is_affected(item["id"])]
     found = describe(names, described, accepted)
-    # The warning also names the data loss bugs that this collection works around, because only a
-    # patch of the MinIO server removes a bug completely.
+    # Warn even about bugs that this collection works around: only a MinIO patch fully fixes them.
     warning = (
-        f"{release} has no known fix for the data integrity faults "
+        f"{release} is not known to fix the data integrity faults "
         f"{', '.join(item['id'] for item in found)}: it can lose acknowledged writes or return "
         'wrong data. The default build fixes them (docs/releases.md, "Data integrity faults")'
     )
@@ -288,9 +287,9 @@ def upgrade(
             continue
         if before.distribution != wanted.distribution and not migrate:
             problems.append(
-                f"the running release {name} is of the distribution {before.distribution}, but "
-                f"the target release {release} is of {wanted.distribution}; to change the "
-                "distribution, use migrate_to_silo.yml"
+                f"the running release {name} belongs to the distribution {before.distribution}, "
+                f"but the target release {release} belongs to {wanted.distribution}; to change "
+                "the distribution, use migrate_to_silo.yml"
             )
         if wanted.version < before.version and not allow_downgrade and not migrate:
             problems.append(

@@ -27,10 +27,9 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node.process import
 
 States = Mapping[str, Mapping[str, Any]]
 
-# MinIO environment variables that must be equal on all nodes, each with the reason shown to the
-# user when it changes. The table LISTS has those that describe the pools; expand.yml and
-# remove_pool.yml change them without downtime. The table NOT_BRIDGED has those whose change always
-# needs a restart of all nodes at once.
+# MinIO environment variables that describe the pools, each with the restart reason that the user
+# sees. They must be equal on all nodes. expand.yml and remove_pool.yml change them without
+# downtime.
 LISTS = {
     "MINIO_VOLUMES": "the volume list changes",
     "MINIO_ARGS": "the volume list changes",
@@ -38,6 +37,8 @@ LISTS = {
     "MINIO_ERASURE_SET_DRIVE_COUNT": "the erasure sets change",
     "ORACLE1_CONFIG_REVISION": "the volume list changes",
 }
+# MinIO environment variables that can change only if all nodes restart at once, each with the
+# reason that the user sees.
 NOT_BRIDGED = {
     "MINIO_ROOT_USER": (
         "the root credentials change, and nodes authenticate to each other with these credentials"
@@ -57,7 +58,7 @@ class Round:
     """One step of a cluster restart: the nodes to start or restart, and how to do it.
 
     `text`: the description that the operator sees.
-    `kind`: start; alone, for one node while the others serve; or together, with downtime.
+    `kind`: "start", "alone" (one node restarts while the others serve) or "together" (downtime).
     `drained`: the nodes that get no requests during the step.
     `resumes`: the drained nodes get requests again at the end of the step.
     `changes_sides`: requests switch to the nodes with the new pool list in this step.
@@ -161,7 +162,7 @@ def plan(
 def blocking(reasons: Iterable[str], joining: bool = False) -> list[str]:
     """List the changed MinIO environment variables that need a restart in this run.
 
-    Their restart cannot be postponed, because other hosts depend on them.
+    The restart cannot be postponed, because other hosts depend on these variables.
     With `joining`, return instead the changed variables that would keep a new node from joining.
     """
     if joining:
@@ -272,9 +273,9 @@ def _by_sides(
     # only until they have joined the cluster.
     rounds = _start([node for node in nodes if node in added and node in down], "joined", nodes)
     for place, node in enumerate(due):
-        # Whether this node can serve requests right after its restart. That needs enough peers with
-        # the new list of pools, among them a write quorum of each existing pool: the nodes of a new
-        # pool do not become ready before that.
+        # This node can serve requests right after its restart if enough nodes have the new list of
+        # pools. They must include a write quorum of each existing pool, because a new pool's nodes
+        # are not ready until then.
         ready = alike >= needed and _have_quorum(old_pools, [*changed, node])
         rounds.append(
             Round(

@@ -38,7 +38,8 @@ def old_releases(
 ) -> list[str]:
     """List the directories of old MinIO releases to delete from a node after `new` is copied.
 
-    The release in use and the EARLIER_RELEASES that were copied last stay for a rollback.
+    Keeps the release in use and, for a rollback, the most recently copied old releases.
+    EARLIER_RELEASES says how many.
 
     `checksums`: the releases' checksum files, from the module find. `in_use`: from server_info.
     """
@@ -117,9 +118,8 @@ def restart_checks(step: Mapping[str, Any], action: str, repeated: bool) -> dict
     """
     kind = step.get("kind", "alone")
     first_check = action == "spared" and not repeated
-    # `settle`: whether to wait for drives and healing. The action `spared` checks that a node is
-    # safe to stop. It waits only before the run's first restart, because each later restart
-    # directly follows the healing of the previous node.
+    # Wait for drives and healing. The safe-to-stop check (action "spared") waits only before the
+    # run's first restart: before later restarts, the previous node has just finished healing.
     settle = action != "spared" or (first_check and step.get("first", True))
     return {
         "guard": step.get("guard", kind != "together"),

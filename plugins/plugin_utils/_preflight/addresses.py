@@ -84,7 +84,7 @@ def check_facts(
     return {
         "problems": problems,
         "warnings": [
-            f"the VIP in {FLOATING} {floating} is outside the subnets of {join(outside)}; clients "
+            f"{FLOATING} {floating} (the VIP) is outside the subnets of {join(outside)}; clients "
             "can reach the VIP on those hosts only if their router has a route to it"
         ]
         if outside

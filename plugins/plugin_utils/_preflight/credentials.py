@@ -51,8 +51,8 @@ def check_master(master: Any) -> list[str]:
         return [f"{MASTER} is not set; {fix}"]
     if not isinstance(master, str):
         return [
-            f"{MASTER} is not a string in YAML, which would change the derived secrets and the "
-            "CA; put it in quotes"
+            f"{MASTER} is not a string, so YAML may change its value, and with it the derived "
+            "secrets and the CA; put it in quotes"
         ]
     if _PLACEHOLDER.search(master):
         return [f"{MASTER} is a placeholder; {fix}"]

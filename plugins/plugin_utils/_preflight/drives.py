@@ -237,7 +237,7 @@ def _check_signature(
         )
     elif not signature and not may_format:
         problems.append(
-            f"{name}: {path} has no file system and format is false; create one (mkfs.xfs "
+            f"{name}: {path} has no file system and `format` is false; create one (mkfs.xfs "
             f"{path}), or set format: true in minio_server_drives"
         )
     elif signature and not device["fstype"]:

@@ -61,8 +61,8 @@ def compare(
         ] if new["service"] else []
     if not new["service"]:
         fix = (
-            f"set {CHOICE}: buckets to keep the encryption key and encrypt new objects only in "
-            "buckets that have encryption enabled"
+            f'set {CHOICE}: buckets. The value "buckets" keeps the key, but encrypts new objects '
+            "only if their bucket has encryption enabled"
             if any(node["file"] for node in old.values())
             else f"put the MINIO_KMS_ variables of the previous KMS back into {VARIABLE}"
         )

@@ -48,7 +48,7 @@ def check_cluster_name(cluster: Cluster, found: Findings) -> None:
 
 
 def check_changed_defaults(cluster: Cluster, found: Findings) -> None:
-    """Require a cluster installed by collection 0.1.0 to set variables whose default changed."""
+    """If collection 0.1.0 installed the cluster, require explicit values for changed defaults."""
     given = cluster.options["inventory_variables"]
     if given is None or not any(facts["former"] for facts in cluster.nodes.values()):
         return

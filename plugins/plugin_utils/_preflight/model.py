@@ -18,8 +18,8 @@ class Cluster:
 
     # Facts from oracle1.minio.host_facts, by host name.
     hosts: Mapping[str, Facts]
-    # The host facts of the MinIO nodes only, by host name. A drive that is being replaced has no
-    # errors here, and counts as unmounted if its device differs from the mounted one.
+    # The host facts of the MinIO nodes only, by host name. For a drive that is being replaced,
+    # errors are cleared, and it counts as unmounted while the old device is still mounted.
     nodes: Mapping[str, Facts]
     # Each host's inventory settings, such as `cluster_name` and `drives`, by host name.
     inputs: Mapping[str, Facts]

@@ -28,7 +28,7 @@ def check_recorded_clients(cluster: Cluster, found: Findings) -> None:
     for name, facts in cluster.hosts.items():
         if cluster.options["firewall"] == "record" and facts["firewall"]["strangers"]:
             found.warnings.append(
-                f"minio_firewall is record, which blocks nothing; with enforce, {name} would "
+                f"minio_firewall is `record`, which blocks nothing; with `enforce`, {name} would "
                 f"block: {join(facts['firewall']['strangers'])}. To allow a client, add it to "
                 "minio_server_networks or minio_admin_networks"
             )
@@ -161,7 +161,7 @@ def check_vip(cluster: Cluster, found: Findings) -> None:
 
 
 def _bad_resolution(cluster: Cluster, found: Findings, text: str) -> None:
-    """Report a wrongly resolving host name: as a warning if the run will fix it in /etc/hosts."""
+    """Report a name resolution error. It is only a warning if the run will write /etc/hosts."""
     if cluster.options["manage_hosts_file"]:
         found.warnings.append(f"{text}; the role will write /etc/hosts")
     else:

@@ -148,7 +148,7 @@ TEXTS = (
     Rule(
         r"minio_secret_generations",
         lambda value: all(_is("int", one) and int(one) > 0 for one in value.values()),
-        "map each secret's name to a positive integer, for example root: 2",
+        "map each secret's name to a positive integer, for example `root: 2`",
     ),
     like(
         r"minio_server_encryption_key",
@@ -512,7 +512,7 @@ def check(
 
 @functools.cache
 def _defaults() -> dict[str, Any]:
-    """The role variables' defaults from the argument specs, without templates and descriptions."""
+    """The defaults in the argument specs, except those that have Jinja or the wrong type."""
     return {
         name: option["default"]
         for name, option in known().items()

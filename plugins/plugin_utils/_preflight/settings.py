@@ -131,11 +131,11 @@ def check(settings: Any, parity: int | None = None, nodes: int = 1) -> tuple[lis
     """
     if settings is None:
         return [
-            f"{VARIABLE} is empty; write MINIO_NAME: value below it for each environment "
+            f"{VARIABLE} is empty; write `MINIO_NAME: value` below it for each environment "
             "variable, or remove the line"
         ], []
     if not isinstance(settings, Mapping):
-        return [f"{VARIABLE} is not a dictionary; write MINIO_NAME: value"], []
+        return [f"{VARIABLE} is not a dictionary; write `MINIO_NAME: value`"], []
     problems: list[str] = []
     warnings: list[str] = []
     for name, value in sorted(settings.items(), key=lambda item: str(item[0])):

@@ -26,9 +26,9 @@ OWN = frozenset(
         "minio_api_proxy_command minio_http_proxy minio_no_proxy"
     ).split()
 )
-# Inventory group names for the table READERS below, which maps a variable to the groups that read
-# it. The variable must have the same value only on the hosts of those groups.
 _NODES, _BALANCERS, _MONITORS = "minio_server", "minio_lb", "minio_monitoring"
+# Variable -> the inventory groups that read it. Its value must be the same on all hosts of those
+# groups, and may differ elsewhere.
 READERS: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(
         (

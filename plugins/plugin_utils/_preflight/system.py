@@ -98,8 +98,7 @@ def check_clock_skew(cluster: Cluster, found: Findings) -> None:
     worst = (0.0, "", "")
     for one, (low, _high) in bounds.items():
         for other, (_low, high) in bounds.items():
-            # One node's lowest offset minus another's highest is the clock skew that is certain,
-            # whatever the network latency was.
+            # The two nodes' clocks differ by at least `low - high`, whatever the network latency.
             worst = max(worst, (low - high, one, other))
     if worst[0] > limit:
         found.problems.append(

@@ -198,8 +198,8 @@ def _check_drives(entry: Input, problems: list[str], warnings: list[str]) -> Non
     host, drives = entry["host"], entry.get("drives")
     if drives in (None, "", [], ()):
         problems.append(
-            f"{host}: minio_server_drives is not set; list the drives with path and device, uuid "
-            "or label"
+            f"{host}: minio_server_drives is not set; list the drives, each with `path` and one "
+            "of the keys device, uuid or label"
         )
         return
     if not isinstance(drives, (list, tuple)):
@@ -213,7 +213,7 @@ def _check_drives(entry: Input, problems: list[str], warnings: list[str]) -> Non
         place = f"{host}: minio_server_drives[{number}]"
         if not isinstance(drive, Mapping):
             problems.append(
-                f"{place} is {drive!r}, not a dictionary; write the drive as path: {drive}"
+                f"{place} is {drive!r}, not a dictionary; write the drive as `path: {drive}`"
             )
             continue
         _check_drive(place, drive, problems)
@@ -266,7 +266,7 @@ def _check_drive(place: str, drive: Mapping[str, Any], problems: list[str]) -> N
     try:
         if boolean(drive.get("format", False)) and not device:
             problems.append(
-                f"{place} has format: true but no device; set device to the block device to format"
+                f"{place} has format: true but no device; add the key `device`, such as /dev/sdb"
             )
     except TypeError:
         problems.append(f"{place} has format {drive['format']!r}; use true or false")

@@ -74,12 +74,12 @@ def _plan_drive(drive: Facts, found: Facts) -> tuple[dict[str, Any], str]:
     if drive["format"] and named != ["device"]:
         return (
             entry,
-            "the drive's entry has format: true without a device; set the device to format",
+            "the drive's entry has format: true without a device; add the key `device`",
         )
     if not named:
         missing = (
-            "the drive's path is not a mount point; mount a file system there, or set device, "
-            "uuid or label"
+            "the drive's path is not a mount point; mount a file system there, or set `device`, "
+            "`uuid` or `label`"
         )
         return entry, "" if found["mounted"] else missing
     if named != ["device"]:

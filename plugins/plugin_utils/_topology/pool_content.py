@@ -34,7 +34,7 @@ def moving(
     `contents`: the results of oracle1.minio.pool_content_info by node, for all pools.
     `nodes`: the nodes of the source pools.
     `kind`: decommission or rebalance. A rebalance does not move settings.
-    `aside`: whether superseded copies may be set aside.
+    `aside`: whether outdated copies may be set aside, that is, moved to .minio.sys/superseded.
     `fixed`: the integrity faults that are fixed in every running server.
 
     Returns `problems` with their fixes, a `note` about unfinished uploads, the paths of superseded
@@ -67,8 +67,8 @@ def moving(
             "nested",
             "would be deleted when the pool's data moves, because these objects' keys begin with "
             "the key of another object and a slash; update to the default build of MinIO, which "
-            "is patched, or copy the objects to other keys and delete the originals until the "
-            "move has finished",
+            "is patched, or copy the objects to other keys, delete the originals, and copy them "
+            "back after the move",
         ),
         (
             "markers",

@@ -19,13 +19,13 @@ def plan_replacement(
 
     `drive`: a drive from oracle1.minio.host_facts.
     `plan`: the result of oracle1.minio.topology.
-    `info`: RV(cluster) of oracle1.minio.cluster_info.
+    `info`: the return value `cluster` of oracle1.minio.cluster_info.
 
     Returns:
     - `problems`, each with its fix, and a `note` that describes the plan
     - `margin`: the fault tolerance of the erasure set, as lines of text
-    - `action`: watch if the new drive is mounted already, mount if nothing is mounted at the path,
-      swap if another drive is
+    - `action`: "watch" if the new drive is mounted already, "mount" if nothing is mounted at the
+      path, "swap" if a different drive is mounted there
     - `unmount`: whether the old drive must be unmounted first
     - `inspect`: the device whose content must be checked before it is used
     """

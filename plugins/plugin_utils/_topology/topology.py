@@ -197,12 +197,14 @@ def _parse(pools: Any, parity: Any, problems: list[str]) -> tuple[list[Pool], in
         return [], None
     for number, pool in enumerate(pools, 1):
         if not isinstance(pool, Mapping):
-            problems.append(f"pool {number}: must be a dictionary with the keys hosts and drives")
+            problems.append(
+                f"pool {number}: must be a dictionary with the keys `hosts` and `drives`"
+            )
             continue
         unknown = sorted(str(key) for key in set(pool) - POOL_KEYS)
         if unknown:
             problems.append(
-                f"pool {number}: unknown key {join(unknown)}; use hosts, drives and parity"
+                f"pool {number}: unknown key {join(unknown)}; the keys are hosts, drives and parity"
             )
         hosts = _names(pool.get("hosts"), number, "hosts", problems)
         drives = _names(pool.get("drives"), number, "drives", problems)
