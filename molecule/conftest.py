@@ -61,8 +61,8 @@ DOMAIN = "s3.oracle1.test"
 VARIABLES = (ROOT / "molecule" / SCENARIO / "vars.yml").read_text()
 # Maps a test file in molecule/shared/tests to whether it runs in the current Molecule scenario. Unlisted files always run.
 APPLIES = {
-    # This file installs the cluster by following the README. Only the scenario `default` needs it: the others install in
-    # Molecule's converge step.
+    # test_01_first_steps.py installs the cluster by following the README. Scenarios other than
+    # `default` install it in Molecule's converge step instead.
     "test_01_first_steps.py": SCENARIO == "default",
     "test_04_rules.py": SCENARIO == "default",
     "test_37_awx.py": SCENARIO == "default",
@@ -207,7 +207,10 @@ def journal(node: str) -> int | None:
 
 
 def repaired() -> bool:
-    """Return whether the node has no repairs left to do. If its MinIO build does not report that, ask the service minio-healer."""
+    """Return whether all nodes have finished their repairs.
+
+    If a node's MinIO does not report pending repairs, read the status of its service minio-healer.
+    """
     status = "/var/lib/minio-healer/status.json"
     return not any(
         json.loads(ssh(node, "cat", status).stdout)["since"] if pending is None else pending

@@ -90,7 +90,8 @@ SUITES: dict[str, list[list[str]]] = {
         for scenario in sorted(ROOT.glob("molecule/*/molecule.yml"))
     },
 }
-# These suites have no timeouts, so they run at the lowest CPU priority and do not slow down a suite beside them.
+# The suites that run at the lowest CPU priority, so that they do not slow down a parallel suite.
+# This is safe because they have no timeouts.
 BACKGROUND = ("lint", "sanity-short")
 
 

@@ -10,7 +10,7 @@ all:
     minio_lb_address: 198.18.20.10
     # Fail on a missing Grafana only if MOLECULE_IMAGE is set. A machine that pulls a public image has the internet access that installing Grafana needs.
     minio_grafana_required: "{{ lookup('ansible.builtin.env', 'MOLECULE_IMAGE') | length > 0 }}"
-    # Otherwise do not contact Grafana's package repository. Nothing listens at the local address.
+    # If Grafana is optional, use an unreachable local URL instead of Grafana's package repository.
     grafana_apt_key: "{{ 'https://apt.grafana.com' if minio_grafana_required | bool else 'http://127.0.0.1:8099' }}/gpg.key"
   children:
     minio_server:

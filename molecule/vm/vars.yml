@@ -3,9 +3,9 @@ minio_lb_address: 198.18.30.10
 minio_server_manage_hosts_file: true
 # Seconds to wait until a node serves requests. Raised because an emulated machine is about ten times slower than a real one.
 minio_server_serve_timeout: 1800
-# Seconds that verify.yml waits for repairs, raised for the same reason.
+# Seconds that verify.yml waits for repairs. Raised because emulated machines are slow.
 minio_verify_repair_timeout: 1200
 # Disable the watchdog service, because three emulated machines on two cores have no CPU to spare for it. Other scenarios test it.
 minio_watchdog_enabled: false
-# A busy emulated machine can need more than the 10 seconds of ansible.cfg to accept an SSH connection.
+# Raise the SSH timeout: a busy emulated machine can need more than the 10 s set in ansible.cfg.
 ansible_ssh_args: -o ControlMaster=auto -o ControlPersist=300s -o ConnectTimeout=80

@@ -73,14 +73,14 @@ def test_each_cluster_layout_loses_no_write_in_ten_minutes_of_fault_injection(
 
 
 @pytest.mark.nightly
-def test_rolling_update_between_the_current_minio_build_and_that_of_collection_1_1_0_loses_no_write(
+def test_rolling_update_between_old_and_current_minio_builds_loses_no_write(
     check, server: Path, server_1_1_0: Path
 ) -> None:
     check(server, f"-old={server_1_1_0}", "-faults=update", "-duration=0")
 
 
 @pytest.mark.nightly
-def test_consistency_checker_detects_the_known_write_loss_in_the_minio_build_of_collection_1_1_0(
+def test_checker_detects_the_known_write_loss_of_the_old_minio_build(
     check, server_1_1_0: Path, tmp_path: Path
 ) -> None:
     output = check(server_1_1_0, "-duration=2m", f"-dir={tmp_path}", status=VIOLATIONS)

@@ -37,8 +37,8 @@ MASTER = "a master secret of the client tests alone"
 # The cluster's region. No client defaults to it, so each must get it from its generated config or
 # from the server.
 REGION = "eu-central-1"
-# The version of the cluster's CA. Version 2 imitates a cluster after a CA rotation: clients get a bundle of two CAs, and the
-# second one signs.
+# The version of the cluster's CA. Version 2 imitates a cluster after a CA rotation: clients trust
+# both CAs, and the newer CA signs the server certificate.
 CA_GENERATION = 2
 GUIDE = (integration.ROOT / "docs/applications.md").read_text()
 

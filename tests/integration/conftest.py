@@ -531,9 +531,10 @@ def execute(
 
 
 def pairs(states: Sequence[Any], *before: Any) -> list[Any]:
-    """Return pytest parameters for every transition between two of `states`. Each has the values in `before`, then the two states' indexes.
+    """Return pytest parameters for every transition between two of `states`.
 
-    `make test` runs only the transition from each state to the next. The other pairs run nightly.
+    Each parameter set is (*before, index of the old state, index of the new state). `make test`
+    runs only the transition from each state to the next. The other pairs run nightly.
     """
     return [
         pytest.param(
@@ -579,10 +580,10 @@ def run(server: Server) -> Run:
 
 
 def converger(run: Run) -> Run:
-    """Return a function that runs a module three times: in check mode, for real, and again to check idempotence.
+    """Return a function that runs a module in check mode, and then twice for real.
 
-    It asserts that check mode writes nothing and predicts the real result, and that the second run
-    is idempotent. It returns the result of the first real run.
+    It asserts that check mode writes nothing and predicts the real result, and that the second real
+    run changes nothing. It returns the result of the first real run.
     """
 
     def call(name: str, params: dict[str, Any], repeats: bool = True) -> dict[str, Any]:
@@ -610,9 +611,10 @@ def without_requests(result: dict[str, Any]) -> dict[str, Any]:
 
 
 def refusing(words: str) -> tuple[bool, ...]:
-    """Return the values of check_mode with which a module must fail with the error text `words`.
+    """Return the check_mode values for which a module must fail with the error text `words`.
 
-    Check mode tolerates a missing or still attached object, because an earlier task may fix that.
+    A missing resource, or a policy that is still attached, fails only a real run. Check mode
+    tolerates both, because an earlier task may create the resource or detach the policy.
     """
     return (False,) if "does not exist" in words or "it is attached to" in words else (True, False)
 

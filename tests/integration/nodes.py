@@ -137,7 +137,8 @@ def _reserve_port() -> socket.socket:
 class Nodes:
     """A context manager that runs the cluster. Each pool has `drives` drives on every node.
 
-    `environment` and `executable` are read each time a node starts. None unsets a variable.
+    `environment` and `executable` are read each time a node starts. A value of None in
+    `environment` unsets that variable.
     """
 
     def __init__(

@@ -217,9 +217,9 @@ def signed(server: Server, call: str, address: str, **what: Any) -> str:
 
 @pytest.fixture(scope="module")
 def ask(balancer: Server) -> Any:
-    """Return a function that makes an S3 call and returns the HTTP status and the S3 error code.
+    """Return a function that sends one S3 request through the load balancer, without retries.
 
-    It sends one S3 request through the load balancer, without retries.
+    That function returns the HTTP status and the S3 error code.
     """
     balancer.boto3().create_bucket(Bucket="full")
     balancer.boto3().put_object(Bucket="full", Key="there", Body=b"x")
@@ -235,9 +235,7 @@ def ask(balancer: Server) -> Any:
 
 
 @pytest.mark.nightly
-def test_metric_of_remaining_request_capacity_is_zero_on_a_node_at_its_request_limit(
-    balancer, nodes, ask
-):
+def test_metric_shows_no_free_request_slots_on_a_node_at_its_limit(balancer, nodes, ask):
     """The alert MinioRequestsWaiting relies on this metric to detect a node that cannot accept more concurrent requests."""
     collect = runpy.run_path(str(ROOT / "roles/minio_prometheus/files/collect.py"))
 
@@ -478,7 +476,7 @@ def test_503_for_one_object_does_not_make_the_load_balancer_fail_requests_for_ot
 def test_heal_started_through_the_load_balancer_is_polled_on_the_node_that_runs_it(
     balancer, nodes, ask
 ):
-    """The heal must repair a corrupt object, and not be confused with the abandoned heal that the test leaves on each node."""
+    """Each node also runs an abandoned heal, which the module must not mistake for its own."""
     s3 = balancer.boto3()
     with ThreadPoolExecutor(4) as threads:
         list(

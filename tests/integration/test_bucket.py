@@ -152,7 +152,10 @@ def named(state: dict[str, Any], bucket: str) -> dict[str, Any]:
 
 @pytest.fixture(scope="module")
 def spare(server):
-    """One bucket name for each bucket setting. Tests share that bucket without resetting it, so they also start from each other's end states."""
+    """One bucket name for each bucket setting.
+
+    The tests of a setting share its bucket, so each test starts where the previous one ended.
+    """
     return {facet: server.new(facet.replace("_", "-")) for facet in STATES}
 
 
@@ -245,7 +248,7 @@ def test_bucket_settings_that_the_task_omits_are_left_unchanged(converge, run, s
     assert run("bucket", whole, check=True)["changed"] is False
 
 
-def test_tags_and_lifecycle_rules_missing_from_the_task_are_removed_only_if_authoritative_is_set(
+def test_unlisted_tags_and_lifecycle_rules_are_removed_only_in_authoritative_mode(
     converge, run, server
 ):
     name = server.new()

@@ -66,7 +66,8 @@ UNSIGNED = "STREAMING-UNSIGNED-PAYLOAD-TRAILER"
 KEY, WRONG = ({"SSECustomerAlgorithm": "AES256", "SSECustomerKey": letter * 32} for letter in "kw")
 BYPASS = {"X-Amz-Bypass-Governance-Retention": "true"}
 CHOSEN = "00000000-0000-0000-0000-000000000001"
-# Replication headers that make an object unreadable if an ordinary client may set them.
+# Replication headers with which an ordinary client can make an object unreadable on unpatched
+# MinIO.
 SEALED = {
     f"X-Minio-Replication-Server-Side-Encryption-{name}": value
     for name, value in {

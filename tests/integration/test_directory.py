@@ -150,7 +150,7 @@ def test_export_and_prune_handle_ldap_group_names_with_special_characters(run, s
         assert removed([{"entity": upper[0], "state": "absent"}], check=check) == ["removed"] * 5
 
 
-def test_prune_keeps_a_policy_that_a_manifest_user_needs_when_ldap_is_enabled(run, server):
+def test_prune_keeps_the_policy_of_a_listed_user_when_ldap_is_enabled(run, server):
     policy = server.new("policy")
     run("policy", {"name": policy, "policy": READ})
     manifest = {"users": [{"name": "built", "secret_key": SECRET, "policies": [policy]}]}

@@ -135,7 +135,10 @@ def test_heal_removes_an_object_that_has_lost_read_quorum(run, server, bucket, d
 
 @pytest.fixture(scope="module")
 def left(tmp_path_factory):
-    """A server with more than 1000 objects. A heal of them stalls if nobody reads its results, which lets tests leave one running."""
+    """A server with enough objects that a test can leave a heal running.
+
+    MinIO stalls a heal after 1000 objects if no client reads the results.
+    """
     with running(tmp_path_factory.mktemp("left")) as server:
         s3 = server.boto3()
         s3.create_bucket(Bucket="many")

@@ -236,9 +236,7 @@ def test_healing_service_does_not_abort_a_heal_that_an_operator_started(nodes, s
     assert set(scrubber.state.unscrubbed) >= {bucket[1:], "probe"}
 
 
-def test_rate_limited_bit_rot_scan_polls_its_heal_results_before_minio_discards_them(
-    nodes, scrubber
-):
+def test_throttled_bit_rot_scan_fetches_its_results_before_they_expire(nodes, scrubber):
     bucket = nodes.bucket()
     must(nodes.put(1, f"{bucket}/object", b"content"))
     scrubber.settings.scrub_mib_per_second = 0.001

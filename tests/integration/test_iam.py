@@ -177,7 +177,7 @@ def test_replication_headers_require_an_explicit_replicate_object_permission(run
 
 @pytest.mark.nightly
 @pytest.mark.parametrize(("policy", "changed"), [(document("s3:*"), True), (READ, False)])
-def test_deny_statement_that_collection_1_0_0_added_to_policies_is_replaced_only_by_a_stricter_one(
+def test_old_deny_statement_is_replaced_only_if_the_current_one_is_stricter(
     converge, run, server, policy, changed
 ):
     name, account = server.new("policy"), {"account_access_key": server.new("key")}

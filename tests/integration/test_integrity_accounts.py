@@ -54,7 +54,7 @@ def add_access_key(nodes: Nodes, user: str) -> str:
 
 
 def states(nodes: Nodes, user: str) -> set[str]:
-    """Return the different states in which the nodes see a user."""
+    """Query a user on every node. Return the distinct results: "deleted" or "STATUS POLICIES"."""
 
     def state(node: int) -> str:
         response = must(nodes.get(node, f"{ADMIN}/user-info", accessKey=user), 200, 404)
@@ -66,7 +66,7 @@ def states(nodes: Nodes, user: str) -> set[str]:
 
 @contextlib.contextmanager
 def first_write(nodes: Nodes, *paths: str) -> Iterator[None]:
-    """At the end of the block, wait until node 1 has changed or deleted one of these files on its drive."""
+    """After the `with` block, wait until one of `paths` changes or vanishes on node 1's drive."""
 
     def contents() -> Iterator[bytes | None]:
         for path in paths:
@@ -78,7 +78,8 @@ def first_write(nodes: Nodes, *paths: str) -> Iterator[None]:
     before = list(contents())
     yield
     end = time.monotonic() + 30
-    # Poll without a pause, because the server's next step follows within a millisecond.
+    # Poll without sleeping: the caller must interrupt MinIO before its next step, which follows
+    # within a millisecond.
     while list(contents()) == before:
         if time.monotonic() > end:
             raise SetupError(f"none of {paths} changed")
@@ -126,13 +127,14 @@ def test_stored_server_setting_takes_effect_although_the_client_disconnects(node
 
 
 @fixed_by("disable-before-delete")
-def test_node_that_dies_while_it_deletes_a_user_does_not_give_the_user_more_permissions(
+def test_crash_during_user_deletion_gives_the_user_no_extra_permissions(
     nodes: Nodes,
 ) -> None:
     user, secret = "restricted", f"{nodes.bucket()}/secret"
     must(nodes.put(1, secret, b"content"))
     add_user(nodes, user)
-    # MinIO removes the user from its groups in alphabetical order. The other groups leave time to kill the node.
+    # MinIO removes the user from its groups in alphabetical order, so from "denied" first. The 50
+    # groups "other-N" then keep MinIO busy until the test has killed it.
     for group in ["denied", *(f"other-{number}" for number in range(50))]:
         add_member(nodes, group, user)
     deny = {"Effect": "Deny", "Action": "s3:GetObject", "Resource": f"arn:aws:s3:::{secret[1:]}"}
@@ -166,7 +168,7 @@ def test_node_that_dies_while_it_deletes_a_user_does_not_give_the_user_more_perm
     "stuck", ["policydb/users/leaver.json", "service-accounts/key-leaver/identity.json"]
 )
 @fixed_by("disable-before-delete", own=True)
-def test_deletion_of_a_user_fails_if_its_policies_or_access_keys_stay_on_the_drives(
+def test_user_deletion_fails_if_a_policy_attachment_or_access_key_cannot_be_deleted(
     nodes: Nodes, stuck: str
 ) -> None:
     """Needs root, to make files immutable."""
@@ -186,7 +188,10 @@ def test_deletion_of_a_user_fails_if_its_policies_or_access_keys_stay_on_the_dri
 
 
 def undone_unnoticed(nodes: Nodes, path: str) -> contextlib.AbstractContextManager[None]:
-    """Undo the block's changes on the drives only. To the nodes, this looks like a change whose notification they missed."""
+    """Revert the `with` block's IAM changes on the drives, but not in the nodes' caches.
+
+    For example, adding a user in the block simulates that the nodes missed that user's deletion.
+    """
     return missed(nodes, f"{CONFIG}/iam/{path}", *nodes.all)
 
 
@@ -199,7 +204,7 @@ def undone_unnoticed(nodes: Nodes, path: str) -> contextlib.AbstractContextManag
     ids=["enable", "attach"],
 )
 @fixed_by("settings-lock")
-def test_node_that_missed_the_deletion_of_a_user_writes_nothing_for_that_user(
+def test_node_with_a_stale_cache_rejects_changes_to_a_deleted_user(
     nodes: Nodes, call: str, query: dict[str, str]
 ) -> None:
     user = f"gone-{call}"
@@ -212,7 +217,7 @@ def test_node_that_missed_the_deletion_of_a_user_writes_nothing_for_that_user(
 
 
 @fixed_by("settings-lock")
-def test_node_that_missed_the_removal_of_a_member_does_not_add_it_again(nodes: Nodes) -> None:
+def test_node_with_a_stale_cache_does_not_restore_a_removed_group_member(nodes: Nodes) -> None:
     for user in ("first", "removed", "last"):
         add_user(nodes, user)
     add_member(nodes, "team", "first")
@@ -224,7 +229,7 @@ def test_node_that_missed_the_removal_of_a_member_does_not_add_it_again(nodes: N
 
 
 @fixed_by("settings-lock")
-def test_node_that_missed_the_detachment_of_a_policy_does_not_attach_it_again(nodes: Nodes) -> None:
+def test_node_with_a_stale_cache_does_not_reattach_a_detached_policy(nodes: Nodes) -> None:
     add_user(nodes, "demoted")
     attach(nodes, "readonly", "demoted")
     with undone_unnoticed(nodes, "policydb/users/demoted.json"):
@@ -235,7 +240,7 @@ def test_node_that_missed_the_detachment_of_a_policy_does_not_attach_it_again(no
 
 @pytest.mark.nightly
 @fixed_by("settings-lock")
-def test_nodes_agree_with_the_drives_after_a_policy_is_written_and_deleted_at_once(
+def test_concurrent_write_and_delete_of_a_policy_leave_no_stale_cache(
     nodes: Nodes,
 ) -> None:
     allow = {"Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::unused/*"}

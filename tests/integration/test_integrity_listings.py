@@ -444,7 +444,8 @@ def test_automatic_repair_does_not_delete_a_non_minio_directory_on_a_drive(nodes
     foreign.touch()
     bucket = nodes.bucket()
     fill(nodes, bucket, ["key"])
-    # A repair of the key that is still pending could never finish without two of its three shards.
+    # Let pending repairs finish first. They never could after the test has deleted two of the
+    # object's three shards.
     nodes.await_repairs()
     for node in (2, 3):
         shutil.rmtree(nodes.file(node, bucket))
@@ -475,7 +476,10 @@ def test_buckets_created_or_deleted_during_an_outage_are_synced_to_all_drives_of
 @pytest.mark.nightly
 @fixed_by("random-call-ids", environment=NO_SCANNER)
 def test_abandoned_listings_on_one_node_do_not_fail_requests_on_another(nodes: Nodes) -> None:
-    """Each node numbers its calls to a peer. Upstream's server fails a call if the peer has just abandoned its own call of that number."""
+    """On unpatched MinIO, cancelling an internode call can abort an unrelated one.
+
+    Both ends of a connection count their call IDs from 1, so the IDs can collide.
+    """
     bucket, written = nodes.bucket(), nodes.bucket()
     fill(nodes, bucket, [f"{number}/key" for number in range(40)])
     nodes.stop(1, 2, 3)
@@ -487,7 +491,7 @@ def test_abandoned_listings_on_one_node_do_not_fail_requests_on_another(nodes: N
         write = nodes.put(node, f"{written}/{uuid.uuid4()}", b"x")
         return [write.status, nodes.list(node, bucket).status]
 
-    # The nodes take turns at getting more requests, so that their call numbers keep overtaking each other.
+    # Alternate which node gets more requests, so that the two nodes' call IDs collide repeatedly.
     order = [node for turn in range(2, 8) for node in [2, 3, 2 + turn % 2] * 2**turn]
     with ThreadPoolExecutor(24) as pool:
         statuses = Counter(status for found in pool.map(ask, order) for status in found)

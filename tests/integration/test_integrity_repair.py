@@ -42,7 +42,10 @@ def delete_many(nodes: Nodes, bucket: str, names: Iterable[str]) -> None:
 
 
 def miss_changes(nodes: Nodes, bucket: str, count: int = 100) -> dict[str, bytes | None]:
-    """Kill node 1, then create, overwrite and delete `count` objects each, so that it misses them. Return each key's expected content."""
+    """Kill node 1, so that it misses `count` creates, `count` overwrites and `count` deletes.
+
+    Return each key's expected content.
+    """
     created, replaced, deleted = (
         [f"prefix/{kind}{number}" for number in range(count)]
         for kind in ("created", "replaced", "deleted")
@@ -129,10 +132,13 @@ def test_writes_that_a_node_missed_are_healed_even_if_the_repair_queue_overflows
 
 @pytest.mark.nightly
 @fixed_by("repair-journal", own=True)
-def test_cluster_starts_with_one_node_down_after_a_hot_swap_of_another_nodes_drive(
+def test_hot_swapped_drive_lets_the_cluster_start_with_one_node_down(
     nodes: Nodes,
 ) -> None:
-    """Each server must read pool.bin before it starts. Upstream's heal of a new drive leaves that file out."""
+    """A node needs MinIO's metadata file pool.bin to start.
+
+    Unpatched MinIO omits that file when it heals a new drive.
+    """
     key = hot_swap_drive_of_node_3(nodes)
     assert eventually(nodes.file(3, POOL_FILE).exists, PROMISE)
     nodes.await_repairs()
@@ -142,8 +148,8 @@ def test_cluster_starts_with_one_node_down_after_a_hot_swap_of_another_nodes_dri
 
 
 @pytest.mark.nightly
-def test_restart_after_a_hot_swap_restores_pool_bin_on_the_unpatched_build(tmp_path) -> None:
-    """docs/topology.md gives this remedy for DATA-28."""
+def test_restart_of_unpatched_minio_restores_pool_metadata_on_a_hot_swapped_drive(tmp_path) -> None:
+    """docs/topology.md recommends this workaround for the bug DATA-28 in docs/releases.md."""
     with Nodes(tmp_path, executable=unpatched()) as nodes:
         hot_swap_drive_of_node_3(nodes)
         nodes.heal()
@@ -248,7 +254,7 @@ def test_heal_does_not_commit_an_object_if_the_end_of_a_part_cannot_be_written(
         must(nodes.complete_upload(1, key, upload, *etags))
     shard = data_directories(nodes.file(1, key))[0] / "part.1"
 
-    # The file size limit stands in for a drive that fails or fills up at the end of the shard.
+    # Limit the file size, to simulate a drive that fails or fills up at the shard's last byte.
     server, unlimited = nodes.processes[3].pid, resource.RLIM_INFINITY
     resource.prlimit(server, resource.RLIMIT_FSIZE, (shard.stat().st_size - 1, unlimited))
     nodes.heal()
@@ -262,7 +268,7 @@ def test_heal_does_not_commit_an_object_if_the_end_of_a_part_cannot_be_written(
 
 @pytest.mark.nightly
 @fixed_by("shard-write-errors", own=True)
-def test_heal_logs_the_object_that_it_deletes_for_lack_of_parts(nodes: Nodes) -> None:
+def test_heal_logs_the_deletion_of_an_unrecoverable_object(nodes: Nodes) -> None:
     key = f"{nodes.bucket()}/key"
     must(nodes.put(1, key, os.urandom(1 << 20)))
     for node in (2, 3):
@@ -273,10 +279,11 @@ def test_heal_logs_the_object_that_it_deletes_for_lack_of_parts(nodes: Nodes) ->
 
 @pytest.mark.nightly
 @fixed_by("repair-journal", count=4, environment={"MINIO_STORAGE_CLASS_STANDARD": "EC:1"})
-def test_remains_of_a_failed_part_do_not_make_its_upload_unreadable(nodes: Nodes) -> None:
+def test_list_parts_works_after_a_failed_part_upload(nodes: Nodes) -> None:
     key = f"{nodes.bucket()}/key"
     upload = nodes.begin_upload(1, key)
-    # The undo of a failed part leaves its empty directory on the drives that took it.
+    # Simulate a failed UploadPart: MinIO's rollback leaves an empty directory on each drive that
+    # had stored the part.
     for node in (1, 2):
         (metadata,) = nodes.file(node, "/.minio.sys/multipart").glob("*/*/xl.meta")
         data_directories(metadata.parent)[0].mkdir()

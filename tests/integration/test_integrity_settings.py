@@ -244,7 +244,8 @@ def test_starting_node_never_returns_defaults_instead_of_the_stored_server_setti
 
     default = len(must(read(1)).body)
     nodes.mc(1, "admin", "config", "set", "s3", "scanner", "alert_excess_folders=123456789")
-    # The admin API encrypts its response, so the test tells the new value from the default by the response's length.
+    # Compare lengths to distinguish the new value from the default, because the admin API encrypts
+    # its response.
     assert len(must(read(1)).body) != default
 
     def first_response(node: int) -> int:

@@ -142,7 +142,7 @@ def test_connection_options_are_read_from_environment_variables(server, tmp_path
 
 
 def test_tasks_written_for_collection_version_0_1_0_still_run(server, tmp_path):
-    """Tasks for collection 0.1.0 use old module and option names, and read a secret file that this version left on the controller."""
+    """The tasks use old module and option names, and a secret file in the format of 0.1.0."""
     name, secrets = server.new("former"), tmp_path / "secrets"
     secrets.mkdir()
     (secrets / f"user-{name}").write_text("a-secret-of-release-0-1-0\n")

@@ -116,7 +116,7 @@ def test_running_decommission_can_be_cancelled(many):
     assert left > 0
     for number in range(20):
         many.boto3().put_object(Bucket="many", Key=f"later{number}", Body=b"x")
-    # The pool must have got no new objects: MinIO does not write to a pool again after its decommission was cancelled.
+    # MinIO writes no new objects to a pool whose decommission was cancelled.
     assert objects_in(many, "d") == left
 
 

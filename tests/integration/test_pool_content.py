@@ -164,7 +164,7 @@ def test_pool_decommission_without_the_safety_checks_damages_objects_and_setting
     assert damage(server, s3) == {"old", "lost", "back", "settings"}
 
 
-def test_pool_decommission_damages_no_data_after_the_objects_at_risk_are_rewritten_or_removed(
+def test_pool_decommission_with_the_safety_checks_damages_no_data(
     server,
 ):
     s3 = written(server)
@@ -172,7 +172,8 @@ def test_pool_decommission_damages_no_data_after_the_objects_at_risk_are_rewritt
     before = moving(server)
     assert len(before["problems"]) == 4 and before["settings"] and before["due"]
     assert survey(server)["uploads"] + survey(server, "e")["uploads"] == 1
-    # Check the test's setup: each of the two pools, named d and e, must hold outdated copies of some overwritten objects.
+    # Check the test's setup: both pools ("d" and "e") must hold outdated copies of some overwritten
+    # objects.
     kinds = {name: set(survey(server, name)["superseded"]["names"]) for name in "de"}
     assert kinds["d"] and kinds["e"] and not kinds["d"] & kinds["e"]
 

@@ -90,8 +90,8 @@ FACETS = {
     "access": some.sampled_from(("private", "public-read", "public-write", "public")),
 }
 EXCLUSIONS = some.lists(TEXTS, max_size=3, unique=True)
-# Generates settings for a bucket with object lock. It needs its own generator, because it allows other settings than a bucket
-# without.
+# Generates settings for a bucket with object lock, which allows a default retention and requires
+# versioning.
 LOCKED = optional(**FACETS, default_retention=RETENTION, versioning=some.just("enabled"))
 UNLOCKED = some.one_of(
     optional(**FACETS),

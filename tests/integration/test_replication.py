@@ -41,8 +41,8 @@ def to(bucket, host="127.0.0.1", **attributes):
     }
 
 
-# The replication configurations to test. Each is changed into each other one. The target buckets "one" and "two" are on the
-# second server.
+# The replication configurations. The tests cover every transition between two of them. The target
+# buckets "one" and "two" are on the second server.
 STATES = [
     state(replication_authoritative=True),
     state({**RULE, "target": to("one")}, replication_authoritative=True),

@@ -95,7 +95,7 @@ def test_policy_with_a_misspelt_key_is_rejected(nodes: Nodes) -> None:
 
 
 @fixed_by("locked-folder-marker")
-def test_repeated_put_of_an_empty_folder_object_under_retention_succeeds_without_a_change(
+def test_put_of_a_folder_marker_is_idempotent_under_object_lock(
     nodes: Nodes,
 ) -> None:
     bucket, s3 = nodes.bucket(locked=True), nodes.s3()

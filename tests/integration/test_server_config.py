@@ -584,10 +584,8 @@ def test_concurrent_config_writes_lose_no_update(server, client):
     } == set(range(16))
 
 
-def test_config_module_knows_each_minio_settings_default_and_whether_it_needs_a_restart(
-    server, client
-):
-    """The module `config` has built-in tables of each setting's default and need for a restart. They must cover every subsystem of the real server."""
+def test_config_modules_built_in_tables_match_the_server(server, client):
+    """The tables hold the settings' defaults, and the subsystems that need no restart."""
     names = [
         item["key"]
         for item in client.admin("GET", "help-config-kv", {"subSys": "", "key": ""}).json()[

@@ -74,8 +74,8 @@ def test_bucket_policy_with_a_user_as_principal_is_rejected_because_minio_ignore
     s3.put_bucket_policy(Bucket=name, Policy=json.dumps({"Version": "2012-10-17", **policy}))
     with pytest.raises(ClientError, match="Access Denied"):
         server.boto3(f"{name}-alice", SECRET).get_object(Bucket=name, Key="a")
-    # The module must accept such a policy, with a user as Principal, if the bucket already has it. Otherwise an exported manifest
-    # would fail.
+    # The module must accept this policy if the bucket already has it. Otherwise applying an
+    # exported manifest would fail.
     assert run("bucket", {"name": name, "policy": policy})["changed"] is False
 
 

@@ -1,10 +1,13 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Build a MinIO binary whose clock can be shifted, for clock skew tests. Containers share the machine's clock, so it cannot be set per node.
+"""Build a MinIO binary whose clock can be shifted, for clock skew tests.
 
-It has the same source and version stamps as the catalogue's release. Its Go standard library is patched, so that
-`time.Now` adds the seconds in the file MOVED. Monotonic time is unaffected, as when a real clock is set.
+Containers share the machine's clock, so a test cannot set the real clock of one node.
+
+The binary has the same source and version stamps as the normal build. Its Go standard library is
+patched, so that `time.Now` adds the seconds in /run/clock_moved. Monotonic time is unaffected, as
+when a real clock is set.
 """
 
 from __future__ import annotations

@@ -234,7 +234,7 @@ class Cluster:
     def movable_clock(self) -> Iterator[None]:
         """Temporarily run a MinIO build with a shiftable clock (see clock.py) on every node.
 
-        All nodes need it, because a server waits for peers that run the same binary.
+        All nodes need it, because MinIO does not start until its peers run the same binary.
         """
         program = self.on(
             self.nodes[0],

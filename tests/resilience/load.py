@@ -65,9 +65,10 @@ class Failure:
 
 @dataclass
 class Report:
-    """The results of a load test: what the S3 clients sent, and which requests failed or got wrong responses.
+    """The results of a load test. Times are in seconds.
 
-    Times are in seconds. `wrong`, `lost` and `returned` refer to acknowledged writes and deletes.
+    `wrong` counts the responses that contradict an acknowledged write or delete. `lost` lists the
+    acknowledged objects that were lost, and `returned` the deleted objects that reappeared.
     """
 
     seconds: float = 0.0

@@ -42,15 +42,17 @@ OLD, NEW = (
 class Row:
     """One fault or maintenance procedure to test, and its acceptable effect on clients.
 
-    `failed` and `gap` (seconds) are the aims without client retries. They are None where quorum, free space or
-    the only load balancer is lost, or where all requests wait. `known` is the number of failures that a test
-    tolerates because the server or the load balancer cannot avoid them.
-
-    `act` is None for rows that the `topology` scenario measures, because they need more hosts. `told` is the
-    event's name in docs/resilience.md, which shows the worst of the rows with that name.
-
-    `fenced` enables the watchdog's fencing. `release` is the release that runs before the fault. `clock` selects
-    the build whose clock can be shifted.
+    `act`: the action. None if the scenario `topology` measures the row, as it needs more hosts.
+    `failed`, `gap`: the most failed requests and the longest pause (seconds) allowed without client
+        retries. None (no limit) if quorum, free space or the only load balancer is lost, or if all
+        requests wait.
+    `retried`: the most failed requests allowed with client retries.
+    `known`: the number of failed requests that the Molecule test tolerates, because MinIO or the
+        load balancer cannot avoid them.
+    `told`: the event's name in docs/resilience.md, which shows the worst row of that name.
+    `fenced`: whether the watchdog service may cut the connections to unresponsive nodes.
+    `clock`: whether to run the MinIO build whose clock can be shifted.
+    `release`: the MinIO release that runs before the fault.
     """
 
     name: str

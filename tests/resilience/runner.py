@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run one resilience test: start the S3 clients, inject a fault, wait until the cluster has healed, and check the result.
+"""Run one resilience test: start S3 clients, inject a fault, wait for healing, check the result.
 
-The runner never heals. It compares the drives before it audits the objects, because a read can trigger a repair.
+The cluster must heal by itself. A read can trigger a repair, so the runner compares the drives
+before it reads the objects back.
 """
 
 from __future__ import annotations
@@ -25,8 +26,9 @@ def run(
 ) -> dict[str, Any]:
     """Run one fault test, and return its measurements for the results file. Times are in seconds.
 
-    `whole` is the time from the end of the fault until every node is healthy and settled. `healed` is the time
-    from then until no repairs are pending. `problems` describes each missed aim.
+    In the result, "whole" is the time from the end of the fault until every node is healthy and has
+    reconnected to its peers. "healed" is the time from then until no repairs are pending.
+    "problems" describes each failed check.
     """
     cluster.move(row.release)
     with (

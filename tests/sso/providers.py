@@ -58,8 +58,9 @@ def serving(command: list[Any], log: Path, address: tuple[str, int], **more: Any
 # -- Active Directory ------------------------------------------------------------------------------
 
 PEOPLE, GROUPS = "OU=People,DC=example,DC=com", "OU=Groups,DC=example,DC=com"
-# The user accounts of the test domain. An account's LDAP common name (CN) equals its name, unless COMMON_NAMES has another.
+# The user accounts of the test domain.
 ACCOUNTS = ("alice", "reader", "nested", "primary", "jdoe", "zoe", "pat", "disabled", "deleted")
+# The LDAP common names (CN) that differ from the account's name.
 COMMON_NAMES = {"jdoe": r"Doe\, Jane", "zoe": "Zoë Müller", "pat": "Pat Lee (extern)"}
 MEMBERS = {
     "Team": ["nested"],
@@ -177,7 +178,11 @@ GROUPS_OF = {
 
 
 def realm(console: str) -> dict[str, Any]:
-    """Return the Keycloak realm that docs/sign_on.md describes. It also has a `groups` claim, to test the risk that the guide warns about."""
+    """Return the Keycloak realm that docs/sign_on.md describes, with an extra claim `groups`.
+
+    That claim lists the user's group paths. A test uses it to show why the guide warns against
+    taking policy names from groups.
+    """
     readers = {"clientRoles": {"minio": ["storage-readers"]}}
     mappers = {
         "oidc-usermodel-client-role-mapper": {

@@ -174,9 +174,12 @@ def test_name_of_a_keycloak_subgroup_is_not_taken_as_a_policy_name(with_keycloak
     assert "claim missing from the JWT token" in by_token(with_keycloak, keycloak, name)
 
 
-def test_keycloak_group_name_with_a_comma_grants_extra_access_if_paths_are_the_claim(
-    tmp_path, keycloak
-):
+def test_using_keycloak_groups_as_policy_names_allows_privilege_escalation(tmp_path, keycloak):
+    """Shows why docs/sign_on.md warns against putting group names into the policy claim.
+
+    MinIO splits the claim at commas, so a member of the group "/guests/a,consoleAdmin" gets the
+    policy "consoleAdmin".
+    """
     manifest = recipe("Keycloak", "https://login.example.com", keycloak.url)
     manifest["openid"][0]["claim_name"] = "groups"
     with configured(tmp_path, keycloak.folder, manifest) as server:
@@ -216,7 +219,10 @@ def create_key(server: Server, session: Any, name: str) -> None:
 def test_disabled_and_deleted_users_lose_their_access_keys(
     with_samba, samba, with_keycloak, keycloak
 ):
-    """One test covers both Active Directory and Keycloak, to wait only once: MinIO removes such keys 5 to 15 minutes after it starts."""
+    """MinIO removes these keys 5 to 15 minutes after it starts.
+
+    One test covers both Active Directory and Keycloak, so that the suite waits only once.
+    """
     servers = (with_samba, with_keycloak)
     for name in ("reader", *LEAVERS):
         create_key(with_samba, by_password(with_samba, name), name)

@@ -1,4 +1,8 @@
-"""Tests of taking over existing MinIO clusters: one in containers migrates to new hosts, and those installed by hand or by another role stay in place."""
+"""Tests of taking over existing MinIO clusters.
+
+A cluster in containers migrates to new hosts. Clusters that were installed by hand or by a
+third-party role stay on their hosts.
+"""
 
 from __future__ import annotations
 

@@ -74,9 +74,7 @@ class TestWhileAHostIsDead:
 
     @LIMITS
     @pytest.mark.parametrize("playbook", ["heal", "resync", "status", "report"])
-    def test_playbook_that_only_calls_the_minio_api_succeeds_or_names_the_host_that_is_down(
-        self, playbook, limit
-    ):
+    def test_api_only_playbook_succeeds_or_names_the_host_that_is_down(self, playbook, limit):
         run = play(playbook, *limit)
         errors = run.text.partition("\nFAILED ")[2]
         assert run.status == 0 or DEAD in errors or "verify.yml shows" in errors, run.text[-3000:]

@@ -118,7 +118,8 @@ def test_drift_report_names_the_changed_bucket_and_the_host_with_the_changed_fil
     try:
         status, found, output = report()
     finally:
-        # Undo both manual changes at once, because minio2 could not read its CA certificate after a restart.
+        # Undo the changes immediately: if minio2 restarted now, it could not read its CA
+        # certificate.
         cluster.mc("version", "enable", "oracle1/oracle1-backups")
         ssh("minio2", "chmod", "644", "/etc/minio/certs/CAs/ca.crt")
     assert status == 2, output[-3000:]

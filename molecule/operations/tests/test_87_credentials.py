@@ -1,4 +1,7 @@
-"""Raising a credential's key version and running rotate_credentials.yml once rotates it, even if an earlier run was interrupted."""
+"""rotate_credentials.yml rotates each credential whose key version was raised.
+
+One run is enough, even if an earlier run was interrupted.
+"""
 
 from __future__ import annotations
 

@@ -138,7 +138,8 @@ class Cluster:
         done = ssh("minio1", "sh", "-c", script)
         assert done.returncode == 0, done.stdout + done.stderr
         config = self.mc("admin", "config", "export", "oracle1")
-        # The export shows environment variables as comments. Releases up to 1.1.0 left the parity to MinIO's default, which is EC:1 here.
+        # Ignore the parity variable, which the export shows as a comment. Collection releases up to
+        # 1.1.0 did not set it, but MinIO's default here is also EC:1.
         found = {"config": config.replace("# MINIO_STORAGE_CLASS_STANDARD=EC:1\n", "")}
         for name, text in json.loads(done.stdout).items():
             if name.startswith("iam-assets/"):
@@ -185,7 +186,7 @@ def test_earlier_collection_release_installs_the_cluster_for_the_upgrade_tests(c
     cluster.green("backup", checkout=cluster.checkout)
 
 
-def test_preflight_names_the_new_variables_that_an_inventory_of_an_older_collection_release_needs(
+def test_preflight_names_the_variables_that_an_old_inventory_lacks(
     cluster,
 ):
     answers: dict[str, object] = {}
@@ -214,8 +215,8 @@ def test_collection_upgrade_under_load_loses_no_data(cluster):
     assert cluster.misread(load.patient) == []
     after = cluster.settings()
     changed = [name for name, value in settings.items() if words(after.get(name)) != words(value)]
-    # The IAM policies that check mode said would change. The upgrade may add Deny statements to these, and must change no other
-    # setting.
+    # The IAM policies that check mode reported as changed, because the upgrade adds Deny statements
+    # to them. No other setting may change.
     announced = {
         f"iam-assets/policies.json {name}" for name in re.findall(r"policy ([\w-]+)", said)
     }
@@ -294,7 +295,7 @@ def test_rebooting_two_hosts_a_minute_apart_loses_no_data(cluster: Cluster) -> N
 
 
 @pytest.mark.parametrize("cluster", ["1.1.0"], indirect=True)
-def test_rollback_to_the_minio_build_of_an_earlier_collection_release_under_load_loses_no_data(
+def test_rollback_to_the_old_minio_build_loses_no_data_under_load(
     cluster: Cluster,
 ) -> None:
     """The security patches do not change the on-disk format, so the old build can read data that the new build wrote."""

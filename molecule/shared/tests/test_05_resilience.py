@@ -38,7 +38,8 @@ def releases() -> list[str]:
 @pytest.mark.nightly
 def test_upgrade_under_load_causes_no_failed_requests():
     """The first upgrade run is killed midway, and a second run finishes the upgrade."""
-    # Create two fake old MinIO releases and an unrelated directory on a node. The upgrade must delete only the older release.
+    # Create fake MinIO releases "2020" and "2021", and an unrelated directory "theirs". Of these
+    # three, the upgrade must delete only "2020".
     for year in ("2020", "2021"):
         plant = f"mkdir /opt/minio/{year} && touch -d {year}-01-01 /opt/minio/{year}/minio.sha256"
         LAB.on(NODES[0], "sh", "-c", f"{plant} && mkdir -p /opt/minio/theirs")
@@ -96,7 +97,7 @@ def test_upgrade_under_load_causes_no_failed_requests():
 
 
 @pytest.mark.nightly
-def test_host_that_resumes_after_a_freeze_does_not_commit_stale_writes_that_clients_retried_elsewhere():
+def test_frozen_host_does_not_commit_stale_writes_when_it_resumes():
     """A paused host still has unfinished writes. If it completed them after resuming, objects that were deleted in the meantime would reappear."""
     load, keys = LAB.load(workers=12), [f"write-{number}" for number in range(24)]
     victim = next(node for node in reversed(LAB.nodes) if node != LAB.balancer)
@@ -141,5 +142,5 @@ def test_host_that_resumes_after_a_freeze_does_not_commit_stale_writes_that_clie
 @pytest.mark.parametrize(
     "row", [row for row in ROWS if row.name in SHORT], ids=lambda row: row.name
 )
-def test_injected_fault_causes_no_data_loss_and_no_more_failed_requests_than_expected(row):
+def test_fault_loses_no_data_and_stays_within_its_limit_of_failed_requests(row):
     assert run(LAB, dataclasses.replace(row, failed=row.known))["problems"] == []

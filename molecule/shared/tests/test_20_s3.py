@@ -95,7 +95,7 @@ def test_multipart_upload_of_80_mib_with_trailing_checksums_succeeds(s3, bucket)
 def test_all_multipart_uploads_in_progress_are_listed(
     cluster, s3, bucket, names_resolve_to_the_balancer, style
 ):
-    """A MinIO node lists only the uploads that were started on it, which could hide uploads behind a load balancer."""
+    """An unpatched node lists only its own uploads, so load balancing could hide some."""
     client = cluster.boto3(f"https://{DOMAIN}:9000", s3={"addressing_style": style})
 
     def listed():

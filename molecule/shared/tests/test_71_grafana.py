@@ -36,7 +36,7 @@ def test_grafana_loads_the_dashboards_and_can_query_prometheus():
 
 
 @pytest.mark.nightly
-def test_date_in_ansible_managed_does_not_restart_grafana(tmp_path):
+def test_timestamp_in_the_ansible_managed_variable_does_not_restart_grafana(tmp_path):
     dated = tmp_path / "dated.yml"
     dated.write_text("all: {vars: {ansible_managed: 'Written at {{ now() }}'}}")
     run = play("monitoring", *GRAFANA, "-i", str(dated))

@@ -26,8 +26,7 @@ HOLDERS = (
     "oracle1-minio-collect.timer",
     "oracle1-minio-collect.service",
 )
-# Alerts that may also fire while a test triggers another alert. FAILING lists those for failed or slow requests, and AWAY those
-# for nodes that are down.
+# Alerts that may fire as a side effect when a test makes requests fail or slow down.
 FAILING = frozenset(
     {
         "MinioErrorRatio",
@@ -39,6 +38,7 @@ FAILING = frozenset(
         "MinioBucketsNotCounted",
     }
 )
+# Alerts that may fire as a side effect when a test takes nodes down.
 AWAY = FAILING | {
     "MinioBalancerUpstreamFailing",
     "MinioSplitView",
@@ -328,7 +328,8 @@ def test_5xx_responses_are_counted_and_raise_alerts(prometheus, receiver, cluste
 def slow_healing(cluster, bucket: str, node: str) -> Iterator[None]:
     """Limit the node's healing to one object per second, whatever the speed of its drive.
 
-    MinIO pauses after each object only while the node serves `max_io` requests, so a slow upload stays open.
+    MinIO throttles healing only while the node is busy with `max_io` requests. So this function
+    sets `max_io` to 1 and keeps one slow upload running.
     """
     url = cluster.boto3(node_url(node)).generate_presigned_url(
         "put_object", {"Bucket": bucket, "Key": "slow-upload"}
@@ -354,8 +355,8 @@ def test_wiped_drive_raises_the_healing_alert_until_it_is_healed(
         took = prometheus.wait_for({"MinioDriveHealing"}, 150, FAILING)
         receiver.wait_for({"MinioDriveHealing"}, "firing")
         print(f"drive healing: {took:.0f} s")
-        # The load balancer sends each scrape to another node. All nodes must report the healing drive: a single sample
-        # of 0 would restart the hours that MinioHealBacklog waits.
+        # The load balancer spreads the scrapes over the nodes, so every node must report the
+        # healing drive. A single sample of 0 would reset the timer of the alert MinioHealBacklog.
         time.sleep(30)
         lowest = "min_over_time(minio_cluster_health_erasure_set_healing_drives[20s])"
         (series,) = prometheus.ask("query", query=lowest)["result"]

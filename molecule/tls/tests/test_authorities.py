@@ -120,16 +120,15 @@ def test_deploy_playbook_does_not_rotate_the_ca():
     assert {trusted(host) for host in LAB} == {OLD}
 
 
-def test_clients_that_trust_only_the_old_ca_keep_working_after_the_first_run_of_a_ca_rotation(
-    cluster, tmp_path
-):
+def test_first_run_of_a_ca_rotation_does_not_break_clients_of_the_old_ca(cluster, tmp_path):
     before = {node: started(node) for node in NODES}
     with clients(cluster, tmp_path, OLD) as load:
         run = play("rotate_ca", *SECOND, *DOCUMENTED[0])
     assert run.status == 0, run.text[-3000:]
     assert noticed(load) == []
     assert {trusted(host) for host in LAB} == {OLD + NEW}
-    # The run takes the lock at its start, and checks it again before each node restarts.
+    # The playbook takes the cluster's run lock at its start, and checks the lock again before each
+    # node restarts.
     locks = [
         task
         for task in run.tasks

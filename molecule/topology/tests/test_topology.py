@@ -32,8 +32,8 @@ EXPANDED, SHRUNK, REPLACED = (
 FIRST, SECOND = ["minio1", "minio2", "minio3"], ["minio4", "minio5", "minio6"]
 SECOND_POOL = ["-e", "minio_topology_pool=2"]
 STOPPED, ASIDE = "-eminio_topology_writes_stopped=true", "-eminio_topology_set_aside=true"
-# The number of slow uploads that stay open during a pool's decommission. MinIO picks a pool at random, so with six, at least one
-# almost always goes to that pool.
+# The number of slow uploads that stay open during a decommission. MinIO picks each upload's pool at
+# random. With six uploads, at least one almost always goes to the pool being decommissioned.
 LATE = 6
 DRIVE = ["-e", "minio_topology_host=minio2", "-e", "minio_topology_drive=/mnt/minio/drive1"]
 
@@ -86,8 +86,8 @@ def ballast(nodes: list[str], mebibytes: int) -> Iterator[None]:
 def kept(load: Load, name: str | None = None) -> None:
     """Assert that no data was lost and that at most two requests failed.
 
-    With `name`, record the result as that row of docs/resilience.md in the file TOPOLOGY_REPORT (default:
-    build/reports/topology.json).
+    If `name` is given, also save the measurements for that row of docs/resilience.md. They go to
+    the file $TOPOLOGY_REPORT (default: build/reports/topology.json).
     """
     report = load.report()
     if name:
@@ -156,9 +156,11 @@ def written(cluster):
 
 
 def copy_to_both_pools(folder: str) -> None:
-    """Copy the objects in a folder of the drives to the pool that lacks them. The next overwrite then leaves an old copy behind.
+    """Copy `folder` between the drives of the two pools, so that both pools have all its objects.
 
-    A server without the patch one-pool-per-object leaves such copies by itself. The patched server does so only if a pool is full.
+    An overwrite then updates one pool and leaves a stale copy in the other. Without the patch
+    "one-pool-per-object", MinIO leaves such copies by itself. With the patch, it does so only if a
+    pool is full.
     """
     for source, target in (*zip(FIRST, SECOND), *zip(SECOND, FIRST)):
         packed = ssh(source, "sh", "-c", f"cd /mnt/minio/drive1 && tar -c {folder} | base64")

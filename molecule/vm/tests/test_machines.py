@@ -77,7 +77,7 @@ def test_exactly_one_test_host_runs_selinux_in_enforcing_mode():
     ] == [VICTIM]
 
 
-def test_nginx_has_the_same_open_files_limit_under_selinux():
+def test_nginx_has_the_same_open_files_limit_with_and_without_selinux():
     limits = [
         ssh(
             node,

@@ -10,7 +10,8 @@ minio_server_drives:
     format: true
 minio_preflight_resources: warn
 
-# Let the whole test network reach MinIO's ports, because some tests bypass the load balancer and connect directly to a node.
+# Let the controller (address .1 of the test network) reach MinIO's ports, because some tests bypass
+# the load balancer.
 minio_server_networks: ["{{ ansible_host | regex_replace('\\.[0-9]+$', '.1') }}"]
 
 # The S3 domain, for tests of virtual-hosted-style requests (BUCKET.s3.oracle1.test).
