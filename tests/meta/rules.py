@@ -351,10 +351,10 @@ def _parse(template: str) -> nodes.Template:
 
 
 def unconverted_switches(value: Any, switches: Collection[str], key: str = "") -> list[str]:
-    """Find boolean variables that are read without `| bool`. The string "false", for example from -e, would count as true.
+    """Find boolean variables that are read without `| bool`.
 
-    AWX surveys, -e and many inventories pass the string "false", which is truthy in Jinja and Python. Argument specs
-    accept that string but do not convert it.
+    AWX surveys, -e and many inventories pass the string "false", which is truthy in Jinja and
+    Python. Argument specs accept that string but do not convert it.
     """
     if isinstance(value, dict):
         return [

@@ -29,8 +29,8 @@ GUIDES = [
 ]
 # The inventory paths that the guides may use. adopt.yml writes inventories/adopted, and docs/getting_started.md creates inventories/paris.
 INVENTORIES = ("inventories/prod", "inventories/adopted", "inventories/paris")
-# Valid variable names that no role's argument spec declares: one is an input of destroy.yml, and move.yml passes the other to the
-# user's own tasks.
+# Valid variables that no argument spec declares. minio_destroy_confirm is an input of destroy.yml,
+# and move.yml passes minio_move_step to the user's own tasks.
 FURTHER = {"minio_destroy_confirm", "minio_move_step"}
 GROUPS = {"minio_decommissioned", "minio_leaving", "minio_old"}
 PART = "minio_configure_manifest_"

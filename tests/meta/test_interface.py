@@ -1,4 +1,4 @@
-"""What was written against a release keeps working."""
+"""Playbooks and inventories written for an earlier release of the collection keep working."""
 
 from __future__ import annotations
 
@@ -11,7 +11,8 @@ import pytest
 import repository
 
 COMPAT = repository.ROOT / "tests" / "compat"
-# A change that users would miss, and why it is none: a wrong result was corrected. The line as compare.py prints it.
+# Interface changes that compare.py reports but that are allowed, each with the reason. A key is a
+# line of compare.py's output, or the first word of that line.
 CORRECTED: dict[str, str] = {
     "variable/minio_server_inline_objects": "the default worked around DATA-5, and still does on servers that have that fault",
     **{
@@ -33,10 +34,12 @@ CORRECTED: dict[str, str] = {
     "\"{{ ansible_facts.default_ipv4.interface | default(ansible_facts.default_ipv6.interface) | default('') }}\"": "hosts without an IPv4 route had none",
 }
 
-# The same for release 0.1.0, by what has changed. Variables that have gone are in FORMER.
+# Reasons that several entries of BEFORE_1_0_0 share.
 SAME = "the same value, from another variable"
 ASKED = "preflight asks for a line in the inventory of a cluster that has the old one"
 KEPT = "what release 0.1.0 has left on the controller is used"
+# Allowed interface changes since release 0.1.0, each with the reason. Removed variables are listed
+# in former.yml instead.
 BEFORE_1_0_0: dict[str, str] = {
     "filter/authority": "the lookup of that name does it, and the filter's error says so",
     "filter/server_drives/option/mountinfo": "host_facts returns what it held",
@@ -73,7 +76,7 @@ BEFORE_1_0_0: dict[str, str] = {
     "variable/minio_tls_rotation_until": "rotate_ca.yml tells it from the hosts' files",
     "variable/minio_tls_shared_name": SAME,
 }
-# Options of internal filters that 1.1.0 no longer had. Nothing may be added here.
+# Options of internal filters that were removed by release 1.1.0. Do not add entries.
 BEFORE_1_1_0: dict[str, str] = {
     "filter/lb_layout/option/addresses": "minio_address does it; 1.0.0 still documented the option, and did not take it",
     "filter/server_plan/option/survives_nodes": "it takes the whole topology, and returns rounds",
@@ -82,7 +85,7 @@ FORMER = repository.text("roles/minio_cluster/files/former.yml")
 
 
 def name(line: str) -> str:
-    """Of the variable, or whatever it is."""
+    """Return the name of the variable, option or plugin in a line of compare.py's output."""
     return line.split()[0].rpartition("/")[2]
 
 
@@ -99,7 +102,7 @@ def compare(old: Path, new: Path) -> list[str]:
 
 @pytest.fixture(scope="module")
 def current(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A file with the interface of this checkout. It is read once, because ansible-doc is slow."""
+    """Write this checkout's public interface to a file, only once because ansible-doc is slow."""
     path = tmp_path_factory.mktemp("interface") / "current.txt"
     command = [sys.executable, str(COMPAT / "interface.py"), str(repository.ROOT)]
     path.write_bytes(subprocess.check_output(command))
@@ -127,7 +130,7 @@ def test_public_interface_is_backward_compatible_with_every_earlier_release(
 def test_backward_compatibility_check_also_covers_internal_plugins(
     tmp_path: Path, current: Path
 ) -> None:
-    """And what a filter's function takes counts where the documentation no longer names it."""
+    """An undocumented filter option counts as present if the filter's function accepts it."""
     old = tmp_path / "old"
     old.write_text(
         'filter/url {"": {}, "option/port": {}, "option/path": {}}\nfilter/absent {"": {}}\n'

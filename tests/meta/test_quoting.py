@@ -67,8 +67,8 @@ FOUND = {
     "__minio_server_trusted": [],
     "__minio_move_addresses": {"results": []},
     "__minio_prometheus_web_hash": "hash",
-    # The variable `service` for the template of the monitoring systemd drop-ins. It merges Prometheus, Alertmanager and the
-    # exporter, so that one rendering covers the arguments of all three.
+    # Prometheus, Alertmanager and the exporter share one systemd drop-in template. Merge their
+    # definitions, so that one rendering covers the arguments of all three.
     "service": "{{ __minio_prometheus_service | combine(__minio_prometheus_alertmanager_service, "
     "__minio_prometheus_exporter_service, list_merge='append') }}",
 }

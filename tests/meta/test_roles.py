@@ -130,7 +130,10 @@ def role_calls() -> Iterator[tuple[str, str, str, set[str]]]:
 
 @pytest.mark.parametrize("role", repository.roles())
 def test_role_argument_specs_declare_the_private_variables_that_callers_pass(role: str) -> None:
-    """A variable that is not always defined can be named in the spec's description instead, because Ansible evaluates every declared option."""
+    """A spec may name a variable in its description instead of declaring it as an option.
+
+    This is for variables that are not always defined: Ansible evaluates every declared option.
+    """
     specs = repository.entry_points(role)
     code = " ".join(
         repository.text(path)

@@ -189,7 +189,10 @@ def test_no_variable_is_defined_by_more_than_one_role() -> None:
 
 @pytest.mark.parametrize("role", repository.roles())
 def test_role_reads_only_its_own_or_shared_variables(role: str) -> None:
-    """A role may use its own variables and those of the shared role minio_cluster. Any other needs `| default`, because its role may not be loaded."""
+    """Shared variables are those of the role minio_cluster.
+
+    Reading any other role's variable needs `| default`, because that role may not be loaded.
+    """
     texts = {
         path: re.sub(r"(^|\s)#(?!jinja2).*", "", repository.text(path))
         for path in repository.under(f"roles/{role}/")
@@ -244,8 +247,8 @@ def known_variables() -> frozenset[str]:
             {"minio_lb_health_path": "/alive", "minio_lb_port": 443},
             "https://127.0.0.1:443/alive",
         ),
-        # The next two cases: reports are copied to a persistent directory only under AWX, which deletes a job's files when the
-        # job ends.
+        # AWX deletes a job's files when the job ends, so reports are copied to a persistent
+        # directory. Outside AWX, no copy is made.
         ("minio_report_keep_dir", {}, ""),
         ("minio_report_keep_dir", {"awx_job_id": 7}, "/var/lib/oracle1-minio/reports"),
         # No pod settings are expected if AWX's instance group is not a container group, because jobs then do not run in pods.

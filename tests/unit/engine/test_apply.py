@@ -93,9 +93,7 @@ def test_check_mode_reports_pending_changes_without_writing(memory, kinds):
     ] and not memory.written
 
 
-def test_on_a_server_assumed_to_be_empty_all_resources_are_new_and_no_request_is_sent(
-    memory, kinds
-):
+def test_assume_empty_plans_changes_without_contacting_the_server(memory, kinds):
     memory.things = {"a": dict(THERE)}
     wishes = [wish(kinds["things"], "a", box="nowhere"), wish(kinds["boxes"], "b", state="absent")]
     outcomes = assume_empty(wishes)
@@ -275,7 +273,7 @@ def test_unwritable_progress_file_does_not_abort_a_running_apply(
     ("buckets", "identities", "how"),
     list(itertools.product((0, 1, 3), (0, 1, 3), ("auto", "bulk", "single"))),
 )
-def test_apply_reads_resources_from_one_bulk_export_if_many_and_individually_if_few(
+def test_apply_reads_a_bulk_export_by_default_for_three_or_more_resources(
     memory, answers, buckets, identities, how
 ):
     client, seen = answers(403, 403)

@@ -35,5 +35,5 @@ def test_creating_a_bucket_sends_no_extra_request_for_an_empty_setting(answers, 
     assert seen == ["PUT /new"]
 
 
-def test_empty_value_test_cases_cover_every_bucket_setting_except_versioning():
+def test_every_bucket_setting_except_versioning_is_tested_with_an_empty_value():
     assert set(EMPTY) == {item.name for item in BUCKET.fields} - {"versioning"}

@@ -104,7 +104,7 @@ def test_connection_repr_hides_the_secret_key_and_session_token():
     assert "the-secret-key" not in shown and "the-token" not in shown
 
 
-def test_adding_replication_sites_outlasts_the_timeout_at_the_endpoint_that_works(serve):
+def test_slow_site_replication_setup_does_not_time_out_after_a_failover(serve):
     def slowly(line):
         threading.Event().wait(1.5 if "site-replication/add" in line else 0)
         return 200, b"{}"
@@ -296,14 +296,14 @@ def test_s3_body_is_sent_with_a_content_md5_header(sent, serve):
     assert sent[0][1]["content-md5"] == "XUFAKrxLKna5cZ2REBfFkg=="
 
 
-def test_post_request_that_only_reads_is_allowed_in_check_mode_and_not_counted_as_a_write(serve):
+def test_read_only_post_request_is_allowed_in_check_mode(serve):
     url, seen = serve(lambda line: (200, b""))
     looking = client(url, check_mode=True)
     looking.admin("POST", "heal/", body={}, looks=True)
     assert seen == ["POST /minio/admin/v3/heal/"] and looking.requests == {"reads": 1, "writes": 0}
 
 
-def test_request_count_is_shared_by_copies_of_a_client_unless_their_endpoint_differs(serve):
+def test_copies_of_a_client_share_its_request_counter_unless_given_their_own_endpoint(serve):
     url, _seen = serve(lambda line: (200 if line == "GET /b" else 403, b""))
     first = client(url, check_mode=True)
     first.region = "eu-west-1"

@@ -206,7 +206,7 @@ def test_lifecycle_xml_from_other_clients_is_parsed(inside, expected):
     assert lifecycle.decode(document(inside)) == [{"id": "r", "enabled": True, **expected}]
 
 
-def test_unknown_xml_elements_survive_in_lifecycle_rules_that_the_task_does_not_list():
+def test_unmanaged_lifecycle_rules_keep_their_unknown_xml_elements():
     foreign = DAY + "<Future><Deep>a &amp; b</Deep></Future>"
     ours = lifecycle.canonical({"id": "x", "expire_days": 1})
     there = document(foreign)

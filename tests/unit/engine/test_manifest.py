@@ -210,7 +210,7 @@ FILES = [
         ["bucket a: value of versioning must be one of: enabled, suspended, got: False"],
     ),
     (
-        # In this manifest, a key overrides one that a YAML merge key (<<) brings in. That must not be reported as a duplicate key.
+        # Overriding a key that was inherited through a YAML merge (<<) is not a duplicate key.
         "policies:\n"
         "- {name: a, policy: &a {Statement: &s {Effect: Allow, Action: s3:*, Resource: a}}}\n"
         "- {name: b, policy: {Statement: &t {<<: *s, Action: s3:GetObject}}}\n"
@@ -271,7 +271,7 @@ def test_manifest_file_can_be_utf8_utf16_or_utf32(encoding):
 
 
 @pytest.mark.parametrize("encoding", ["cp1252", "cp1251", "mac-roman", "shift-jis"])
-def test_manifest_file_in_a_legacy_code_page_is_rejected_with_line_and_fix(encoding):
+def test_error_for_a_non_unicode_manifest_file_names_the_line_and_suggests_utf8(encoding):
     letter = {"cp1251": "я", "shift-jis": "文"}.get(encoding, "ö")
     text = f"buckets:\n- name: a\n  lifecycle: [{{id: {letter}}}]\n"
     (found,) = problems({"f.yml": as_ansible_reads(text.encode(encoding))})

@@ -108,9 +108,7 @@ def test_invalid_value_or_change_of_an_immutable_field_fails_before_any_write(
         ({"state": "absent"}, "thing a: cannot remove it: it is attached to box:b"),
     ],
 )
-def test_missing_dependency_or_resource_in_use_is_only_a_warning_in_check_mode(
-    monkeypatch, memory, params, words
-):
+def test_dependency_errors_become_warnings_in_check_mode(monkeypatch, memory, params, words):
     boxes, warned = [], []
     monkeypatch.setitem(references.EXISTS, "box", lambda source, name: name in boxes)
     monkeypatch.setattr(AnsibleModule, "warn", lambda module, text: warned.append(text))

@@ -56,9 +56,7 @@ ACTIONS = [
 
 
 @pytest.mark.parametrize(("params", "there", "action"), ACTIONS)
-def test_desired_and_current_user_state_decide_between_create_update_and_remove(
-    params, there, action
-):
+def test_planned_action_for_a_user_depends_on_its_desired_and_current_state(params, there, action):
     planned = plan(want(USER, params), there)
     assert planned.action == action
     assert planned.changed == (planned.before != planned.after) == (action != "unchanged")
@@ -75,9 +73,7 @@ def test_desired_and_current_user_state_decide_between_create_update_and_remove(
         ("SignatureDoesNotMatch", {"secret_key": None}, False),
     ],
 )
-def test_secret_key_is_resent_only_if_a_login_with_it_fails_in_when_different_mode(
-    answer, params, sent
-):
+def test_secret_key_is_updated_only_if_a_test_login_shows_that_it_differs(answer, params, sent):
     class Server:
         """A fake MinIO server on which the user exists. A login as that user gets the response that the test case gives."""
 
@@ -105,7 +101,7 @@ def test_user_diff_contains_only_the_options_that_the_task_sets():
     )
 
 
-def test_suspending_versioning_shows_in_the_diff_that_excluded_prefixes_are_cleared():
+def test_diff_shows_that_suspending_versioning_clears_the_excluded_prefixes():
     there = Observed(
         {
             "versioning": "enabled",

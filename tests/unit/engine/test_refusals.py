@@ -161,7 +161,7 @@ def test_only_invalid_bucket_tags_are_rejected_each_with_a_reason(tags, why):
     ("written", "moment"),
     [("", ""), ("  ", ""), ("2030-01-31", "2030-01-31T00:00:00Z"), ("31.1.2030", None), (5, None)],
 )
-def test_timestamp_that_is_not_iso_8601_or_empty_is_rejected(written, moment):
+def test_timestamp_must_be_iso_8601_or_empty(written, moment):
     assert (
         check(lambda: canonical.moment(written), "is not a time" if moment is None else None)
         == moment

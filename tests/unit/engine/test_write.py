@@ -288,7 +288,7 @@ def test_read_and_write_errors_name_the_affected_resource(memory):
         observe(CLIENT, wish(memory.kind()))
 
 
-def test_write_error_about_a_related_resource_names_that_resource_not_the_one_written(memory):
+def test_write_error_caused_by_a_related_resource_names_the_related_resource(memory):
     def fail(name, values):
         raise NotPossible("it is full", subject="box b")
 

@@ -134,7 +134,7 @@ class Memory:
         """Simulate a server that accepts a write but stores nothing."""
 
     def round_up(self, name: str, values: Mapping[str, Any]) -> None:
-        """Simulate a server that accepts a write but stores another value for the field `size`."""
+        """Simulate a server that accepts a write but always stores 1000 as the `size`."""
         self.keep(name, {**values, "size": 1000})
 
     def keep_half(self, name: str, values: Mapping[str, Any]) -> None:

@@ -135,7 +135,7 @@ def test_cluster_with_a_new_ca_does_not_revert_to_the_ca_from_release_0_1_0() ->
     assert (found["trusted"], found["signs"], found["problems"]) == ([1], 1, [])
 
 
-def test_ca_files_from_release_0_1_0_are_rejected_if_the_key_is_bad_or_they_hold_two_cas(
+def test_invalid_ca_files_from_release_0_1_0_are_rejected(
     tmp_path: Path,
 ) -> None:
     folder = tmp_path / ".pki"
@@ -169,7 +169,8 @@ def test_backup_encrypted_by_release_0_1_0_can_still_be_decrypted(tmp_path: Path
     archive, found = str(RELEASED / "cluster.tar.cms"), recipient(RELEASED)
     assert found.certificate == (RELEASED / ".backup/recipient.crt").read_text()
     assert restore.opened(archive, found.key, None).about["cluster"] == "oracle1"
-    # Without the key file of collection version 0.1.0, a backup from that version cannot be decrypted. It can if the user passes the file as `key_path`.
+    # A backup from collection version 0.1.0 needs that version's key file. If the file is not in
+    # the inventory's folder, the user can pass it as `key_path`.
     own = recipient(tmp_path)
     with pytest.raises(NotPossible, match="the key is wrong"):
         restore.opened(archive, own.key, None)

@@ -100,7 +100,7 @@ def test_client_files_are_not_written_into_a_folder_with_unrelated_files(tmp_pat
     ("settings", "configured", "region"),
     [({}, None, "us-east-1"), ({}, "b", "b"), ({"MINIO_SITE_REGION": "a"}, "b", "a")],
 )
-def test_client_region_comes_from_server_environment_else_manifest_else_default(
+def test_client_files_prefer_the_region_in_the_server_settings_to_that_in_the_manifest(
     settings, configured, region
 ):
     parts = {"part": {"config": [{"name": "site", "settings": {"region": configured}}]}}

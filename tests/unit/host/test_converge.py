@@ -531,7 +531,8 @@ def test_package_module_runs_only_for_missing_packages_and_not_in_check_mode(
     assert [copy.environment for copy in copies] == [[ours, own]] * asked
     wanted = {"name": ["nginx"], "state": "present", "a": 1}
     assert calls == [("ansible.builtin.package", wanted)] * asked
-    # The mocked package module reports no change, and a real run takes `changed` from it. Only check mode reports missing packages as a change.
+    # In check mode, missing packages count as a change. A real run takes `changed` from the package
+    # module, whose mock always returns False.
     assert result["changed"] is (bool(missing) and check)
 
 

@@ -90,7 +90,8 @@ def test_container_bridge_addresses_are_excluded_from_client_addresses():
         "all_ipv4_addresses": ["192.0.2.11", "172.17.0.1", "172.18.0.1", "198.51.100.11"],
         "docker0": bridge("172.17.0.1"),
         "br_14b49d5e7f3d": bridge("172.18.0.1", "vethb8f1be0"),
-        # The bridge br0 contains a physical interface (eno1), so it is no container network and its address must be kept.
+        # br0 includes the physical interface eno1, so it is not a container bridge and its address
+        # must be kept.
         "br0": bridge("198.51.100.11", "eno1", "vnet3"),
         "eth0": {"type": "ether", "ipv4": {"address": "192.0.2.11"}},
     }

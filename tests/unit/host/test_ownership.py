@@ -60,16 +60,14 @@ def test_installation_by_an_older_version_of_this_collection_is_recognized(host)
 
 def test_minio_and_nginx_files_not_installed_by_this_collection_are_listed(host):
     (host / "etc/minio.service").write_text("[Unit]\nDescription=MinIO\n")
-    # Every nginx package ships the default site, so that file does not show that other software uses nginx.
+    # The site "default" comes with the nginx package, so it is not a sign that nginx is in use.
     (host / "etc/sites/default").touch()
     (host / "etc/sites/intranet").touch()
     assert ownership.used("minio") == [f"{host}/etc/minio.service"]
     assert ownership.used("nginx") == [f"{host}/etc/sites/intranet"]
 
 
-def test_existing_mc_binary_is_reported_if_installing_another_would_hide_it_in_path(
-    tmp_path, monkeypatch
-):
+def test_existing_mc_binary_is_reported_if_the_minio_client_would_shadow_it(tmp_path, monkeypatch):
     monkeypatch.setattr(ownership, "CLIENTS", (f"{tmp_path}/ours", f"{tmp_path}/other"))
     assert ownership.hidden_client() == ""
     (tmp_path / "other").touch()
@@ -98,9 +96,7 @@ def test_preexisting_minio_config_files_are_backed_up_and_can_be_restored(host):
 
 
 @pytest.mark.parametrize("there", [None, "lib/minio.service", "opt"])
-def test_minio_package_or_data_that_predates_the_collection_is_marked_to_survive_uninstall(
-    host, there
-):
+def test_preexisting_minio_package_or_data_is_marked_to_be_kept_on_uninstall(host, there):
     if there:
         (host / there).mkdir()
     ownership.keep("minio")

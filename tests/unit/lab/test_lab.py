@@ -64,7 +64,10 @@ def test_error_for_a_port_in_use_names_the_port_and_the_container(machine, monke
 
 
 def fake_docker(monkeypatch, **printed):
-    """Replace the docker command with a fake. `printed` maps a word in the format of `docker inspect` to the output to return."""
+    """Replace the docker command with a fake.
+
+    `docker inspect` returns the value of the keyword argument whose name is in its format string.
+    """
     monkeypatch.setattr(
         containers,
         "run",
@@ -156,7 +159,7 @@ def test_demo_does_not_regenerate_its_master_secret_while_drives_hold_data(
         demo.master_secret(machine)
 
 
-def test_test_cluster_requires_8_gib_of_free_disk_space(machine, monkeypatch):
+def test_container_cluster_requires_8_gib_of_free_disk_space(machine, monkeypatch):
     monkeypatch.setattr(containers, "run", lambda *argv, **more: "")
     monkeypatch.setattr(
         containers.shutil,

@@ -1,4 +1,4 @@
-"""After a VIP failover, the load balancer that takes over the VIP resets the client connections that the failed one had."""
+"""After a VIP failover, the new VIP holder resets the failed load balancer's client connections."""
 
 from __future__ import annotations
 

@@ -108,15 +108,13 @@ def test_size_limit_regex_does_not_match_empty_malformed_or_too_large_numbers():
         (["minio2"], ["minio2"]),
         (["minio2", "minio1"], ["minio1", "minio2"]),
         (["minio4", "minio1"], ["minio1", "minio4"]),
-        # minio1 and minio3 cannot be drained together, because nginx has no upstream group that omits both. Only the last node requested, which is about to
-        # stop, is drained.
+        # nginx has no upstream group for draining minio1 and minio3 together. So it drains only the
+        # last node in the list, because that node is about to stop.
         (["minio1", "minio3"], ["minio3"]),
         (["minio3", "minio1"], ["minio1"]),
     ],
 )
-def test_only_the_last_node_is_drained_if_nginx_cannot_drain_the_requested_combination(
-    settings, wanted, chosen
-):
+def test_nginx_drains_as_many_of_the_requested_nodes_as_it_can(settings, wanted, chosen):
     assert lb.choose(settings, wanted) == chosen
 
 

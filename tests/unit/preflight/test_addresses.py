@@ -140,7 +140,11 @@ def test_vip_that_is_a_load_balancers_own_ip_address_is_rejected():
 
 
 def test_nodes_with_the_same_nat_address_are_rejected():
-    """Nodes with the same default IP address are rejected only if that address would go into /etc/hosts, because ansible_host is not an IP address."""
+    """Nodes behind NAT can have the same default IP address.
+
+    That is an error only if the address would be written to /etc/hosts. It is used there when the
+    inventory gives no IP address for the node.
+    """
     guests = [("10.0.2.15/24", {"ansible_host": "gateway"})] * 3
     (problem,) = found(*guests, names_are_written=True)["problems"]
     assert (

@@ -37,7 +37,7 @@ def test_variable_added_to_the_preflight_argument_spec_is_passed_to_the_checks(m
     assert options.role_settings({"minio_preflight_new": "7"})["new"] == 7
 
 
-def test_preflight_role_variables_are_not_declared_a_second_time_as_internal_check_options():
+def test_internal_preflight_options_do_not_duplicate_role_variables():
     assert not set(options.role_settings({})) & set(hosts.RUN_OPTIONS)
     text = (TASKS.parents[1] / "vars/main.yml").read_text(encoding="utf-8")
     assert "minio_preflight_" not in text.partition("\n__minio_preflight_options:")[2].replace(

@@ -82,7 +82,7 @@ def test_host_name_that_is_a_subdomain_of_minio_domain_is_rejected(values):
     assert mentions(problem, "minio_domain is 'example.com'", "one.example.com", "s3.example.com")
 
 
-def test_host_name_under_minio_domain_from_server_settings_is_only_a_warning():
+def test_domain_in_server_settings_causes_a_warning_if_a_host_name_is_its_subdomain():
     problems, (warning,) = check(
         "one.example.com", minio_server_settings={"MINIO_DOMAIN": "example.com"}
     )

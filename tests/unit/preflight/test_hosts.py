@@ -408,7 +408,8 @@ def test_version_check_accepts_a_patched_build_a_rollback_or_an_allowed_downgrad
             used("minio1", "prometheus", "prometheus.service"),
             used("minio1", "nginx", "/etc/nginx/conf.d/a.conf"),
         ),
-        # Accepted: an existing node exporter is no conflict if the cluster has no monitoring host, because the collection installs none then.
+        # An existing node exporter is accepted, because the collection does not install its own in
+        # a cluster without a monitoring host.
         used("minio1", "prometheus-node-exporter", "prometheus-node-exporter.service"),
         both(used("minio1", "minio", "/etc/systemd/system/minio.service"), option(adopted=True)),
         both(
@@ -587,7 +588,7 @@ class TestOptions:
         got = check_hosts(both(host("minio1", cores=1), option(resources="ignore")))
         assert (got["problems"], got["warnings"]) == ([], [])
 
-    def test_preflight_lists_logged_clients_that_an_enforcing_firewall_would_block(self):
+    def test_preflight_warns_about_clients_that_the_firewall_would_block_once_enforced(self):
         firewall = host(
             "minio1", firewall={"loaded": "rules_x", "strangers": ["203.0.113.7 to port 9001"]}
         )
@@ -738,7 +739,7 @@ def test_preflight_output_shows_the_state_of_each_drive(change, word):
     assert row.endswith(word)
 
 
-def test_upgrade_from_release_0_1_0_requires_setting_variables_with_new_defaults():
+def test_variables_whose_defaults_changed_must_be_set_to_upgrade_from_release_0_1_0():
     def change(cluster, former=True):
         cluster.facts["minio2"]["former"] = former
         cluster.options["inventory_variables"] = [

@@ -401,9 +401,7 @@ class Templates(dict):
         ),
     ],
 )
-def test_reference_to_an_undefined_variable_is_an_error_but_to_a_fact_a_warning(
-    error, problems, warnings
-):
+def test_undefined_variable_is_an_error_but_undefined_fact_is_a_warning(error, problems, warnings):
     found = preflight_options.collect(Templates(minio_report_path=error))
     for messages, starts in zip(
         preflight_options.check({"mon1": found}, GROUPS), (problems, warnings)

@@ -99,7 +99,7 @@ def test_prometheus_port_that_differs_between_hosts_is_only_a_warning():
     assert mentions(warning, "minio_prometheus_port", "9090 on minio1, minio2, lb1; 9095 on mon1")
 
 
-def test_variable_that_differs_between_hosts_is_reported_without_defaults_derived_from_it():
+def test_mismatch_between_hosts_is_not_reported_again_for_derived_variables():
     configured = {
         "minio1": {"minio_cluster_name": "a", "minio_tls_shared_name": "a.minio.internal"},
         "lb1": {"minio_cluster_name": "b", "minio_tls_shared_name": "b.minio.internal"},
@@ -143,8 +143,9 @@ def test_variables_compared_only_among_minio_nodes_are_not_used_on_other_hosts()
     assert known >= shared.OWN and known >= shared.WARN_ONLY
     assert set(shared.READERS) - known == {"minio_server_manage_hosts_file"}
     nodes = {name for name, groups in shared.READERS.items() if groups == ("minio_server",)}
-    # Exceptions: variables that must match only among MinIO nodes, although roles on other hosts read them too. That is safe. Load balancers take only host
-    # names from the pools and only the domain from the settings, and they block the CVEs of the releases that the nodes actually run.
+    # Preflight compares these variables only among MinIO nodes, although other hosts read them too.
+    # That is safe: load balancers use only the host names in minio_server_pools and the domain in
+    # minio_server_settings, and they block CVEs based on the releases that the nodes actually run.
     allowed = {
         "minio_server_hosts",
         "minio_server_pools",

@@ -398,8 +398,9 @@ def test_api_port_443_is_accepted():
     assert check_variables(everywhere(api_port=443))["problems"] == []
 
 
-# Two messages that follow from any wrong drive path. The table ALSO below tolerates such extra errors, by test case name.
+# Parts of the two extra error messages that any wrong drive path causes.
 OTHER_PATHS = ["which its pool lists", "which its pool does not list"]
+# Extra error messages that are tolerated, by test case name.
 ALSO = {
     "no drives": ["minio_server_drives is not set"],
     "host in two pools": ["names minio4, minio5, which is not in the group"],

@@ -459,7 +459,7 @@ def test_system_disk_alert_covers_root_log_and_prometheus_mounts(mountpoint, tmp
 
 
 def test_node_outage_does_not_fire_the_alert_that_storage_will_soon_be_full(tmp_path):
-    """With one of three nodes down, MinIO reports half of the free and of the total usable capacity."""
+    """With one of three nodes down, MinIO's metrics for free and total capacity both halve."""
     told = story("MinioFullSoon")
     told["tests"][0] |= {
         "input_series": [

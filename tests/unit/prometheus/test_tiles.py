@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Test the colours of the Grafana dashboards' status panels during outages, by evaluating their queries with promtool.
+"""Test the colours of Grafana's status panels during outages, using promtool.
 
-Every scenario begins with 20 healthy minutes. The tiles are checked one minute after the fault.
+Every scenario begins with 20 healthy minutes. The panels are checked one minute after the fault.
 """
 
 from __future__ import annotations

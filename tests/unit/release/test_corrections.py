@@ -263,7 +263,7 @@ def test_one_patch_can_fix_both_data_loss_bugs_and_vulnerabilities(role, correct
     assert len(open_in(role, built)) == 30
 
 
-def test_default_minio_build_fixes_the_data_loss_bugs_left_in_the_build_of_collection_1_1_0(role):
+def test_default_minio_build_fixes_all_known_data_loss_bugs(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     faults = role["releases"]["integrity_faults"]
     found = releases.integrity_faults(built["entries"], built["release"], faults)
@@ -281,9 +281,7 @@ def test_patches_refer_only_to_documented_data_loss_bugs(role):
         assert set(entry.get("fixed_faults", ())) <= described
 
 
-def test_patches_diff_file_is_stored_next_to_a_binary_only_if_it_is_patched(
-    tiny, options, correction
-):
+def test_source_diff_is_stored_next_to_patched_binaries_only(tiny, options, correction):
     artifact, _changed, _notes = ensure(with_corrections(tiny, correction), NATIVE, options)
     beside = Path(artifact["path"]).with_name("patches.diff")
     assert f"+++ b/{LIBRARY}@v1.1.0/library.go\n" in beside.read_text()

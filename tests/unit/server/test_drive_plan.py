@@ -139,7 +139,7 @@ def test_drives_count_as_new_only_if_their_whole_pool_is_empty() -> None:
     full, empty = {"format_json": {"this": "x"}}, {"format_json": None}
     first = {"a": [{"path": "/1", **empty}], "b": [{"path": "/1", **empty}]}
     assert new_drives(pools[:1], first, "a") == ["/1"]
-    # An empty drive is not new if another node of its pool has data: it replaces a node or drive.
+    # If another node of the pool has data, an empty drive counts as a replacement, not as new.
     assert new_drives(pools[:1], {**first, "b": [{"path": "/1", **full}]}, "a") == []
     # An empty drive is not treated as new if the facts of another node are missing, because that node may hold data.
     assert new_drives(pools[:1], {"a": first["a"], "b": []}, "a") == []
@@ -228,7 +228,7 @@ def tracker(healed: str = "", retries: bytes = b"\x00", finished: bytes = b"\xc2
         ),
     ],
 )
-def test_minio_gets_no_access_at_startup_to_unmounted_empty_or_barely_healed_drives(
+def test_minio_gets_no_access_at_startup_to_drives_that_are_not_ready(
     program: Any,
     tmp_path: Path,
     number: str | None,

@@ -206,7 +206,10 @@ def test_rolling_restart_with_a_node_down_requires_minio_server_allow_down(
 
 
 def test_rollback_does_not_wait_for_a_node_that_still_needs_its_restart():
-    """An upgrade is rolled back: the new binary failed to start on minio2, while minio1 runs it and is still waiting for peers."""
+    """An upgrade is rolled back because the new binary failed to start on minio2.
+
+    minio1 already runs the new binary, and is waiting for its peers.
+    """
     found = rounds(cluster(node("binary", active="activating"), node(running=False), node()))
     assert by_node(found, "behind") == {"minio2": ["minio1"], "minio1": []}
 

@@ -141,7 +141,8 @@ def test_running_minio_is_discovered_in_proc_with_its_credentials_and_drives(tmp
         "MINIO_ROOT_USER": "admin",
         "MINIO_ROOT_PASSWORD_FILE": "secret_key",
         "MINIO_SITE_REGION": "eu",
-        # The KMS key is read from its file and reported as a value. The file is not moved to the new hosts, and the data is unreadable without the key.
+        # The result has the KMS key itself instead of its file's path. The new hosts need the key
+        # to read the data, and a migration does not copy the file.
         "MINIO_KMS_SECRET_KEY": "old:KEY=",
     }
     assert [drive["format_json"]["this"] for drive in server["drives"]] == ["a"]

@@ -28,7 +28,7 @@ UNMOUNTED = {**EMPTY, "mounted": False}
         ((DAMAGED, DAMAGED, UNREACHABLE), "", []),
     ],
 )
-def test_intact_minio_binary_that_most_nodes_have_is_chosen_for_the_cluster(
+def test_cluster_uses_the_most_common_intact_minio_binary_among_its_nodes(
     results, checksum, holders
 ):
     hostvars = {
@@ -112,7 +112,7 @@ def balancer(*drained: str, held: bool = False) -> dict[str, Any]:
         ({}, ["lb1", "lb2"], False),
     ],
 )
-def test_load_balancers_need_no_update_if_all_reachable_ones_drain_the_wanted_nodes(
+def test_routing_is_up_to_date_if_every_reachable_load_balancer_drains_the_right_nodes(
     second, down, current
 ):
     hostvars = {"lb1": balancer("minio3"), "lb2": second}

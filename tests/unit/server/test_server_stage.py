@@ -39,7 +39,11 @@ class Hosts:
         return self.home / node / "minio" / RELEASE / "minio"
 
     def have(self, node: str, build: str, came_as: str) -> None:
-        """Put a fake MinIO binary with the content `build` on a node, with the checksum of the content `came_as`. If these differ, it looks corrupt."""
+        """Put a fake MinIO binary and its checksum file on a node.
+
+        The binary contains `build`, and the checksum is computed from `came_as`. Pass different
+        values to simulate a corrupt binary.
+        """
         path = self.binary(node)
         path.parent.mkdir(parents=True)
         path.write_text(build)

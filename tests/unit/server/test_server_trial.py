@@ -107,7 +107,7 @@ def test_smoke_test_uses_a_static_encryption_key_instead_of_the_external_kms(nam
     assert "MINIO_KMS_SECRET_KEY" not in seen({})
 
 
-def test_output_of_a_failed_smoke_test_is_shown_from_the_fatal_log_line_on() -> None:
+def test_reported_output_of_a_failed_smoke_test_starts_at_the_fatal_log_line() -> None:
     assert (
         trial.last_words(EXITED, 20)[0]
         == "FATAL Unable to initialize backend: Invalid storage class value"

@@ -72,7 +72,7 @@ def test_invalid_minio_xl_meta_file_is_rejected(content, problem):
         xl_meta.versions(content)
 
 
-def test_drive_scan_lists_objects_whose_key_is_below_another_objects_key(tmp_path):
+def test_drive_scan_lists_objects_nested_under_another_objects_key(tmp_path):
     one = meta((True, 1, 1, 0))
     where = drive(tmp_path, {"a": one, "a/below": one, "folder__XLDIR__": one, "other/b": one})
     found, nested = pool.objects([where])
@@ -278,7 +278,7 @@ def test_decommission_check_reports_objects_that_are_unsafe_to_move_to_another_p
 @pytest.mark.parametrize(
     ("fixed", "problems"), [(["DATA-7"], 2), (["DATA-8"], 2), (["DATA-7", "DATA-8"], 1)]
 )
-def test_decommissioning_a_pool_with_keys_below_other_keys_requires_patched_minio(fixed, problems):
+def test_decommissioning_a_pool_with_nested_objects_requires_patched_minio(fixed, problems):
     contents = {"minio4": content(nested=["bucket/a/b"], markers=["bucket/c"])}
     found = pool_content.moving(contents, ["minio4"], "decommission", fixed=fixed)
     assert len(found["problems"]) == problems
