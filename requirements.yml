@@ -1,5 +1,5 @@
 ---
-# Collections that the roles use. `pip install -r requirements-dev.txt` brings the same ones in the `ansible` package.
+# Collections that the roles use. The `ansible` package in requirements-dev.txt includes them.
 collections:
   - name: ansible.posix
     version: ">=1.5.4"

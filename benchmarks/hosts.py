@@ -76,8 +76,8 @@ def bare_hosts(nodes: int, commit: str = "") -> Iterator[Cluster]:
         variables = {"minio_lb_address": f"{network}.10", "minio_prometheus_pace": 1}
         if commit:
             check_out(commit, state)
-            # Give the commit that we compare with (--against) prebuilt binaries and its own cache, so that it builds nothing and leaves the user's
-            # cache alone.
+            # The --against commit gets prebuilt binaries and a temporary cache, so that it builds
+            # nothing and does not change the user's cache.
             variables |= {"minio_release_files": cached(), "minio_release_cache_dir": folder}
         checkout = state if commit else ROOT
         inventories = (str(checkout / "molecule/inventory"),)

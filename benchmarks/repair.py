@@ -33,8 +33,8 @@ from drives import differing  # noqa: E402
 from nodes import Nodes, must  # noqa: E402
 from test_integrity_repair import miss_changes  # noqa: E402
 
-# Number of test objects per key prefix. The objects of one prefix are hard links to one real object. Each prefix has its own real object, because
-# file systems limit the number of links to a file.
+# Number of test objects per key prefix. The first is uploaded, and the rest are hard links to it.
+# Keep this below the file system's limit of links per file.
 FOLDER = 1000
 PATIENCE = 1800
 

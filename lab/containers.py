@@ -96,8 +96,9 @@ class Lab:
         self.dir = STATE / name
         self.label = f"oracle1.lab={name}"
         self.network = f"oracle1-{name}"
-        # `wiring` holds extra options for `docker network create`. The subclass for virtual machines sets it, and also another SSH `user`.
+        # Extra options for `docker network create`.
         self.wiring: list[str] = []
+        # The SSH user.
         self.user = "root"
 
     @property

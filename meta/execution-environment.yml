@@ -1,6 +1,6 @@
 ---
-# Read by ansible-builder when an execution environment holds this collection. The collections that it needs stand in
-# galaxy.yml; ansible-builder takes nothing but Python and system packages from here.
+# The Python packages that ansible-builder installs with this collection. Dependencies on other
+# collections belong in galaxy.yml.
 version: 3
 dependencies:
   python: requirements.txt

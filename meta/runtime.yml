@@ -1,6 +1,7 @@
 ---
 requires_ansible: ">=2.19.0"
 action_groups:
+  # This group lets a play set the connection options once for all these modules:
   # module_defaults: {group/oracle1.minio.minio: {endpoint: ..., access_key: ..., secret_key: ...}}
   minio:
     - apply

@@ -21,8 +21,8 @@
       # The tag `always` makes sure that ports are opened and certificates installed even with --skip-tags grafana.
       tags: [always]
       block:
-        # Skip this task if the run has imported deploy.yml, which manages the certificates itself (__minio_host_state is then defined). During a CA rotation,
-        # this task would otherwise replace certificates too early.
+        # Skip this task if deploy.yml has already run (it defines __minio_host_state and installs
+        # the certificates). During a CA rotation, this task would replace certificates too early.
         - name: Open the ports, and install certificates
           ansible.builtin.include_role:
             name: oracle1.minio.minio_tls

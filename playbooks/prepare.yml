@@ -10,8 +10,9 @@
   become: true
   any_errors_fatal: true
   vars:
-    # Whether to update the firewall and the certificates: true unless --tags selects only steps that need neither. So `--tags lb` also opens a changed port.
-    # This is a condition because, with service tags on the two roles, `--skip-tags lb` would skip the certificates of all services.
+    # Whether to update the firewall and the certificates. False if --tags selects only steps that
+    # need neither. Do not tag the two roles with each service instead: `--skip-tags lb` would then
+    # skip the certificates of all services.
     __minio_prepares: "{{ ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0 }}"
   roles:
     - role: oracle1.minio.minio_host

@@ -1,5 +1,5 @@
 ---
-# What runs here is what runs on any machine: the make targets, and nothing else.
+# CI runs only make targets, so you can run the same tests on any machine.
 name: test
 on:  # yamllint disable-line rule:truthy
   push:
@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
-      # The MinIO builds, and Go's caches for the checker.
+      # Cache the MinIO binaries, and the Go files for building tests/checker.
       - uses: actions/cache@v4
         with:
           path: |

@@ -6,7 +6,7 @@ all:
   children:
     # The MinIO nodes. Their order matters only at the first installation. Add new nodes as an additional pool.
     # The nodes must resolve each other by these names (DNS, or minio_server_manage_hosts_file in group_vars).
-    # Consecutively numbered names give short volume arguments, but any names work.
+    # Any names work. Consecutively numbered names let MinIO use the short form minio{1...3}.
     minio_server:
       hosts:
         minio1: {ansible_host: 192.0.2.11}

@@ -24,9 +24,12 @@ minio_backup_offsite: {}
 # key stored offline, you can restore even after losing the master secret.
 minio_backup_recipient: "{{ lookup('oracle1.minio.authority', 'backup').certificate }}"
 
-# Options of restore.yml: the backup (a path on the controller, or a file name in minio_backup_dir), the private key that decrypts it (PEM), the
-# cluster name as confirmation, and whether to restore into a cluster that is not empty.
+# The backup that restore.yml restores: a path on the controller, or a file name in
+# minio_backup_dir.
 minio_backup_restore_archive: ""
+# The private key (PEM) that decrypts the backup.
 minio_backup_restore_key: "{{ lookup('oracle1.minio.authority', 'backup').key }}"
+# Set this to the cluster's name to confirm the restore.
 minio_backup_restore_confirm: ""
+# Whether to allow a restore into a cluster that is not empty.
 minio_backup_restore_overwrite: false

@@ -197,7 +197,7 @@ def write(path: str, content: bytes, mode: int = 0o600) -> None:
 
 
 def said(path: str) -> dict[str, t.Any]:
-    """Read a backup's metadata file (NAME.json). Returns {} if the file is unreadable or is other JSON."""
+    """Read a backup's metadata file (NAME.json). Return {} if it is unreadable or incomplete."""
     try:
         with open(path, encoding="utf-8") as stream:
             about = json.load(stream)

@@ -1,6 +1,7 @@
 ---
-# The host that makes the backups: minio_backup_host if the user set it (hostvars has no role defaults). Otherwise the node that was first at installation, so
-# that reordering the inventory does not move the backups.
+# The host that makes the backups. Unless the user sets minio_backup_host, it is the node that was
+# listed first at installation, so reordering the inventory does not move the backups. hostvars
+# shows whether the user set the variable, because it omits role defaults.
 __minio_backup_host: >-
   {{ minio_backup_host if 'minio_backup_host' in hostvars[inventory_hostname] or minio_backup_host != minio_server_hosts | first
   else __minio_nodes | select('in', minio_server_hosts) | first | default(minio_backup_host) }}

@@ -1,6 +1,7 @@
 ---
-# Variables that all roles share. Every other role depends on this one, which installs nothing. Some defaults first read the variable's name from collection
-# version 0.1.0, so that old inventories keep working (files/former.yml).
+# Variables that all roles share. Every other role depends on this one, which installs nothing. A
+# default of the form `old_name | default(...)` keeps a variable name of collection version 0.1.0
+# working (files/former.yml).
 
 # Name of the cluster. It is used in certificates and generated credentials, as the mc alias, and to confirm destroy.yml.
 minio_cluster_name: "{{ minio_server_cluster_name | default('oracle1') }}"
@@ -49,14 +50,17 @@ minio_server_settings: {}
 # (docs/encryption.md).
 minio_server_encryption: none
 
-# The encryption key, as NAME:KEY. By default it is derived from the master secret, so set the old key here before you change that secret.
+# The key for encryption at rest, as NAME:KEY. The default is derived from the master secret. Before
+# you change the master secret, set this variable to the current key.
 minio_server_encryption_key: "minio:{{ lookup('oracle1.minio.secret', 'encryption', length=32) | b64encode }}"
 
 # --- Addresses and ports -----------------------------------------------------------------------------------------------
 
-# S3 and console ports of the load balancers, which clients use, and of the nodes. They differ so that a load balancer can run on a node.
+# S3 and console ports of the load balancers. Clients connect to these.
 minio_lb_port: 9000
 minio_lb_console_port: 9010
+# S3 and console ports of MinIO. They differ from those above, so a node can also run a load
+# balancer.
 minio_server_api_port: 9001
 minio_server_console_port: 9011
 
@@ -128,8 +132,9 @@ minio_release_extra: []
 # For air-gapped hosts: path on the controller of a bundle of OS packages (docs/offline.md).
 minio_packages: ""
 
-# HTTP proxy for package downloads, as http://NAME:PORT, and the names that bypass it, such as your own mirror.
+# HTTP proxy for package downloads, as http://NAME:PORT.
 minio_http_proxy: ""
+# Hosts to reach without the proxy, such as your own package mirror.
 minio_no_proxy: []
 
 # --- How the controller talks to the cluster ---------------------------------------------------------------------------
@@ -147,8 +152,9 @@ minio_api_proxy_command: ""
 
 # --- Runs (docs/hosts_change.md) ---------------------------------------------------------------------------------------
 
-# Whether playbooks that make changes lock the cluster, and how many seconds they wait for the lock of another run.
+# Whether playbooks that make changes lock the cluster against concurrent runs.
 minio_lock: true
+# Seconds to wait for another run to release the lock.
 minio_lock_timeout: 60
 
 # Hosts that were removed from the inventory and will never be reachable again. Run site.yml once with their names here, so that later runs stop trying to

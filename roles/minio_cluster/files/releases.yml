@@ -460,9 +460,11 @@ advisories:
     fixed_in: [silo RELEASE.2026-09-03T13-18-01Z or earlier]
     covered_by: []
 
-# Bugs that make MinIO lose acknowledged data or return wrong data. This collection assigns their IDs (DATA-n). A bug affects every release that does not list
-# it in fixed_faults, unless a patch names it in its "closes" header. Partial fixes do not count. The entries for the fork Silo follow its release notes and
-# were not tested. covered_by: mitigations that make a bug rarer or shorter, but do not remove it.
+# Bugs that make MinIO lose acknowledged data or return wrong data. This collection assigns their
+# IDs (DATA-n). A bug counts as fixed only if the release lists it in `fixed_faults`, or a patch
+# lists it in its `closes` header. Partial fixes do not count. The entries for the MinIO fork Silo
+# follow its release notes and were not tested.
+# `covered_by`: mitigations that make a bug rarer or shorter, but do not remove it.
 integrity_faults:
   - id: DATA-1
     severity: critical

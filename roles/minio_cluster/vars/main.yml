@@ -76,8 +76,8 @@ __minio_entries: >-
 __minio_entry_port: "{{ minio_lb_port if __minio_balancers else minio_server_api_port }}"
 # Seconds that a client can be idle during an upload or a download before its connection is closed.
 __minio_client_timeout: 120
-# Loopback TCP port of nginx's status page, which the metrics collector reads. The same port number on UDP lets load balancers exchange their lists of client
-# connections, so that the new holder of the VIP can reset those connections after a failover.
+# This port has two uses. TCP, on loopback: nginx's status page, for the metrics collector.
+# UDP: load balancers exchange lists of client connections, to reset them after a VIP failover.
 __minio_lb_status_port: 9145
 # Loopback port of the helper service that makes nginx pause client requests while all nodes restart at once.
 __minio_lb_hold_port: 9147

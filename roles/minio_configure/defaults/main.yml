@@ -12,9 +12,10 @@ minio_configure_manifest_file: ""
 # Objects that are still in use and buckets that are not empty are kept.
 minio_configure_prune: []
 
-# The credential that credentials.yml shows: user:ocr, service_account:device-1, root, prometheus, grafana, or ca for the CA bundle
-# that clients must trust. With minio_credentials_file, it is written to that file on the controller instead of printed.
+# The credential that credentials.yml shows, such as `root`, `user:NAME`, `service_account:NAME`,
+# `prometheus`, `grafana`, or `ca` (the CA bundle that clients must trust).
 minio_credentials: root
+# If set, the credential is written to this file on the controller instead of being printed.
 minio_credentials_file: ""
 
 # A folder on the controller in which credentials.yml writes S3 client configuration files for the account in minio_credentials (docs/applications.md).

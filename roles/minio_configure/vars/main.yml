@@ -1,6 +1,7 @@
 ---
-# The names of all minio_configure_manifest* variables, and then their values by name. They are merged into one manifest.
+# The names of the minio_configure_manifest* variables that are merged into one manifest.
 __minio_configure_names: "{{ query('ansible.builtin.varnames', '^minio_configure_manifest(?!_file$)') }}"
+# The manifest variables, as {name: value}.
 __minio_configure_parts: "{{ dict(__minio_configure_names | zip(query('ansible.builtin.vars', *__minio_configure_names))) }}"
 
 # Whether the run changed a setting that MinIO reads only at startup.

@@ -22,8 +22,10 @@ minio_grafana_prometheus_url: "{{ __minio_grafana_own_prometheus }}"
 # CA certificate (PEM text) with which Grafana verifies Prometheus's certificate. The default is the cluster's CA. Empty uses the trust store of Grafana's host.
 minio_grafana_prometheus_authority: "{{ __minio_ca }}"
 
-# Directories for the provisioning files and dashboards, the group that may read them, and the unit to restart after a change (empty for no restart).
+# Directories for Grafana's provisioning files and dashboards.
 minio_grafana_provisioning_dir: /etc/grafana/provisioning
 minio_grafana_dashboards_dir: /etc/grafana/minio_dashboards
+# The group that can read the provisioning files and dashboards.
 minio_grafana_group: grafana
+# The systemd unit to restart after a change. Empty: no restart.
 minio_grafana_service: grafana-server

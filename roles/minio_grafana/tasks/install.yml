@@ -20,8 +20,8 @@
     grafana_ini: "{{ grafana_ini_default | combine(__minio_grafana_ini, minio_grafana_settings, recursive=true) }}"
     # grafana.grafana.grafana needs an existing dashboard directory on the controller. Give it one without dashboards: provision.yml installs ours.
     grafana_dashboards_dir: "{{ role_path }}/tasks"
-    # The role grafana.grafana.grafana uses its Red Hat subscription variables as conditions, with the default "". ansible-core
-    # 2.19 and later requires booleans.
+    # Default to false instead of "". The role grafana.grafana.grafana uses the grafana_rhsm_*
+    # variables as conditions, which must be booleans since ansible-core 2.19.
     grafana_rhsm_subscription: "{{ hostvars[inventory_hostname].grafana_rhsm_subscription | default(false) }}"
     grafana_rhsm_repo: "{{ hostvars[inventory_hostname].grafana_rhsm_repo | default(false) }}"
 

@@ -9,7 +9,8 @@ __minio_grafana_state: >-
   {{ minio_grafana_install | bool
   | oracle1.minio.grafana_state(__minio_grafana_found | default({}), __minio_grafana_repository | default({}), ansible_check_mode) }}
 
-# Grafana's files and directories to delete on uninstall, including the names that its APT source and key have on Ubuntu 22.04.
+# Grafana's files and directories to delete on uninstall. The APT source and key are listed twice,
+# because their paths differ on Ubuntu 22.04.
 __minio_grafana_places:
   - {path: /etc/apt/sources.list.d/grafana.sources, state: absent}
   - {path: /etc/apt/sources.list.d/apt_grafana_com.list, state: absent}

@@ -17,7 +17,8 @@
     units:
       - name: wg-quick@{{ __minio_vpn_name }}.service
 
-# This task first runs `wg syncconf`, which loads a changed WireGuard configuration without dropping connections, even if an earlier run changed the file.
+# `wg syncconf` loads the WireGuard configuration without dropping connections. It runs even if the
+# file is unchanged, because an earlier run may have written the file without loading it.
 - name: vpn | Wait for a WireGuard handshake with each host, on UDP port {{ minio_vpn_port }}
   ansible.builtin.shell:
     # Check only peers in this play, because others may be down. Columns 4 and 5 of wg's output are the peer's address and its last handshake.

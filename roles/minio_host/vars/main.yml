@@ -28,7 +28,8 @@ __minio_ufw_application: /etc/ufw/applications.d/{{ __minio_firewalld_service }}
 # Allow rules of the nftables firewall, and the hosts whose address is unknown.
 __minio_firewall: >-
   {{ __minio_firewall_addresses | oracle1.minio.host_firewall(__minio_host_services, minio_lb_address, minio_server_networks, minio_admin_networks) }}
-# Node names that the firewall cannot expect to resolve yet, because the role minio_server adds them to /etc/hosts only after the firewall is loaded.
+# Node names that might not resolve yet when the firewall is loaded, because the role minio_server
+# adds them to /etc/hosts later.
 __minio_firewall_written: "{{ groups['minio_server'] | default([]) if __minio_names_are_written else [] }}"
 __minio_firewall_addresses: "{{ __minio_hosts | oracle1.minio.host_addresses(hostvars, __minio_host_state.facts.peers, __minio_firewall_written) }}"
 __minio_firewall_text: "{{ lookup('oracle1.minio.template', 'firewall.nft.j2') }}"

@@ -2,13 +2,16 @@
 # Listen addresses. The default is all IPv4 addresses, plus all IPv6 addresses if the host has any. 127.0.0.1 is always added.
 minio_lb_listen_addresses: "{{ ['0.0.0.0'] + (['[::]'] if ansible_facts.all_ipv6_addresses | default([]) else []) }}"
 
-# TLS for clients: paths of the certificate and key on the load balancer, and the profile, `intermediate` (TLS 1.2 and 1.3) or `modern` (1.3 only).
+# The TLS certificate that nginx presents to clients, and its key. Both are paths on the load
+# balancer.
 minio_lb_certificate: "{{ minio_tls_dir }}/public.crt"
 minio_lb_certificate_key: "{{ minio_tls_dir }}/private.key"
+# TLS versions that clients can use: `intermediate` (1.2 and 1.3) or `modern` (1.3 only).
 minio_lb_tls_profile: intermediate
 
-# Networks that are exempt from the nginx rules that block exploits of known MinIO vulnerabilities (patched builds need no such rules). Maps a rule name from
-# files/rules.yml to CIDRs, for example `{replication: [198.51.100.0/24]}` for a site that replicates to this one.
+# On unpatched MinIO releases, nginx blocks known exploits with the rules in files/rules.yml. To
+# exempt networks from a rule, map its name to their CIDRs. For example, use
+# `{replication: [198.51.100.0/24]}` for a site that replicates to this cluster.
 minio_lb_exceptions: {}
 
 # CIDRs of trusted reverse proxies. The client IP for rate limits, rules and logs is taken from their X-Forwarded-For header. The header is ignored
@@ -35,8 +38,9 @@ minio_lb_access_log: /var/log/nginx/minio_access.log
 # Size in MiB at which the access log or the error log is rotated to FILE.full. Only one rotated file is kept.
 minio_lb_log_mib: 256
 
-# Nodes that get no new requests during maintenance, and the seconds that draining waits for running requests.
+# Nodes to drain for maintenance: they get no new requests.
 minio_lb_drained: []
+# Seconds to wait for a drained node's running requests to finish.
 minio_lb_drain_timeout: 60
 
 # For the virtual IP (minio_lb_address): its network interface, and the VRRP router ID (1 to 255), which must be unique on that network.

@@ -26,8 +26,8 @@ from typing import NamedTuple
 INTERVAL = 0.5
 # Seconds for which a client connection is remembered after another load balancer last reported it.
 FRESH = 5.0
-# Number of times that each client of a failed load balancer is sent the ACK that resets its connection. One is not enough: just after a failover, the network
-# can still route the VIP to the failed host.
+# How many times to try resetting each client connection after a failover. Once is not enough,
+# because the network can briefly keep routing the VIP to the failed load balancer.
 TIMES = 4
 ESTABLISHED = "01"
 # Number of client connections that are reported to another load balancer in one UDP datagram. It is small enough to avoid IP fragmentation.

@@ -19,9 +19,10 @@ import time
 
 from minio_lb_clients import connections, holds
 
-# LIMIT: seconds to wait for running requests. TABLE: the nftables table that drops new connections to the VIP. keepalived's
-# systemd unit deletes that table after keepalived exits.
+# Seconds to wait for running requests to finish.
 LIMIT = 20.0
+# The nftables table that drops new connections to the VIP. keepalived's systemd unit deletes it
+# after keepalived exits.
 TABLE = "inet minio_lb_leave"
 PID = "/run/nginx.pid"
 
@@ -51,7 +52,7 @@ def main() -> None:
     while connections(address) and time.monotonic() < deadline:
         time.sleep(0.05)
     print(
-        f"this load balancer gives {address} up (the VIP) with {len(connections(address))} client connections still open",
+        f"VIP handover: this load balancer gives {address} up with {len(connections(address))} client connections still open",
         flush=True,
     )
 

@@ -1,6 +1,6 @@
 ---
-# nginx blocks exploits depending on the nodes' MinIO release, and with --limit preflight has not read every node's release. For an unknown release nginx would
-# get all blocking rules, and some of them also reject legitimate requests.
+# With --limit, preflight skips some nodes, but nginx's exploit-blocking rules depend on every
+# node's MinIO release. An unknown release turns on all rules, and some reject legitimate requests.
 - name: configure | Read the MinIO release of nodes that preflight skipped
   # Print the paths of the installed MinIO binary and of the running one, which contain the release name. Exit status 1 means that one of them is missing.
   ansible.builtin.command:

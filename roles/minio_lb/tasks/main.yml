@@ -9,8 +9,8 @@
 - name: Configure nginx, and keepalived if there is a VIP
   ansible.builtin.import_tasks: configure.yml
 
-# Keep this task out of configure.yml, which also runs before a rolling restart. There it would send requests to a node that an
-# interrupted restart left drained and that is not ready yet.
+# Do not move this task to configure.yml, which also runs before a rolling restart. If an
+# interrupted restart has left a node drained, that node would get requests before it is ready.
 - name: Drain the nodes in minio_lb_drained and resume all others
   oracle1.minio.lb_drain:
     nodes: "{{ minio_lb_drained }}"

@@ -13,9 +13,11 @@ __minio_lb_user:
   Debian: www-data
   RedHat: nginx
 
-# Failover: attempts per request, the connect timeout in seconds, and the seconds for which a failed node is skipped.
+# Maximum number of attempts to forward a request to a node.
 __minio_lb_tries: 3
+# Seconds that nginx waits for a connection to a node.
 __minio_lb_connect_timeout: 2
+# Seconds for which nginx skips a node after it fails.
 __minio_lb_fail_timeout: 1
 
 # Seconds that running transfers get to finish after an nginx reload.
@@ -32,8 +34,9 @@ __minio_lb_buffer_kib: 64
 __minio_lb_body_buffer_kib: 64
 __minio_lb_ssl_buffer_kib: 16
 
-# Largest PUT body, in KiB, that nginx buffers for a retry while a node is drained. It is higher than minio_lb_repeat_kib, because a starting node can make
-# other nodes' writes fail. Bodies above minio_lb_repeat_kib go to disk. Most clients use multipart parts of 5 to 16 MiB.
+# While a node is drained, nginx buffers PUT bodies up to this size in KiB, so that it can retry
+# them: a restarting node can make writes fail on the other nodes. The size covers most clients'
+# multipart parts (5 to 16 MiB). Bodies above the normal limit, minio_lb_repeat_kib, go to disk.
 __minio_lb_repeat_drained_kib: 16384
 
 # Whether nginx buffers responses for slow clients, in memory only.
@@ -45,9 +48,10 @@ __minio_lb_open_files: "{{ 2 * minio_lb_worker_connections | int + 384 }}"
 __minio_lb_reuseport: false
 __minio_lb_accept_backlog: 4096
 
-# Idle upstream connections per worker, and their timeout in seconds. MinIO closes idle connections after 30 s or more. The timeout is short because
-# draining waits for them to close.
+# Number of idle connections to the nodes that each nginx worker keeps open.
 __minio_lb_keepalive_connections: 64
+# Seconds until nginx closes an idle connection to a node (MinIO itself waits 30 s or more). Keep it
+# short, because draining a node waits for these connections to close.
 __minio_lb_keepalive_timeout: 5
 __minio_lb_socket_keepalive: true
 

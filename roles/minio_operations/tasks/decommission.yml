@@ -21,8 +21,8 @@
 
 - name: decommission | Find objects that MinIO would damage
   ansible.builtin.include_tasks: pools/refuse_damage.yml
-  # The search for objects at risk needs pools that do not change. So skip it if the decommission is already running, or if
-  # clients still write (possible only in check mode).
+  # This check is reliable only while no objects change. Skip it if the decommission is already
+  # running, or if clients have not stopped writing (which check mode allows).
   when:
     - minio_topology_writes_stopped | bool
     - not minio_topology_stop | bool

@@ -4,7 +4,8 @@
     bucket: "{{ __minio_heal_bucket or omit }}"
     scan_mode: "{{ minio_heal_scan }}"
     wait_timeout: "{{ __minio_operations_timeout }}"
-  # If no buckets are listed, '' heals the whole cluster. Only that also heals MinIO's configuration, IAM data and bucket settings.
+  # The empty bucket name '' heals the whole cluster. Unlike a heal of named buckets, this includes
+  # MinIO's configuration, IAM data and bucket settings.
   loop: "{{ __minio_heal_buckets or [''] }}"
   loop_control:
     loop_var: __minio_heal_bucket

@@ -27,7 +27,8 @@
   vars:
     __minio_topology_motion: rebalance
     __minio_topology_leaving: "{{ __minio_nodes }}"
-  # The search for objects at risk needs pools that do not change. So skip it if clients still write (possible only in check mode).
+  # This check is reliable only while no objects change. Skip it if clients have not stopped writing
+  # (which check mode allows).
   when:
     - minio_topology_writes_stopped | bool
     - __minio_topology_uneven.pool.uneven | default(false)

@@ -44,7 +44,8 @@
   when: __minio_topology_replacement.unmount
   block:
     - name: replace_drive | Read the cluster state again
-      # Not an import: its skipped task would overwrite the state that was read first.
+      # Do not use import_tasks: an imported task would overwrite the registered variable
+      # __minio_topology_cluster even when this block is skipped.
       ansible.builtin.include_tasks: pools/state.yml
 
     - name: replace_drive | Fail if the drive is no longer safe to remove

@@ -21,7 +21,8 @@
     tasks_from: node
   vars:
     __minio_server_action: started
-    # The node that runs the heal; one is enough for the whole cluster. None if all nodes were stopped, because then no node missed a write.
+    # One node runs the heal for the whole cluster. It is skipped if all nodes are selected or
+    # minio_server_allow_outage is set, assuming that all were stopped and none missed a write.
     __minio_server_round: {nodes: "{{ [] if __minio_power_whole else ansible_play_hosts[:1] }}"}
 
 - name: start | Wait until every node is healthy and sees all drives

@@ -67,7 +67,8 @@
         tasks_from: switch
       vars:
         __minio_server_release_dir: "{{ __minio_server_install_dir }}/{{ __minio_upgrade_plan.previous }}"
-        # The hosts to roll back: all hosts of the play. After a failure on one node, ansible_play_hosts lists only the first host, so it cannot be used.
+        # Roll back every host. Do not use ansible_play_hosts: after a node fails, it lists only the
+        # first host.
         __minio_server_present: "{{ ansible_play_hosts_all }}"
       when: __minio_upgrade_plan.previous | length > 0
 

@@ -1,5 +1,6 @@
 ---
-# Run this file in a play of its own: Ansible treats a host from add_host as a host of the current play, so later tasks of that play would include it.
+# Run this file in a play of its own. Otherwise the play's later tasks would include the hosts that
+# add_host adds here.
 - name: leavers | Add hosts that were removed from a group to minio_leaving
   ansible.builtin.add_host:
     name: "{{ __minio_preflight_leaver.key }}"

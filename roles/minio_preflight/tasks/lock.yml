@@ -1,6 +1,6 @@
 ---
-# Take the lock on the first two reachable nodes, so that two concurrent playbook runs compete for at least one lock even if one
-# cannot reach a node. The fixed order prevents deadlocks.
+# Lock the first two reachable nodes. Concurrent playbook runs then have a lock in common, even if
+# one run cannot reach one of the nodes. The fixed order prevents deadlocks.
 - name: lock | Take the run lock
   oracle1.minio.run_lock:
     path: /run/oracle1-minio/{{ minio_cluster_name }}.lock

@@ -37,7 +37,8 @@
 
     - name: members | Store the cluster membership for later plays
       ansible.builtin.set_fact:
-        # Keep the lock's result here: a playbook that is imported later skips the lock task, which overwrites __minio_locked.
+        # `locked` saves the result of the lock task. Later plays cannot rely on __minio_locked,
+        # because Ansible overwrites a registered variable even when it skips the task.
         __minio_run: >-
           {{ __minio_preflight_members | combine({'needs': __minio_needs | default(''),
           'locked': __minio_locked.results | default([]) | selectattr('held', 'defined') | selectattr('held') | length > 0}) }}

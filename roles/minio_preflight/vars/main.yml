@@ -1,8 +1,8 @@
 ---
 # Which hosts the playbook needs to be reachable: `all`, `quorum`, `any` or `api` (see meta/argument_specs.yml). Playbooks that make changes set __minio_needs.
 __minio_preflight_needs: "{{ __minio_needs | default('all') }}"
-# Whether this run still has to find out which hosts are reachable. It does so once, and again only if a playbook that changes
-# hosts follows a read-only or API-only one.
+# Whether to check now which hosts are reachable. The first playbook of a run does this. If that
+# playbook is read-only or only calls the API, a later playbook that changes hosts checks again.
 __minio_preflight_is_due: >-
   {{ __minio_run is not defined or (__minio_needs is defined and __minio_run.needs not in ['all', 'quorum', 'any', __minio_needs]) }}
 # Whether this run can change hosts, and so must lock the cluster against concurrent runs.
@@ -26,7 +26,8 @@ __minio_preflight_faults: >-
 __minio_preflight_advice: >-
   To hide an entry, add its ID to minio_preflight_accept_advisories. For mitigations, see docs/releases.md, "Known flaws".
 
-# Lists with one entry per host of the play, in the same order: its inventory variables, its secrets, and the facts gathered from it.
+# The inventory variables, secrets and facts of all hosts. Each list follows the order of
+# ansible_play_hosts.
 __minio_preflight_all_inputs: "{{ ansible_play_hosts | map('extract', hostvars, '__minio_preflight_inputs') | list }}"
 __minio_preflight_all_secrets: "{{ ansible_play_hosts | map('extract', hostvars, '__minio_preflight_secrets') | list }}"
 __minio_preflight_all_hosts: "{{ ansible_play_hosts | map('extract', hostvars, '__minio_preflight_host') | list }}"
@@ -61,8 +62,9 @@ __minio_preflight_needed_ports: >-
 __minio_preflight_options:
   firewall: "{{ minio_firewall }}"
   manage_hosts_file: "{{ __minio_names_are_written }}"
-  # The change that the playbook intends, so that preflight accepts it: a pool that is appended or removed, and the drives (host:path) that are replaced.
+  # The pool change that preflight should accept: `append`, `remove`, or '' for none.
   pools_change: "{{ __minio_preflight_pools_change | default('') }}"
+  # The drives (host:path) whose replacement preflight should accept.
   replaced_drives: "{{ __minio_preflight_replaced_drives | default([]) }}"
   encryption: "{{ __minio_preflight_variables.encryption }}"
   release: "{{ minio_release }}"

@@ -41,9 +41,11 @@ minio_prometheus_receivers: []
 minio_prometheus_routes: []
 #  - {receiver: on-call, matchers: ['severity="critical"']}
 
-# Alertmanager timing in seconds: the wait before a group's first notification, between its updates, and before a repeat.
+# Seconds that Alertmanager waits before the first notification about a group of alerts.
 minio_prometheus_group_wait: 30
+# Seconds between notifications about changes in a group of alerts.
 minio_prometheus_group_interval: 300
+# Seconds after which an unchanged notification is sent again.
 minio_prometheus_repeat_interval: 14400
 
 # Overrides for alert thresholds, for example {capacity_warning_percent: 70}. The role's README lists all thresholds.

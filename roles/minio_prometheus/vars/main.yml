@@ -193,8 +193,8 @@ __minio_prometheus_exporter_service:
     - --collector.textfile.directory={{ __minio_prometheus_textfiles }}
     # Turn off the systemd collector, which Debian's package enables. It takes most of the scrape time, and no rule or dashboard uses it.
     - --no-collector.systemd
-  # node_exporter gets no writable directory here, which also turns off ProtectSystem= in its unit. With that option it would
-  # report every file system as read-only.
+  # An empty `writes` leaves ProtectSystem=strict out of the systemd unit. That option would make
+  # node_exporter report every file system as read-only.
   writes: ""
 __minio_prometheus_collector_units: [/etc/systemd/system/oracle1-minio-collect.service, /etc/systemd/system/oracle1-minio-collect.timer]
 # The files that this role installs on every host of the cluster.

@@ -21,12 +21,13 @@ minio_report_drift: true
 
 # --- diagnose.yml ------------------------------------------------------------------------------------------------------
 
-# Path of diagnose.yml's support bundle on the controller (overwritten by every run), and the hours of logs to collect.
+# Path of the support bundle on the controller. Each run of diagnose.yml overwrites it.
 minio_diagnose_path: "{{ inventory_dir }}/.reports/{{ minio_cluster_name }}-diagnosis.tar.gz"
+# Hours of logs to collect.
 minio_diagnose_hours: 24
 
-# Whether diagnose.yml fails after it has written the support bundle. In an AWX workflow it always fails: it runs after a failed step, and its success would
-# mark the whole workflow as successful.
+# Whether diagnose.yml fails after writing the support bundle. In an AWX workflow it always fails,
+# because AWX would otherwise report success for a workflow whose earlier step failed.
 minio_diagnose_fail: false
 
 # --- report.yml and diagnose.yml ---------------------------------------------------------------------------------------

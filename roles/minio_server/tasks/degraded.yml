@@ -1,6 +1,7 @@
 ---
-# Preflight runs this file while a node is down, when restarts of MinIO are postponed. It rejects changes that other roles would apply at once but MinIO only
-# after a restart, such as new root credentials.
+# While a node is down, MinIO restarts are postponed. Preflight then runs this file to reject
+# changes such as new root credentials: other roles would use the new value at once, while MinIO
+# would keep the old one.
 - name: degraded | Compare the running server with the inventory
   ansible.builtin.import_tasks: compare.yml
 

@@ -35,8 +35,8 @@
     - inventory_hostname == __minio_server_round.nodes[0]
 
 - name: round | Create missing buckets in the new pool
-  # After a pool is added, create the buckets that clients made during the restart through nodes that did not know the new pool
-  # yet. `recursive: false` heals only buckets, not objects.
+  # A bucket is missing from the new pool if a client created it through a node that had not
+  # restarted yet. `recursive: false` heals only buckets, not objects.
   oracle1.minio.heal:
     recursive: false
   module_defaults:

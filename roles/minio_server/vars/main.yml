@@ -8,13 +8,15 @@ __minio_server_account:
   name: "{{ minio_server_user }}"
   group: "{{ minio_server_group }}"
   groups: "{{ [__minio_tls_group] if __minio_tls else [] }}"
-# systemd's start and stop timeouts for MinIO, in seconds. The start timeout is longer than a heal: in an upgrade, the first node becomes ready only after the
-# second has restarted, and that restart waits for the first node's heal.
+# systemd's start timeout for MinIO, in seconds. It must outlast a heal: in a rolling upgrade, node
+# 1 becomes ready only after node 2 restarts, and node 2 first waits for node 1 to heal.
 __minio_server_start_timeout: "{{ [2 * minio_server_heal_timeout | int, 600] | max }}"
+# systemd's stop timeout for MinIO, in seconds.
 __minio_server_stop_timeout: 120
 
-# Seconds to wait after a node starts, so that MinIO can reconnect to its peers' drives (it tries every 15 seconds, a patched build every 2). This fixed wait is
-# the fallback if the admin API refuses to list the connected drives. 0 disables both the query and the wait.
+# After a node starts, the role asks the admin API whether the drives are connected again. If the
+# API refuses the query, the role waits this many seconds instead. MinIO tries to reconnect every 15
+# seconds (a patched build every 2). 0 disables both the query and the wait.
 __minio_server_settle_seconds: 17
 # Seconds to wait until the node can stop without losing quorum.
 __minio_server_guard_timeout: 120
@@ -79,9 +81,11 @@ __minio_server_own:
   MINIO_OPTS: "{{ __minio_server_opts | select | join(' ') }}"
   # Always set the parity here, because the environment overrides `mc admin config set storage_class`.
   MINIO_STORAGE_CLASS_STANDARD: "{{ 'EC:' ~ __minio_topology.parity if __minio_topology.drives > 1 else none }}"
+  # '0' stops MinIO from storing small objects inline (inside their metadata file). Inline storage
+  # is unsafe without this collection's patches (bug DATA-5 in docs/releases.md).
   MINIO_STORAGE_CLASS_INLINE_BLOCK: "{{ none if minio_server_inline_objects is not none and minio_server_inline_objects | bool else '0' }}"
-  # `on` makes a build with our patch for outdated inline data (bug DATA-5 in docs/releases.md) ignore MINIO_STORAGE_CLASS_INLINE_BLOCK=0 and store small
-  # objects inline. Unpatched builds do not read this variable, so a rollback to one turns inline objects off.
+  # The value 'on' enables inline storage despite MINIO_STORAGE_CLASS_INLINE_BLOCK=0. Only patched
+  # builds read this variable, so it can stay set after a rollback to an unpatched build.
   ORACLE1_INLINE_OBJECTS: "{{ 'on' if minio_server_inline_objects is none or minio_server_inline_objects | bool else 'off' }}"
   MINIO_KMS_SECRET_KEY_FILE: "{{ __minio_server_key_file if __minio_server_has_key else none }}"
   MINIO_KMS_AUTO_ENCRYPTION: >-
@@ -140,7 +144,8 @@ __minio_server_verbs:
   restarted: Restart MinIO once the node is safe to stop
   serving: Wait until MinIO is healthy and sees all drives
 
-# The files that this role writes on a node, in that order. The list is nested; the tasks flatten it.
+# The files that this role writes on a node, in the order in which they are written. The list is
+# nested; the tasks flatten it.
 __minio_server_files:
   - "{{ __minio_server_names }}"
   - "{{ __minio_server_drive_files }}"

@@ -1,9 +1,11 @@
 ---
-# Validity of a new certificate in days, and how many days before it expires a run renews it.
+# Days for which a new certificate is valid.
 minio_tls_validity_days: 365
+# A playbook run renews a certificate that expires within this many days.
 minio_tls_renew_before_days: 60
 
-# Additional DNS names and IP addresses for the certificates. The host's own, the VIP and minio_domain are always included.
+# Additional DNS names and IP addresses for the certificates. The host's own names and addresses,
+# the VIP and minio_domain are always included.
 minio_tls_extra_names: []
 
 # Additional CA certificates (PEM text) for MinIO to trust, such as those of a replication peer, a tier or an audit log webhook.

@@ -19,8 +19,9 @@ minio_awx_image: ""
 # Name of the AWX credential (type Container Registry) for the image's registry. Empty for a public registry.
 minio_awx_image_credential: ""
 
-# The secrets that jobs receive as extra variables, and the path of the hosts' SSH private key on this controller.
+# The secrets that AWX jobs receive as extra variables.
 minio_awx_secrets: {minio_master_secret: "{{ minio_master_secret }}"}
+# Path on the controller of the private SSH key with which AWX logs in to the hosts.
 minio_awx_ssh_key_file: ""
 
 # The credential in AWX (of the type Vault) with which jobs decrypt files, such as TLS keys. Empty for none.

@@ -1,9 +1,11 @@
 ---
 # Settings of heal.yml and resync.yml.
 
-# Buckets to heal (empty: all), the scan mode (`deep` verifies every checksum), and a file on the controller for the JSON result.
+# Buckets to heal. Empty: all.
 minio_heal_buckets: "{{ minio_care_heal_buckets | default([]) }}"
+# Scan mode: `normal`, or `deep` to verify every checksum.
 minio_heal_scan: "{{ minio_care_heal_scan | default('normal') }}"
+# An optional file on the controller for the heal's result, as JSON.
 minio_heal_report: "{{ minio_care_heal_report | default('') }}"
 
 # Buckets to resync. Empty: all buckets that have replication rules.

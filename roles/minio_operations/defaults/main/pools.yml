@@ -14,6 +14,7 @@ minio_topology_stop: false
 # (docs/topology.md). Reads can continue.
 minio_topology_writes_stopped: false
 
-# Whether to move an object's outdated copy out of the way (to .minio.sys/superseded on its drive) if another pool has a newer copy. Otherwise a decommission or
-# rebalance would bring the outdated copy back.
+# If two pools have a copy of an object, a decommission or rebalance can overwrite the newer copy
+# with the older one. `true` first moves such older copies to .minio.sys/superseded on their drives.
+# `false` makes the playbook fail if it finds any.
 minio_topology_set_aside: false

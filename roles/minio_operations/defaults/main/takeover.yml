@@ -5,11 +5,13 @@
 minio_adopt_endpoint: ""
 minio_adopt_ca_file: ""
 
-# Addresses of the new hosts, one for each old server, and the folder for the generated inventory.
+# Addresses of the new hosts, one for each old server.
 minio_adopt_hosts: []
+# The folder into which adopt.yml writes the new inventory.
 minio_adopt_into: ""
 
-# Per node: the host of the existing cluster, and its directories, from which move.yml copies the data. adopt.yml writes this variable.
+# The old host and directories from which move.yml copies this node's data. adopt.yml sets this
+# variable for each node.
 minio_move_from: {}
 
 # Whether to cut over: stop the old cluster and start the new one. If false, move.yml only copies data.
@@ -19,7 +21,8 @@ minio_move_switch: false
 # is online (`resume`).
 minio_move_tasks: ""
 
-# For move_live.yml. minio_move_old_endpoint: the URL at which the new hosts reach the old cluster, even after clients have switched to the new one.
-# minio_move_unlink: whether to end the site replication between the two clusters.
+# The URL at which the new hosts reach the old cluster in move_live.yml. It must keep pointing to
+# the old cluster after clients have switched to the new one.
 minio_move_old_endpoint: ""
+# Whether move_live.yml ends the site replication between the two clusters.
 minio_move_unlink: false

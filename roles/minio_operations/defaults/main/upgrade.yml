@@ -1,6 +1,7 @@
 ---
 # Settings of upgrade.yml.
 
-# Allow a downgrade, and allow upgrading from a release that is not in the catalogue.
+# Whether to allow a release that is older than the running one.
 minio_upgrade_allow_downgrade: false
+# Whether to allow upgrading from a release that is not in the catalogue (docs/releases.md).
 minio_upgrade_allow_unknown: false

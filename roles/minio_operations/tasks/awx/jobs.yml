@@ -1,6 +1,7 @@
 ---
 - name: awx | jobs | Create an instance group that serializes jobs that change the cluster
-  # The new instance group copies the pod settings of AWX's default group. If the default is not a container group, one AWX instance runs the jobs.
+  # If AWX's instance group `default` is a container group, copy its pod settings. Otherwise assign
+  # one AWX instance to the new group.
   awx.awx.instance_group:
     name: "{{ __minio_awx_name }}"
     max_concurrent_jobs: 1

@@ -67,8 +67,8 @@
       ansible.builtin.fail:
         msg: "{{ [ansible_failed_result.msg] + __minio_awx_log | oracle1.minio.awx_sync_errors }}"
       vars:
-        # The newest failed AWX sync job of this run. The newest job overall would not do: AWX follows a failed inventory sync
-        # with a project sync that succeeds.
+        # This run's newest failed sync job in AWX. Filter by status, because AWX follows a failed
+        # inventory sync with a project sync that succeeds.
         __minio_awx_last: >-
           {{ query('awx.awx.controller_api', 'unified_jobs', query_params={'unified_job_template__name': __minio_awx_name, 'status': 'failed',
           'id__gt': __minio_awx_found.jobs | first | default(0), 'order_by': '-id', 'page_size': 1}) | first | default({}) }}

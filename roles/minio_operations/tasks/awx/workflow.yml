@@ -25,7 +25,8 @@
     label: "{{ __minio_awx_step.name }}"
 
 - name: awx | workflow | Link the workflow nodes
-  # Link the workflow's nodes only after all exist. When the module creates an approval node, it looks up that node's successors in the wrong place.
+  # Linking needs its own task, after all workflow nodes exist: the module cannot find an approval
+  # node's successors in the call that creates that node.
   awx.awx.workflow_job_template_node:
     identifier: "{{ __minio_awx_step.name }}"
     workflow_job_template: "{{ __minio_awx_name }} - Upgrade with approval"

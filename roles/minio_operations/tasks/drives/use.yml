@@ -4,7 +4,8 @@
   register: __minio_topology_process
 
 - name: drives | use | Read the mount tables of MinIO and the host
-  # MinIO runs in its own mount namespace, so it might not see a drive that was mounted after its start. Comparing its mounts with the host's shows that.
+  # MinIO has its own mount namespace, so it might not see a drive that was mounted after it
+  # started.
   ansible.builtin.slurp:
     src: /proc/{{ __minio_topology_pid }}/mountinfo
   loop: ["{{ __minio_topology_process.main_pid }}", self]

@@ -87,11 +87,14 @@ __minio_awx_name: "{{ minio_cluster_name }} MinIO"
 __minio_awx_credentials: "{{ minio_awx_secrets | map('regex_replace', '^', __minio_awx_name ~ ' ') + [__minio_awx_name ~ ' SSH'] }}"
 __minio_awx_notifications: "{{ [__minio_awx_name] if minio_awx_notification else [] }}"
 
-# This run's inventory, relative to the repository root. With several -i options: the file that lists the nodes, or the folder of those files.
+# The inventory files that list the MinIO nodes.
 __minio_awx_files: "{{ groups['minio_server'] | map('extract', hostvars, 'inventory_file') | unique }}"
+# Path of this run's inventory. With several -i options, it is the file that lists the nodes, or the
+# folder if several files list them.
 __minio_awx_source: >-
   {{ ansible_inventory_sources[0] if ansible_inventory_sources | length == 1
   else __minio_awx_files[0] if __minio_awx_files | length == 1 else __minio_awx_files[0] | dirname }}
+# Path of the inventory for AWX, relative to the repository root.
 __minio_awx_inventory: "{{ minio_awx_inventory or __minio_awx_source | realpath | relpath(playbook_dir | realpath | dirname) }}"
 
 __minio_awx_given:
@@ -103,7 +106,8 @@ __minio_awx_given:
   plugins: "{{ lookup('ansible.builtin.config', 'INVENTORY_ENABLED') }}"
   hosts: "{{ dict(groups['minio_server'] | zip(groups['minio_server'] | map('extract', hostvars) | map(attribute='ansible_host', default=''))) }}"
 
-# The AWX objects that do not exist yet, although others refer to them (such as the project). If any is missing, check mode only lists them.
+# Missing AWX objects that other objects depend on, such as the project. If there are any, check
+# mode lists them instead of running the awx.awx modules.
 __minio_awx_missing: >-
   {{ __minio_awx_found | oracle1.minio.awx_missing(__minio_awx_name, __minio_awx_credentials,
   __minio_awx_templates | map(attribute='name') + ['Upgrade with approval'], image=minio_awx_image is truthy, notification=minio_awx_notification is truthy) }}

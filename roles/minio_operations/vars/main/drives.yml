@@ -3,13 +3,15 @@ __minio_topology_name: "{{ minio_topology_host }}:{{ minio_topology_drive }}"
 # The mount points of the node whose drives are being replaced (minio_topology_host).
 __minio_topology_paths: >-
   {{ (hostvars[minio_topology_host] | default({})).minio_server_drives | default([]) | map(attribute='path') | map('regex_replace', '/$', '') | list }}
-# The drives of the node to replace, as host:path. The next variable says how many more drives each erasure set can lose without them.
+# All drives of the node minio_topology_host, as host:path.
 __minio_topology_node_drives: "{{ __minio_topology_paths | map('regex_replace', '^', minio_topology_host ~ ':') | list }}"
+# How many more drive failures each erasure set tolerates while minio_topology_host is offline.
 __minio_topology_margins: "{{ __minio_topology | oracle1.minio.set_margins(__minio_topology_cluster.info, __minio_topology_node_drives) }}"
 
-# The drive facts of every node in the play, and the resulting plan for the drive to replace.
+# The drive facts of every node in the play, by host name.
 __minio_topology_facts: >-
   {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__minio_topology_seen', 'facts']))) }}
+# The plan for replacing minio_topology_drive, with any problems that prevent the replacement.
 __minio_topology_replacement: >-
   {{ __minio_topology_facts[minio_topology_host].drives | selectattr('path', 'equalto', minio_topology_drive) | first
   | oracle1.minio.drive_replacement(minio_topology_host, __minio_topology, __minio_topology_cluster.info, minio_topology_healthy | bool) }}

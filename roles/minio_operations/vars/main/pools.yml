@@ -1,14 +1,18 @@
 ---
-# The difference between the inventory's pools and the cluster's, and whether the other pools have space for a decommission.
+# How the pools in the inventory differ from those of the running cluster.
 __minio_topology_change: "{{ __minio_topology | oracle1.minio.pool_change(__minio_topology_cluster.info, __minio_topology_kind) }}"
+# Result of checking that the remaining pools have space for the data of the pool to decommission.
 __minio_topology_room: >-
   {{ __minio_topology_cluster.info | oracle1.minio.pool_room(minio_topology_pool | int, minio_topology_fill_limit | float) }}
 
-# Inputs of the check that a decommission or rebalance would damage no object: the operation, the nodes whose objects move, and the content of the drives. All
-# pools are read, because the check also compares their copies of the cluster's settings.
+# The operation that tasks/pools/refuse_damage.yml checks for data loss: `decommission` or
+# `rebalance`.
 __minio_topology_motion: decommission
+# The nodes whose objects will move to other pools.
 __minio_topology_leaving: "{{ minio_server_pools[minio_topology_pool | int - 1].hosts }}"
 __minio_topology_pool_drives: "{{ (minio_server_pools | selectattr('hosts', 'contains', inventory_hostname) | first).drives }}"
+# The content of the drives, by node. It covers all pools, so that their copies of the cluster's
+# settings can be compared.
 __minio_topology_contents: >-
   {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__minio_topology_content', 'content']))) }}
 # IDs of the data integrity bugs that the inventory's MinIO release has fixed. Empty unless every node runs that release.

@@ -5,5 +5,6 @@ __minio_power_mark: "{{ __minio_server_install_dir }}/stopped"
 __minio_power_whole: >-
   {{ __minio_nodes | difference(ansible_play_hosts_all) | length == 0 or minio_server_allow_outage | default(false) | bool }}
 __minio_power_drained: "{{ hostvars[inventory_hostname].minio_lb_drained | default([]) }}"
-# The nodes that are stopped only if the rest of the cluster keeps quorum. Empty if the whole cluster is being stopped, or if MinIO is already down on the node.
+# The nodes that need a quorum check before they stop. Empty if the whole cluster is being stopped,
+# or if MinIO is already down on the node.
 __minio_power_guarded: "{{ [] if __minio_power_whole or not hostvars[__minio_power_round[0]].__minio_power_state.running else __minio_power_round }}"
