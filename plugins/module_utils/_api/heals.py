@@ -24,12 +24,11 @@ from typing import Any, Callable
 
 from .errors import Problem, Rejected
 
-# Maximum number of running heals on overlapping paths that are stopped so that a new heal can
-# start.
+# Maximum number of conflicting heals to stop before starting a new heal.
 MOST_ENDED = 10
-# Two times in seconds. FORGOTTEN: the wait until MinIO has discarded a heal that was stopped.
-# UNDISTURBED: a heal that finishes this quickly is assumed not to have been stopped by another
-# client.
+# To tell a completed heal from one that another client stopped, read() polls it once more.
+# FORGOTTEN: seconds to wait before that poll, so that MinIO has discarded a stopped heal.
+# UNDISTURBED: that poll is skipped if the heal finished within this many seconds.
 FORGOTTEN, UNDISTURBED = 1.5, 0.2
 NEVER = "0001-01-01T00:00:00Z"
 IN_THE_WAY = re.compile(r"overlaps with an existing heal path: (.*)")

@@ -184,9 +184,8 @@ class Part:
         due = units.due(specs, found)
         if not self._module.check_mode:
             found = self._start_now(names, due, units.sockets(specs, found))
-        # Find the units that need a reload or restart because their files changed. Do so after
-        # starting the stopped units, which then have read the current files. Check mode starts
-        # nothing, so leave out the units that it would start.
+        # Find the units that need a reload or restart because their files changed. A unit that was
+        # just started needs neither. In check mode, skip the units that a real run would start.
         stale = [
             item
             for item in units.stale(specs, found)

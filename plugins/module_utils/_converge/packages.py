@@ -47,9 +47,8 @@ def installed(text: str) -> set[str]:
 def for_apt() -> dict[str, Any]:
     """Return options for Ansible's apt module: a lock timeout, and a cache update if needed.
 
-    The package lists are updated if they are missing or more than a day old.
-
-    The apt module only checks a timestamp, so it takes a new but empty list directory as current.
+    The package lists are updated if they are missing or more than a day old. The apt module's
+    `cache_valid_time` is not enough: it checks a timestamp, but not whether the lists exist.
     """
     if not LISTS.is_dir():
         return {}

@@ -25,9 +25,9 @@ PROPERTIES = (
     "Result",
     "MainPID",
 )
-# The values of systemd's UnitFileState for which `systemctl enable` is not needed. Only those in
-# DISABLED_BY_COMMAND can be changed by `systemctl disable`.
+# Values of systemd's UnitFileState for which `systemctl enable` is not needed.
 ENABLED = {"enabled", "enabled-runtime", "static", "alias", "indirect", "generated"}
+# Values of UnitFileState that `systemctl disable` can change.
 DISABLED_BY_COMMAND = {"enabled", "enabled-runtime"}
 RUNNING = {"active", "activating", "reloading", "refreshing"}
 ENDED = {"inactive", "failed"}
@@ -64,7 +64,8 @@ def due(units: Sequence[Mapping[str, Any]], found: Sequence[State]) -> dict[str,
 def sockets(units: Sequence[Mapping[str, Any]], found: Sequence[State]) -> list[str]:
     """Return the socket units of the services that are about to be started.
 
-    systemd does not pass a socket to its service if the unit file changed after it was opened.
+    The caller must stop them first: systemd does not hand a service a socket that was opened before
+    the unit file changed.
     """
     return [
         name

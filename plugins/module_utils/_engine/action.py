@@ -19,8 +19,8 @@ from .run import connect, start
 class Step:
     """An operation, such as a heal, that has been checked and planned but not yet started.
 
-    changed and value are the module's result in check mode, or if there is nothing to do (act is
-    None). Otherwise act() runs the operation and returns the actual changed and value.
+    changed, value: the module's result in check mode, or if there is nothing to do.
+    act: runs the operation and returns the actual (changed, value). None if there is nothing to do.
     """
 
     changed: bool
@@ -36,10 +36,10 @@ def until(
     show: Callable[[Any], str],
     tell: Callable[[str], None] | None = None,
 ) -> Any:
-    """Poll look() until done(result) is true, and return the result.
+    """Poll look() until done(result) is true, and return the result. Raises Unfinished on timeout.
 
-    Raises Unfinished on timeout. show() formats a result for that error, and for tell(), which is
-    called after each poll that is not done.
+    show: formats a result as progress text, which also appears in the timeout error.
+    tell: receives the progress text after each poll while the operation is running.
     """
     deadline, pause = time.monotonic() + seconds, 0.1
     while True:

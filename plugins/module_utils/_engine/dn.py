@@ -17,8 +17,8 @@ _TYPE = r"[A-Za-z][A-Za-z0-9-]*|\d+(?:\.\d+)+"
 _ESCAPED = r'\\[0-9A-Fa-f]{2}|\\[ "#+,;<=>\\]'
 # Matches one type=value pair of an LDAP DN, such as cn=alice, and the separator after the pair.
 _PAIR = re.compile(rf" *({_TYPE}) *= *((?:{_ESCAPED}|[^\\,;+])*?) *([,;+]|\Z)")
-# Matches the start of a later pair, such as ",ou=", in a DN that MinIO returns. MinIO writes the
-# attribute type in lower case, with no space before it.
+# Matches a separator and the next attribute type, such as ",ou=", in a DN that MinIO returns. MinIO
+# writes the attribute type in lower case, with no space before it.
 _LISTED = re.compile(rf"([,+])({_TYPE.replace('A-Z', '')})=")
 _USUAL = frozenset(("cn", "uid", "ou", "dc", "o", "c", "l", "st"))
 
@@ -91,11 +91,10 @@ def is_below(name: str, bases: Iterable[str]) -> bool:
 
 
 def readings(listed: str) -> list[str]:
-    """Return the possible readings of an LDAP DN that MinIO listed without its escapes.
+    """Return the normalized LDAP DNs that a name listed by MinIO could mean, most likely first.
 
-    The readings are normalized, and the most likely one comes first.
-
-    The server lists DNs without backslashes, so cn=a,b=c could be one RDN or two.
+    MinIO lists DNs without backslash escapes, so the comma in "cn=a,b=c" could be a separator or
+    part of the value.
     """
     first, *rest = _LISTED.split(listed)
     splits = list(zip(rest[::3], rest[1::3], rest[2::3]))

@@ -27,9 +27,8 @@ PATIENCE = 30.0
 def turn(record: str) -> Iterator[None]:
     """Hold a local file lock, named after the MinIO resource to write, during a `with` block.
 
-    The same name is the same lock for all clusters. On timeout, the block runs without the lock.
-
-    The lock is released if its process dies. The holder deletes the lock file.
+    Resources with the same name share a lock, even on different clusters. On timeout, the block
+    runs without the lock. The lock is released if its process dies. The holder deletes the file.
     """
     digest = hashlib.sha256(record.encode("utf-8", "replace")).hexdigest()[:16]
     path = os.path.join(tempfile.gettempdir(), f"oracle1.minio-{digest}.lock")
@@ -51,8 +50,8 @@ def _take(path: str) -> int | None:
     file = os.open(path, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)
     with contextlib.suppress(BlockingIOError, FileNotFoundError):
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        # Check that the locked file is still the file at `path`: the process that held the lock
-        # before deletes the file when it finishes.
+        # The previous lock holder may have deleted the file since we opened it. Check that `path`
+        # still refers to the file that we locked.
         if os.path.samestat(os.fstat(file), os.stat(path)):
             return file
     os.close(file)

@@ -57,9 +57,9 @@ class Resource:
     kind: str
     # The settings that this resource type manages, such as a bucket's quota and tags.
     fields: Sequence[Field] = ()
-    # Name of the module option that identifies a resource. key_spec adds to that option's argument
-    # spec.
+    # Name of the module option that identifies a resource.
     key: str = "name"
+    # Overrides for the argument spec of the identifying option, such as a default name.
     key_spec: Mapping[str, Any] = {}
     # Argument specs of options that control the run and are not stored in MinIO, such as `force`.
     options: Mapping[str, dict[str, Any]] = {}
@@ -76,9 +76,9 @@ class Resource:
 
     # -- secret (optional) -------------------------------------------------------------------------
 
-    # Name of the option that holds the resource's secret, such as secret_key. secret_spec is that
-    # option's argument spec.
+    # Name of the option that holds the resource's secret, such as "secret_key".
     secret: str | None = None
+    # Argument spec of the option that holds the secret.
     secret_spec: Mapping[str, Any] = {"type": "str"}
     # Whether creating the resource requires its secret, such as a user's secret key.
     secret_needed: bool = True

@@ -28,7 +28,7 @@ Read = Callable[[Mapping[str, Any]], "tuple[dict[str, Any], list[str]]"]
 class Module(AnsibleModule):
     """An AnsibleModule that validates its raw options before Ansible converts them to strings.
 
-    read returns the cleaned options and a list of errors.
+    read: the validation function. It returns the cleaned options and a list of errors.
     """
 
     params: dict[str, Any]

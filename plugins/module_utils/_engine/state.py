@@ -9,9 +9,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Callable
 
-# Placeholders that diffs show in place of a secret. UNSEEN stands for the old secret, and SENT for
-# the secret that this run sets.
+# Placeholder that diffs show for an existing secret.
 UNSEEN = "(not shown)"
+# Placeholder that diffs show for a secret that this run sets.
 SENT = "(not shown, newly set)"
 
 

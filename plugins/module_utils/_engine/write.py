@@ -26,9 +26,9 @@ LOOKS = (0, 0.1, 0.3, 0.6, 1, 2)
 # Seconds to wait before verifying a write to a resource that MinIO updates without locking. The
 # wait lets concurrent writers finish, so that an overwritten change is detected.
 MOMENT = 0.5
-# Maximum number of write attempts when other clients keep overwriting the change. The random delay
-# between attempts grows by up to APART seconds each time.
+# Maximum number of write attempts when other clients keep overwriting the change.
 TRIES = 10
+# Backoff step in seconds: retry N waits a random time of up to N * APART.
 APART = 0.2
 
 
@@ -61,8 +61,8 @@ def blocked_removal(
 ) -> NotPossible | None:
     """Return an error if a resource to remove is still in use, such as an attached policy.
 
-    released: users of the object that the same run detaches first, as kind:name in the form of
-    dn.comparable().
+    released: users and groups that do not block the removal, because this run changes them first.
+    Each is a name such as "user:alice", normalized with dn.comparable().
     """
     if not planned.changed or planned.after:
         return None
@@ -135,11 +135,9 @@ def verify(
 ) -> Plan:
     """Read the resource back to verify that a write took effect. Return the actual change.
 
-    Call settle() first.
-
-    The first read uses source, later reads use client. If a concurrent writer overwrote the change,
-    plan and write again from the new state. Raises NotKept if the server still shows a different
-    state, or another Problem.
+    Call settle() first. The first read uses `source`, and later reads use `client`. If a concurrent
+    writer overwrote the change, plan and write again from the new state. Raises NotKept if the
+    change is missing after all retries, and Problem for other failures.
     """
     expected, unlocked, alone = planned, wanted.resource.unlocked, True
     shown: Plan | None = None

@@ -35,9 +35,9 @@ BEFORE = "/var/lib/oracle1-minio/before"
 class Program(NamedTuple):
     """The paths that show who installed a service such as nginx, and the paths to back up."""
 
-    # Path of a file which shows that this collection installed the service. If other installers
-    # create the same path, the file must also contain the text in `sign`.
+    # Path of a marker file which shows that this collection installed the service.
     mark: str
+    # Text that the marker file must contain. Needed if other installers create the same path.
     sign: str
     # Glob patterns of files which show that another tool has set up the service.
     traces: tuple[str, ...]
@@ -85,16 +85,17 @@ PROGRAMS = {
     "prometheus-node-exporter": _monitoring("prometheus-node-exporter"),
     "grafana-server": Program("/etc/grafana/minio_admin_password", "", ("/usr/sbin/grafana",), ()),
 }
-# Services that, if found running, must have been set up by another tool. Their Debian packages
-# start them on installation, but our role suppresses that start.
+# If one of these services is running before our role has set it up, assume that another tool uses
+# it. Their Debian packages start them on installation, but our role suppresses that start.
 USED_IF_RUNNING = ("prometheus", "prometheus-alertmanager", "prometheus-node-exporter")
 
 
 def state() -> dict[str, dict[str, Any]]:
     """Return, for MinIO, nginx and each monitoring service, who installed it and who uses it.
 
-    `ours`: this collection manages it. `before`: it was installed earlier, so uninstalling keeps
-    it. `used`: evidence that another application uses it.
+    ours: whether this collection manages the service.
+    before: whether its package or data existed before our first run. Uninstalling then keeps them.
+    used: files or units which show that another application uses the service.
     """
     return {
         name: {

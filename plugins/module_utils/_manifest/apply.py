@@ -34,8 +34,8 @@ from .restart import hold_back
 from .snapshot import Snapshot
 
 NOTHING = Plan({}, {})
-# Minimum number of buckets, or of IAM resources, at which downloading MinIO's export of all of them
-# is faster than reading each one.
+# With at least this many buckets (or IAM resources) in the manifest, one bulk export from MinIO is
+# faster than reading them one by one.
 MANY = 3
 
 
@@ -178,8 +178,8 @@ def _check_removals(source: Source, outcomes: Sequence[Outcome]) -> None:
     released = set()
     for outcome in due:
         kind, name = outcome.wanted.resource.kind, outcome.wanted.name
-        # Record the changed resource as kind:name, so that it does not count as blocking a removal.
-        # A policy attachment's name already has that form, such as user:alice.
+        # A real run may detach a policy from this resource before removing the policy, so do not
+        # count the resource as a blocker. An attachment's name already has the form "user:alice".
         released.add(comparable(name) if kind == "policy_attachment" else f"{kind}:{name}")
     for outcome in due:
         _stop_if(outcome, partial(blocked_removal, source, outcome.wanted, outcome.plan, released))

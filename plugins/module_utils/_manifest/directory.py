@@ -53,9 +53,7 @@ def _enables(wanted: Wanted) -> bool:
 def _purges(openid: Mapping[str, Any]) -> bool:
     """Whether these OpenID settings make MinIO delete users that Keycloak does not know.
 
-    Only users that own access keys are affected.
-
-    The server looks up every owner in Keycloak, including its own built-in users.
+    MinIO checks each user that owns an access key against Keycloak, even a built-in MinIO user.
     """
     return bool(
         openid.get("vendor") and openid.get("enabled", True) and not openid.get("role_policy")
@@ -171,7 +169,7 @@ def translate(source: Source, outcomes: Iterable[Outcome]) -> None:
     users = [outcome for outcome in outcomes if outcome.wanted.resource is USER]
     if not users or not _has_directory(source):
         return
-    answer = source.admin("GET", "accountinfo", attempt="ask which account this is")
+    answer = source.admin("GET", "accountinfo", attempt="identify the calling account")
     owner = answer.json()["AccountName"]
     policies = _policies(outcome.wanted for outcome in outcomes)
     for outcome in users:
@@ -327,8 +325,8 @@ def _losses(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) 
         lost = sorted({*users[user.name]["policies"]} - {*user.values.get("policies", ())})
         if lost:
             yield (
-                f"{user.subject} would lose {', '.join(lost)} when LDAP is enabled: add that to "
-                "the user's policies in the manifest"
+                f"{user.subject} would lose {', '.join(lost)} when LDAP is enabled: list each lost "
+                "policy under the user in the manifest"
             )
         asking = replace(user, options={"update_secret": "when_different"})
         if not outcome.plan.send_secret and refuses_secret(source, asking):
@@ -343,7 +341,7 @@ def _losses(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) 
             if lost:
                 yield (
                     f"user {member} would lose {', '.join(lost)}, from group {name}, when LDAP is "
-                    "enabled: add that to the user's own policies in the manifest"
+                    "enabled: list each lost policy under the user in the manifest"
                 )
     for name, owner in _owned(source, outcomes, users).items():
         yield (

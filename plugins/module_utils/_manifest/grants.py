@@ -18,10 +18,9 @@ from .._api.errors import NotPossible
 from .._engine.model import Wanted
 
 OPTION = "buckets"
-# Manifest sections whose entries accept the `buckets` shorthand for permissions. In ATTACHING
-# sections, the shorthand becomes a separate, attached policy. In EMBEDDING sections, it becomes the
-# entry's own policy document.
+# Manifest sections in which an entry's `buckets` option becomes a separate, attached policy.
 ATTACHING = ("users", "groups")
+# Manifest sections in which an entry's `buckets` option becomes the entry's own policy document.
 EMBEDDING = ("policies", "service_accounts")
 KEYS = (*ATTACHING, *EMBEDDING)
 SHAPE = (

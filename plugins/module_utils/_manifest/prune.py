@@ -44,8 +44,7 @@ _NEEDED_BY: Mapping[str, Sequence[str]] = {
     "groups": ("policy_attachments",),
     "tiers": ("buckets",),
 }
-# The only subsystem of the server configuration that refers to IAM policies, which pruning must
-# then keep.
+# The one `config` subsystem that can refer to IAM policies. Those policies must not be pruned.
 _PLUGIN = "identity_plugin"
 # Identifies a resource by type and name, such as ("user", "alice").
 Object = tuple[str, str]
@@ -55,11 +54,12 @@ Object = tuple[str, str]
 class Pruning:
     """Selects the resources to remove because the manifest does not list them.
 
-    kinds: the manifest keys to prune.
-    empty: keys that may be pruned even if the manifest has no entries for them.
+    kinds: the manifest sections to prune, such as "users".
+    empty: sections that may be pruned even if they have no entries in the manifest.
     force: also remove buckets that contain objects.
     keep: names that are never pruned.
-    kept: output. Other objects that were not pruned, each with kind, name and reason.
+    kept: filled by unlisted() with the kind, name and reason of each resource that is unsafe to
+    prune, such as a policy in use.
     """
 
     kinds: Sequence[str]
@@ -165,7 +165,7 @@ class Pruning:
     ) -> dict[Object, set[Object]]:
         """Map each resource to the resources that it needs, such as a user to its policies.
 
-        Only resources that can need a pruned type are read.
+        Reads only the types that matter for this run. For example, pruning tiers reads buckets.
         """
         keys = {needy for key in self.kinds for needy in _NEEDED_BY.get(key, ())}
         asked = [(key, name) for key in keys for name in _all_names(source, key, planned)]

@@ -22,8 +22,9 @@ from .health import Node
 
 FILES = "buckets/*/.metadata.bin/xl.meta"
 COPY = re.compile(r"/\.minio\.sys/buckets/([^/]+)/\.metadata\.bin/xl\.meta$")
-# The bucket settings that can be written back unchanged to make MinIO update all drives: the GET
-# response is a valid PUT body, and DELETE succeeds if the setting is unset.
+# To update a bucket's settings on all drives, the repair rewrites one of these with its current
+# value. They are suitable because the GET response is a valid PUT body, and DELETE succeeds even if
+# the setting is unset.
 SETTINGS = ("tagging", "policy", "encryption")
 
 

@@ -29,24 +29,26 @@ from . import bucket_settings, redundancy
 from .health import Node, find_problems
 from .outages import Outages
 
-# INTERVAL: seconds between polls of the cluster. HEARTBEAT: seconds between writes of the state
-# file while nothing changes.
+# INTERVAL: seconds between polls of the cluster.
+# HEARTBEAT: seconds between writes of the state file while nothing changes.
 INTERVAL, HEARTBEAT = 3.0, 60.0
 # Seconds until the next attempt after a heal was interrupted or could not start.
 RETRY = 10.0
-# Seconds to wait if MinIO rejects our heal because another client's heal is running. After this
-# time, the other heal is considered abandoned and is stopped.
+# Seconds that a heal after an outage waits for another client's heal to finish. After this time,
+# the other heal is considered abandoned and is stopped.
 PATIENCE = 900.0
 # Number of heal attempts before an object is reported as damaged. One is not enough: an intact
 # object fails to heal while a crashed node holds its lock, which lasts up to two minutes.
 ATTEMPTS = 3
-# Seconds before objects that failed to heal are tried again. LATER applies if the retry must scan
-# whole buckets and the objects have used up their ATTEMPTS. Otherwise SOON applies.
+# Seconds between retries of objects that failed to heal.
+# SOON: the normal delay.
+# LATER: the delay if the retry must scan whole buckets and every object has failed ATTEMPTS times.
 SOON, LATER = 60.0, 3600.0
-# MOST_FAILED: maximum number of objects that are remembered as failed to heal. MOST_SINGLY: up to
-# this many are retried one by one. If there are more, their whole buckets are healed.
+# Limits on the number of objects that failed to heal.
+# MOST_FAILED: how many are remembered.
+# MOST_SINGLY: how many are retried one by one. With more failures, whole buckets are healed.
 MOST_FAILED, MOST_SINGLY = 1000, 50
-# Minimum bytes that each object counts towards the MiB/s limit of the scrub (periodic deep scan),
+# The scrub (periodic deep scan) has a MiB/s limit. Count each object as at least this many bytes,
 # so that a scrub of many small objects is throttled too.
 SMALLEST = 4 * 2**20
 # Maximum seconds to pause between reads of heal results. MinIO discards a finished heal, including
@@ -105,8 +107,8 @@ class State:
 class Job:
     """A queue of buckets or prefixes that MinIO is asked to heal, one at a time.
 
-    resumes: no results are read before this time.
-    paced_until: when the results read so far would have finished at the scrub's rate limit.
+    resumes: the earliest time for the next read of heal results.
+    paced_until: the time until which the scrub must pause to stay within its MiB/s limit.
     """
 
     kind: str

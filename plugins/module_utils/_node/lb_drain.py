@@ -94,7 +94,7 @@ def held(settings: Mapping[str, Any]) -> bool:
 def hold(settings: Mapping[str, Any], wanted: bool) -> None:
     """Make nginx hold back all new requests (`wanted` is true), or let them through again.
 
-    If an interrupted run left a pause active, it is restarted with its full timeout.
+    If nginx is already holding requests, as after an interrupted run, the hold's timeout restarts.
     """
     if wanted or held(settings):
         _systemctl("restart" if wanted else "stop", settings["hold"], check=True)

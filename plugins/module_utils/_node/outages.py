@@ -3,11 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Decide from polls of MinIO's server info whether this node must start a heal after an outage.
 
-This module does no I/O.
-
-For releases without a repair journal. Every heal scans all objects, so only one node heals an
-outage: the node that restarted or lost a drive. If a peer was unreachable but did not restart, as
-in a network partition, the nodes that lost contact with it heal.
+Needed for releases without our patches, which do not record the writes that a drive missed. Every
+heal scans all objects, so only the node that restarted or lost a drive starts one. If a peer was
+unreachable but did not restart, as in a network partition, each node that lost contact with that
+peer starts a heal. No I/O.
 """
 
 from __future__ import annotations

@@ -116,7 +116,10 @@ def buckets(drive: str) -> list[str]:
 
 
 def objects(drives: Sequence[str]) -> tuple[Names, Names]:
-    """Count the objects on the drives. Also count the nested ones: a/b, if a is an object too."""
+    """Count all objects on the drives, and separately the nested objects.
+
+    An object "a/b" is nested if "a" is also an object.
+    """
     found, nested = Names(), Names()
     for drive in drives:
         for bucket in buckets(drive):
@@ -258,8 +261,9 @@ def survey(
 ) -> dict[str, Any]:
     """Scan the drives of a pool, and return the result of the pool_content_info module.
 
-    `wanted` lists settings objects to move to ASIDE, along with superseded objects. Nothing is
-    moved unless `act` is true. Without a server, only the contents of the drives are reported.
+    server: used to find outdated copies of objects. If None, that check is skipped.
+    act: whether to move the outdated copies to .minio.sys/superseded. If false, nothing is moved.
+    wanted: paths of MinIO's IAM, configuration or bucket settings files to move there too.
     """
     found, nested = objects(drives)
     result = {

@@ -224,8 +224,8 @@ def wanted_environment(
     """
     wanted = dict(unit.environment)
     files = [file.lstrip("-") for file in unit.environment_files]
-    # If the loaded unit does not use our environment file, read only that file. Such a unit is from
-    # another installer, and our unit replaces it before the next start.
+    # A unit that does not list `environment_file` comes from another installer. Our unit replaces
+    # it before the next start, so read `environment_file` instead of that unit's files.
     for path in files if environment_file in files else [environment_file]:
         is_coming = content is not None and path == environment_file
         wanted.update(parse_systemd((content or "") if is_coming else read_file(path)))
@@ -245,8 +245,8 @@ def revision_on_disk(unit: Unit) -> str | None:
 def differences(live: Mapping[str, str], wanted: Mapping[str, str]) -> list[str]:
     """Return the names of the environment variables that a restart of MinIO would change.
 
-    A variable that only the running process has counts only if it starts with MINIO_, because
-    systemd adds variables of its own.
+    Removed variables are reported only if they start with "MINIO_", because the running process
+    also has variables that systemd adds.
     """
     names = {name for name, value in wanted.items() if live.get(name) != value}
     names.update(name for name in live if name.startswith("MINIO_") and name not in wanted)

@@ -52,8 +52,8 @@ def reach(
         try:
             waits = params["heal_timeout"] and unit.running and not order.pools_differ
             if waits and journaled(order) and is_whole(order):
-                # Wait for MinIO's pending repairs first. The check that the node can stop also
-                # waits for them, but a long backlog would exceed its timeout.
+                # Wait for MinIO's pending repairs here, with `heal_timeout`. prepare_for() also
+                # waits for them, but a long backlog would exceed its `guard_timeout`.
                 await_repairs(order, params["heal_timeout"])
             restart.prepare_for(order, unit, params["guard"], log_lines)
             if not unit.running:
@@ -92,9 +92,8 @@ def wait_until_healthy(
 ) -> str:
     """Wait until the nodes are connected to all drives, then until all objects are healed.
 
-    `settle` = 0 skips the first step, and `heal_timeout` = 0 skips the second.
-
-    `full` heals everything, even if all nodes have a repair journal. Returns a warning or "".
+    `settle` = 0 skips the first step, and `heal_timeout` = 0 skips the second. `full` forces a heal
+    of the whole cluster, even if MinIO is patched and repairs itself. Returns a warning or "".
     """
     if settle and check_use(order, reached, scope):
         seconds = min(settle, CONNECTED) if journaled(order) else settle
@@ -220,9 +219,10 @@ def lacking(
 ) -> list[str]:
     """Return a message for each node in `hosts` that is not connected to all expected drives.
 
-    A drive is expected if it is in `good` or any node is connected to it. The drives of the node
-    `without` are ignored. `good` alone is not enough: a node that has just started reports its
-    peers and their drives as offline.
+    good: the drives that one node reports as healthy. All of them are expected.
+    seen: the connected drives of each node. These are expected too, because `good` can be
+    incomplete: a node that has just started reports its peers' drives as offline.
+    without: host:port of a node whose drives are ignored.
     """
     every = {
         drive

@@ -249,7 +249,7 @@ def is_whole(order: Order) -> bool:
 
 
 def _repairs_must_wait(order: Order) -> bool:
-    """Whether to restart this node despite pending repairs, which cannot finish until then."""
+    """Whether to ignore pending repairs, because they cannot finish before this node restarts."""
     if not redundancy.of_server(order.node.live()):
         return False
     return (

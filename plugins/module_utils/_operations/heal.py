@@ -40,9 +40,9 @@ SCAN_MODES = {"normal": 1, "deep": 2}
 MOST_PROBLEMS = 20
 # MinIO's internal bucket, which holds the server configuration, IAM and bucket settings.
 SYSTEM = ".minio.sys"
-# RETRIES: number of extra heal runs if objects fail, because MinIO also reports a locked object as
-# failed. MOST_RETRIED: with more failures than this, locks are not the cause, so do not retry.
+# Number of times to repeat a heal in which objects failed. They may just have been locked.
 RETRIES = 2
+# Do not repeat a heal with more failed objects than this: locks cannot explain so many.
 MOST_RETRIED = 1000
 # Seconds to wait before repeating a heal in which objects failed, so that their locks can expire.
 PAUSE = 5.0

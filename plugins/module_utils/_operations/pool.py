@@ -27,8 +27,7 @@ SPEC: dict[str, dict[str, Any]] = {
 RULES: dict[str, Any] = {
     "required_if": [("action", name, ["pool"]) for name in ("decommission", "cancel_decommission")]
 }
-# MinIO rebalances a pool only if its fraction of free space is more than this (5 percentage points)
-# below that of the whole cluster.
+# MinIO rebalances a pool only if it is over 5 percentage points fuller than the whole cluster.
 TOLERANCE = 0.05
 
 

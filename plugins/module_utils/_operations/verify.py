@@ -195,8 +195,8 @@ def check_protection(
 def check_accounts(client: Client, release: str = "", runs: bool = True) -> dict[str, Any]:
     """Report accounts whose real permissions differ from their policies. This check never fails.
 
-    An unpatched release lets some accounts delete in other buckets, so those accounts are listed.
-    If a patched release is selected but not running yet, list the policies that will allow less.
+    For an unpatched release, list the accounts that can delete objects in other accounts' buckets.
+    For a patched release that is not running yet, list the policies that will lose permissions.
     """
     if "." in release.removeprefix("RELEASE."):
         documents = client.admin("GET", "list-canned-policies", attempt="list the policies").json()
@@ -292,10 +292,10 @@ def _round_trip(client: Any, bucket: str, size: int) -> list[str]:
 
 
 def _remove(client: Any, bucket: str) -> None:
-    """Remove the bucket with all versions.
+    """Remove the bucket with all object versions.
 
-    The server keeps deleted versions until other sites have deleted them too. A bucket that is not
-    empty for that reason is left alone after 10 seconds: a site may be down.
+    With site replication, the bucket is not empty until all sites have deleted the versions. A site
+    may be down, so give up after 10 seconds and leave the bucket in place.
     """
     deadline = time.monotonic() + 10
     while time.monotonic() < deadline:

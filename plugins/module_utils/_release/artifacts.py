@@ -77,7 +77,7 @@ def _file_origin(given: Mapping[str, Any]) -> dict[str, Any]:
 def origins(entry: Entry, arch: str, options: Options) -> list[dict[str, Any]]:
     """List the ways to get a release's binary (local file, download, build), preferred first.
 
-    The origin is saved with the artifact, to tell later whether the cached binary is still valid.
+    The cache records which one was used, to tell later whether the cached binary is still valid.
     """
     given, ways = options.file(entry, arch), {}
     if given:

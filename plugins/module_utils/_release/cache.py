@@ -46,8 +46,8 @@ class Slot:
     def read(self, wanted: list[dict[str, Any]]) -> dict[str, Any] | None:
         """Return the cached binary's metadata, if the binary came from one of the `wanted` sources.
 
-        Returns None if the artifact is missing or its checksum is wrong. The same goes for a binary
-        built with a different Go version, because it would differ from other controllers' builds.
+        Returns None if the binary is missing, has a wrong checksum, or was built with a Go version
+        other than the pinned one. Such a build would differ from other controllers' builds.
         """
         try:
             record = json.loads((self.directory / RECORD).read_text(encoding="utf-8"))

@@ -39,8 +39,8 @@ class ReleaseError(Exception):
 class Build:
     """How to build a release. The Go version is pinned so that builds are reproducible.
 
-    `libraries` are dependencies to use in a newer version than the module requires. `corrections`
-    are the paths of our patch files.
+    libraries: the Go dependencies to upgrade, each with its new version.
+    corrections: the paths of our patch files.
     """
 
     module: str
@@ -66,9 +66,10 @@ class Download:
 class Entry:
     """One release of the MinIO server or of the mc client, and where to get its binary.
 
-    `version` is the RFC 3339 timestamp that a running server reports. `advisories` lists the
-    unfixed vulnerabilities. Integrity faults are in code that all releases share, so a release has
-    each of them unless it is listed in `fixed_faults`.
+    version: the RFC 3339 timestamp that a running server reports.
+    advisories: the vulnerabilities that this release has.
+    fixed_faults: the data loss bugs that this release fixes. It has all other known ones, because
+    they are in code that all releases share.
     """
 
     component: str
@@ -167,7 +168,7 @@ def parse_entry(raw: Mapping[str, Any]) -> Entry:
     _expect(
         not build or bool(raw.get("commit")),
         where,
-        "a build needs the commit: set the key commit to the Git commit ID that the binary reports "
+        "a build needs the commit: set `commit` to the Git commit ID that the binary reports "
         "in its version",
     )
     downloads: dict[str, Download] = {}

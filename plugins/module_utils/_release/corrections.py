@@ -13,12 +13,12 @@ for each source file:
     .
 
 Line numbers refer to the unpatched source, so the order of patches does not matter.
-`go mod download -json MODULE@VERSION` prints its path. A wrong checksum stops the build. A new
-file has the checksum of an empty file, and the edit "after 0".
+`go mod download -json MODULE@VERSION` prints the directory of that source. A wrong checksum stops
+the build. A new file has the checksum of an empty file, and the edit "after 0".
 
 Two headers are evaluated. Both are comma-separated lists:
 
-    closes: ids of advisories and integrity faults. "part of ID" does not count as a fix
+    closes: ids of advisories and data loss bugs. "part of ID" does not count as a fix
     needs: names of patches without which this one does not compile or is not safe
 """
 

@@ -36,8 +36,8 @@ SCOPES = {
 }
 METRIC = re.compile(r"([a-zA-Z_:][a-zA-Z0-9_:]*)@([a-z]+)(?:\{([^}]*)\})?")
 
-# Metrics that MinIO or Prometheus creates only after some event, each with that event. The check of
-# the dashboard queries (docs/dashboards.py) does not report these as unknown metrics.
+# Metrics that do not exist until some event occurs: metric name -> that event. The check of the
+# dashboard queries (docs/dashboards.py) does not report them as unknown metrics.
 SELDOM = {
     "minio_s3_requests_5xx_errors_total": "the first 5xx response",
     "minio_s3_requests_canceled_total": "the first request that a client cancels",
@@ -66,8 +66,10 @@ SLOW: Steps = ((0.5, "orange"), (2, "red"))
 class Panel:
     """One dashboard panel.
 
-    `queries` maps legends to queries. `says` describes the panel, and `advice` is the remedy when
-    it is orange or red. For a panel that may be empty, `seldom` names the condition for data.
+    queries: maps each legend to its query.
+    says: the panel's description.
+    advice: what to do when the panel is orange or red.
+    seldom: for a panel that may be empty, what it needs to show data: "a bucket with a quota".
     """
 
     title: str
@@ -132,8 +134,8 @@ SERVING = (
 def stat(title: str, unit: str, query: str, steps: Steps = (), **more: Any) -> Panel:
     """Build a panel that shows one number.
 
-    While the cluster is down, the panel shows no value instead of a green one. Rates, surviving
-    nodes and host collectors keep reporting good numbers during an outage.
+    While the cluster is down, a green value is hidden. It would mislead: many metrics, such as
+    those of the surviving nodes and hosts, look healthy during an outage.
     """
     if steps and SERVING not in query and (steps[0][0] is not None or steps[-1][1] == "green"):
         bad = f"< {steps[-1][0]}" if steps[-1][1] == "green" else f">= {steps[0][0]}"
@@ -148,8 +150,8 @@ def quantile(part: str, by: str, query: str) -> str:
 def busiest(count: int, metric: str, named: str = "") -> str:
     """Build a PromQL query for the `count` buckets in which `metric` has the highest rate.
 
-    MinIO exports the metric for the first 100 buckets. The buckets in minio_prometheus_buckets are
-    exported under another metric name, `named`.
+    MinIO exports `metric` only for the first 100 buckets.
+    named: the equivalent metric for the buckets listed in minio_prometheus_buckets.
     """
     by_bucket = "sum by (bucket) (rate({}[rate]))".format
     named = named or metric.replace("minio_bucket_requests", "minio_bucket_api")

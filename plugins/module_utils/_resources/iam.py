@@ -109,12 +109,11 @@ def _guard(statements: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
 
 
 def unguarded(document: Mapping[str, Any]) -> dict[str, Any]:
-    """Strip the Deny statements that this collection adds from a policy read from MinIO.
+    """Convert a policy read from MinIO to the module options `policy` and `guard`.
 
-    Return the module options `policy` and `guard`.
-
-    guard is true if the policy has all the Deny statements that we add against vulnerabilities. An
-    incomplete set, such as version 1.0.0 wrote, stays part of the user's policy.
+    `guard: true` adds Deny statements against known vulnerabilities. If the policy has exactly the
+    expected ones, they are removed and `guard` is true. Otherwise the policy is returned unchanged
+    and `guard` is false. For example, version 1.0.0 of this collection added only some of them.
     """
     statements = document.get("Statement", [])
     kept = [statement for statement in statements if statement not in (BEYOND, REPLICAS)]
@@ -150,9 +149,8 @@ def too_large(
 def with_guard(values: Mapping[str, Any]) -> Mapping[str, Any]:
     """Default the `guard` option (extra Deny statements against vulnerabilities) to true.
 
-    The policy is then normalized as if it had been read from the server.
-
-    The user's policy may already contain the Deny statements that `guard` adds.
+    The user's policy may already contain these statements. So normalize it like a policy read from
+    MinIO, to make the two comparable.
     """
     if "policy" not in values:
         return values
@@ -173,16 +171,16 @@ def without_guard(values: Mapping[str, Any]) -> dict[str, Any]:
 # -- accounts --------------------------------------------------------------------------------------
 
 
-# Values of the update_secret option for users and service accounts. They set the secret key only at
-# creation, when a test login with it fails, or on every run.
+# Choices of the `update_secret` option for users and service accounts. "when_different" sets the
+# secret key if a test login with that key fails.
 SECRET_SENT = ("on_create", "when_different", "always")
 
 
 def refuses_secret(source: Source, wanted: Wanted) -> bool:
     """Whether a test login shows that the account's secret key differs from the desired key.
 
-    The server never reveals secret keys. The login is only tried with update_secret:
-    when_different, and cannot detect a difference for a disabled account.
+    The server never reveals secret keys. The login is tried only if `update_secret` is
+    "when_different". It cannot detect a difference for a disabled account.
     """
     if wanted.secret is None or wanted.options.get("update_secret") != "when_different":
         return False
@@ -273,10 +271,10 @@ def attachments(source: Source, policy: str | None = None) -> dict[str, list[str
 
 
 def _entity(source: Source, kind: str, listed: str) -> str:
-    """Format a user or group that MinIO listed as kind:name, such as user:alice.
+    """Return "kind:name", such as "user:alice", for a user or group name from a MinIO listing.
 
-    MinIO lists LDAP DNs without their escapes. If a DN is ambiguous, use the reading that has
-    policies attached.
+    MinIO lists LDAP DNs without their escapes, so a name could mean several DNs. Choose the DN that
+    has policies attached.
     """
     names = dn.readings(listed) if kind.startswith("ldap_") else [listed]
     found = (name for name in names if len(names) == 1 or attached(source, kind, name))

@@ -125,9 +125,9 @@ class Provider(Resource):
     """Base class for the LDAP and OpenID resources, which differ mainly in their settings."""
 
     key_spec = {"required": False, "default": DEFAULT_NAME}
-    # Name of the provider's subsystem in MinIO's configuration, such as identity_ldap. `settings`
-    # lists the subsystem's keys, except `enable` and the secret.
+    # Name of the provider's subsystem in MinIO's configuration, such as "identity_ldap".
     subsystem: str
+    # The subsystem's configuration keys, except `enable` and the secret.
     settings: Sequence[Setting]
     # Configuration keys that an enabled LDAP or OpenID provider requires. If `enable` is unset, the
     # provider counts as enabled when the first key in this list has a value.
@@ -314,9 +314,9 @@ def _stored(source: Source, provider: Provider, name: str) -> Stored:
     values, secret_waits = dict(live), False
     entries = _entries(source, provider, name)
     started = _started(source) if entries else datetime.now(timezone.utc)
-    # Tolerance for comparing a configuration change's time with MinIO's start time, which is only
-    # known to the second. In doubt, a change counts as made after the start: counting a loaded
-    # change again is harmless, but missing a pending one is not.
+    # MinIO's start time is only known to the second, so also apply the changes from the second
+    # before it. Applying a setting that is already loaded is harmless; missing a pending one is
+    # not.
     second = timedelta(seconds=1)
     for moment, written in entries:
         if moment < started - second:

@@ -54,7 +54,7 @@ class PolicyAttachment(Resource):
     after = ("policy", "user", "group")
 
     def record(self, name: str) -> str:
-        """Return the lock name of the user or group, because its own module writes policies too."""
+        """Use the same lock as the `user` or `group` module, which also attaches policies."""
         return name.replace(":", " ", 1)
 
     def canonical_name(self, name: str) -> str:
@@ -97,8 +97,8 @@ class PolicyAttachment(Resource):
     ) -> Sequence[tuple[str, str]]:
         kind, _colon, name = after["entity"].partition(":")
         policies = new_names("policy", "policies", before, after)
-        # Leave an LDAP group out of the resources that must exist: MinIO has no API to look one up.
-        # A missing group makes the attach request fail instead.
+        # Do not check that an LDAP group exists: MinIO has no API for that. If the group is
+        # missing, the attach request fails.
         return policies if kind == "ldap_group" else [(kind, name), *policies]
 
     def write(

@@ -228,9 +228,10 @@ def _is_possible(expiration: str) -> bool:
 
 
 def _parent(source: Source, wanted: Wanted, shown: str) -> str:
-    """Return the service account's owner, using the user's spelling if both name the same user.
+    """Return the service account's owner, in a form that can be compared with the `user` option.
 
-    For an LDAP user, the options have the login name but the server returns the DN.
+    MinIO reports an LDAP owner as a DN (`shown`), but the option holds a login name. If both mean
+    the same LDAP user, return the login name.
     """
     short = wanted.values.get("user", shown)
     if "=" not in shown or short == shown:

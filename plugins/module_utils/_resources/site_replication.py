@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Site replication: clusters that share the same buckets, objects, policies and users.
 
-Each cluster has one such object, named after the cluster's own site name. Site credentials are only
-used to add sites and are not stored.
+A cluster has at most one site replication resource, whose name is the cluster's site name. Site
+credentials are only used to add sites and are not stored.
 """
 
 from __future__ import annotations
@@ -31,7 +31,8 @@ SITES: dict[str, Any] = {
     },
 }
 VERSION = {"api-version": "1"}
-# MinIO copies all buckets' settings, users and policies to a new site before it responds.
+# Timeout for adding sites. MinIO responds only after it has copied all bucket settings, users and
+# policies to the new sites.
 INITIAL_SYNC_SECONDS = 600
 WRONG_CREDENTIALS = ("SignatureDoesNotMatch", "InvalidAccessKeyId", "AccessDenied")
 
@@ -88,8 +89,8 @@ class SiteReplication(Resource):
         Field("sites", SITES, _sites, _merge, needed=True),
         Field("replicate_ilm_expiry", {"type": "bool"}),
     )
-    # `sites` is declared twice. As an option here, it gives write() each site's credentials. As a
-    # field above, it appears in diffs without the credentials.
+    # Adding a site needs the credentials in `sites`, but the Field above drops them to keep them
+    # out of diffs. Listing "sites" here too keeps the full value in `wanted.options`.
     options = {"sites": SITES, "sites_authoritative": {"type": "bool", "default": False}}
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
@@ -98,8 +99,8 @@ class SiteReplication(Resource):
         if wanted.present:
             _check_new_sites(source, wanted, {site["name"] for site in sites})
         if not sites:
-            # Site replication is off. For state: absent, still look for the bucket replication
-            # rules that it created, because an earlier removal can have left some behind.
+            # Site replication is off, but an earlier removal may have left its bucket replication
+            # rules behind. With `state: absent`, look for such rules, so that they get removed.
             left = not wanted.present and _linked_buckets(source)
             return Observed({"sites": []}, {"name": wanted.name}) if left else None
         return Observed(
@@ -135,8 +136,8 @@ class SiteReplication(Resource):
             )
         if len(sites) < 2:
             return (
-                "at least two sites are required, although the server would accept one; use state: "
-                "absent to end the site replication"
+                "at least two sites are required, although the server would accept one; use "
+                "`state: absent` to end the site replication"
             )
         lacking = sorted(name for name, endpoint in sites.items() if not endpoint)
         if lacking:

@@ -13,7 +13,7 @@ from .._engine import canonical
 
 # IDs of the two security advisories whose patches make MinIO evaluate IAM policies more strictly.
 CLOSED = ("SN-2026-004", "SN-2026-010")
-# Bucket-level S3 actions that unpatched MinIO wrongly allows to a policy whose resource is only
+# Bucket-level S3 actions. Unpatched MinIO wrongly allows them even if a policy grants them only on
 # `bucket/*`. Patched MinIO requires the bucket's own ARN.
 _CHANGES = (
     "DeleteBucket ForceDeleteBucket PutBucketPolicy DeleteBucketPolicy PutBucketVersioning "

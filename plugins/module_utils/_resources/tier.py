@@ -22,13 +22,14 @@ RESERVED = ("STANDARD", "REDUCED_REDUNDANCY")
 # Maps each tier type to the key that holds the tier's settings in MinIO's admin API JSON.
 SECTION = {"minio": "MinIO", "s3": "S3", "azure": "Azure", "gcs": "GCS"}
 _PLACE = ("type", "endpoint", "bucket", "prefix", "region")
-# The module options that each tier type allows. NEEDED, below, lists the required ones.
+# The module options that each tier type allows.
 OPTIONS: dict[str, tuple[str, ...]] = {
     "minio": (*_PLACE, "access_key"),
     "s3": (*_PLACE, "storage_class", "access_key"),
     "azure": (*_PLACE, "storage_class", "account_name", "tenant_id", "client_id"),
     "gcs": ("type", "bucket", "prefix", "region", "storage_class"),
 }
+# The type-specific options that each tier type requires.
 NEEDED: dict[str, tuple[str, ...]] = {
     "minio": ("endpoint", "access_key"),
     "s3": ("access_key",),

@@ -24,12 +24,10 @@ class Facet:
 
     query: its S3 query parameter.
     file: its file name in the export-bucket-metadata archive.
-    absent: the error code that the server returns if it is not configured.
-    empty: the document that the server returns instead, if it returns no error.
-    decode, encode: convert between document and option. encode also gets the current document.
-
-    Sub-resources without decode or encode span several options or requests, and have their own
-    functions.
+    absent: the error code that MinIO returns if the sub-resource is not set.
+    empty: the document that MinIO returns if the sub-resource is not set and has no such error.
+    decode, encode: convert between document and option. `encode` also gets the current document.
+    They are None if the sub-resource spans several options or requests and has its own functions.
     """
 
     name: str

@@ -197,12 +197,12 @@ def _translated(rule: Mapping[str, Any]) -> dict[str, Any]:
 
 
 _ABORT = "AbortIncompleteMultipartUpload"
-# A top-level key in the AWS CLI's lifecycle JSON that MinIO does not support. It is ignored unless
-# a rule transitions objects to a tier.
+# A top-level key in the AWS CLI's lifecycle JSON. MinIO does not support it, so we reject it if a
+# rule transitions objects to a tier, and otherwise ignore it.
 _MINIMUM = "TransitionDefaultMinimumObjectSize"
 _PREDICATES = ("Prefix", "Tag", "Tags", "ObjectSizeGreaterThan", "ObjectSizeLessThan")
-# For each dictionary in a lifecycle rule in JSON (from mc or the AWS CLI), the keys that it may
-# contain. A name that has no entry here holds a single value.
+# Schema of a lifecycle rule in JSON from mc or the AWS CLI: dictionary name -> its allowed keys.
+# Keys without an entry of their own, such as "ID", hold a single value.
 _KEYS = {
     "Rule": (
         "ID",

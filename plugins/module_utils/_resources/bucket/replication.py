@@ -432,8 +432,8 @@ def _remove_outdated(
     rules = _elements(there.document)
     kept = [_decode(rule, there.targets) for rule in rules if _arn(rule) not in gone]
     if len(kept) < len(rules):
-        # Write the remaining rules, or else the new rules whose targets exist. Avoid an empty list:
-        # deleting the last rule also deletes all targets, even new ones.
+        # Drop the rules that use an outdated target. If no rule would remain, write the `ready`
+        # rules instead: deleting the last rule also deletes all targets, even new ones.
         _write_rules(client, bucket, there, kept or ready, arns)
     for item in targets(client, bucket):
         if item["arn"] in gone:

@@ -30,7 +30,7 @@ _NOT_XML = re.compile("[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]"
 class Wish:
     """The desired state of a rule list: the rules to ensure, and the ids of the rules to remove.
 
-    secrets: credentials for the rules, such as by target host. They are never compared or shown.
+    secrets: the secret key of each replication target, by host. Never compared or shown.
     """
 
     rules: Sequence[Rule]
@@ -128,7 +128,7 @@ def rewritten(
 ) -> list[str]:
     """Serialize the rules as XML, and reuse the server's XML (`there`) for unchanged rules.
 
-    Unchanged rules keep their original XML, including elements that this collection does not know.
+    This preserves XML elements that this collection does not know.
     """
     known = [(decode(element), element) for element in there]
     result = []

@@ -48,8 +48,8 @@ _KAFKA = {
 }
 _NOTIFY = {"enable": "off", "queue_limit": "0"}
 _DATABASE = {**_NOTIFY, "format": "namespace"}
-# Default values of configuration keys, by subsystem, for which MinIO's help API (help-config-kv)
-# gives no default. Any other key without a default is treated as "".
+# Defaults that MinIO's help API (help-config-kv) does not report: subsystem -> key -> value. A key
+# that has no default here or in the help API defaults to "".
 DEFAULTS: dict[str, dict[str, str]] = {
     "api": {"requests_max": "0", "replication_max_lrg_workers": "10", "gzip_objects": "off"},
     "audit_kafka": {**_KAFKA, "queue_size": "100000"},

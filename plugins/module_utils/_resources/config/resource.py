@@ -408,7 +408,7 @@ def _chosen(facts: Mapping[str, Any], is_target: bool) -> dict[str, str]:
 
 
 def _reveals(key: str, value: str, known: Sequence[str]) -> bool:
-    """Whether an export must omit the setting, as a possible secret or an unwritable value."""
+    """Whether to omit a setting from an export: it may be secret, or cannot be written back."""
     if key in SECRET or key in REVEALING or value in (HIDDEN, _REDACTED):
         return True
     return USERINFO.search(value) is not None or unwritable({key: value}, known) is not None
@@ -418,9 +418,9 @@ def _reveals(key: str, value: str, known: Sequence[str]) -> bool:
 
 
 def _enables(values: Mapping[str, Any], facts: Mapping[str, Any]) -> bool:
-    """Whether to add enable=on, for a subsystem's first settings if the user omitted `enable`.
+    """Whether to add `enable=on`, without which the new settings would have no effect.
 
-    Without it, the new settings would have no effect.
+    Applies if the subsystem is being configured for the first time and the user omitted `enable`.
     """
     settings = values.get("settings")
     if not settings or "enable" in settings or "enable" in facts["overridden"]:
