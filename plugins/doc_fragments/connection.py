@@ -60,7 +60,8 @@ options:
     type: float
     default: 30
   retries:
-    description: Number of retries when the server does not respond or is too busy.
+    description: Number of retries when the server does not respond, is too busy or reports an
+      internal error.
     type: int
     default: 4
 requirements:
@@ -71,6 +72,5 @@ notes:
     E(ORACLE1_MINIO_SECRET_KEY), E(ORACLE1_MINIO_SESSION_TOKEN), E(ORACLE1_MINIO_CA_PATH) and
     E(ORACLE1_MINIO_PROXY_COMMAND) on the host where the module runs.
   - To set these options once per play, put them in C(module_defaults) under
-    C(group/oracle1.minio.minio), as in L(this example,
-    https://github.com/oracle1/oracle1.minio/blob/main/docs/configuration.md).
+    C(group/oracle1.minio.minio). The collection's C(docs/configuration.md) has an example.
 """

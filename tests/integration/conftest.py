@@ -297,7 +297,7 @@ def start(
 
     Each name in `pools` is the prefix of that pool's drive directories.
     """
-    port = free_port()
+    port, numbers = free_port(), f"{{1...{drives}}}" if drives > 1 else "1"
     for pool, number in itertools.product(pools, range(1, drives + 1)):
         (directory / f"{pool}{number}").mkdir(parents=True, exist_ok=True)
     environment = {
@@ -318,7 +318,7 @@ def start(
                 f"127.0.0.1:{port}",
                 "--certs-dir",
                 str(certs or directory / "none"),
-                *(f"{directory}/{pool}{{1...{drives}}}" for pool in pools),
+                *(f"{directory}/{pool}{numbers}" for pool in pools),
             ],
             env=environment,
             stdin=subprocess.DEVNULL,
@@ -521,6 +521,11 @@ def execute(
         # Make module warnings go to the result. If an earlier test imported Ansible's controller
         # code, they would go to the controller's display instead.
         patch.setattr("ansible.module_utils._internal.is_controller", False)
+        # Only the controller rejects text that is not UTF-8, but Ansible caches that per process.
+        patch.setattr(
+            "ansible.module_utils._internal._json._profiles._string_encoding_check_enabled",
+            lambda: False,
+        )
         with (
             patch_module_args({**params, "_ansible_check_mode": check, "_ansible_diff": True}),
             contextlib.redirect_stdout(output),

@@ -14,6 +14,7 @@ import pytest
 from conftest import ACCESS_KEY, SECRET_KEY, execute, running, start
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Client, Connection
+from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Rejected
 from ansible_collections.oracle1.minio.plugins.module_utils._node import pool_content
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import verify
@@ -126,7 +127,7 @@ def test_server_region_is_detected_automatically(tmp_path):
         assert [version.key for version in node.versions("elsewhere")] == ["kept"]
 
 
-def test_verify_playbook_accepts_a_single_node_that_reports_another_host_name(server):
+def test_verify_accepts_a_standalone_server_whose_host_name_differs_from_the_inventory(server):
     """A single-node MinIO reports the address that the request was sent to, not its host name."""
     info = (
         Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY))
@@ -193,3 +194,21 @@ def test_missing_library_error_names_the_library_and_the_fix(server, monkeypatch
         and "urllib3" in result["msg"]
         and "installed with the minio library" in result["msg"]
     )
+
+
+def test_write_is_retried_after_a_transient_internal_error(tmp_path, monkeypatch):
+    statement = {"Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::abc/*"}
+    policy = {"Version": "2012-10-17", "Statement": [statement]}
+    with running(tmp_path, drives=1) as server:
+        connection = Connection([server.direct], ACCESS_KEY, SECRET_KEY, retries=0)
+        # A symlink loop causes a drive error for which MinIO has no error code.
+        loop = tmp_path / "drive1/.minio.sys/config/iam/policies"
+        loop.symlink_to(loop)
+        request = ("PUT", "add-canned-policy", {"name": "reader"}, policy)
+        with pytest.raises(Rejected, match="InternalError, HTTP 500"):
+            Client(connection).admin(*request)
+        with monkeypatch.context() as patch:
+            # End the fault while the client waits for its retry.
+            patch.setattr("time.sleep", lambda _seconds: loop.is_symlink() and loop.unlink())
+            Client(connection).like(retries=1).admin(*request)
+        assert "reader" in Client(connection).admin("GET", "list-canned-policies").json()

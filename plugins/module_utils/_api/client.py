@@ -303,9 +303,10 @@ class Client:
                         method, path, query, body, headers, attempt, repeatable, reading
                     )
                 # 429 means that the node is at its request limit. After 429 or 503 the request was
-                # not processed, so a retry is always safe.
+                # not processed, so a retry is always safe. After the other statuses it may have
+                # been. MinIO returns 500 for any error without its own code, even a transient one.
                 again = response.status in (429, 503) or (
-                    repeatable and response.status in (502, 504)
+                    repeatable and response.status in (500, 502, 504)
                 )
             if not again or attempted == tries:
                 break

@@ -14,16 +14,18 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import (
 )
 
 
-@pytest.mark.parametrize("first", [503, 502, 504, 0])
+@pytest.mark.parametrize("first", [429, 500, 502, 503, 504, 0])
 @pytest.mark.parametrize("method", ["GET", "PUT"])
-def test_request_is_retried_after_http_502_503_504_or_a_dropped_connection(answers, first, method):
+def test_request_is_retried_after_a_transient_http_error_or_a_dropped_connection(
+    answers, first, method
+):
     client, seen = answers(first, first, 200)
     assert client.admin(method, "x").json() == {}
     assert seen == [f"{method} /minio/admin/v3/x"] * 3
     assert sum(client.requests.values()) == 3
 
 
-@pytest.mark.parametrize("status", [400, 403, 404, 409, 500, 301])
+@pytest.mark.parametrize("status", [400, 403, 404, 409, 501, 301])
 def test_request_is_not_retried_after_a_permanent_http_error(answers, status):
     client, seen = answers(status, body=b'{"Code": "SomeCode", "Message": "some reason"}')
     with pytest.raises(Rejected) as caught:
@@ -32,9 +34,10 @@ def test_request_is_not_retried_after_a_permanent_http_error(answers, status):
     assert str(caught.value) == f"cannot look: some reason (SomeCode, HTTP {status})"
 
 
-def test_non_idempotent_request_is_retried_only_if_it_was_not_processed(answers):
-    client, seen = answers(0, 200)
-    with pytest.raises(Unreachable):
+@pytest.mark.parametrize(("first", "error"), [(0, Unreachable), (500, Rejected), (502, Rejected)])
+def test_non_idempotent_request_is_retried_only_if_it_was_not_processed(answers, first, error):
+    client, seen = answers(first, 200)
+    with pytest.raises(error):
         client.admin("PUT", "add-service-account", body={}, repeatable=False)
     assert len(seen) == 1
     client, seen = answers(503, 200)
