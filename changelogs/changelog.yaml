@@ -532,6 +532,12 @@ releases:
         - A client that needs more than 30 seconds to send a rejected PUT, or pauses
           in it, gets the error instead of a connection reset.
         - A drive that is not mounted is reported as that, not as empty.
+        - A module retries an idempotent request after HTTP 500, instead of failing
+          the play at once.
+        - Check mode of ``apply`` reports that an attached policy cannot be removed,
+          also if the same run changes its user or group in another way.
+        - The check of accounts in ``verify.yml`` no longer mistakes MinIO's hotfix
+          releases for our patched build.
         - A folder marker in a bucket with default retention can be written again,
           which pyarrow does for each file.
         - A former ``minio_backup_host`` stops making backups.

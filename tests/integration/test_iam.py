@@ -133,10 +133,11 @@ def test_deny_statement_that_the_module_adds_stops_a_bulk_delete_from_reaching_a
 
     admin = Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY))
     assert [reaches(client) for client in clients] == [True, True]
-    assert (
-        f"user:{user} can delete objects in other accounts' buckets"
-        in check_accounts(admin)["detail"]
-    )
+    for release in ("", "RELEASE.2025-09-07T16-13-09Z.hotfix.1234abcd"):
+        assert (
+            f"user:{user} can delete objects in other accounts' buckets"
+            in check_accounts(admin, release)["detail"]
+        )
     assert run("policy", {"name": policy, "policy": everything})["changed"]
     assert run("service_account", {"account_access_key": "of-the-root", "policy": everything})[
         "changed"
@@ -455,6 +456,31 @@ def test_check_mode_predicts_tasks_that_depend_on_earlier_tasks(run, server, mon
         assert words in warned[-1]
         done = [run(module, params) for module, params in tasks]
         assert [result["diff"] for result in foretold] == [result["diff"] for result in done]
+
+
+@pytest.mark.parametrize(
+    ("section", "change", "blocked"),
+    [
+        ("users", {"status": "disabled"}, True),
+        ("users", {"state": "absent"}, False),
+        ("policy_attachments", {"policies": ["readwrite"]}, True),
+        ("policy_attachments", {"policies": ["readwrite"], "authoritative": True}, False),
+        ("policy_attachments", {"policies": ["readonly"], "state": "absent"}, True),
+        ("policy_attachments", {"state": "absent"}, False),
+    ],
+)
+def test_check_mode_predicts_whether_a_changed_user_blocks_the_removal_of_its_policy(
+    run, converge, server, section, change, blocked
+):
+    policy, user = server.new("policy"), server.new("user")
+    converge("policy", {"name": policy, "policy": READ})
+    run("user", {"name": user, "user_secret_key": SECRET, "policies": [policy, "readonly"]})
+    name = {"name": user} if section == "users" else {"entity": f"user:{user}"}
+    manifest = {"policies": [{"name": policy, "state": "absent"}], section: [{**name, **change}]}
+    for check in (True, False):
+        result = run("apply", {"manifest": manifest}, check=check)
+        assert bool(result.get("failed")) == blocked, (check, result)
+        assert (f"attached to user:{user}" in result.get("msg", "")) == blocked
 
 
 def test_error_for_a_policy_that_the_server_rejects_names_the_policy_and_the_reason(run):

@@ -61,7 +61,7 @@ def blocked_removal(
 ) -> NotPossible | None:
     """Return an error if a resource to remove is still in use, such as an attached policy.
 
-    released: users and groups that do not block the removal, because this run changes them first.
+    released: users and groups that do not block the removal, because this run detaches them first.
     Each is a name such as "user:alice", normalized with dn.comparable().
     """
     if not planned.changed or planned.after:

@@ -175,13 +175,18 @@ def _check_references(source: Source, promised: set[tuple[str, str]], outcome: O
 def _check_removals(source: Source, outcomes: Sequence[Outcome]) -> None:
     """In check mode, report the removals that would fail, such as a policy still attached."""
     due = [outcome for outcome in outcomes if _is_due(outcome)]
-    released = set()
+    # For each policy, the users and groups from which a real run detaches it first.
+    detached: dict[str, set[str]] = {}
     for outcome in due:
         kind, name = outcome.wanted.resource.kind, outcome.wanted.name
-        # A real run may detach a policy from this resource before removing the policy, so do not
-        # count the resource as a blocker. An attachment's name already has the form "user:alice".
-        released.add(comparable(name) if kind == "policy_attachment" else f"{kind}:{name}")
+        # An attachment's name already has the form "user:alice".
+        holder = comparable(name) if kind == "policy_attachment" else f"{kind}:{name}"
+        before = outcome.observed.values.get("policies", ()) if outcome.observed else ()
+        after = outcome.plan.after.get("policies", before) if outcome.plan.after else ()
+        for policy in set(before) - set(after):
+            detached.setdefault(policy, set()).add(holder)
     for outcome in due:
+        released = detached.get(outcome.wanted.name, ())
         _stop_if(outcome, partial(blocked_removal, source, outcome.wanted, outcome.plan, released))
 
 

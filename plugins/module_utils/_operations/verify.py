@@ -198,7 +198,7 @@ def check_accounts(client: Client, release: str = "", runs: bool = True) -> dict
     For an unpatched release, list the accounts that can delete objects in other accounts' buckets.
     For a patched release that is not running yet, list the policies that will lose permissions.
     """
-    if "." in release.removeprefix("RELEASE."):
+    if ".oracle1." in release:
         documents = client.admin("GET", "list-canned-policies", attempt="list the policies").json()
         less = [] if runs else read_more_strictly(documents or {}, CLOSED)
         return check(
