@@ -398,6 +398,15 @@ class Lab:
             + "\n"
         )
 
+    def save_logs(self, directory: Path) -> None:
+        """Write each running container's systemd journal to the file CONTAINER.journal."""
+        directory.mkdir(parents=True, exist_ok=True)
+        for name in self.inspect('{{if eq .State.Status "running"}}{{slice .Name 1}}{{end}}'):
+            with open(directory / f"{name}.journal", "wb") as log:
+                # A broken host must not prevent the removal of the lab.
+                command = ["timeout", "30", "docker", "exec", name, "journalctl", "-oshort-precise"]
+                subprocess.run(command, stdout=log, stderr=log, check=False)
+
     def down(self) -> None:
         """Remove the lab's containers, network, loop devices and files."""
         containers = self.inspect("{{.Id}}")

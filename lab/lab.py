@@ -43,6 +43,9 @@ def main() -> int:
     up.add_argument("definition", type=Path, help="the lab's JSON file")
     down = commands.add_parser("down", help="remove a lab and its drives")
     down.add_argument("name")
+    down.add_argument(
+        "--logs", type=Path, help="first save the containers' journals in this folder"
+    )
     commands.add_parser("image", help="only build the host image")
     arguments = parser.parse_args()
     try:
@@ -58,7 +61,10 @@ def main() -> int:
             Lab("").image()
         else:
             lab_class = Machines if (STATE / arguments.name / "machines").exists() else Lab
-            lab_class(arguments.name).down()
+            lab = lab_class(arguments.name)
+            if arguments.logs:
+                lab.save_logs(arguments.logs)
+            lab.down()
     except LabError as error:
         print(f"error: {error}", file=sys.stderr)
         return 1

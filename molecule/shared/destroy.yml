@@ -4,11 +4,12 @@
   connection: local
   gather_facts: false
   tasks:
-    - name: Remove the scenario's hosts and drives
+    - name: Save the hosts' logs, and remove the hosts and drives
       ansible.builtin.command:
         argv:
           - "{{ ansible_playbook_python }}"
           - "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/lab/lab.py"
           - down
+          - --logs={{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/reports
           - molecule-{{ lookup('env', 'MOLECULE_SCENARIO_NAME') }}
       changed_when: true
