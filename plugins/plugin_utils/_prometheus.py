@@ -240,7 +240,7 @@ def receiver_problems(receivers: Sequence[Data], routes: Sequence[Data]) -> list
     found, names = [], [str(receiver.get("name")) for receiver in receivers]
     for name in sorted({name for name in names if names.count(name) > 1}):
         found.append(
-            f"minio_prometheus_receivers: the name {name} is there more than once; give each "
+            f"minio_prometheus_receivers: the name {name} is used more than once; give each "
             "receiver its own name"
         )
     for receiver in receivers:

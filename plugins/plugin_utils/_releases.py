@@ -267,7 +267,7 @@ def upgrade(
     )
     if len(others) > 1:
         problems.append(
-            f"the nodes run more than two releases: {', '.join(others)}; besides the target "
+            f"the nodes run different releases: {', '.join(others)}; besides the target "
             "release, only one may be running, so first bring these nodes to the same release"
         )
     lines = []

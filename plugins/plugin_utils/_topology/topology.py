@@ -502,7 +502,7 @@ def _advise(pools: list[Pool], parity: int, warnings: list[str]) -> None:
                 warnings.append(
                     f"pool {pool.number}: EC:{parity} is half of an even set of {pool.set_size} "
                     f"drives, so writes need one more drive than reads; with EC:{parity - 1}, "
-                    "writes survive the loss of as many nodes, and the pool gives "
+                    "writes survive the same number of node failures, and the pool gives "
                     f"{(pool.set_size - parity + 1) / pool.set_size:.1%} usable capacity instead "
                     f"of {0.5:.1%}"
                 )

@@ -94,7 +94,7 @@ argument_specs:
       minio_topology_set_aside:
         description:
           - Whether to move outdated copies of objects that are newer in another pool to C(.minio.sys/superseded) on their drives.
-            Otherwise MinIO would restore the outdated copies when it moves objects.
+            If false, the playbook fails when it finds such copies, because MinIO could restore them when it moves objects.
         type: bool
         default: false
       minio_adopt_endpoint:

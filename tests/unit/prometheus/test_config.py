@@ -229,7 +229,7 @@ def test_promtool_accepts_the_prometheus_configuration(tmp_path):
         (
             [{"name": "a", "webhook": {"url": "u"}}, {"name": "a", "webhook": {"url": "u"}}],
             [],
-            "a is there more than once",
+            "a is used more than once",
         ),
         ([{"name": "a"}], [], "add one of email, webhook, slack, pagerduty"),
         ([{"name": "a", "email": {"to": "x"}}], [], "email lacks from"),

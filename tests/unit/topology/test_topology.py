@@ -418,7 +418,7 @@ def test_parity_may_be_given_in_minio_ec_notation():
 def test_parity_of_half_the_erasure_set_causes_a_warning_about_wasted_capacity():
     (warning,) = plan([pool(4, 1)])["warnings"]
     assert (
-        "with EC:1, writes survive the loss of as many nodes, and the pool gives 75.0% usable capacity instead of 50.0%"
+        "with EC:1, writes survive the same number of node failures, and the pool gives 75.0% usable capacity instead of 50.0%"
         in warning
     )
 

@@ -62,7 +62,7 @@ def checked(*running: str | None, to: str = NEW, **options: bool) -> dict[str, A
         ((NEW, NEW), FORK, {"migrate": True}, None),
         ((FORK, FORK), NEW, {"migrate": True}, None),
         ((OLD, None), NEW, {}, "minio2 runs no server"),
-        ((OLD, ELSE), NEW, {"allow_unknown": True}, "more than two releases"),
+        ((OLD, ELSE), NEW, {"allow_unknown": True}, "different releases"),
     ],
 )
 def test_unsafe_upgrade_is_rejected_unless_explicitly_allowed(running, to, options, words):
