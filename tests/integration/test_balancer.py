@@ -532,9 +532,10 @@ class Slow(http.server.BaseHTTPRequestHandler):
 
 @pytest.fixture(scope="module")
 def patient(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """A load balancer in front of a slow fake node. nginx is configured for the older MinIO build that collection 1.1.0 installed.
+    """A load balancer in front of a slow fake node.
 
-    The fake node also acts as the service that holds requests during a restart.
+    nginx has the workarounds for a MinIO without data integrity patches. Requests that nginx holds
+    back during a restart also go to the fake node.
     """
     directory, port = tmp_path_factory.mktemp("patient"), free_port()
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Slow) as node:

@@ -33,7 +33,7 @@ def test_conditional_put_finds_the_existing_object_in_a_cluster_with_two_pools(
 
 
 @fixed_by("one-pool-per-object", pools=2)
-def test_pools_do_not_compete_for_the_lock_of_an_object_during_a_heal(nodes: Nodes) -> None:
+def test_heal_with_two_pools_causes_no_lock_contention(nodes: Nodes) -> None:
     """Each lock conflict costs up to 250 ms, which slows a heal to a few objects per second."""
     bucket, objects = nodes.bucket(), 50
     for number in range(objects):

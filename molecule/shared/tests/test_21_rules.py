@@ -13,7 +13,7 @@ from conftest import ssh
 from minio.commonconfig import SnowballObject
 
 
-def test_load_balancers_exploit_filter_does_not_block_legitimate_requests(cluster, s3, bucket):
+def test_nginx_rules_against_exploits_do_not_block_legitimate_requests(cluster, s3, bucket):
     s3.put_bucket_versioning(Bucket=bucket, VersioningConfiguration={"Status": "Enabled"})
     version = s3.put_object(Bucket=bucket, Key="a/one", Body=b"1", Tagging="team=ocr")["VersionId"]
     s3.put_object_tagging(Bucket=bucket, Key="a/one", VersionId=version, Tagging={"TagSet": []})

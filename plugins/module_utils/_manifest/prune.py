@@ -209,8 +209,8 @@ def _own(client: Client, kinds: Sequence[str]) -> set[str]:
     if "=" in account and "policy_attachments" in kinds:
         raise NotPossible(
             f"the calling account {account} is an LDAP user, and the server does not report which "
-            "LDAP groups grant its permissions: remove policy_attachments from prune, or use a "
-            "built-in MinIO account",
+            "LDAP groups grant its permissions, so pruning could lock it out: remove "
+            "policy_attachments from prune, or use a built-in MinIO account",
             subject="prune",
         )
     return {stored_name(client.access_key), stored_name(account)}

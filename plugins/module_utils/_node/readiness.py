@@ -253,7 +253,7 @@ def unused_by_peers(order: Order) -> tuple[list[str], str]:
                 known, error = node.members(*who)
                 if not error and order.node.host not in known:
                     continue  # That peer does not know this node's pool yet.
-            found.append(f"{node.host} does not use the drives of {order.node.host}")
+            found.append(f"{node.host} is not connected to the drives of {order.node.host}")
     return found, ""
 
 

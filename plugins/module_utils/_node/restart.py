@@ -77,7 +77,7 @@ class Order:
 
 
 def secrets(order: Order, unit: process.Unit) -> list[str]:
-    """Return the secrets to mask in logs, from MinIO's process environment and its file on disk."""
+    """Return the secrets to mask in logs, from the running MinIO and from its environment file."""
     live = (process.read_environ(unit.pid) if unit.pid else None) or {}
     wanted = process.wanted_environment(unit, order.environment_file)
     return envfile.secrets_of(live) + envfile.secrets_of(wanted)
@@ -249,7 +249,7 @@ def is_whole(order: Order) -> bool:
 
 
 def _repairs_must_wait(order: Order) -> bool:
-    """Whether to ignore pending repairs, because they cannot finish before this node restarts."""
+    """Whether pending repairs are blocked, so that the restart must not wait for them."""
     if not redundancy.of_server(order.node.live()):
         return False
     return (

@@ -134,7 +134,7 @@ def corrected(source: Sequence[str], edits: Iterable[Edit]) -> list[str]:
         if not 0 < edit.first <= edit.last + 1 <= before:
             raise ReleaseError(
                 f"{edit.origin}: lines {edit.first}-{edit.last} overlap another edit or are "
-                "outside the file"
+                "outside the source file to patch"
             )
         text: list[str] = []
         for line in edit.text:

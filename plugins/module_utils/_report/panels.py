@@ -1268,7 +1268,7 @@ BALANCER = Board(
                 names={"0": "DOWN", "1": "up"},
             ),
             Panel(
-                "Requests by node of the cluster",
+                "Requests to each MinIO node",
                 "reqps",
                 {"{{node}}": "sum by (node) (rate(minio_s3_requests_total@node[rate]))"},
                 says="Requests that each node gets. A node without requests is down, or in "

@@ -60,7 +60,7 @@ def has_settings(tracker: bytes) -> bool:
         # A progress file without the list HealedBuckets has an unknown format. Assume that the drive has the settings, so that MinIO can use it.
         not healed
         or b"Finished\xc3" in tracker
-        # RetryAttempts above 0 means that MinIO has already healed the whole drive once, including the settings.
+        # If RetryAttempts is not 0 (the byte \x00), MinIO has finished its first pass over the drive.
         or b"RetryAttempts\x00" not in tracker
         or (b".minio.sys/config" in healed and b".minio.sys/buckets" in healed)
     )

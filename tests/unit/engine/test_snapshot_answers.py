@@ -126,7 +126,7 @@ def test_bucket_settings_are_read_from_the_cached_export_without_a_request(
         ("other", "tagging", "NoSuchBucket"),
     ],
 )
-def test_cached_export_raises_the_s3_error_code_for_a_missing_bucket_or_setting(
+def test_reading_a_missing_bucket_or_setting_from_the_cache_raises_its_s3_error(
     snapshot, bucket, facet, code
 ):
     source, seen = snapshot("buckets")

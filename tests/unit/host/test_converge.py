@@ -342,7 +342,7 @@ AGAIN = {**DYING, "Result": "success"}
         "keeps exiting",
     ],
 )
-def test_started_service_is_polled_until_it_keeps_running_or_fails(monkeypatch, seen, ended):
+def test_started_service_is_polled_until_it_is_stable_or_has_failed(monkeypatch, seen, ended):
     monkeypatch.setattr(
         units, "time", SimpleNamespace(monotonic=lambda: 100.0, sleep=lambda seconds: None)
     )

@@ -71,7 +71,7 @@ def test_firewall_rule_allows_cluster_hosts_the_vip_and_admin_networks():
 
 
 @pytest.mark.parametrize(("resolved", "reused"), [("minio2", True), ("other", False)])
-def test_facts_from_preflight_are_reused_if_they_include_every_peer_host_name(resolved, reused):
+def test_facts_from_preflight_are_reused_if_they_have_a_dns_result_for_every_peer(resolved, reused):
     hostvars = {
         "minio1": {"inventory_hostname": "minio1", "minio_address": "192.0.2.11"},
         "minio2": {"inventory_hostname": "minio2", "minio_vpn": True},

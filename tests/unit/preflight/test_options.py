@@ -409,7 +409,7 @@ def test_undefined_variable_is_an_error_but_undefined_fact_is_a_warning(error, p
         assert len(messages) == len(starts) and all(map(str.startswith, messages, starts))
 
 
-def test_undefined_secret_in_an_awx_variable_is_ignored():
+def test_preflight_accepts_an_undefined_vault_variable_in_minio_awx_notification():
     found = preflight_options.collect(
         Templates(minio_awx_notification="'vault_slack_token' is undefined")
     )

@@ -136,9 +136,13 @@ def test_healing_runs_after_a_reboot_even_though_systemd_has_already_started_min
     ("behind", "members", "found"),
     [
         (["minio1"], ({"minio1"}, ""), []),
-        (["minio1"], ({"minio1", "minio4"}, ""), ["minio1 does not use the drives of minio4"]),
-        (["minio1"], (set(), "HTTP 503"), ["minio1 does not use the drives of minio4"]),
-        ([], ({"minio1"}, ""), ["minio1 does not use the drives of minio4"]),
+        (
+            ["minio1"],
+            ({"minio1", "minio4"}, ""),
+            ["minio1 is not connected to the drives of minio4"],
+        ),
+        (["minio1"], (set(), "HTTP 503"), ["minio1 is not connected to the drives of minio4"]),
+        ([], ({"minio1"}, ""), ["minio1 is not connected to the drives of minio4"]),
     ],
     ids=["not known", "known", "query fails", "same list"],
 )
