@@ -534,6 +534,7 @@ releases:
         - A drive that is not mounted is reported as that, not as empty.
         - A module retries an idempotent request after HTTP 500, instead of failing
           the play at once.
+        - An empty bucket name gets an error message instead of a Python traceback.
         - Check mode of ``apply`` reports that an attached policy cannot be removed,
           also if the same run changes its user or group in another way.
         - The check of accounts in ``verify.yml`` no longer mistakes MinIO's hotfix

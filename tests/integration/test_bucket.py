@@ -545,3 +545,11 @@ def test_invalid_bucket_options_are_rejected_before_any_write(run, server, wish,
     assert server.wire.writes == [] or not any(
         name.encode() in path for _method, path in server.wire.writes
     )
+
+
+@pytest.mark.parametrize("name", ["", ".", "..", "bucket/key"])
+def test_name_that_addresses_no_bucket_is_rejected_before_any_request(run, server, name):
+    sent = len(server.wire.requests)
+    result = run("bucket", {"name": name, "access": "public-read"})
+    assert result["failed"] and "3 to 63" in result["msg"]
+    assert len(server.wire.requests) == sent

@@ -177,7 +177,8 @@ class Bucket(Resource):
     after = ("tier",)
 
     def canonical_name(self, name: str) -> str:
-        if not re.search("[^a-z0-9.-]", name):
+        # In a URL, the names "", "." and ".." would address the server instead of a bucket.
+        if name.strip(".") and not re.search("[^a-z0-9.-]", name):
             return name
         plain = unicodedata.normalize("NFKD", name).encode("ascii", "ignore").decode().lower()
         better = re.sub("[^a-z0-9.]+", "-", plain).strip("-.")
