@@ -99,7 +99,10 @@ class CallbackModule(Default):
     def _is_shown(self, result: Any) -> bool:
         task = result.task
         self._summary.add(result.host.get_name(), task.get_name(), task.action, result.result)
-        is_message = task.action.rpartition(".")[2] == "debug"
+        action = task.action.rpartition(".")[2]
+        is_message = action == "debug" or (
+            action == "assert" and "success_msg" in task.args and not task.args.get("quiet")
+        )
         if not self._brief or result.result.get("changed") or is_message:
             return True
         self._handle_warnings_and_exception(result)
