@@ -164,6 +164,8 @@ def test_no_prometheus_series_has_gaps_when_scrapes_hit_different_nodes(promethe
         for query in panel.queries.values()
         for found in panels.METRIC.finditer(query)
     }
+    # MinIO reports the latency of a drive operation only for a minute after its last call.
+    asked.remove("minio_node_drive_latency_us@node")
     time.sleep(15)
     now = time.time()
     ended = [
