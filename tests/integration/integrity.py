@@ -64,7 +64,12 @@ def _shared(request: pytest.FixtureRequest) -> Iterator[Nodes]:
 
 
 def fixed_by(
-    patch: str, *, own: bool = False, passes_unpatched: bool = False, **layout: Any
+    patch: str,
+    *,
+    own: bool = False,
+    passes_unpatched: bool = False,
+    fails_on: str = "",
+    **layout: Any,
 ) -> Callable[[Test], Test]:
     """Mark a test as the regression test of a MinIO patch, and pass it a running cluster as its first argument, `nodes`.
 
@@ -72,7 +77,8 @@ def fixed_by(
     `own`, or any argument of Nodes in `layout`, the test gets a dedicated cluster.
 
     `passes_unpatched` marks a test of behaviour that the patch must not break. Such a test runs as
-    [patched] only.
+    [patched] only. `fails_on` names a released set of patches that has the bug, such as "1.2.0".
+    [unpatched] then runs on that build.
     """
 
     def decorate(test: Test) -> Test:
@@ -86,7 +92,8 @@ def fixed_by(
                     test(nodes, **arguments)
                 return
             # Start a new unpatched cluster for each test, because the data damage that one test causes could fail the next.
-            with _own(request, executable=unpatched(), **layout) as nodes:
+            faulty = binary("", "minio", [fails_on]) if fails_on else unpatched()
+            with _own(request, executable=faulty, **layout) as nodes:
                 try:
                     test(nodes, **arguments)
                 except AssertionError as fault:
