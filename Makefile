@@ -5,10 +5,10 @@ SCENARIO ?= default
 # CI images often set this. .venv is installed without bytecode, so Ansible would recompile on every start.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help demo demo-down test test-nightly test-fast lint sanity unit meta integration clients sso checker upstream arm64 molecule resilience tools lab docs reference module release certify lock bundle execution-environment venv
+.PHONY: help demo demo-down test test-nightly test-fast lint sanity unit meta integration clients sso checker server-tree server-patches server-check server-race upstream arm64 molecule resilience tools lab docs reference module release certify lock bundle execution-environment venv
 
 help:  ## Show the targets
-	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 14
+	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 16
 
 demo:  ## Deploy and verify three nodes, a load balancer and a monitoring host on this machine
 	@$(PYTHON3) lab/demo.py up
@@ -21,7 +21,7 @@ test: lab  ## Run the tests that every change must pass, as CI does: all except 
 		integration clients checker+sanity-short molecule-default+lint
 
 test-nightly: tools  ## Run all tests, including the long scenarios (several hours)
-	@$(RUN) python tests/run.py lint+docs+sanity+unit+meta binaries integration clients sso checker molecule-default molecule-ordinary upstream arm64 \
+	@$(RUN) python tests/run.py lint+docs+sanity+unit+meta binaries server integration clients sso checker molecule-default molecule-ordinary upstream arm64 \
 		molecule-images molecule-debian13 molecule-tls molecule-operations molecule-topology molecule-adopt molecule-offline molecule-releases molecule-sites molecule-changes molecule-vm
 
 test-fast: venv  ## Run the lint, unit and meta tests (a few minutes)
@@ -35,6 +35,18 @@ integration clients sso upstream arm64: tools
 
 checker: lab  ## Check linearizability under random faults (2 minutes, plus an hour of nightly tests)
 	@$(RUN) python tests/run.py binaries $@
+
+server-tree: venv  ## Create build/server: MinIO's source as a git work tree, with a commit for each patch
+	@$(RUN) python -m patches.tools tree
+
+server-patches: venv  ## Export the commits of build/server to patches/current
+	@$(RUN) python -m patches.tools export
+
+server-check: lab  ## Run gofmt, go vet and our Go tests with -race, on build/server if it exists
+	@$(RUN) python -m patches.tools check
+
+server-race: lab  ## Build build/minio-race, the patched server with Go's race detector
+	@$(RUN) python -m patches.tools race
 
 molecule: $(if $(filter images,$(SCENARIO)),lab,tools)  ## Run one Molecule scenario: make molecule SCENARIO=default
 	@$(RUN) python tests/run.py molecule-$(SCENARIO)
@@ -81,7 +93,7 @@ venv:
 	@$(PYTHON3) lab/bootstrap.py venv
 
 lab: venv
-	@$(PYTHON3) lab/bootstrap.py host gpg gpg-agent patch
+	@$(PYTHON3) lab/bootstrap.py host gcc libc6-dev gpg gpg-agent patch
 
 # Only the nightly tests need these emulators and the browser.
 tools: lab

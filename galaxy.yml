@@ -7,6 +7,7 @@ authors:
 description: Deploy, verify and operate a highly available MinIO cluster on bare metal and VMs
 license:
   - GPL-3.0-or-later
+  - AGPL-3.0-or-later
 tags: [minio, s3, object_storage, storage, cluster, monitoring]
 dependencies:
   ansible.posix: ">=1.5.4"
@@ -33,6 +34,7 @@ build_ignore:
   - inventories/demo
   - lab
   - molecule
+  - patches/tools
   - playbooks/collections
   - requirements-dev.txt
   - site.yml

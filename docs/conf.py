@@ -20,6 +20,7 @@ include_patterns = [
     "CONTRIBUTING.md",
     "SECURITY.md",
     "docs/**.md",
+    "patches/README.md",
     "roles/*/README.md",
 ]
 exclude_patterns = [".*", "build", "collections", "playbooks/collections"]

@@ -43,6 +43,12 @@ PROSE = [
     ),
 ]
 
+BUILD = "python tests/binaries.py '{minio_release_corrections: [%s]}'"
+# The default and the unpatched server. Nightly tests also compare with the released sets of patches.
+PATCH_SETS = ["all", ""]
+if "not nightly" not in os.environ.get("PYTEST_ADDOPTS", ""):
+    PATCH_SETS += ["1.1.0", "1.2.0"]
+
 # The commands to run for each test suite, by the suite's name.
 SUITES: dict[str, list[list[str]]] = {
     "lint": [
@@ -70,15 +76,10 @@ SUITES: dict[str, list[list[str]]] = {
     # The unit suite also fails if coverage is below the limit in .config/coverage.ini. `make test` does not measure coverage.
     "unit": [[*PARALLEL, "tests/unit", "--cov", "--cov-config=.config/coverage.ini"]],
     "meta": [[*PARALLEL, "tests/meta"]],
-    # Build the patched and the unpatched MinIO in sequence, so that the second build reuses the Go packages that the
-    # first compiled.
-    "binaries": [
-        [
-            "sh",
-            "-c",
-            "python tests/binaries.py && python tests/binaries.py '{\"minio_release_corrections\": []}'",
-        ]
-    ],
+    # Build the servers in sequence, so that each build reuses the Go packages that the first compiled.
+    "binaries": [["sh", "-c", " && ".join(BUILD % patches for patches in PATCH_SETS)]],
+    "server": [["python", "-m", "patches.tools", "check"]],
+    "server-short": [["python", "-m", "patches.tools", "check-without-race"]],
     "integration": [[*PARALLEL, "tests/integration"]],
     "clients": [[*PYTEST, "tests/clients"]],
     "sso": [[*PYTEST, "tests/sso"]],

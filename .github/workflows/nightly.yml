@@ -43,5 +43,5 @@ jobs:
             ~/.cache/oracle1.minio/artifacts
             ~/.cache/go-build
             ~/go/pkg/mod
-          key: binaries-${{ runner.arch }}-${{ hashFiles('roles/minio_cluster/files/releases.yml', 'roles/minio_cluster/files/corrections/**') }}
+          key: binaries-${{ runner.arch }}-${{ hashFiles('roles/minio_cluster/files/releases.yml', 'patches/**') }}
       - run: sudo --preserve-env=HOME make --keep-going ${{ matrix.target }}

@@ -22,7 +22,7 @@ jobs:
             ~/.cache/oracle1.minio/artifacts
             ~/.cache/go-build
             ~/go/pkg/mod
-          key: binaries-${{ runner.arch }}-${{ hashFiles('roles/minio_cluster/files/releases.yml', 'roles/minio_cluster/files/corrections/**') }}
+          key: binaries-${{ runner.arch }}-${{ hashFiles('roles/minio_cluster/files/releases.yml', 'patches/**') }}
       - run: sudo --preserve-env=HOME make test
       - run: sudo chown -R "$USER" ~/.cache ~/go
 

@@ -13,7 +13,6 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release import corr
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import (
     FAULT,
     Entry,
-    ReleaseError,
     describe,
     parse,
     resolve,
@@ -22,65 +21,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue i
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.strict import (
     read_more_strictly,
 )
-
-# The directory with our MinIO patches. It has one subdirectory for each patched release.
-CORRECTIONS = Path(__file__).parents[2] / "roles/minio_cluster/files/corrections"
-
-
-def _sets(release: str) -> dict[str, list[str]]:
-    """Map each version of this collection to the patches that it shipped for a MinIO release."""
-    return {
-        path.stem: [
-            line
-            for line in path.read_text(encoding="utf-8").splitlines()
-            if line and not line.startswith("#")
-        ]
-        for path in sorted((CORRECTIONS / release).glob("*.set"))
-    }
-
-
-def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> list[Path]:
-    """Return the chosen MinIO patch files, plus all the patches that they depend on."""
-    found = list(dict.fromkeys(chosen))
-    unread = list(found)
-    while unread:
-        path = unread.pop(0)
-        for name in corrections.read(path).needs:
-            if any(other.stem == name for other in found):
-                continue
-            if name not in own:
-                raise ReleaseError(
-                    f"the patch file {path.name} needs the patch '{name}', which the collection "
-                    "does not have for this release. Add the file of the missing patch to "
-                    "minio_release_corrections"
-                )
-            found.append(own[name])
-            unread.append(own[name])
-    return found
-
-
-def _chosen(release: str, wanted: Iterable[str]) -> list[Path]:
-    """Resolve the entries of minio_release_corrections to MinIO patch files.
-
-    An entry is `all`, a version of this collection, the name of a patch, or a path.
-    """
-    own = {path.stem: path for path in sorted((CORRECTIONS / release).glob("*.txt"))}
-    sets = {"all": list(own), **_sets(release)}
-    found: list[Path] = []
-    for name in wanted:
-        path = Path(name).expanduser()
-        if name in sets:
-            found += [own[member] for member in sets[name]]
-        elif name in own:
-            found.append(own[name])
-        elif path.exists():
-            found += sorted(path.glob("*.txt")) if path.is_dir() else [path]
-        else:
-            raise ReleaseError(
-                f"minio_release_corrections: '{name}' is neither a file nor a patch of {release}. "
-                f"The patches of that release are: {', '.join([*sets, *own]) if own else 'none'}"
-            )
-    return _with_needed(found, own)
+from ansible_collections.oracle1.minio.plugins.plugin_utils import _patch_sets
 
 
 def _corrected(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any]:
@@ -91,6 +32,7 @@ def _corrected(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any
     found = [corrections.read(path) for path in files]
     mark = corrections.MARK + corrections.digest(found)
     closed = {name for one in found for name in one.closes}
+    caused = {name for one in found for name in one.causes}
     return {
         **entry,
         "release": entry["release"] + mark,
@@ -102,6 +44,7 @@ def _corrected(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any
         "advisories": [name for name in entry["advisories"] if name not in closed],
         "fixed_faults": sorted(
             {*entry.get("fixed_faults", ()), *(name for name in closed if name.startswith(FAULT))}
+            - caused
         ),
     }
 
@@ -127,8 +70,8 @@ def builds(
             continue
         # Also list the patched builds that earlier versions of this collection shipped. An upgrade
         # from such a build can then show which bugs it fixes.
-        shipped = [_chosen(name, [version]) for version in ("all", *_sets(name))]
-        here = _chosen(name, wanted) if name == release else []
+        shipped = _patch_sets.sets(name).values()
+        here = _patch_sets.chosen(name, wanted) if name == release else []
         for paths in filter(None, (*shipped, here)):
             built = _corrected({"advisories": [], **entry}, paths)
             made[built["release"]] = built

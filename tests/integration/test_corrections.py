@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests of the security patches in roles/minio_cluster/files/corrections.
+"""Tests of the security patches in patches/current.
 
 Each exploit must fail on the patched server and succeed on the upstream server. Legitimate requests must still
 work on the patched server.
@@ -1418,7 +1418,7 @@ def test_legitimate_request_succeeds_on_the_patched_server(corrected: Site, name
 
 
 def test_every_security_patch_has_an_exploit_test() -> None:
-    names = {path.stem for path in (ROOT / "roles/minio_cluster/files/corrections").glob("*/*.txt")}
+    names = {path.stem for path in (ROOT / "patches/current").glob("*/*.txt")}
     # Check only the security patches, whose names are advisory IDs (CVE-... or SN-...). tests/meta/test_patches.py checks the
     # other patches.
     names = {name for name in names if name.startswith(("CVE-", "SN-"))}

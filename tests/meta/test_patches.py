@@ -9,7 +9,7 @@ import ast
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-PATCHES = {path.stem for path in ROOT.glob("roles/minio_cluster/files/corrections/*/*.txt")}
+PATCHES = {path.stem for path in ROOT.glob("patches/current/*/*.txt")}
 
 
 def named(proving: bool) -> set[str]:

@@ -27,6 +27,7 @@ RELEASED = {
     "changelogs",
     "inventories",
     "meta",
+    "patches",
     "playbooks",
     "plugins",
     "requirements.txt",
@@ -118,7 +119,8 @@ def test_release_tarball_contains_only_the_collection_files(tarball: Path) -> No
     wanted = {
         path
         for path in repository.files()
-        if path.split("/")[0] in RELEASED and not path.startswith("inventories/demo/")
+        if path.split("/")[0] in RELEASED
+        and not path.startswith(("inventories/demo/", "patches/tools/"))
     }
     present = {member.name for member in members if member.isfile()} - {
         "FILES.json",

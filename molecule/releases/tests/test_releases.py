@@ -28,6 +28,7 @@ from tests.resilience.load import Load  # noqa: E402
 
 # The earlier collection releases to upgrade from, with their Git commit or tag. Add a line for each new release.
 RELEASES = {
+    "1.2.0": "c434987d",
     "1.1.0": "1d08348",
     "1.0.0": "7be67a1",
     "0.1.0": "5cc2ea1",
@@ -294,11 +295,11 @@ def test_rebooting_two_hosts_a_minute_apart_loses_no_data(cluster: Cluster) -> N
     assert report.wrong == {} and report.unreadable_at_first == 0
 
 
-@pytest.mark.parametrize("cluster", ["1.1.0"], indirect=True)
+@pytest.mark.parametrize("cluster", ["1.2.0", "1.1.0"], indirect=True)
 def test_rollback_to_the_old_minio_build_loses_no_data_under_load(
     cluster: Cluster,
 ) -> None:
-    """The security patches do not change the on-disk format, so the old build can read data that the new build wrote."""
+    """The patches do not change the on-disk format, so the old build can read data that the new build wrote."""
     old = {"minio_release_corrections": [cluster.version]}
     with cluster.load() as load:
         cluster.green("site", "-e", json.dumps(old))
@@ -306,5 +307,5 @@ def test_rollback_to_the_old_minio_build_loses_no_data_under_load(
     assert problems == [], "\n".join(problems)
     for node in NODES:
         running = ssh(node, "sh", "-c", "/proc/$(pidof minio)/exe --version").stdout
-        assert ".oracle1.d74f2a11" in running, f"{node}: {running}"
+        assert installed(corrections=[cluster.version]) in running, f"{node}: {running}"
     assert cluster.misread(load.patient) == []

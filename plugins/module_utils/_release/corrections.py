@@ -3,35 +3,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read and apply our patches for a release that upstream no longer maintains.
 
-A patch is a text file. It starts with "name: value" headers that say what it fixes and why. Then,
-for each source file:
-
-    file: MODULE@VERSION/PATH
-    sha256: OF THAT FILE
-    after N | replace N | replace N-M
-        the new text; a line "=N" or "=N-M" copies those lines of the original file
-    .
-
-Line numbers refer to the unpatched source, so the order of patches does not matter.
-`go mod download -json MODULE@VERSION` prints the directory of that source. A wrong checksum stops
-the build. A new file has the checksum of an empty file, and the edit "after 0".
-
-Two headers are evaluated. Both are comma-separated lists:
-
-    closes: ids of advisories and data loss bugs. "part of ID" does not count as a fix
-    needs: names of patches without which this one does not compile or is not safe
+patches/README.md describes the format.
 """
 
 from __future__ import annotations
 
 import hashlib
 import json
+import os
 import re
 import shutil
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
+from operator import attrgetter
 from pathlib import Path
 from typing import Any
 
@@ -41,19 +27,24 @@ from .catalogue import ReleaseError
 # Separator in the release name of a patched build: UPSTREAM_RELEASE.oracle1.HASH_OF_THE_PATCHES.
 MARK = ".oracle1."
 _HEADER = re.compile(r"([a-z0-9]+): (.+)")
-_EDIT = re.compile(r"(after|replace) (\d+)(?:-(\d+))?")
-_KEPT = re.compile(r"=(\d+)(?:-(\d+))?")
+_EDIT = re.compile(r"(after|replace) (\d+)(?:-(\d+))?(?: #(\d+))?")
+_KEPT = re.compile(r"=(\d+)(?:-(\d+))?(?: ([+-]\d+))?")
+_NO_FILE = hashlib.sha256(b"").hexdigest()
 _PLACE = re.compile(r"(?P<module>[^@]+)@(?P<version>[^/]+)/(?P<path>.+)")
 
 
-@dataclass(frozen=True, order=True)
+@dataclass(frozen=True)
 class Edit:
-    """Replace source lines `first` to `last` with `text`. If last < first, insert at `first`."""
+    """Replace source lines `first` to `last` with `text`. If last < first, insert at `first`.
+
+    `rank` orders the insertions of several patches at one line.
+    """
 
     first: int
     last: int
     text: tuple[str, ...]
     origin: str
+    rank: int = 0
 
 
 @dataclass(frozen=True)
@@ -61,40 +52,65 @@ class Correction:
     """One parsed patch file: its edits to MinIO's source, and the ids of the bugs that it fixes.
 
     `edits` is keyed by (source file, checksum). `closes` leaves out bugs that are only partly
-    fixed.
+    fixed. `tests` has the Go test files by their place in the source. A build ignores them.
     """
 
     name: str
     closes: tuple[str, ...]
     edits: Mapping[tuple[str, str], list[Edit]] = field(default_factory=dict)
     needs: tuple[str, ...] = ()
+    causes: tuple[str, ...] = ()
+    tests: Mapping[str, Path] = field(default_factory=dict)
 
 
 def _items(header: str) -> tuple[str, ...]:
     return tuple(item.strip() for item in header.split(",") if item.strip())
 
 
-@cache
-def read(path: Path) -> Correction:
+def _content(path: Path) -> str:
     try:
-        lines = path.read_text(encoding="utf-8").splitlines()
+        return path.read_text(encoding="utf-8")
     except OSError as error:
         raise ReleaseError(
             f"{path}: {error.strerror}. Correct minio_release_corrections"
         ) from error
+
+
+def _new_text(path: Path, rest: Iterator[tuple[int, str]]) -> Iterator[str]:
+    """Yield the text of one edit. A line with only a dot ends it."""
+    for number, line in rest:
+        if line == ".":
+            return
+        if _EDIT.fullmatch(line):
+            raise ReleaseError(
+                f"{path}, line {number}: {line!r} is inside the previous edit. End that edit with "
+                "a line that has only a dot"
+            )
+        yield line
+
+
+@cache
+def read(path: Path) -> Correction:
     said: dict[str, str] = {}
     edits: dict[tuple[str, str], list[Edit]] = defaultdict(list)
-    rest = enumerate(lines, start=1)
+    tests: dict[str, Path] = {}
+    rest = enumerate(_content(path).splitlines(), start=1)
     for number, line in rest:
+        place = said.get("file", "")
         if edit := _EDIT.fullmatch(line):
             first, last = int(edit[2]), int(edit[3] or edit[2])
             if edit[1] == "after":
                 first, last = first + 1, first
-            # Read the lines that the patch inserts here. A line with only a dot ends them.
-            text = tuple(iter(lambda: next(rest, (0, "."))[1], "."))
-            edits[said.get("file", ""), said.get("sha256", "")].append(
-                Edit(first, last, text, path.name)
+            edits[place, said.get("sha256", "")].append(
+                Edit(first, last, tuple(_new_text(path, rest)), path.name, int(edit[4] or 0))
             )
+        elif line.startswith("add "):
+            added = path.parent / line.removeprefix("add ")
+            if place.endswith("_test.go") or "/testdata/" in place:
+                tests[place] = added
+            else:
+                text = tuple(_content(added).removesuffix("\n").split("\n"))
+                edits[place, _NO_FILE].append(Edit(1, 0, text, path.name))
         elif header := _HEADER.fullmatch(line):
             said[header[1]] = header[2]
         elif line and not line.startswith("  "):
@@ -108,13 +124,14 @@ def read(path: Path) -> Correction:
             "MODULE@VERSION/PATH'"
         )
     closes = tuple(name for name in _items(said.get("closes", "")) if " " not in name)
-    return Correction(path.stem, closes, edits, _items(said.get("needs", "")))
+    needs, causes = _items(said.get("needs", "")), _items(said.get("causes", ""))
+    return Correction(path.stem, closes, edits, needs, causes, tests)
 
 
 def digest(corrections: Iterable[Correction]) -> str:
     """Return a short hash of the patches' edits. Descriptions and patch order do not affect it."""
     edits = sorted(
-        [place, checksum, edit.first, edit.last, edit.text]
+        [place, checksum, edit.first, edit.last, edit.text, *([edit.rank] if edit.rank else [])]
         for correction in corrections
         for (place, checksum), found in correction.edits.items()
         for edit in found
@@ -127,10 +144,15 @@ def upstream(release: str) -> str:
     return release.partition(MARK)[0]
 
 
+def indented(line: str, tabs: int) -> str:
+    """Add leading tabs to a line, or remove them if `tabs` is negative."""
+    return line and "\t" * tabs + line.removeprefix("\t" * -tabs)
+
+
 def corrected(source: Sequence[str], edits: Iterable[Edit]) -> list[str]:
     """Apply a patch's edits to source lines. Work bottom-up, so that line numbers stay valid."""
     made, before = list(source), len(source) + 1
-    for edit in sorted(edits, reverse=True):
+    for edit in sorted(edits, key=attrgetter("first", "last", "rank", "text"), reverse=True):
         if not 0 < edit.first <= edit.last + 1 <= before:
             raise ReleaseError(
                 f"{edit.origin}: lines {edit.first}-{edit.last} overlap another edit or are "
@@ -139,7 +161,8 @@ def corrected(source: Sequence[str], edits: Iterable[Edit]) -> list[str]:
         text: list[str] = []
         for line in edit.text:
             if kept := _KEPT.fullmatch(line):
-                text += source[int(kept[1]) - 1 : int(kept[2] or kept[1])]
+                copied = source[int(kept[1]) - 1 : int(kept[2] or kept[1])]
+                text += [indented(one, int(kept[3] or 0)) for one in copied]
             else:
                 text.append(line)
         made[edit.first - 1 : edit.last] = text
@@ -153,6 +176,15 @@ def modules(corrections: Iterable[Correction]) -> dict[str, str]:
     return {place["module"]: place["version"] for place in places if place}
 
 
+def copy_module(module: str, source: Path, work: Path) -> Path:
+    """Make a writable copy of a module in `work`. Go's module cache is read-only."""
+    copy = work / module.replace("/", "_")
+    shutil.copytree(source, copy, copy_function=shutil.copyfile)
+    for folder, _folders, _files in os.walk(copy):
+        os.chmod(folder, 0o755)
+    return copy
+
+
 def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: Path) -> list[str]:
     """Copy the Go modules into `work` and patch them. Return `replace` lines for go.mod.
 
@@ -163,17 +195,14 @@ def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: 
     for correction in corrections:
         for key, found in correction.edits.items():
             edits[key] += found
-    copies: dict[str, str] = {}
+    copies: dict[str, Path] = {}
     changes = []
     for (place, checksum), found in sorted(edits.items()):
         match: Any = _PLACE.fullmatch(place)
-        module, copy = match["module"], match["module"].replace("/", "_")
+        module = match["module"]
         if module not in copies:
-            # Copy with copyfile, which drops the file modes: the files in Go's module cache are
-            # read-only, and the copies must be writable.
-            shutil.copytree(sources[module], work / copy, copy_function=shutil.copyfile)
-            copies[module] = copy
-        target = work / copy / match["path"]
+            copies[module] = copy_module(module, sources[module], work)
+        target = copies[module] / match["path"]
         source = target.read_bytes() if target.is_file() else b""
         if hashlib.sha256(source).hexdigest() != checksum:
             raise ReleaseError(
@@ -182,9 +211,7 @@ def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: 
             )
         text = "\n".join(corrected(source.decode().split("\n"), found))
         changes.append(diff.unified(place, source.decode() if target.is_file() else None, text))
-        # Make the directory writable, because a patch may add a file to it. It was copied with the
-        # read-only mode that it has in Go's module cache.
-        target.parent.chmod(0o755)
+        target.parent.mkdir(parents=True, exist_ok=True)
         target.write_text(text, encoding="utf-8")
     (work / diff.NAME).write_text("".join(changes), encoding="utf-8")
-    return [f"replace {module} => ./{copy}" for module, copy in copies.items()]
+    return [f"replace {module} => ./{copy.name}" for module, copy in copies.items()]

@@ -360,7 +360,7 @@ def _ask(
     )
 
 
-def _download(
+def download(
     go: Go, target: str, work: Path, environment: dict[str, str], cache: Path
 ) -> dict[str, str]:
     """Download and verify a module. Return Go's JSON output, which has the source directory."""
@@ -381,7 +381,7 @@ def _reject_replacements(
     Go applies those only in the main module, and we build the release as a dependency.
     """
     target = f"{build.module}@{build.version}"
-    answer = _download(go, target, work, environment, cache)
+    answer = download(go, target, work, environment, cache)
     if re.search(r"^replace\b", Path(answer["GoMod"]).read_text(), re.MULTILINE):
         raise ReleaseError(
             f"{target} has replace lines in its go.mod, which Go would ignore here, so the binary "
@@ -411,7 +411,7 @@ def _apply_patches(
                 "build without them (minio_release_corrections: [])"
             )
     sources = {
-        module: Path(_download(go, f"{module}@{version}", work, environment, cache)["Dir"])
+        module: Path(download(go, f"{module}@{version}", work, environment, cache)["Dir"])
         for module, version in wanted.items()
     }
     replaced = corrections.apply(found, sources, work)

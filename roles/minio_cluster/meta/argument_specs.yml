@@ -236,7 +236,7 @@ argument_specs:
       minio_release_corrections:
         description:
           - Security and data integrity patches to build the server with. C(all) selects all that the collection has for this release, and C(1.1.0)
-            those of that collection version. Other items are patch names, or paths of your own patch files or directories on the controller.
+            those of that collection version. Other items are names of patches of C(1.2.0), or paths of your own patch files or directories on the controller.
           - Patches that a selected patch depends on are added. An empty list builds the unpatched upstream source.
         type: list
         elements: str

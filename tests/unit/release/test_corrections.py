@@ -16,6 +16,7 @@ from release_support import LIBRARY, NATIVE, ROOT
 from ansible_collections.oracle1.minio.plugins.module_utils._release import corrections
 from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts import ensure
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import ReleaseError
+from ansible_collections.oracle1.minio.plugins.plugin_utils import _patch_sets
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _releases as releases
 
 SOURCE = 'package library\n\nconst Version = "v1.1.0"\n'
@@ -93,7 +94,7 @@ def test_patch_checksum_changes_with_the_code_edits_but_not_with_the_description
 
 
 def test_every_shipped_patch_has_the_required_headers():
-    files = sorted((ROOT / "roles/minio_cluster/files/corrections").glob("*/*.txt"))
+    files = sorted((ROOT / "patches/current").glob("*/*.txt"))
     assert files
     for path in files:
         text = path.read_text()
@@ -229,9 +230,10 @@ def needing(folder, name, needs):
 
 
 def test_selecting_a_patch_also_selects_the_patches_it_depends_on(role, tmp_path, monkeypatch):
-    own = tmp_path / DEFAULT
+    own = tmp_path / "1.2.0"
     own.mkdir()
-    monkeypatch.setattr(releases, "CORRECTIONS", tmp_path)
+    monkeypatch.setattr(_patch_sets, "PATCHES", tmp_path)
+    (own / "series").write_text(f"release: {DEFAULT}\na.txt\nb.txt\nc.txt\nd.txt\nunrelated.txt\n")
     for name, needs in {"a": "b,c", "b": "d", "c": "a", "d": "d", "unrelated": "a"}.items():
         needing(own, name, needs)
     assert chosen(role, "a") == ["a", "b", "c", "d"]
@@ -247,10 +249,32 @@ def test_missing_patch_dependency_is_reported(role, tmp_path, correction):
 
 @pytest.mark.parametrize(("version", "digest"), [("1.1.0", "d74f2a11"), ("1.2.0", "bacb0965")])
 def test_patches_of_a_collection_release_keep_producing_the_same_build_name(role, version, digest):
-    """Users pin and roll back to these builds. So a released patch file never changes: a fix is a new patch."""
+    """Users pin and roll back to these builds. So a released set never changes: a fix goes into patches/current."""
     catalogue, name = role["releases"]["catalogue"], f"{DEFAULT}.oracle1.{digest}"
     assert releases.builds(catalogue, DEFAULT, [version])["release"] == name
     assert name in {item["release"] for item in releases.builds(catalogue, DEFAULT)["entries"]}
+
+
+def test_released_patch_names_select_the_released_code_unless_all_is_selected(role):
+    def name(*wanted):
+        return releases.builds(role["releases"]["catalogue"], DEFAULT, wanted)["release"]
+
+    assert name(*chosen(role, "1.2.0")) == name("1.1.0", "1.2.0") == f"{DEFAULT}.oracle1.bacb0965"
+    assert name("repair-journal", "1.1.0", "all") == name("all")
+
+
+def test_edit_without_its_final_dot_is_reported(correction):
+    correction.write_text(CORRECTION.removesuffix(".\n") + "after 1\n// more\n.\n")
+    with pytest.raises(ReleaseError, match="line 9: 'after 1' is inside the previous edit"):
+        corrections.read(correction)
+
+
+def test_fault_that_a_patch_causes_is_open_in_builds_with_that_patch(role, correction):
+    correction.write_text(f"causes: DATA-1\n{CORRECTION}")
+    built = releases.builds(role["releases"]["catalogue"], DEFAULT, ["all", str(correction)])
+    faults = role["releases"]["integrity_faults"]
+    found = releases.integrity_faults(built["entries"], built["release"], faults)
+    assert [item["id"] for item in found["open"]] == ["DATA-1"]
 
 
 def test_one_patch_can_fix_both_data_loss_bugs_and_vulnerabilities(role, correction):
@@ -315,7 +339,7 @@ def test_applying_the_stored_diff_file_reproduces_the_patched_source_code(tmp_pa
 
 
 def test_release_guide_lists_each_data_loss_bug_with_the_patch_that_fixes_it(role):
-    patches = map(corrections.read, (releases.CORRECTIONS / DEFAULT).glob("*.txt"))
+    patches = map(corrections.read, _patch_sets.sets(DEFAULT)["all"])
     closed_by = {name: patch.name for patch in patches for name in patch.closes}
     manual = (ROOT / "docs/releases.md").read_text()
     for fault in role["releases"]["integrity_faults"]:

@@ -1,0 +1,113 @@
+package cmd
+
+import (
+	"cmp"
+	"context"
+	"encoding/base64"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// uploadNameKey has "bucket/key" while an upload is unfinished.
+const uploadNameKey = ReservedMetadataPrefixLower + "upload-name"
+
+// uploadTime is the time in an upload ID.
+func uploadTime(uploadID string) time.Time {
+	decoded, _ := base64.RawURLEncoding.DecodeString(uploadID)
+	nanoseconds, _ := strconv.ParseInt(string(decoded[strings.LastIndexByte(string(decoded), 'x')+1:]), 10, 64)
+	return time.Unix(0, nanoseconds)
+}
+
+func compareUploads(a, b MultipartInfo) int {
+	return cmp.Or(cmp.Compare(a.Object, b.Object), a.Initiated.Compare(b.Initiated), cmp.Compare(a.UploadID, b.UploadID))
+}
+
+// walkUploads reports each upload that has a read quorum. Those of older builds have no name.
+func (er erasureObjects) walkUploads(ctx context.Context, found func(hashedName, uploadID, name string)) error {
+	const root = "multipart/"
+	quorum := (er.setDriveCount + 1) / 2
+	report := func(entry *metaCacheEntry) {
+		hashedName, id, ok := strings.Cut(strings.TrimPrefix(entry.name, root), SlashSeparator)
+		if fi, err := entry.fileInfo(minioMetaBucket); ok && err == nil && entry.isObject() {
+			found(hashedName, base64.RawURLEncoding.EncodeToString([]byte(globalDeploymentID()+"."+id)), fi.Metadata[uploadNameKey])
+		}
+	}
+	disks := slices.DeleteFunc(er.getDisks(), func(disk StorageAPI) bool { return disk == nil || !disk.IsOnline() })
+	if len(disks) < quorum {
+		return errErasureReadQuorum
+	}
+	err := listPathRaw(ctx, listPathRawOptions{
+		disks: disks, bucket: minioMetaBucket, path: root, recursive: true, minDisks: quorum,
+		agreed: func(entry metaCacheEntry) { report(&entry) },
+		partial: func(entries metaCacheEntries, _ []error) {
+			if entry, holders := entries.firstFound(); holders >= quorum {
+				report(entry)
+			}
+		},
+	})
+	if err != nil && ctx.Err() == nil {
+		return errErasureReadQuorum
+	}
+	return err
+}
+
+func (z *erasureServerPools) listUploadsByPrefix(ctx context.Context, bucket, prefix, keyMarker, uploadIDMarker, delimiter string, maxUploads int) (ListMultipartsInfo, error) {
+	result := ListMultipartsInfo{MaxUploads: maxUploads, KeyMarker: keyMarker, UploadIDMarker: uploadIDMarker, Prefix: prefix, Delimiter: delimiter}
+	if err := checkListMultipartArgs(ctx, bucket, prefix, "", uploadIDMarker, delimiter); err != nil {
+		return result, err
+	}
+	if _, err := z.GetBucketInfo(ctx, bucket, BucketOptions{}); err != nil {
+		return result, toObjectErr(err, bucket)
+	}
+
+	var uploads []MultipartInfo
+	for _, pool := range z.serverPools {
+		for _, set := range pool.sets {
+			exact := set.getMultipartSHADir(bucket, prefix)
+			err := set.walkUploads(ctx, func(hashedName, uploadID, name string) {
+				if known, ok := z.mpCache.Load(uploadID); name == "" && ok {
+					name = known.Bucket + SlashSeparator + known.Object
+				} else if name == "" && hashedName == exact {
+					name = bucket + SlashSeparator + prefix
+				}
+				if key, ours := strings.CutPrefix(name, bucket+SlashSeparator); ours && strings.HasPrefix(key, prefix) {
+					uploads = append(uploads, MultipartInfo{Bucket: bucket, Object: key, UploadID: uploadID, Initiated: uploadTime(uploadID)})
+				}
+			})
+			if err != nil {
+				return result, toObjectErr(err, bucket)
+			}
+		}
+	}
+	slices.SortFunc(uploads, compareUploads)
+
+	marker := MultipartInfo{Object: keyMarker, UploadID: uploadIDMarker, Initiated: uploadTime(uploadIDMarker)}
+	for _, upload := range uploads {
+		if upload.Object == keyMarker && uploadIDMarker == "" || compareUploads(upload, marker) <= 0 {
+			continue
+		}
+		common := ""
+		if index := strings.Index(upload.Object[len(prefix):], delimiter); delimiter != "" && index >= 0 {
+			if common = upload.Object[:len(prefix)+index+len(delimiter)]; common == keyMarker || common == result.NextKeyMarker {
+				continue
+			}
+		}
+		if len(result.Uploads)+len(result.CommonPrefixes) >= maxUploads {
+			result.IsTruncated = maxUploads > 0
+			break
+		}
+		if common != "" {
+			result.CommonPrefixes = append(result.CommonPrefixes, common)
+			result.NextKeyMarker, result.NextUploadIDMarker = common, ""
+		} else {
+			result.Uploads = append(result.Uploads, upload)
+			result.NextKeyMarker, result.NextUploadIDMarker = upload.Object, upload.UploadID
+		}
+	}
+	if !result.IsTruncated {
+		result.NextKeyMarker, result.NextUploadIDMarker = "", ""
+	}
+	return result, nil
+}

@@ -1,0 +1,227 @@
+package cmd
+
+import (
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/minio/pkg/v3/env"
+	"github.com/minio/pkg/v3/wildcard"
+)
+
+// globalRepairs is nil on a single drive. Changes and status can be asked of nil.
+var globalRepairs *repairQueue
+
+// repairScope says what a repair looks at. The journal stores these numbers.
+type repairScope byte
+
+const (
+	repairVersions repairScope = iota // The versions of an object in which the drives differ.
+	repairParts                       // Those, and the part files of one version.
+	repairBitrot                      // Those, and the checksums of one version.
+	repairBucket                      // Whether a bucket exists.
+	repairPrefix                      // All objects below a prefix, in a bucket, or (without one) in the cluster.
+	repairUpload                      // A multipart upload in progress, whose ID is the key's version.
+)
+
+type repairKey struct {
+	bucket, object, version string
+	scope                   repairScope
+}
+
+func objectKey(bucket, object string) repairKey {
+	return repairKey{bucket: bucket, object: object}
+}
+
+// temporary says whether the key names something that needs no redundancy.
+func (k repairKey) temporary() bool {
+	if k.bucket != minioMetaBucket {
+		return strings.HasPrefix(k.bucket, minioMetaBucket)
+	}
+	top, _, _ := strings.Cut(k.object, SlashSeparator)
+	return top == "tmp" || top == "tmp-old" || top == "multipart" || wildcard.Match("buckets/*/.metacache*", k.object)
+}
+
+type repairState byte
+
+const (
+	repairNotNeeded repairState = iota // Changes are under way, and no drive has missed one.
+	repairPending
+	repairFailed // All drives answer, and too few of them have the object.
+)
+
+type repairEntry struct {
+	state    repairState
+	since    time.Time
+	sequence uint64 // Of its record in the journal.
+	changes  int    // Under way.
+	misses   uint64 // A repair settles only the misses that came before its start.
+	changed  bool   // This node has changed the object, and may have been interrupted.
+
+	running bool
+	tries   int
+	next    time.Time
+	drives  string // The state of the drives at the last try. Another state makes it due.
+}
+
+// repairQueue holds the changes that this node coordinates, until all drives have them.
+type repairQueue struct {
+	limit   int
+	journal *repairJournal
+
+	mu      sync.Mutex
+	entries map[repairKey]*repairEntry
+	counts  [repairFailed + 1]int
+	oldest  time.Time
+	unsure  bool // The journal may be incomplete; see repairMarker.
+}
+
+func openRepairQueue(drives []string) *repairQueue {
+	q := &repairQueue{entries: make(map[repairKey]*repairEntry), unsure: true, oldest: time.Now()}
+	if q.limit, _ = strconv.Atoi(env.Get("_MINIO_REPAIR_LIMIT", "")); q.limit <= 0 {
+		q.limit = 250_000
+	}
+	q.journal = newRepairJournal(drives, q.records)
+	found := q.journal.load(func(key repairKey, since time.Time) {
+		if q.entries[key] == nil {
+			q.entries[key] = &repairEntry{since: since, changed: true}
+			q.setState(q.entries[key], repairPending)
+		}
+	})
+	if !found {
+		everything := &repairEntry{since: time.Now()}
+		q.entries[repairKey{scope: repairPrefix}] = everything
+		q.setState(everything, repairPending)
+	}
+	return q
+}
+
+// records is the content of a compacted journal.
+func (q *repairQueue) records() (records []byte) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	for key, entry := range q.entries {
+		records = appendRepairRecord(records, key, entry.since)
+	}
+	return records
+}
+
+// compact drops the finished changes from the journal, which a start would check again.
+func (q *repairQueue) compact() {
+	if q != nil {
+		q.journal.await(q.journal.compact())
+	}
+}
+
+// entry finds or adds the key's entry. The caller holds mu, as for setState, miss and release.
+func (q *repairQueue) entry(key repairKey) *repairEntry {
+	entry := q.entries[key]
+	if entry == nil {
+		entry = &repairEntry{since: time.Now()}
+		q.entries[key] = entry
+		entry.sequence = q.journal.append(key, entry.since)
+	}
+	return entry
+}
+
+func (q *repairQueue) setState(entry *repairEntry, state repairState) {
+	if state == repairPending && (q.counts[repairPending] == 0 || entry.since.Before(q.oldest)) {
+		q.oldest = entry.since
+	}
+	q.counts[entry.state]--
+	q.counts[state]++
+	entry.state = state
+}
+
+func (q *repairQueue) miss(key repairKey) *repairEntry {
+	if known := q.entries[key]; q.counts[repairPending] >= q.limit && key.scope != repairBucket && key.scope != repairUpload && (known == nil || known.state == repairNotNeeded) {
+		key = repairKey{bucket: key.bucket, scope: repairPrefix}
+	}
+	entry := q.entry(key)
+	if entry.state == repairNotNeeded {
+		entry.since, entry.tries, entry.next = time.Now(), 0, time.Time{}
+		q.setState(entry, repairPending)
+	}
+	entry.misses++
+	return entry
+}
+
+func (q *repairQueue) release(key repairKey, entry *repairEntry) {
+	if entry.changes == 0 && entry.state == repairNotNeeded {
+		delete(q.entries, key)
+	}
+}
+
+// add queues a difference that was found, not made.
+func (q *repairQueue) add(key repairKey) {
+	if q == nil || key.temporary() {
+		return
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.miss(key)
+}
+
+// repairChange is a change of the drives that is under way.
+type repairChange struct {
+	queue  *repairQueue
+	key    repairKey
+	entry  *repairEntry
+	missed bool
+}
+
+// announce starts to write a change to the journal. The caller must end it.
+func (q *repairQueue) announce(key repairKey) *repairChange {
+	if q == nil || key.temporary() {
+		return &repairChange{}
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	entry := q.entry(key)
+	entry.changes++
+	return &repairChange{queue: q, key: key, entry: entry}
+}
+
+// awaitJournal returns when a crash of this node can no longer hide the change.
+func (c *repairChange) awaitJournal() {
+	if c.queue != nil && c.key.object != c.queue.journal.marker.name && !c.queue.journal.await(c.entry.sequence) {
+		c.queue.journal.marker.set(c.entry.sequence)
+	}
+}
+
+func (q *repairQueue) begin(key repairKey) *repairChange {
+	change := q.announce(key)
+	change.awaitJournal()
+	return change
+}
+
+// judge takes the drives' answers to the change. They may differ now, unless all said the same.
+func (c *repairChange) judge(answers []error) {
+	for _, err := range answers {
+		if isSilence(err) || (err == nil) != (answers[0] == nil) {
+			c.missed = true
+		}
+	}
+}
+
+func (c *repairChange) end() {
+	q := c.queue
+	if q == nil {
+		return
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if c.missed {
+		entry := q.miss(c.key)
+		entry.changed = true
+		if entry.state == repairFailed {
+			entry.since, entry.tries, entry.next = time.Now(), 0, time.Time{}
+			q.setState(entry, repairPending)
+		}
+	} else if c.entry.state == repairFailed {
+		c.entry.next = time.Time{} // It may have been replaced or deleted.
+	}
+	c.entry.changes--
+	q.release(c.key, c.entry)
+}

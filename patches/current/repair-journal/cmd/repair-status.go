@@ -1,0 +1,84 @@
+package cmd
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+	"strconv"
+	"time"
+
+	xhttp "github.com/minio/minio/internal/http"
+)
+
+const (
+	repairPendingHeader = "X-Minio-Repair-Pending"
+	repairSinceHeader   = "X-Minio-Repair-Since"
+	repairFailedHeader  = "X-Minio-Repair-Failed"
+)
+
+type repairStatus struct {
+	pending, failed int
+	since           time.Time
+	unsure          bool
+}
+
+func (q *repairQueue) status() repairStatus {
+	if q == nil {
+		return repairStatus{}
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	status := repairStatus{q.counts[repairPending], q.counts[repairFailed], q.oldest, q.unsure}
+	if q.unsure {
+		status.pending++
+	}
+	return status
+}
+
+func (s repairStatus) setHeaders(header http.Header) {
+	header.Set(repairPendingHeader, strconv.Itoa(s.pending))
+	header.Set(repairFailedHeader, strconv.Itoa(s.failed))
+	if s.pending > 0 {
+		header.Set(repairSinceHeader, strconv.FormatInt(s.since.Unix(), 10))
+	}
+}
+
+// peerRepairStatus reads a peer's liveness check. A build without the journal reports nothing. A
+// peer that does not answer may have anything pending.
+func peerRepairStatus(ctx context.Context, host string) repairStatus {
+	unknown := repairStatus{pending: 1, since: time.Now()}
+	address := url.URL{Scheme: getURLScheme(globalIsTLS), Host: host, Path: healthCheckPathPrefix + healthCheckLivenessPath}
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address.String(), nil)
+	if err != nil {
+		return unknown
+	}
+	request.Header.Set(xhttp.MinIOPeerCall, "true")
+	response, err := globalInternodeTransport.RoundTrip(request)
+	if err != nil {
+		return unknown
+	}
+	xhttp.DrainBody(response.Body)
+	number := func(name string) int {
+		value, _ := strconv.Atoi(response.Header.Get(name))
+		return value
+	}
+	return repairStatus{pending: number(repairPendingHeader), failed: number(repairFailedHeader), since: time.Unix(int64(number(repairSinceHeader)), 0)}
+}
+
+func clusterRepairStatus(ctx context.Context) repairStatus {
+	total := globalRepairs.status()
+	peers := globalNotificationSys.peerClients
+	answers := make(chan repairStatus, len(peers))
+	for _, peer := range peers {
+		go func() { answers <- peerRepairStatus(ctx, peer.host.String()) }()
+	}
+	for range peers {
+		status := <-answers
+		if status.pending > 0 && (total.pending == 0 || status.since.Before(total.since)) {
+			total.since = status.since
+		}
+		total.pending += status.pending
+		total.failed += status.failed
+	}
+	return total
+}

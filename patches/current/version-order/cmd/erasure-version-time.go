@@ -1,0 +1,43 @@
+package cmd
+
+import (
+	"context"
+	"time"
+)
+
+// nextVersionTime is next (or now), moved so that a new version becomes the current one. The caller
+// holds the object's lock. An acknowledged version is on one drive of every write quorum, so silent
+// drives do not matter.
+func (er erasureObjects) nextVersionTime(ctx context.Context, bucket, object string, next time.Time) time.Time {
+	if next.IsZero() {
+		next = UTCNow()
+	}
+	z, ok := newObjectLayerFn().(*erasureServerPools)
+	if !ok {
+		return next
+	}
+	disks := er.getDisks()
+	for _, pool := range z.serverPools {
+		if pool.poolIndex != er.poolIndex {
+			disks = append(disks, pool.getHashedSet(object).getDisks()...)
+		}
+	}
+	if z.SinglePool() && bucket != minioMetaBucket {
+		// A single version needs no order. Settings do: nodes compare their copy in memory.
+		if versioning, err := globalBucketVersioningSys.Get(bucket); err == nil && versioning.Status == "" {
+			return next
+		}
+	}
+	files, errs := readAllRawFileInfo(ctx, disks, bucket, object, false)
+	for i, file := range files {
+		var xl xlMetaV2
+		if errs[i] != nil || xl.LoadOrConvert(file.Buf) != nil || len(xl.versions) == 0 {
+			continue
+		}
+		// Clients see milliseconds, and some sort by them.
+		if newest := time.Unix(0, xl.versions[0].header.ModTime).UTC(); !next.After(newest) {
+			next = newest.Add(time.Millisecond)
+		}
+	}
+	return next
+}

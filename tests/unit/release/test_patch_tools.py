@@ -1,0 +1,139 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests of the tools that turn the MinIO patches into git commits, and back."""
+
+from __future__ import annotations
+
+import itertools
+import sys
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+from release_support import ROOT
+
+sys.path.insert(0, str(ROOT))
+from patches.tools import __main__ as commands
+from patches.tools.edits import PatchedFile
+from patches.tools.tree import Tree
+from plugins.module_utils._release import corrections
+from plugins.plugin_utils._patch_sets import series
+
+MODULE = "example.com/server"
+THEIRS = "\tremove(everything, that, upstream, wants)\n"
+SOURCE = f"package cmd\n\nfunc run() {{\n{THEIRS}}}\n"
+GUARDED = SOURCE.replace(THEIRS, f"\tif asked() {{\n\t{THEIRS}\t}}\n")
+HEADERS = "\n\ncause: It removes.\nremedy: It asks.\njudged: Whole."
+
+
+def create(tmp_path, name, files):
+    tree = Tree(tmp_path / name, tmp_path / "current", {MODULE: "v1.0.0"})
+    tree.create({MODULE: tmp_path / "source"}, files)
+    return tree
+
+
+def commit(tree, message, **files):
+    for name, text in files.items():
+        (tree.folder / "example.com_server" / f"{name}.go").write_text(text)
+    tree.git("add", ".")
+    tree.git("-c", "user.name=test", "-c", "user.email=", "commit", "-qm", message)
+
+
+def exported(tree):
+    tree.export("RELEASE")
+    files = (path for path in tree.patches.rglob("*") if path.is_file())
+    return {str(path.relative_to(tree.patches)): path.read_text() for path in files}
+
+
+@pytest.fixture
+def tree(tmp_path):
+    for name in ("source", "current"):
+        (tmp_path / name).mkdir()
+    (tmp_path / "source/run.go").write_text(SOURCE)
+    made = create(tmp_path, "tree", [])
+    commit(made, f"ask{HEADERS}", run=GUARDED, ask="package cmd\n", ask_test="package cmd_test\n")
+    return made
+
+
+def test_export_holds_our_go_files_and_no_upstream_code(tree):
+    files = exported(tree)
+    assert set(files) == {"series", "ask/ask.txt", "ask/ask.go", "ask/ask_test.go"}
+    assert "replace 4\n\tif asked() {\n=4-5 +1\n.\n" in files["ask/ask.txt"]
+
+
+def test_build_gets_the_source_of_the_tree_without_the_go_tests(tree, tmp_path):
+    exported(tree)
+    patches = map(corrections.read, series(tree.patches)[1])
+    corrections.apply(patches, {MODULE: tmp_path / "source"}, tmp_path / "work")
+    built = {path.name: path.read_text() for path in tmp_path.glob("work/*/*")}
+    assert built == {"run.go": GUARDED, "ask.go": "package cmd\n"}
+
+
+def test_fixup_is_folded_into_its_patch_and_survives_a_round_trip(tree, tmp_path):
+    logged = GUARDED.replace("asked() {\n", "asked() {\n\t\tlog()\n")
+    commit(tree, f"log{HEADERS}", run=logged)
+    commit(tree, "fixup! ask\n\njudged: Costs a call.", run=logged.replace("asked", "allowed"))
+    files = exported(tree)
+    assert "remedy: It asks.\njudged: Costs a call.\n" in files["ask/ask.txt"]
+    again = create(tmp_path, "again", series(tree.patches)[1])
+    assert again.git("log", "--format=%s").split() == ["log", "ask", "upstream"]
+    assert again.git("rev-parse", "HEAD^{tree}") == tree.git("rev-parse", "HEAD^{tree}")
+    assert exported(again) == files
+
+
+def test_reverted_patch_is_removed(tree):
+    commit(tree, f"rename{HEADERS}", run=GUARDED.replace("package cmd", "package other"))
+    commit(tree, "fixup! rename", run=GUARDED)
+    assert "rename" not in exported(tree)["series"]
+
+
+@pytest.mark.parametrize(
+    ("message", "text", "error"),
+    [
+        ("Fix a bug", "x\n", "must be the name of a new patch"),
+        ("fixup! unknown", "x\n", "must be the name of a new patch"),
+        ("undescribed", "x\n", "add a line 'cause: ...'"),
+        ("fixup! ask", "=1\n", "more.go cannot be exported"),
+    ],
+)
+def test_failed_export_leaves_the_patches_unchanged(tree, message, text, error):
+    files = exported(tree)
+    commit(tree, message, more=text)
+    with pytest.raises(SystemExit, match=error):
+        exported(tree)
+    assert {name: (tree.patches / name).read_text() for name in files} == files
+
+
+def test_export_does_not_overwrite_newer_patches(tree):
+    exported(tree)
+    (tree.patches / "ask/ask.go").write_text("package pulled\n")
+    with pytest.raises(SystemExit, match="has changes that .* lacks"):
+        exported(tree)
+
+
+LINES = st.lists(st.sampled_from(["", "}", "\t}", "a", "b" * 40, "\t" + "b" * 40]), max_size=8)
+
+
+@settings(max_examples=60, deadline=None)
+@given(LINES, st.lists(st.tuples(st.sampled_from("pqr"), LINES), min_size=1, max_size=5))
+def test_edits_of_any_history_give_its_last_content(tmp_path_factory, source, history):
+    file = PatchedFile(source)
+    for patch, content in history:
+        file.change(patch, content)
+    edits = []
+    for lines in file.squashed("pqr").edits().values():
+        path = tmp_path_factory.mktemp("edits") / "patch.txt"
+        path.write_text("\n".join(["file: m@v/f", *lines]))
+        edits += itertools.chain(*corrections.read(path).edits.values())
+    assert corrections.corrected(source, edits) == history[-1][1]
+
+
+def test_index_lists_the_current_patches():
+    assert commands.README.read_text().partition(commands.INDEX)[2] == commands.index()
+
+
+def test_our_go_files_name_the_servers_licence():
+    files = list(commands.CURRENT.rglob("*.go"))
+    licence = "// SPDX-License-Identifier: AGPL-3.0-or-later\n"
+    assert files and [path.name for path in files if licence not in path.read_text()] == []
