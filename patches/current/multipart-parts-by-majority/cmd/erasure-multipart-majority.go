@@ -1,3 +1,6 @@
+// Copyright (c) 2026 the oracle1.minio maintainers
+// SPDX-License-Identifier: AGPL-3.0-or-later
+
 package cmd
 
 import (
