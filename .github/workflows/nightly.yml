@@ -14,7 +14,7 @@ jobs:
           - lint docs sanity unit meta
           - integration clients
           - sso
-          - checker
+          - server-check checker
           - upstream
           - arm64
           - molecule SCENARIO=default
