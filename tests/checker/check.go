@@ -16,15 +16,20 @@ import (
 
 // The kinds of violation that the checker reports.
 const (
-	lostWrite    = "an acknowledged write is lost"
-	wrongRead    = "a read returned a wrong or stale answer"
-	wrongWrite   = "a write was wrongly accepted or refused"
-	invalidReply = "an answer is an unexpected error, or has corrupt content"
-	notReadable  = "an acknowledged write is not served with one node down"
-	notAvailable = "a request failed although only one node was down"
-	noRedundancy = "redundancy did not come back"
-	serverFailed = "a server crashed or did not start"
-	undecided    = "Porcupine did not finish"
+	lostWrite     = "an acknowledged write is lost"
+	wrongRead     = "a read returned a wrong or stale answer"
+	wrongWrite    = "a write was wrongly accepted or refused"
+	invalidReply  = "an answer is an unexpected error, or has corrupt content"
+	notReadable   = "an acknowledged write is not served with one node down"
+	notAvailable  = "a request failed although only one node was down"
+	failsWhenCalm = "a request failed although no fault was active"
+	noWayOut      = "a listing or a delete kept failing"
+	wrongStatus   = "a request failed with another status than 503"
+	leakedLock    = "a lock outlasted its request"
+	crashInLog    = "a server logged a panic or a data race"
+	noRedundancy  = "redundancy did not come back"
+	serverFailed  = "a server crashed or did not start"
+	undecided     = "Porcupine did not finish"
 )
 
 const (
@@ -46,10 +51,11 @@ type Violation struct {
 // checkHistory checks all recorded requests for consistency. It reports at most one violation of
 // each kind per key.
 func checkHistory(h *History) []Violation {
+	h.forfeit()
 	violations := slices.Clone(h.violations)
 	for _, r := range h.Registers {
 		slices.SortStableFunc(r.Ops, func(a, b Op) int { return cmp.Compare(a.Call, b.Call) })
-		for _, check := range []func(*History, *Register) *Violation{checkLinearizable, checkAnswers, checkFinalReads, checkAvailable} {
+		for _, check := range []func(*History, *Register) *Violation{checkLinearizable, checkAnswers, checkFinalReads, checkAvailable, checkCalm, checkStatus} {
 			if v := check(h, r); v != nil {
 				violations = append(violations, *v)
 			}
@@ -70,7 +76,7 @@ func checkAnswers(_ *History, r *Register) *Violation {
 
 func checkLinearizable(h *History, r *Register) *Violation {
 	ops := slices.DeleteFunc(slices.Clone(r.Ops), func(op Op) bool {
-		return !op.answered() && !op.indeterminate() || h.ListsFailedWrites && listsFailedWrite(r, op)
+		return !op.answered() && !op.indeterminate() || h.ListsFailedWrites && listsFailedWrite(r, op) || h.listsUndecidedKey(r, op)
 	})
 	slices.SortStableFunc(ops, func(a, b Op) int { return cmp.Compare(a.Return, b.Return) })
 	check := func(ops []Op, answers int) porcupine.CheckResult {
@@ -93,7 +99,7 @@ func checkLinearizable(h *History, r *Register) *Violation {
 
 // listsFailedWrite reports whether op is a listing that shows a Put which was not acknowledged.
 func listsFailedWrite(r *Register, op Op) bool {
-	return (op.Verb == List || op.Verb == ListVersions) && slices.ContainsFunc(r.Ops, func(put Op) bool {
+	return op.lists() && slices.ContainsFunc(r.Ops, func(put Op) bool {
 		return put.Verb == Put && put.indeterminate() && put.Call <= op.Return && slices.Contains(op.Versions, put.Value)
 	})
 }
@@ -137,10 +143,10 @@ func unobserved(r *Register, put Op, ops []Op) bool {
 
 // allowCachedReads returns the earliest time whose state a read may legally return. Slightly stale
 // reads are legal for keys that MinIO caches, such as users, because a write reaches the nodes'
-// caches one by one. The reads at the end of the run follow a restart, so they must not be stale.
+// caches one by one. Final reads that follow a restart must not be stale.
 func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 	earliest := read.Call
-	if read.NodeDown != 0 {
+	if read.NodeDown != 0 && !read.Warm {
 		return earliest
 	}
 	for _, fault := range slices.Backward(h.Faults) {
@@ -151,7 +157,7 @@ func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 	since := earliest
 	for _, write := range r.Ops {
 		// replaced reports whether a later write superseded this interrupted one. Until then, the nodes'
-		// caches may disagree.
+		// caches may disagree, but not for long once no fault is active.
 		replaced := func(next Op) bool {
 			return next.Verb == write.Verb && next.Outcome == Done && next.Call > write.Return && next.Return < since
 		}
@@ -165,7 +171,8 @@ func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 			}
 			return len(fault.Nodes) > 0 && from <= fault.From && fault.From <= write.Return
 		})
-		if write.writes() && (write.Return >= since || unannounced || write.indeterminate() && !slices.ContainsFunc(r.Ops, replaced)) {
+		interrupted := write.indeterminate() && read.Call <= h.nextCalm(write.Return)+cacheGrace
+		if write.writes() && (write.Return >= since || unannounced || interrupted && !slices.ContainsFunc(r.Ops, replaced)) {
 			earliest = min(earliest, write.Call)
 		}
 	}
@@ -175,6 +182,6 @@ func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 // afterEmptyDrive reports whether a fault began before MinIO could format a new drive.
 func afterEmptyDrive(h *History, fault Fault) bool {
 	return slices.ContainsFunc(h.Faults, func(earlier Fault) bool {
-		return earlier.Name == "empty-drive" && earlier.To <= fault.From && fault.From <= earlier.To+formatDelay
+		return (earlier.Name == "empty-drive" || earlier.Name == "lost-host") && earlier.To <= fault.From && fault.From <= earlier.To+formatDelay
 	})
 }

@@ -126,7 +126,7 @@ func TestBadHistoryViolatesItsRule(t *testing.T) {
 		"old write is listed with low parity":    {withLowParity(sequence(plain, put(1), put(2), listed(1))), wrongRead},
 		"stale object in a partition":            {partitioned(sequence(plain, put(1), put(2), get(1)), 1, 15, 35), wrongRead},
 		"503 with one node down":                 {withOutage(sequence(plain, put(1), get(0).is(Failed)), 0), notAvailable},
-		"timeout of a new key with one down":     {withOutage(sequence(plain, put(1).is(TimedOut).during(20, 40)), 20), notAvailable},
+		"timeout of a new key with one down":     {withOutage(sequence(plain, put(1).is(TimedOut).during(20, 34)), 20), notAvailable},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if found := checkHistory(c.history); len(found) != 1 || found[0].Rule != c.rule {
@@ -158,7 +158,6 @@ func TestGoodHistoryPasses(t *testing.T) {
 		"disabled user cannot get a policy":        sequence(account, put(1), cutShort, attach.noSuchUser(), tag(disabled).final()),
 		"user is disabled during its deletion":     sequence(account, put(1), Op{Verb: Delete}.during(15, 35), tag(disabled)),
 		"503 of a key that was being committed":    withOutage(sequence(plain, put(1).is(Failed).during(14, 15), get(0).is(Failed)), 0),
-		"timeout of a key that may be locked":      withOutage(sequence(plain, put(1), get(0).is(TimedOut)), 0),
 	} {
 		t.Run(name, func(t *testing.T) {
 			if found := checkHistory(history); len(found) != 0 {

@@ -22,14 +22,19 @@ const (
 	stopTimeout            = time.Minute
 )
 
-// A layout is the size of the test cluster. drives is the number of drives that each node has in
-// each pool. Each pool is one erasure set.
-type layout struct{ nodes, drives, pools, parity int }
+// A layout is the size of the test cluster. Each pool has `sets` erasure sets, and each set has
+// `drives` drives on each of `nodes` nodes.
+type layout struct {
+	nodes, drives, sets, pools, parity int
+	ownHosts                           bool // each pool has its own nodes
+}
 
 var layouts = map[string]layout{
-	"3x1":    {nodes: 3, drives: 1, pools: 1, parity: 1},
-	"4x2":    {nodes: 4, drives: 2, pools: 1, parity: 4},
-	"2pools": {nodes: 3, drives: 1, pools: 2, parity: 1},
+	"3x1":    {nodes: 3, drives: 1, sets: 1, pools: 1, parity: 1},
+	"4x2":    {nodes: 4, drives: 2, sets: 1, pools: 1, parity: 4},
+	"2sets":  {nodes: 3, drives: 1, sets: 2, pools: 1, parity: 1},
+	"2pools": {nodes: 3, drives: 1, sets: 1, pools: 2, parity: 1},
+	"6hosts": {nodes: 3, drives: 1, sets: 1, pools: 2, parity: 1, ownHosts: true},
 }
 
 type node struct {
@@ -49,13 +54,14 @@ type process struct {
 }
 
 type cluster struct {
-	nodes       []*node
-	client      *client
-	history     *History
-	directory   string
-	arguments   []string
-	environment []string
-	degraded    bool // redundancy was not restored, so more faults would prove nothing
+	nodes        []*node
+	client       *client
+	history      *History
+	directory    string
+	arguments    []string
+	environment  []string
+	degraded     bool // redundancy was not restored, so more faults would prove nothing
+	beyondParity bool // some objects may be lost, so their repair may fail
 }
 
 // newCluster prepares hosts and drives with the collection's settings. It does not start the
@@ -68,19 +74,25 @@ func newCluster(o options, directory string, history *History) *cluster {
 	}
 	createBridge()
 	pools := make([][]string, o.layout.pools)
-	for id := 1; id <= o.layout.nodes; id++ {
-		n := &node{host: newHost(id), id: id, binary: o.binary}
-		n.url = fmt.Sprintf("%s://%s:9000", scheme, n.address)
-		for pool := range pools {
-			for index := range o.layout.drives {
-				d := drive(fmt.Sprintf("%s/node%d-pool%d-drive%d", directory, id, pool+1, index+1))
+	for pool := range pools {
+		if pool == 0 || o.layout.ownHosts {
+			for range o.layout.nodes {
+				id := len(c.nodes) + 1
+				n := &node{host: newHost(id), id: id, binary: o.binary}
+				n.url = fmt.Sprintf("%s://%s:9000", scheme, n.address)
+				c.nodes = append(c.nodes, n)
+			}
+		}
+		// MinIO cuts the list into sets, so the nodes alternate.
+		for index := range o.layout.sets * o.layout.drives {
+			for _, n := range c.nodes[len(c.nodes)-o.layout.nodes:] {
+				d := drive(fmt.Sprintf("%s/node%d-pool%d-drive%d", directory, n.id, pool+1, index+1))
 				d.format()
 				d.mount()
 				n.drives = append(n.drives, d)
 				pools[pool] = append(pools[pool], n.url+string(d))
 			}
 		}
-		c.nodes = append(c.nodes, n)
 	}
 
 	certificates := filepath.Join(directory, "certs")
@@ -106,6 +118,7 @@ func newCluster(o options, directory string, history *History) *cluster {
 		"MINIO_BROWSER=off",
 		"MINIO_STORAGE_CLASS_INLINE_BLOCK=0",
 		fmt.Sprintf("MINIO_STORAGE_CLASS_STANDARD=EC:%d", o.layout.parity),
+		fmt.Sprintf("MINIO_ERASURE_SET_DRIVE_COUNT=%d", o.layout.nodes*o.layout.drives),
 		"AWS_EC2_METADATA_DISABLED=true",
 	}
 	if o.inline {
@@ -121,7 +134,7 @@ func newCluster(o options, directory string, history *History) *cluster {
 // start starts the servers without waiting until they are ready.
 func (c *cluster) start(nodes ...*node) {
 	for _, n := range nodes {
-		log, err := os.OpenFile(fmt.Sprintf("%s/node%d.log", c.directory, n.id), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+		log, err := os.OpenFile(c.logPath(n), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 		must(err)
 		fmt.Fprintf(log, "=== %.1f s (%s): the checker starts %s\n", now().Seconds(), time.Now().UTC().Format(time.TimeOnly), n.binary)
 		command := exec.Command(n.binary, c.arguments...)
@@ -177,26 +190,17 @@ func (c *cluster) stop(signal syscall.Signal, nodes ...*node) {
 func (c *cluster) cutPower(nodes ...*node) {
 	// Freeze the servers first, so that none can react to its drive's shutdown, as in a real power loss.
 	c.signal(syscall.SIGSTOP, nodes...)
-	for _, n := range nodes {
-		for _, d := range n.drives {
-			d.cutPower()
-		}
-	}
+	eachDrive(nodes, drive.cutPower)
 	c.stop(syscall.SIGKILL, nodes...)
-	for _, n := range nodes {
-		for _, d := range n.drives {
-			d.unmount()
-			d.mount()
-		}
-	}
+	eachDrive(nodes, drive.unmount)
+	eachDrive(nodes, drive.mount)
 }
 
-func (c *cluster) unmount() {
-	for _, n := range c.nodes {
-		for _, d := range n.drives {
-			d.unmount()
-		}
+func ids(nodes []*node) (numbers []int) {
+	for _, n := range nodes {
+		numbers = append(numbers, n.id)
 	}
+	return numbers
 }
 
 func (c *cluster) except(absent *node) (others []*node) {

@@ -86,3 +86,19 @@ def server_1_1_0(tmp_path_factory: pytest.TempPathFactory) -> Path:
             [sys.executable, "tests/binaries.py"], cwd=folder, env=environment, check=True
         )
     return path
+
+
+@pytest.fixture(scope="session")
+def server_1_2_0() -> Path:
+    """The server with the frozen patch set 1.2.0."""
+    path = cached_server(releases.installed(corrections=["1.2.0"]))
+    if not path.exists():
+        patches = '{"minio_release_corrections": ["1.2.0"]}'
+        subprocess.run([sys.executable, "tests/binaries.py", patches], cwd=ROOT, check=True)
+    return path
+
+
+@pytest.fixture(scope="session")
+def server_with_race_detector() -> Path:
+    subprocess.run(["make", "server-race"], cwd=ROOT, check=True)
+    return ROOT / "build/minio-race"

@@ -5,7 +5,9 @@
 package main
 
 import (
+	"io"
 	"os"
+	"os/exec"
 
 	"golang.org/x/sys/unix"
 )
@@ -39,4 +41,51 @@ func (d drive) cutPower() {
 	must(err)
 	defer root.Close()
 	must(unix.IoctlSetPointerInt(int(root.Fd()), xfsShutdown, xfsNoLogFlush))
+}
+
+func (d drive) filler() string { return string(d) + "/filler" }
+
+// fill allocates all free blocks. They are not written, so the image does not grow.
+func (d drive) fill() {
+	file, err := os.OpenFile(d.filler(), os.O_CREATE|os.O_WRONLY, 0o600)
+	must(err)
+	defer file.Close()
+	size, err := file.Seek(0, io.SeekEnd)
+	must(err)
+	for step := int64(driveBytes / 2); step >= 4096; {
+		if err := unix.Fallocate(int(file.Fd()), 0, size, step); err == nil {
+			size += step
+		} else if err == unix.ENOSPC {
+			step /= 2
+		} else if err != unix.EINTR {
+			must(err)
+		}
+	}
+}
+
+func (d drive) release() {
+	must(os.Truncate(d.filler(), 0)) // XFS frees a removed file only in the background.
+	must(os.Remove(d.filler()))
+	run("sync", "--file-system", string(d)) // A power loss must not bring the file back.
+}
+
+func (d drive) snapshot() {
+	run("fsfreeze", "--freeze", string(d))
+	err := exec.Command("cp", "--sparse=always", d.image(), d.image()+".snapshot").Run()
+	run("fsfreeze", "--unfreeze", string(d))
+	must(err)
+}
+
+// rollBack mounts a copy of the snapshot, and keeps the current image for rollForward.
+func (d drive) rollBack() {
+	d.unmount()
+	must(os.Rename(d.image(), d.image()+".current"))
+	run("cp", "--sparse=always", d.image()+".snapshot", d.image())
+	d.mount()
+}
+
+func (d drive) rollForward() {
+	d.unmount()
+	must(os.Rename(d.image()+".current", d.image()))
+	d.mount()
 }

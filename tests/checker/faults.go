@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// The faults that the checker can inject, by name. "single-outage", "empty-drive", "lost-host" and
+// The faults that the checker can inject, by name. Those that call awaitCalm, "rollback-most" and
 // "update" first wait until the cluster has healed. The others start at once.
 var faultsByName = map[string]func(*nemesis){
 	"none":           func(m *nemesis) { m.pause(1, 1) },
@@ -22,21 +22,29 @@ var faultsByName = map[string]func(*nemesis){
 	"restart":        func(m *nemesis) { m.outage(m.anyNode(), syscall.SIGTERM) },
 	"outages":        (*nemesis).outages,
 	"single-outage":  (*nemesis).singleOutage,
-	"partition":      (*nemesis).partition,
+	"partition":      func(m *nemesis) { m.partition(m.coin(), 3, 8) },
+	"long-partition": func(m *nemesis) { m.partition(false, 35, 40) },
 	"freeze":         (*nemesis).freeze,
 	"power-loss":     func(m *nemesis) { m.powerLoss(m.anyNode()) },
 	"power-loss-all": func(m *nemesis) { m.powerLoss(m.cluster.nodes...) },
 	"empty-drive":    func(m *nemesis) { m.emptyDrive(syscall.SIGTERM) },
 	"lost-host":      func(m *nemesis) { m.emptyDrive(syscall.SIGKILL) },
+	"second-failure": (*nemesis).secondFailure,
+	"full-drives":    (*nemesis).fullDrives,
+	"rollback":       (*nemesis).rollback,
+	"rollback-most":  (*nemesis).rollbackMost,
 	"clock-skew":     (*nemesis).clockSkew,
 	"update":         (*nemesis).update,
 }
 
 func defaultFaults() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(faultsByName)), func(name string) bool {
-		return name == "none" || name == "update" || name == "lost-host" || name == "clock-skew" && runtime.GOARCH != "amd64"
+		return name == "none" || name == "update" || name == "second-failure" || name == "clock-skew" && runtime.GOARCH != "amd64"
 	})
 }
+
+// MinIO notices within this time that a peer's packets are dropped.
+const silentPeerSeconds = 30
 
 var stopped = map[syscall.Signal]string{syscall.SIGKILL: "killed", syscall.SIGTERM: "stopped"}
 
@@ -74,7 +82,7 @@ func (m *nemesis) stepClock(n *node, skew time.Duration) {
 func (m *nemesis) outage(n *node, signal syscall.Signal) {
 	defer m.begin([]*node{n}, "node %d is %s and returns", n.id, stopped[signal])()
 	m.cluster.stop(signal, n)
-	m.pause(0.5, 4)
+	m.serveWithout(n, 0.5, 4)
 	m.revive(n)
 }
 
@@ -89,25 +97,26 @@ func (m *nemesis) outages() {
 // singleOutage stops one node of a fully healed cluster. The other nodes must keep serving all
 // requests.
 func (m *nemesis) singleOutage() {
-	if !m.awaitRedundancy() {
+	if !m.awaitCalm() {
 		return
 	}
-	n, signal := m.anyNode(), pick(m.random, []syscall.Signal{syscall.SIGKILL, syscall.SIGTERM})
+	n, signal := m.anyNode(), []syscall.Signal{syscall.SIGKILL, syscall.SIGTERM}[m.round%2]
 	defer m.begin([]*node{n}, "node %d is %s while no repair is pending, and returns", n.id, stopped[signal])()
+	m.load.burst(n)
 	outage := Outage{Node: n.id, Stopping: now()}
 	m.cluster.stop(signal, n)
 	m.pause(1, 1)
 	outage.From = now()
-	m.pause(4, 6)
+	m.serveWithout(n, 4, 6)
+	m.load.awaitResponses()
 	outage.To = now()
 	m.history.Outages = append(m.history.Outages, outage)
-	m.load.awaitObjectsSince(outage.From)
 	m.revive(n)
 }
 
 // partition cuts a node off from one peer or from all peers. Clients still reach every node.
-func (m *nemesis) partition() {
-	n, reset := m.anyNode(), m.coin()
+func (m *nemesis) partition(reset bool, minSeconds, maxSeconds float64) {
+	n := m.anyNode()
 	peers, affected := m.cluster.except(n), []*node{n}
 	how := map[bool]string{true: "connections are reset", false: "packets are dropped"}[reset]
 	if m.random.IntN(3) == 0 {
@@ -120,7 +129,10 @@ func (m *nemesis) partition() {
 		n.block(peer.host, reset)
 		peer.block(n.host, reset)
 	}
-	m.pause(3, 8)
+	m.pause(minSeconds, maxSeconds)
+	if reset || minSeconds > silentPeerSeconds {
+		m.serveWithout(n, 0, 0)
+	}
 	for _, each := range m.cluster.nodes {
 		each.unblock()
 	}
@@ -135,6 +147,7 @@ func (m *nemesis) freeze() {
 	if watchdog {
 		m.pause(5, 5)
 		m.cluster.stop(syscall.SIGKILL, n)
+		m.serveWithout(n, 0, 0)
 		m.revive(n)
 	} else {
 		m.pause(1, 4.5)
@@ -156,26 +169,10 @@ func (m *nemesis) powerLoss(nodes ...*node) {
 	}
 	m.cluster.cutPower(nodes...)
 	m.load.route(m.cluster.nodes...)
-	m.pause(0, 2)
+	if len(nodes) == 1 {
+		m.serveWithout(nodes[0], 0, 2)
+	} else {
+		m.pause(0, 2)
+	}
 	m.revive(nodes...)
-}
-
-// emptyDrive stops a node and wipes its storage: one drive after SIGTERM, all drives after SIGKILL.
-func (m *nemesis) emptyDrive(signal syscall.Signal) {
-	if !m.awaitRedundancy() {
-		return
-	}
-	n := m.anyNode()
-	drives := n.drives
-	if signal == syscall.SIGTERM {
-		drives = []drive{pick(m.random, drives)}
-	}
-	defer m.begin([]*node{n}, "node %d is %s and returns with %d of %d drives empty", n.id, stopped[signal], len(drives), len(n.drives))()
-	m.cluster.stop(signal, n)
-	for _, d := range drives {
-		d.unmount()
-		d.format()
-		d.mount()
-	}
-	m.revive(n)
 }

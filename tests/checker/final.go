@@ -5,6 +5,7 @@
 package main
 
 import (
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -12,52 +13,60 @@ import (
 
 const (
 	finalReaders = 8
-	// Time limit for the last phase of a run, which reads back all keys while one node is down. A read
-	// that times out is a violation.
+	// Time limit for each pass of the final reads. A read that times out is a violation.
 	finalTimeout = 10 * time.Minute
 )
 
-// readWithEachNodeDown stops each node in turn and reads back every write.
+// readWithEachNodeDown stops each node in turn and reads back every write. No object is read with
+// all nodes up, because that would repair it.
 //
-// All servers restart before each pass, so responses come from the drives and no stale lock
-// remains. One node is always down, because a read with all nodes up would repair the object.
-func readWithEachNodeDown(c *cluster, l *load) {
-	c.awaitRedundancy(c.nodes...)
+// The first pass uses the servers as the faults have left them, with their locks and caches. All
+// servers restart before each other pass, so responses come from the drives.
+func (m *nemesis) readWithEachNodeDown() {
+	c, l := m.cluster, m.load
+	if m.awaitRedundancy() {
+		c.awaitNoLocks()
+		l.readAll(c.nodes, l.openUploads)
+	}
+	first := m.anyNode()
+	logf("final reads with node %d down, before any restart", first.id)
+	c.stop(syscall.SIGKILL, first)
+	l.readAll(c.except(first), l.finalReads(Op{NodeDown: first.id, Warm: true}, true))
+	l.insist(c.except(first), l.listingProbes(first.id))
 	c.stop(syscall.SIGKILL, c.nodes...)
 	for _, down := range c.nodes {
 		logf("final reads with node %d down", down.id)
 		up := c.except(down)
 		c.start(up...)
 		c.awaitServing(up...)
-		reads := l.finalReads(down)
-		deadline := now() + finalTimeout
-		var readers sync.WaitGroup
-		for reader := range finalReaders {
-			readers.Go(func() {
-				for i := reader; i < len(reads) && now() < deadline; i += finalReaders {
-					reads[i](up[(i/finalReaders+reader)%len(up)])
-				}
-			})
-		}
-		readers.Wait()
-		if now() > deadline {
-			c.history.violate(notReadable, "the reads with node %d down took more than %v", down.id, finalTimeout)
-		}
+		// Objects are not cached, so the first pass has read them from the same drives.
+		l.readAll(up, l.finalReads(Op{NodeDown: down.id}, down != first))
+		l.insist(up, l.listingProbes(down.id))
 		c.stop(syscall.SIGKILL, up...)
 	}
 }
 
-func (l *load) finalReads(down *node) (reads []func(*node)) {
-	for _, k := range l.keys {
-		for _, op := range k.finalReads(k) {
-			op.NodeDown = down.id
-			reads = append(reads, func(n *node) { k.perform(l, k, n, op) })
-		}
+func (l *load) readAll(up []*node, reads []func(*node)) {
+	deadline := now() + finalTimeout
+	var readers sync.WaitGroup
+	for reader := range finalReaders {
+		readers.Go(func() {
+			for i := reader; i < len(reads) && now() < deadline; i += finalReaders {
+				reads[i](up[(i/finalReaders+reader)%len(up)])
+			}
+		})
 	}
-	for _, f := range l.folders {
-		reads = append(reads, func(n *node) { f.list(l, n, Op{Verb: List, NodeDown: down.id}) })
-		if f.bucket.Versioned {
-			reads = append(reads, func(n *node) { f.list(l, n, Op{Verb: ListVersions, NodeDown: down.id}) })
+	readers.Wait()
+	if now() > deadline {
+		l.history.violate(notReadable, "the final reads took more than %v", finalTimeout)
+	}
+}
+
+func (l *load) finalReads(pass Op, objects bool) (reads []func(*node)) {
+	for _, k := range slices.DeleteFunc(slices.Clone(l.keys), func(k *key) bool { return k.Class == "object" && !objects }) {
+		for _, op := range k.finalReads(k) {
+			op.NodeDown, op.Warm = pass.NodeDown, pass.Warm
+			reads = append(reads, func(n *node) { k.perform(l, k, n, op) })
 		}
 	}
 	return reads

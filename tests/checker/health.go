@@ -5,7 +5,9 @@
 package main
 
 import (
+	"encoding/json"
 	"fmt"
+	"strings"
 	"time"
 )
 
@@ -16,13 +18,19 @@ const (
 	// How long to wait for the cluster to recover if the MinIO build does not report its pending
 	// repairs. Such a build reconnects to offline drives every 15 s.
 	blindWait = 17 * time.Second
-	logEvery  = 30 * time.Second
+	// How long a lock may remain after the clients have stopped and the cluster has healed.
+	lockTimeout = 30 * time.Second
+	logEvery    = 30 * time.Second
 )
 
 // await polls each node until the callback `complaint` returns no problem for any of them. On
 // timeout it records a violation.
 func (c *cluster) await(rule, what string, nodes []*node, complaint func(*node) string) bool {
-	deadline, nextLog := now()+healthTimeout, now()+logEvery
+	return c.awaitFor(healthTimeout, rule, what, nodes, complaint)
+}
+
+func (c *cluster) awaitFor(timeout time.Duration, rule, what string, nodes []*node, complaint func(*node) string) bool {
+	deadline, nextLog := now()+timeout, now()+logEvery
 	for {
 		said := ""
 		for _, n := range nodes {
@@ -35,7 +43,7 @@ func (c *cluster) await(rule, what string, nodes []*node, complaint func(*node) 
 			return true
 		}
 		if now() > deadline {
-			c.history.violate(rule, "waited %v for %s; %s", healthTimeout, what, said)
+			c.history.violate(rule, "waited %v for %s; %s", timeout, what, said)
 			return false
 		}
 		if now() > nextLog {
@@ -65,6 +73,10 @@ func (c *cluster) awaitServing(nodes ...*node) {
 // awaitRedundancy waits until these nodes report that any node is safe to stop. It reads no object,
 // because a read could repair it.
 func (c *cluster) awaitRedundancy(nodes ...*node) bool {
+	return c.awaitRepairs(nodes, !c.beyondParity)
+}
+
+func (c *cluster) awaitRepairs(nodes []*node, mustSucceed bool) bool {
 	if c.degraded {
 		return false
 	}
@@ -94,9 +106,50 @@ func (c *cluster) awaitRedundancy(nodes ...*node) bool {
 	if blind {
 		time.Sleep(began + blindWait - now())
 	}
-	if failed != "" {
+	if failed != "" && mustSucceed {
 		c.history.violate(noRedundancy, "%s", failed)
 	}
 	logf("waited %.1f s for redundancy", (now() - began).Seconds())
 	return !c.degraded
+}
+
+// awaitNoLocks reports a lock of an object that outlasts all requests and repairs.
+func (c *cluster) awaitNoLocks() {
+	top := request{method: "GET", path: adminAPI + "top/locks", query: query("stale", "true", "count", "1000")}
+	c.awaitFor(lockTimeout, leakedLock, "the locks to be released", c.nodes[:1], func(n *node) string {
+		answer := c.client.send(n, top)
+		var locks []struct{ Resource, Type, Source, Owner string }
+		if !answer.ok() {
+			return answer.complaint()
+		}
+		must(json.Unmarshal(answer.body, &locks))
+		for _, lock := range locks {
+			if !strings.HasPrefix(lock.Resource, ".minio.sys") {
+				return fmt.Sprintf("%+v", lock)
+			}
+		}
+		return ""
+	})
+}
+
+// heal heals all buckets and settings, as heal.yml does.
+func (c *cluster) heal() {
+	if !c.awaitRepairs(c.nodes, false) {
+		return
+	}
+	r := request{method: "POST", path: adminAPI + "heal/", query: query("forceStart", "true"), body: []byte(`{"recursive":true,"scanMode":1}`)}
+	c.await(noRedundancy, "the heal", c.nodes[:1], func(n *node) string {
+		answer := c.client.send(n, r)
+		if !answer.ok() {
+			return answer.complaint()
+		}
+		var state struct{ ClientToken, Summary, Detail string }
+		must(json.Unmarshal(answer.body, &state))
+		if state.ClientToken != "" {
+			r.query, r.body = query("clientToken", state.ClientToken), nil
+		} else if state.Summary == "finished" {
+			return ""
+		}
+		return "not finished: " + state.Summary + " " + state.Detail
+	})
 }

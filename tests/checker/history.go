@@ -62,11 +62,14 @@ type Op struct {
 	Node         int
 	Call, Return time.Duration
 	NodeDown     int           // for a final read, the node that was down
+	Warm         bool          // a final read before the servers restart
+	Status       int           // 0 if no response arrived
 	HangUp       time.Duration // the client disconnects after this time
 	Detail       string
 }
 
 func (op Op) writes() bool   { return op.Verb < Get }
+func (op Op) lists() bool    { return op.Verb == List || op.Verb == ListVersions }
 func (op Op) answered() bool { return op.Outcome <= Missing }
 
 // indeterminate is true for a write that may or may not have taken effect.
@@ -112,10 +115,12 @@ type History struct {
 	Registers  []*Register
 	Faults     []Fault
 	Outages    []Outage
-	Requests   map[string]int // counts by request type; a LIST counts once, although it reads many keys
+	Healed     []time.Duration // when the cluster reported redundancy, first at its start
+	Requests   map[string]int  // counts by request type; a LIST counts once, although it reads many keys
 	violations []Violation
 	// A listing needs half of the drives. If a GET needs more, a listing can show a failed write.
 	ListsFailedWrites bool
+	WithOldBuild      bool // the run includes a build that may answer 499 or 500
 }
 
 func (h *History) count(name string) {

@@ -48,6 +48,9 @@ type load struct {
 	stopped atomic.Bool
 	clients sync.WaitGroup
 
+	inFlight sync.Map // the keys are channels, each closed at the end of its request
+	listings key      // records the failed listings of whole buckets
+
 	mutex     sync.Mutex
 	targets   []*node // if empty, the clients wait
 	cautious  bool    // see nemesis.update
@@ -55,11 +58,16 @@ type load struct {
 	permanent []*key // keys of settings, which last for the whole run
 	revisited []*key // retired keys that are used again; all others rest until the final reads
 	keys      []*key
-	folders   []*folder
+	buckets   []*folder
+
+	openUploads []func(*node) // see rememberUpload
 }
 
 func newLoad(o options, c *cluster, history *History) *load {
-	return &load{options: o, cluster: c, history: history, targets: c.nodes}
+	l := &load{options: o, cluster: c, history: history, targets: c.nodes}
+	l.listings.Register = Register{Class: "listing", Name: "of buckets"}
+	history.Registers = append(history.Registers, &l.listings.Register)
+	return l
 }
 
 // add creates a key for the clients to use. The caller must hold the load's mutex if the clients
@@ -73,10 +81,16 @@ func (l *load) add(class, name string, semantics Semantics, r resource) *key {
 
 func (l *load) newName(prefix string) string { return fmt.Sprintf("%s-%d", prefix, len(l.keys)) }
 
+func (l *load) addBucket(b *dataBucket) {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	l.createBucket(b)
+	l.slots = append(l.slots, &slot{create: l.objectsIn(b), weight: b.weight})
+}
+
 func (l *load) start() {
 	for _, b := range dataBuckets {
-		l.createBucket(b)
-		l.slots = append(l.slots, &slot{create: l.objectsIn(b), weight: b.weight})
+		l.addBucket(b)
 	}
 	l.addServerSettings()
 	l.slots = append(l.slots, &slot{create: l.newBucket, weight: 3}, &slot{create: l.newUser, weight: 2}, &slot{create: l.newPolicy, weight: 2})
@@ -204,34 +218,46 @@ func (l *load) route(nodes ...*node) {
 
 // drain waits until the in-flight requests finish, or until the timeout, because some may be stuck on a lock.
 func (l *load) drain(timeout time.Duration) {
-	l.awaitKeys(timeout, func(*key) bool { return true })
-}
-
-// awaitObjectsSince waits until the in-flight requests on objects created since t have finished, so
-// that the next fault cannot make them fail.
-func (l *load) awaitObjectsSince(t time.Duration) {
-	l.awaitKeys(requestTimeout, func(k *key) bool { return k.Class == "object" && k.Created >= t })
-}
-
-func (l *load) awaitKeys(timeout time.Duration, selected func(*key) bool) {
 	l.mutex.Lock()
 	keys := slices.Clone(l.keys)
 	l.mutex.Unlock()
 	deadline := now() + timeout
 	for _, k := range keys {
-		for selected(k) && k.busy() && now() < deadline {
+		for k.busy() && now() < deadline {
 			time.Sleep(time.Millisecond)
 		}
+	}
+}
+
+// suspend stops the clients until the next route, and waits for their requests.
+func (l *load) suspend() {
+	l.route()
+	l.drain(2 * requestTimeout)
+}
+
+// awaitResponses waits until the requests that are in flight now have ended or timed out, so that
+// the next fault is no excuse for them.
+func (l *load) awaitResponses() {
+	var requests []chan struct{}
+	for ended := range l.inFlight.Range {
+		requests = append(requests, ended.(chan struct{}))
+	}
+	for _, ended := range requests {
+		<-ended
 	}
 }
 
 // send sends a request, and records its start time, end time and outcome in op. It records an S3 or
 // admin API error as Invalid. The caller corrects that if the error was expected.
 func (l *load) send(n *node, op *Op, r request) response {
+	ended := make(chan struct{})
+	l.inFlight.Store(ended, nil)
+	defer l.inFlight.Delete(ended)
+	defer close(ended)
 	r.hangUp = op.HangUp
 	op.Node, op.Call = n.id, now()
 	answer := l.cluster.client.send(n, r)
-	op.Return = now()
+	op.Return, op.Status = now(), answer.status
 	switch {
 	case answer.ok():
 		op.Outcome = Done

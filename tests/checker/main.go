@@ -3,7 +3,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 // The checker runs concurrent clients against a real MinIO cluster, injects faults, and checks the
-// recorded history for lost writes, wrong responses and rejected requests. It never starts a heal.
+// recorded history for lost writes, wrong responses and rejected requests.
 //
 // Exit status: 0 no violation, 1 violations, 2 the test setup itself failed.
 package main
@@ -33,7 +33,7 @@ func parseOptions() options {
 	var o options
 	flag.StringVar(&o.binary, "binary", os.Getenv("MINIO_BINARY"), "the server to check")
 	flag.StringVar(&o.oldBinary, "old", "", "start with this server, and add rolling updates to -binary and back")
-	layoutName := flag.String("layout", "3x1", "nodes x drives: 3x1, 4x2 or 2pools (twice 3x1)")
+	layoutName := flag.String("layout", "3x1", "nodes x drives: 3x1 or 4x2; twice 3x1: 2sets, 2pools or 6hosts")
 	parity := flag.Int("parity", 0, "parity drives (default: MinIO's default for the layout)")
 	flag.BoolVar(&o.tls, "tls", false, "use TLS")
 	flag.BoolVar(&o.encrypt, "encrypt", false, "encrypt all objects at rest")
@@ -42,7 +42,7 @@ func parseOptions() options {
 	flag.Uint64Var(&o.seed, "seed", rand.Uint64N(1_000_000), "selects faults and operations (default: random)")
 	flag.DurationVar(&o.duration, "duration", 2*time.Minute, "of the load; it lasts until each fault was injected once")
 	flag.IntVar(&o.clients, "clients", 6, "concurrent clients")
-	faults := flag.String("faults", strings.Join(defaultFaults(), ","), "also: none, lost-host")
+	faults := flag.String("faults", strings.Join(defaultFaults(), ","), "also: none, second-failure")
 	flag.StringVar(&o.directory, "dir", os.TempDir(), "where the run's directory is created")
 	flag.Parse()
 
@@ -73,13 +73,14 @@ func main() {
 	logf("seed %d, layout %+v, TLS %t, encryption %t, in %s", o.seed, o.layout, o.tls, o.encrypt, directory)
 
 	setSize := o.layout.nodes * o.layout.drives
-	history := &History{ListsFailedWrites: setSize-o.layout.parity > (setSize+1)/2}
+	history := &History{ListsFailedWrites: setSize-o.layout.parity > (setSize+1)/2, WithOldBuild: o.oldBinary != ""}
 	cluster := newCluster(o, directory, history)
 	load := newLoad(o, cluster, history)
 	nemesis := newNemesis(o, cluster, load, history)
 	nemesis.run()
-	readWithEachNodeDown(cluster, load)
-	cluster.unmount()
+	nemesis.readWithEachNodeDown()
+	eachDrive(cluster.nodes, drive.unmount)
+	cluster.checkLogs()
 
 	violations := checkHistory(history)
 	report(os.Stdout, history, violations, 3)

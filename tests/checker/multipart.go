@@ -74,3 +74,16 @@ func prepareMultipart(l *load, k *key, op *Op, completion *request, size int, ra
 	l.history.count("multipart upload")
 	return true
 }
+
+// rememberUpload takes a completion that has failed. At the end of the run, its upload must either
+// list its parts or be gone.
+func (l *load) rememberUpload(k *key, completion request) {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	l.openUploads = append(l.openUploads, func(n *node) {
+		op := Op{Verb: Upload}
+		if answer := l.send(n, &op, request{method: "GET", path: completion.path, query: completion.query}); !answer.ok() && !answer.is("NoSuchUpload") {
+			k.record(op)
+		}
+	})
+}

@@ -16,12 +16,14 @@ const loadDuringWait = 30 * time.Second
 // A nemesis is the fault injector (Jepsen's term). It runs while the clients send requests.
 type nemesis struct {
 	options
-	cluster *cluster
-	load    *load
-	history *History
-	random  *rand.Rand
-	name    string   // the name of the current fault
-	cleanup []func() // ends the faults that overlap with the next one
+	cluster  *cluster
+	load     *load
+	history  *History
+	random   *rand.Rand
+	name     string   // the name of the current fault
+	round    int      // how often it was injected before; a short run gets the harder variant
+	cleanup  []func() // ends the faults that overlap with the next one
+	newDrive bool     // a drive was replaced since the cluster last had healed
 }
 
 func newNemesis(o options, c *cluster, l *load, h *History) *nemesis {
@@ -42,7 +44,7 @@ func (m *nemesis) run() {
 	}
 	m.cluster.start(m.cluster.nodes...)
 	m.cluster.awaitServing(m.cluster.nodes...)
-	m.cluster.awaitRedundancy(m.cluster.nodes...)
+	m.awaitRedundancy()
 	m.load.start()
 	end := now() + m.duration
 	m.pause(2, 3)
@@ -50,11 +52,12 @@ func (m *nemesis) run() {
 		m.name = "update"
 		m.rollForward()
 	}
+	m.takeSnapshots()
 	for dealt := 0; !m.cluster.degraded && (dealt < len(m.faults) || now() < end); dealt++ {
 		if dealt%len(m.faults) == 0 {
 			m.random.Shuffle(len(m.faults), func(i, j int) { m.faults[i], m.faults[j] = m.faults[j], m.faults[i] })
 		}
-		m.name = m.faults[dealt%len(m.faults)]
+		m.name, m.round = m.faults[dealt%len(m.faults)], dealt/len(m.faults)
 		earlier := m.cleanup
 		m.cleanup = nil
 		if m.name == "update" {
@@ -77,10 +80,7 @@ func endAll(cleanup []func()) {
 
 // begin records the start of a fault, and returns a function that records its end.
 func (m *nemesis) begin(affected []*node, format string, values ...any) func() {
-	fault := Fault{Name: m.name, Text: fmt.Sprintf(format, values...), Span: Span{From: now()}}
-	for _, n := range affected {
-		fault.Nodes = append(fault.Nodes, n.id)
-	}
+	fault := Fault{Name: m.name, Text: fmt.Sprintf(format, values...), Span: Span{From: now()}, Nodes: ids(affected)}
 	logf("%s", fault.Text)
 	index := len(m.history.Faults)
 	m.history.Faults = append(m.history.Faults, fault)
@@ -96,7 +96,12 @@ func (m *nemesis) coin() bool     { return m.random.IntN(2) == 0 }
 
 // awaitRedundancy waits until the cluster has healed. If that takes long, it pauses the clients,
 // because on a busy machine they can write as fast as a new drive heals.
-func (m *nemesis) awaitRedundancy() bool {
+func (m *nemesis) awaitRedundancy() (healed bool) {
+	defer func() {
+		if healed {
+			m.history.Healed, m.newDrive = append(m.history.Healed, now()), false
+		}
+	}()
 	back := make(chan bool)
 	go func() { back <- m.cluster.awaitRedundancy(m.cluster.nodes...) }()
 	select {
@@ -107,6 +112,16 @@ func (m *nemesis) awaitRedundancy() bool {
 		defer m.load.route(m.cluster.nodes...)
 		return <-back
 	}
+}
+
+// awaitCalm waits until the cluster has healed, and lets it serve some requests without a fault.
+func (m *nemesis) awaitCalm() bool {
+	if !m.awaitRedundancy() {
+		return false
+	}
+	m.pause(1, 2)
+	m.load.awaitResponses()
+	return m.awaitRedundancy()
 }
 
 // revive starts nodes. Clients send them requests at once, as they would without a load balancer.

@@ -12,6 +12,7 @@ import (
 	"math/rand/v2"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -25,6 +26,8 @@ const retentionEpoch = 3000
 
 var retainedUntil = regexp.MustCompile(`<RetainUntilDate>(\d+)-`)
 
+var batchError = regexp.MustCompile(`<Error><Code>(.*?)<`)
+
 type object struct {
 	bucket     *dataBucket
 	folder     *folder
@@ -36,10 +39,11 @@ type object struct {
 // objectsIn returns a function that adds a new object key in bucket b for the clients to use.
 func (l *load) objectsIn(b *dataBucket) func(*rand.Rand) *key {
 	var f *folder
+	whole := &folder{bucket: b}
+	l.buckets = append(l.buckets, whole)
 	return func(random *rand.Rand) *key {
 		if f == nil || len(f.keys) == keysPerFolder {
 			f = &folder{bucket: b, prefix: l.newName("folder") + "/"}
-			l.folders = append(l.folders, f)
 		}
 		o := &object{bucket: b, folder: f, name: f.prefix + l.newName("key"), etags: map[int]string{}, versionIDs: map[int]string{}}
 		// Sometimes nest a key under another key ("a" and "a/b"). Skip this if the run includes an old
@@ -48,7 +52,7 @@ func (l *load) objectsIn(b *dataBucket) func(*rand.Rand) *key {
 			o.name = pick(random, f.keys).resource.(*object).name + "/" + l.newName("child")
 		}
 		k := l.add("object", b.name+"/"+o.name, b.Semantics, o)
-		f.keys = append(f.keys, k)
+		f.keys, whole.keys = append(f.keys, k), append(whole.keys, k)
 		return k
 	}
 }
@@ -104,7 +108,7 @@ func (o *object) choose(k *key, random *rand.Rand) Op {
 }
 
 // finalReads returns the reads that verify the object at the end of the run. They include no
-// listing, because each prefix is listed once for all its objects.
+// listing, because each bucket is listed once for all its objects.
 func (o *object) finalReads(k *key) []Op {
 	reads := []Op{{Verb: Get}}
 	versions := []int{0}
@@ -128,10 +132,15 @@ func (o *object) finalReads(k *key) []Op {
 	return reads
 }
 
-func (o *object) perform(l *load, k *key, n *node, op Op) {
-	if op.Verb == List || op.Verb == ListVersions {
-		o.folder.list(l, n, op)
-		return
+func (o *object) perform(l *load, k *key, n *node, op Op) { o.attempt(l, k, n, op) }
+
+// attempt is perform, and returns the result.
+func (o *object) attempt(l *load, k *key, n *node, op Op) Op {
+	if op.lists() {
+		return o.folder.list(l, n, op, []string{"", "/"}[rand.IntN(2)])
+	}
+	if (op.Verb == Delete && op.If == 0 || op.Verb == DeleteVersion) && l.oldBinary == "" && rand.IntN(4) == 0 {
+		return o.deleteInBatch(l, k, n, op)
 	}
 	r := o.request(k, op)
 	if op.Verb == Put {
@@ -141,12 +150,35 @@ func (o *object) perform(l *load, k *key, n *node, op Op) {
 		if random.IntN(10) != 0 {
 			r.body = content(k.Name, size)
 		} else if !prepareMultipart(l, k, &op, &r, size, random) {
-			return
+			op.Outcome = NotSent
+			return op
 		}
 	}
 	answer := l.send(n, &op, r)
 	o.interpret(k, &op, answer)
 	l.finish(k, op)
+	if op.indeterminate() && r.query.Has("uploadId") {
+		l.rememberUpload(k, r)
+	}
+	return op
+}
+
+// deleteInBatch deletes with DeleteObjects, which reports a key's error with the status 200.
+func (o *object) deleteInBatch(l *load, k *key, n *node, op Op) Op {
+	target := "<Key>" + o.name + "</Key>"
+	if op.Version != 0 {
+		target += "<VersionId>" + o.request(k, op).query.Get("versionId") + "</VersionId>"
+	}
+	document := "<Delete><Object>" + target + "</Object></Delete>"
+	answer := l.send(n, &op, request{method: "POST", path: "/" + o.bucket.name, query: query("delete", ""), body: []byte(document)})
+	if bytes.Contains(answer.body, []byte("WORM protected")) {
+		op.Outcome = Refused
+	} else if failure := batchError.FindSubmatch(answer.body); answer.ok() && failure != nil {
+		op.Outcome, op.Status, op.Detail = Failed, 0, string(failure[1])
+	}
+	op.Detail = strings.TrimSpace(op.Detail + " DeleteObjects")
+	l.finish(k, op)
+	return op
 }
 
 func (o *object) request(k *key, op Op) request {

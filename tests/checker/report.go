@@ -34,6 +34,9 @@ func report(w io.Writer, h *History, violations []Violation, examples int) {
 	}
 	for _, r := range h.Registers {
 		for _, op := range r.Ops {
+			if op.writes() && h.calm(op) {
+				outcomes["writes while no fault was active"]++
+			}
 			if op.indeterminate() {
 				outcomes["indeterminate writes"]++
 			} else if op.writes() && op.Outcome == Done {
@@ -90,6 +93,7 @@ func saveReport(directory string, h *History, violations []Violation) {
 	for _, fault := range h.Faults {
 		fmt.Fprintln(&history, fault)
 	}
+	fmt.Fprintln(&history, "healed at", h.Healed)
 	for _, r := range h.Registers {
 		for _, op := range r.Ops {
 			fmt.Fprintf(&history, "%s %v\n", r.Name, op)

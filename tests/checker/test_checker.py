@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Under injected faults, the default MinIO build keeps all acknowledged writes, while the build that collection 1.1.0 installed loses some."""
+"""Under injected faults, the default MinIO build keeps all acknowledged writes and stays available. The builds of collection 1.1.0 and 1.2.0 do not."""
 
 from __future__ import annotations
 
+import platform
 import re
 import subprocess
 from collections.abc import Callable
@@ -14,6 +15,8 @@ import pytest
 
 REPORTS = Path(__file__).resolve().parents[2] / "build/reports"
 NO_VIOLATION, VIOLATIONS = 0, 1
+# "outages" includes "kill" and "restart", and "lost-host" includes "empty-drive".
+SHORT_FAULTS = "disconnect,freeze,full-drives,lost-host,outages,partition,power-loss,power-loss-all,single-outage"
 
 
 @pytest.fixture
@@ -47,11 +50,14 @@ def test_consistency_checker_passes_its_own_go_unit_tests(go: Callable[..., None
     go("test", "-trimpath", ".")
 
 
-def test_default_minio_build_loses_no_write_in_two_minutes_of_fault_injection(
+def test_default_minio_build_loses_no_write_and_stays_available_in_each_short_fault(
     check, server: Path
 ) -> None:
-    # Only this test has a fixed seed. The nightly tests use random seeds.
-    check(server, "-duration=2m", "-seed=807009")
+    skew = ",clock-skew" if platform.machine() == "x86_64" else ""
+    # With this seed the new drive heals during other faults, which saves a wait. The nightly tests
+    # of the default build use random seeds.
+    output = check(server, f"-faults={SHORT_FAULTS}{skew}", "-duration=90s", "-seed=243631")
+    assert "writes while no fault was active" in output
 
 
 @pytest.mark.nightly
@@ -62,7 +68,8 @@ def test_default_minio_build_loses_no_write_in_two_minutes_of_fault_injection(
         "-layout=3x1 -tls -encrypt -inline=false",
         "-layout=4x2 -tls",
         "-layout=4x2 -parity=2 -encrypt",
-        "-layout=2pools",
+        "-layout=2sets",
+        "-layout=6hosts",
         "-layout=2pools -tls -encrypt",
     ],
 )
@@ -73,10 +80,23 @@ def test_each_cluster_layout_loses_no_write_in_ten_minutes_of_fault_injection(
 
 
 @pytest.mark.nightly
+def test_unchanged_keys_survive_more_failures_than_the_parity_covers(check, server: Path) -> None:
+    check(server, "-faults=second-failure", "-duration=0")
+
+
+@pytest.mark.nightly
+def test_race_detector_reports_nothing_under_faults(check, server_with_race_detector: Path) -> None:
+    # This build is several times slower, so more clients would only cause timeouts.
+    faults = f"-faults={SHORT_FAULTS},rollback,rollback-most"
+    check(server_with_race_detector, faults, "-clients=2", "-duration=5m")
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("old", ["server_1_1_0", "server_1_2_0"])
 def test_rolling_update_between_old_and_current_minio_builds_loses_no_write(
-    check, server: Path, server_1_1_0: Path
+    check, server: Path, old: str, request: pytest.FixtureRequest
 ) -> None:
-    check(server, f"-old={server_1_1_0}", "-faults=update", "-duration=0")
+    check(server, f"-old={request.getfixturevalue(old)}", "-faults=update", "-duration=0")
 
 
 @pytest.mark.nightly
@@ -86,3 +106,20 @@ def test_checker_detects_the_known_write_loss_of_the_old_minio_build(
     output = check(server_1_1_0, "-duration=2m", f"-dir={tmp_path}", status=VIOLATIONS)
     assert "an acknowledged write is lost (object)" in output
     assert "a read returned a wrong or stale answer (object)" in output
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(
+    ("fault", "violation"),
+    [
+        ("single-outage,outages", r"LIST .* failed for"),
+        ("full-drives", r"DELETE version .* failed for"),
+        ("rollback-most", r"an acknowledged write is lost|ListBuckets omits late"),
+    ],
+    ids=["listings", "deletes", "snapshots"],
+)
+def test_checker_detects_the_known_faults_of_patch_set_1_2_0(
+    check, server_1_2_0: Path, tmp_path: Path, fault: str, violation: str
+) -> None:
+    options = (f"-faults={fault}", "-duration=1m", "-seed=1", f"-dir={tmp_path}")
+    assert re.search(violation, check(server_1_2_0, *options, status=VIOLATIONS))
