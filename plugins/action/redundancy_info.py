@@ -26,7 +26,8 @@ class ActionModule(ActionBase):
             if not found.get("redundancy", {}).get("pending"):
                 return {**result, **found}
             left = int(self._task.args.get("wait_timeout", 0)) - (time.monotonic() - began)
-            if left <= 0:
+            # Repairs cannot finish while settings are lost.
+            if left <= 0 or found.get("damage", {}).get("lost_settings"):
                 return {**result, **found}
             Display().display(f"{host}: {found['redundancy']['text']}; waiting up to {left:.0f} s")
             time.sleep(min(INTERVAL, left))

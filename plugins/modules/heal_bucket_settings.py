@@ -33,13 +33,20 @@ options:
   secret_key:
     description: The administrator's secret key.
     type: str
+  reset_lost:
+    description:
+      - Instead, reset the settings files of which no drive has a usable copy, including those of
+        the server and of IAM. Uses the first endpoint, and needs the default build.
+    type: bool
+    default: false
+    version_added: 1.3.0
 attributes:
   check_mode:
     support: full
     description: Lists the buckets that would be repaired.
   diff_mode:
     support: none
-    description: No setting changes its value.
+    description: There is nothing to compare.
 seealso:
   - module: oracle1.minio.heal
 """
@@ -54,7 +61,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 repaired:
-  description: The buckets whose settings were saved again.
+  description: The buckets whose settings were saved again, or the settings that were reset.
   returned: success
   type: list
   elements: str
@@ -67,7 +74,12 @@ problems:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import bucket_settings, process
+from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
+from ansible_collections.oracle1.minio.plugins.module_utils._node import (
+    bucket_settings,
+    damage,
+    process,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
 
 
@@ -78,6 +90,7 @@ def main() -> None:
             "ca_path": {"type": "path"},
             "access_key": {"type": "str", "no_log": False},
             "secret_key": {"type": "str", "no_log": True},
+            "reset_lost": {"type": "bool", "default": False},
         },
         required_together=[("access_key", "secret_key")],
         supports_check_mode=True,
@@ -85,10 +98,15 @@ def main() -> None:
     params = module.params
     try:
         given = params["access_key"], params["secret_key"]
-        repaired, problems = bucket_settings.repair(
-            [Node(endpoint, params["ca_path"]) for endpoint in params["endpoints"]],
-            given if given[0] else process.account("minio.service"),
-            act=not module.check_mode,
+        account = given if given[0] else process.account("minio.service")
+        nodes = [Node(endpoint, params["ca_path"]) for endpoint in params["endpoints"]]
+        if params["reset_lost"]:
+            reset = damage.reset_settings(nodes[0], account, act=not module.check_mode)
+            module.exit_json(changed=bool(reset), repaired=reset, problems=[])
+        repaired, problems = bucket_settings.repair(nodes, account, act=not module.check_mode)
+    except Problem as problem:
+        module.fail_json(
+            msg=f"cannot reset lost settings: {problem}. All nodes must run the default build"
         )
     except (OSError, ValueError) as error:
         module.fail_json(msg=str(error))

@@ -28,6 +28,20 @@ options:
       - Maximum seconds to wait until no repair is pending. Progress is displayed while waiting.
     type: int
     default: 0
+  drives:
+    description: Paths of this node's drives. If given, the module also returns RV(damage).
+    type: list
+    elements: path
+    default: []
+    version_added: 1.3.0
+  access_key:
+    description: An administrator, for RV(damage). Defaults to root of the running MinIO process.
+    type: str
+    version_added: 1.3.0
+  secret_key:
+    description: The secret key for O(access_key).
+    type: str
+    version_added: 1.3.0
 attributes:
   check_mode:
     support: full
@@ -71,14 +85,26 @@ redundancy:
       type: int
     problems:
       description:
-        - Up to 20 unrepairable objects found by the healer. The patched server writes such objects
-          to its log instead.
+        - Up to 20 unrepairable objects found by the healer. Those of the patched server are in
+          RV(damage).
       type: list
       elements: str
+damage:
+  description:
+    - Findings that need an operator. C(lost_settings) has settings files, and C(failures) has
+      objects with their drives. Each is null if the server does not report it.
+    - C(stray) has directories that belong to no bucket. C(set_aside) counts set-aside versions.
+    - Empty without O(drives), or if the node is down.
+  returned: success
+  type: dict
+  version_added: 1.3.0
 """
+
+import contextlib
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.oracle1.minio.plugins.module_utils._node import damage, process
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
 from ansible_collections.oracle1.minio.plugins.module_utils._node.redundancy import of_node
 
@@ -91,14 +117,26 @@ def main() -> None:
             # The module accepts wait_timeout but ignores it. The action plugin does the waiting,
             # because a module cannot print progress.
             "wait_timeout": {"type": "int", "default": 0},
+            "drives": {"type": "list", "elements": "path", "default": []},
+            "access_key": {"type": "str", "no_log": False},
+            "secret_key": {"type": "str", "no_log": True},
         },
+        required_together=[("access_key", "secret_key")],
         supports_check_mode=True,
     )
+    params, damaged = module.params, {}
     try:
-        found = of_node(Node(module.params["endpoint"], module.params["ca_path"]))
+        node = Node(params["endpoint"], params["ca_path"])
+        found = of_node(node)
+        if params["drives"]:
+            account = params["access_key"] or "", params["secret_key"] or ""
+            # Without keys, the node still reports what its health check shows.
+            with contextlib.suppress(OSError):
+                account = account if account[0] else process.account("minio.service")
+            damaged = damage.find(node, account, params["drives"])
     except (OSError, ValueError) as error:
         module.fail_json(msg=str(error))
-    module.exit_json(changed=False, redundancy=found.as_result())
+    module.exit_json(changed=False, redundancy=found.as_result(), damage=damaged)
 
 
 if __name__ == "__main__":

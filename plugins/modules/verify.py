@@ -124,6 +124,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import P
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify import (
     Expected,
     check_accounts,
+    check_damage,
     check_info,
     check_probes,
     check_protection,
@@ -165,6 +166,9 @@ def main() -> None:
         }
     )
     checks = check_probes(wanted, params["probes"])
+    # Before the first request, which fails if the server's configuration is lost.
+    if params["redundancy"]:
+        checks += check_damage(params["redundancy"])
     try:
         connection = client_module.Connection(**arguments(module))
         client = client_module.Client(connection)

@@ -89,8 +89,8 @@ def decommission(nodes: Nodes) -> None:
     until("the decommission", lambda: first_pool()["decommissionInfo"]["complete"], 120)
 
 
-@fixed_by("listings-by-quorum")
-def test_listing_returns_503_if_one_drive_is_offline_and_the_other_two_disagree(
+@fixed_by("listings-by-quorum", fails_on="1.2.0")
+def test_listing_omits_no_key_if_one_drive_is_offline_and_the_other_two_disagree(
     nodes: Nodes,
 ) -> None:
     buckets = {kind: nodes.bucket() for kind in ("deleted", "replaced", "created", "equal")}
@@ -110,15 +110,18 @@ def test_listing_returns_503_if_one_drive_is_offline_and_the_other_two_disagree(
             must(nodes.request(1, method, f"{bucket}/{key}"))
     nodes.kill(1)
     for kind, bucket in buckets.items():
-        statuses = {nodes.list(2, bucket).status, nodes.get(3, bucket, versions="").status}
-        assert statuses == {200 if kind == "equal" else 503}, kind
-    assert nodes.list(2, buckets["deleted"], delimiter="/").status == 503
-    assert listed(nodes, buckets["equal"], delimiter="/") == ["dir/"]
+        keys = ["dir/key", "dir/new"] if kind == "created" else ["dir/key"]
+        assert listed(nodes, bucket) == keys, kind
+        assert listed(nodes, bucket, delimiter="/") == ["dir/"], kind
+        assert nodes.get(3, bucket, versions="").all("Key") == keys * (2 if kind == "marked" else 1)
+        assert nodes.get(2, f"{bucket}/{keys[-1]}").status == (200 if kind == "equal" else 503)
+    assert nodes.list(2, buckets["replaced"]).one("Size") == "0"
+    # A walk that deletes does not guess.
+    assert nodes.delete(2, buckets["deleted"]).status == 503
     assert listed(nodes, late, prefix="1") == [str(number) for number in range(10, 20)]
-    # Repeat the listing in small pages, which MinIO serves from a cache. The cache must not turn the error into a truncated
-    # listing.
+    # Repeat the listing in small pages, which MinIO serves from a cache.
     for size in (3, 16):
-        assert listed(nodes, late, size)[-1] == "SlowDownRead"
+        assert listed(nodes, late, size) == [f"{number:02}" for number in range(30)]
 
 
 @fixed_by("listings-by-quorum")
@@ -411,7 +414,7 @@ def test_bucket_requests_get_503_if_one_node_is_down_and_the_other_two_disagree(
     for bucket in (created, deleted):
         for method, headers in (("HEAD", {}), ("GET", {}), ("PUT", {}), ("DELETE", FORCE)):
             assert nodes.request(2, method, bucket, None, headers).status == 503, (bucket, method)
-    assert nodes.get(2, "/").status == 503
+    assert {created, deleted, equal} & set(bucket_names(nodes, 2)) == {created, equal}
     for _attempt in range(10):
         assert nodes.get(2, f"{created}/key").one("Code") != "NoSuchBucket"
     assert nodes.request(2, "HEAD", equal).status == 200

@@ -206,6 +206,10 @@ class Node:
         sent = target(HEAL + path, query)
         return self._signed("POST", sent, access_key, secret_key, data)
 
+    def admin(self, method: str, command: str, account: tuple[str, str]) -> Answer:
+        """Send an admin API request that has no parameters."""
+        return self._signed(method, f"/minio/admin/v3/{command}", *account)
+
     def _signed(
         self, method: str, sent: str, access_key: str, secret_key: str, body: bytes = b""
     ) -> Answer:

@@ -12,6 +12,8 @@ from __future__ import annotations
 import contextlib
 import io
 import os
+import re
+import shlex
 import time
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -98,6 +100,67 @@ def check_probes(
     ]
 
 
+def _damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> dict[str, Mapping[str, Any]]:
+    return {host: (seen or {}).get("damage") or {} for host, seen in nodes.items()}
+
+
+def _first(names: list[str], most: int = 10) -> str:
+    return ", ".join(names[:most]) + (f" and {len(names) - most} more" if names[most:] else "")
+
+
+def _failure(item: Mapping[str, Any]) -> str:
+    name, drives = f"{item['bucket']}/{item['object']}", " and ".join(item["drives"])
+    if item["lost"] and item["bucket"] == ".minio.sys":
+        return f"{name} (too few drives have it: see the check 'settings')"
+    if item["lost"] and not item["reason"].startswith("upload"):
+        version = re.search(r"version ([0-9a-f-]{36}|null)", item["reason"])
+        option = f"--version-id {version[1]} " if version else ""
+        return (
+            f"{name} (too few drives have it: restore it from a backup, or delete it with "
+            f"`mc rm {option}{shlex.quote(f'oracle1/{name}')}`)"
+        )
+    if item["lost"] or not drives:
+        return f"{name} ({item['reason']})"
+    return (
+        f"{name} on {drives} ({item['reason']}: correct the file's owner, free space, or run "
+        "replace_drive.yml; the server retries by itself)"
+    )
+
+
+def _failures(items: list[Mapping[str, Any]] | None) -> str:
+    if not items:
+        return ", run heal.yml to list them"
+    return ": " + _first([_failure(item) for item in items])
+
+
+def check_damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> list[dict[str, Any]]:
+    """Check for lost settings, and warn of data on the drives that MinIO does not serve."""
+    damage = _damage(nodes)
+    told = [d["lost_settings"] for d in damage.values() if d.get("lost_settings") is not None]
+    lost = sorted({item["file"] for items in told for item in items})
+    problem = (
+        f"no drive has a usable copy of {_first(lost)}. If a drive that was removed still works, "
+        "put it back. Otherwise run heal.yml -e minio_heal_reset_settings=true, then configure.yml "
+        "(docs/troubleshooting.md#settings-are-lost)"
+    )
+    warnings = []
+    if stray := [f"{host}:{path}" for host, d in damage.items() for path in d.get("stray", ())]:
+        warnings.append(
+            f"WARNING: no bucket owns {_first(stray)}. If other hosts run from old snapshots, "
+            "bring their current drives back and run heal.yml. Otherwise `mv` it off the drive"
+        )
+    if aside := [f"{d['set_aside']} on {host}" for host, d in damage.items() if d.get("set_aside")]:
+        warnings.append(
+            f"WARNING: versions that too few drives have are set aside: {_first(aside)}. "
+            "`journalctl -u minio | grep 'set aside'` names them. If hosts run from old snapshots, "
+            "bring their current drives back within seven days and run heal.yml"
+        )
+    return [
+        check("settings", [problem] if lost else [], "none is lost" if told else "not reported"),
+        check("stray data", [], "; ".join(warnings) or "none found"),
+    ]
+
+
 def check_redundancy(nodes: Mapping[str, Mapping[str, Any] | None]) -> dict[str, Any]:
     """Check that no node has pending repairs. `nodes` has the redundancy_info result by host."""
     known = {
@@ -105,7 +168,8 @@ def check_redundancy(nodes: Mapping[str, Mapping[str, Any] | None]) -> dict[str,
     }
     problems = [f"{host}: {seen['text']}" for host, seen in known.items() if seen["pending"]]
     problems += [
-        f"{host}: {seen['failed']} objects cannot be repaired, run heal.yml to list them"
+        f"{host}: {seen['failed']} objects cannot be repaired"
+        + _failures(_damage(nodes)[host].get("failures"))
         for host, seen in known.items()
         if seen["failed"]
     ]

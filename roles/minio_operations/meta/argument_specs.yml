@@ -17,6 +17,11 @@ argument_specs:
         type: str
         choices: [normal, deep]
         default: normal
+      minio_heal_reset_settings:
+        description: Whether to reset the settings that C(verify.yml) reports as lost. Run C(configure.yml) afterwards.
+        type: bool
+        default: false
+        version_added: 1.3.0
       minio_heal_report:
         description: A file on the controller for the heal result as JSON. If empty, no file is written.
         type: str

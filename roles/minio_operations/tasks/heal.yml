@@ -1,4 +1,23 @@
 ---
+# On a node, because the load balancers use no node that waits for its configuration.
+- name: heal | Reset the settings that are lost
+  oracle1.minio.heal_bucket_settings:
+    reset_lost: true
+    endpoints: ["{{ inventory_hostname | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}"]
+    ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
+    access_key: "{{ __minio_administrator.access_key | default(omit) }}"
+    secret_key: "{{ __minio_administrator.secret_key | default(omit) }}"
+  register: __minio_heal_reset
+  become: true
+  when: minio_heal_reset_settings | bool
+  # Each node in turn: the first one resets, and each waits until it serves.
+  throttle: 1
+
+- name: heal | Show the settings that configure.yml must apply again
+  ansible.builtin.debug:
+    msg: "{{ __minio_heal_reset.repaired }}"
+  when: __minio_heal_reset.repaired | default([]) | length > 0
+
 - name: heal | Check and repair every object
   oracle1.minio.heal:
     bucket: "{{ __minio_heal_bucket or omit }}"

@@ -4,6 +4,9 @@
     endpoint: "{{ inventory_hostname | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}"
     ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
     wait_timeout: "{{ __minio_report_repair_timeout | default(0) }}"
+    drives: "{{ __minio_report_drives | default([]) }}"
+    access_key: "{{ __minio_report_account.access_key | default(omit) }}"
+    secret_key: "{{ __minio_report_account.secret_key | default(omit) }}"
   register: __minio_report_redundancy
   become: true
   # Ignore an unreachable node: the other nodes report the writes that it has missed.

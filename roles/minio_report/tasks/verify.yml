@@ -17,6 +17,8 @@
   vars:
     # Seconds to wait for pending repairs. 0 while a node is down, because repairs cannot finish without it.
     __minio_report_repair_timeout: "{{ minio_verify_repair_timeout if __minio_report_all_serve else 0 }}"
+    __minio_report_drives: "{{ minio_server_drives | default([]) | map(attribute='path') | list }}"
+    __minio_report_account: "{{ __minio_administrator }}"
   when: not ansible_check_mode
 
 - name: verify | Check the cluster, and write and read an object through the load balancer

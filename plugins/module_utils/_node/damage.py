@@ -1,0 +1,83 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find the damage that MinIO cannot repair without an operator. Standard library only.
+
+Builds without our patches lack the admin APIs used here, and report only stray directories.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+import time
+from collections.abc import Sequence
+from typing import Any
+
+from .health import Node
+
+SET_ASIDE = "x-minio-set-aside"
+BUCKET_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._:-]{1,61}[A-Za-z0-9]")
+# Seconds for a request that reads the settings of every bucket.
+CHECK_TIMEOUT = 120
+# Seconds for a reset, which lists a bucket's versions to find out whether it had object lock.
+RESET_TIMEOUT = 6 * 3600
+
+
+def _directories(drives: Sequence[str]) -> set[str]:
+    found: set[str] = set()
+    for drive in drives:
+        # Other checks report a drive that cannot be read.
+        with contextlib.suppress(OSError), os.scandir(drive) as entries:
+            found |= {e.path for e in entries if e.is_dir() and BUCKET_NAME.fullmatch(e.name)}
+    return found
+
+
+def stray_directories(node: Node, account: tuple[str, str], drives: Sequence[str]) -> list[str]:
+    """Return the directories on these drives that are named like a bucket, but belong to none."""
+    before = _directories(drives)
+    answer = node.s3("GET", "", {}, account)
+    if answer.status != 200:
+        return []
+    buckets = set(re.findall("<Name>(.*?)</Name>", answer.body.decode()))
+    # Look twice, because a client may create or delete a bucket meanwhile.
+    return sorted(p for p in before & _directories(drives) if os.path.basename(p) not in buckets)
+
+
+def find(node: Node, account: tuple[str, str], drives: Sequence[str]) -> dict[str, Any]:
+    """Return the `damage` result of redundancy_info. A list is None if the node did not tell."""
+    live = node.live()
+    if not live.status:
+        return {}
+    patient = Node(node.endpoint, node.ca_path, CHECK_TIMEOUT)
+
+    def listed(command: str, key: str) -> Any:
+        answer = patient.admin("GET", command, account)
+        return answer.json()[key] if answer.status == 200 else None
+
+    return {
+        "lost_settings": listed("lost-settings", "lost"),
+        "failures": listed("repair-failures", "failures"),
+        "stray": stray_directories(node, account, drives),
+        "set_aside": int(live.headers.get(SET_ASIDE, 0)),
+    }
+
+
+def reset_settings(node: Node, account: tuple[str, str], act: bool = True) -> list[str]:
+    """Reset the lost settings files, and describe each. Raises Problem."""
+    patient = Node(node.endpoint, node.ca_path, RESET_TIMEOUT)
+    files = patient.admin("POST" if act else "GET", "lost-settings", account).json()["lost"]
+    if act:
+        # A node that was waiting for its configuration tries again every few seconds.
+        deadline = time.monotonic() + CHECK_TIMEOUT
+        while node.cluster().status != 200 and time.monotonic() < deadline:
+            time.sleep(1)
+    state = {True: "on", False: "OFF"}
+    return [
+        f"bucket {lost['bucket']}: versioning is {state[lost['versioning']]}, "
+        f"object lock is {state[lost['objectLock']]}"
+        if act and lost["file"].endswith("/.metadata.bin")
+        else lost["file"]
+        for lost in files
+    ]

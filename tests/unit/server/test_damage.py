@@ -1,0 +1,37 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""How verify.yml words the damage that the nodes report."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.oracle1.minio.plugins.module_utils._node import damage, health, redundancy
+from ansible_collections.oracle1.minio.plugins.module_utils._operations import verify
+
+
+@pytest.mark.parametrize(
+    ("failure", "advice"),
+    [
+        ({"reason": "version null: too few"}, "`mc rm --version-id null 'oracle1/data/a b'`"),
+        ({"reason": "upload 1: too few"}, "data/a b (upload 1: too few)"),
+        ({"bucket": ".minio.sys"}, "see the check 'settings'"),
+        ({"lost": False, "reason": "locked"}, "data/a b (locked)"),
+        ({"lost": False, "drives": ["/mnt/d1"], "reason": "denied"}, "a b on /mnt/d1 (denied: "),
+    ],
+)
+def test_failed_repair_is_named_with_its_remedy(failure, advice):
+    item = {"bucket": "data", "object": "a b", "drives": [], "reason": "", "lost": True, **failure}
+    backlog = redundancy.Backlog(redundancy.SERVER, failed=1).as_result()
+    node = {"redundancy": backlog, "damage": {"failures": [item]}}
+    assert advice in verify.check_redundancy({"minio1": node})["detail"]
+
+
+@pytest.mark.parametrize("status", [0, 403, 503])
+def test_node_that_cannot_list_its_buckets_reports_no_damage(monkeypatch, tmp_path, status):
+    monkeypatch.setattr(health.Node, "send", lambda *_: health.Answer(status))
+    (tmp_path / "bucket").mkdir()
+    found = damage.find(health.Node("http://127.0.0.1:1"), ("name", "secret"), [str(tmp_path)])
+    checks = verify.check_damage({"minio1": {"damage": found}, "minio2": None})
+    assert [check["detail"] for check in checks if check["ok"]] == ["not reported", "none found"]
