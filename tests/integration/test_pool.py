@@ -133,7 +133,7 @@ def uneven(tmp_path, monkeypatch):
         tmp_path / "minio",
         [tmp_path / f"data/{pool}{number}" for pool in "de" for number in range(1, 5)],
     )
-    mounts = " && ".join(f"mount -t tmpfs -o size=24m none {drive}" for drive in drives)
+    mounts = " && ".join(f"mount -t tmpfs -o size=32m none {drive}" for drive in drives)
     script.write_text(
         f'#!/bin/sh\nexec unshare --user --map-root-user --mount sh -c \'{mounts} && exec "$@"\' sh {binary("MINIO_BINARY", "minio")} "$@"\n'
     )

@@ -90,6 +90,21 @@ def moving(
     return {"problems": problems, "note": note, "settings": older, "due": bool(superseded or older)}
 
 
+def expiring(buckets: Sequence[Facts]) -> list[str]:
+    """Name the enabled lifecycle rules that expire current versions in buckets with versions.
+
+    `buckets`: the entries that oracle1.minio.manifest_info exports.
+    A rule counts even if nothing is due yet, because a decommission can take days.
+    """
+    return [
+        f"{rule['id']} (bucket {bucket['name']})"
+        for bucket in buckets
+        if bucket.get("object_lock") or bucket.get("versioning") in ("enabled", "suspended")
+        for rule in bucket.get("lifecycle", ())
+        if rule.get("enabled", True) and (rule.get("expire_days") or rule.get("expire_date"))
+    ]
+
+
 def left(contents: Mapping[str, Facts], nodes: Collection[str]) -> dict[str, Any]:
     """Find the objects and settings that a decommission has left on a pool's nodes.
 

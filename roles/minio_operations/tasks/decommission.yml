@@ -15,6 +15,14 @@
     msg: "{{ __minio_topology_room.note }}"
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
+- name: decommission | Read the running release of each node
+  ansible.builtin.include_tasks: pools/read_release.yml
+  when: not minio_topology_stop | bool
+
+- name: decommission | Find lifecycle rules with which MinIO would lose versions
+  ansible.builtin.include_tasks: pools/refuse_expiry.yml
+  when: not minio_topology_stop | bool
+
 - name: decommission | Require that clients have stopped writing
   ansible.builtin.include_tasks: pools/refuse_writes.yml
   when: not minio_topology_stop | bool

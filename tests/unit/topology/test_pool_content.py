@@ -284,6 +284,22 @@ def test_decommissioning_a_pool_with_nested_objects_requires_patched_minio(fixed
     assert len(found["problems"]) == problems
 
 
+@pytest.mark.parametrize(
+    ("bucket", "rule", "unsafe"),
+    [
+        ({"versioning": "enabled"}, {"expire_days": 365}, True),
+        ({"versioning": "suspended"}, {"expire_date": "2099-01-01"}, True),
+        ({"object_lock": True}, {"expire_days": 1}, True),
+        ({}, {"expire_days": 1}, False),
+        ({"versioning": "enabled"}, {"expire_days": 1, "enabled": False}, False),
+        ({"versioning": "enabled"}, {"noncurrent_expire_days": 1}, False),
+    ],
+)
+def test_only_expiry_of_current_versions_endangers_a_decommission(bucket, rule, unsafe):
+    buckets = [{"name": "plain"}, {"name": "docs", "lifecycle": [{"id": "old", **rule}], **bucket}]
+    assert pool_content.expiring(buckets) == (["old (bucket docs)"] if unsafe else [])
+
+
 def test_outdated_copies_of_minio_metadata_block_a_decommission_but_not_a_rebalance():
     contents = {
         "minio1": content(settings={"a": 2, "b": 1, "d": 1}),

@@ -1,8 +1,6 @@
 ---
 - name: pools | refuse_damage | Read the running release of each node
-  oracle1.minio.server_info:
-  register: __minio_topology_server
-  become: true
+  ansible.builtin.import_tasks: pools/read_release.yml
 
 - name: pools | refuse_damage | Compare the objects on the drives with the S3 listing
   ansible.builtin.include_tasks: pools/list_objects.yml
