@@ -268,13 +268,13 @@ def test_heal_does_not_commit_an_object_if_the_end_of_a_part_cannot_be_written(
 
 @pytest.mark.nightly
 @fixed_by("shard-write-errors", own=True)
-def test_heal_logs_the_deletion_of_an_unrecoverable_object(nodes: Nodes) -> None:
+def test_heal_logs_an_unrecoverable_object(nodes: Nodes) -> None:
     key = f"{nodes.bucket()}/key"
     must(nodes.put(1, key, os.urandom(1 << 20)))
     for node in (2, 3):
         shutil.rmtree(data_directories(nodes.file(node, key))[0])
     nodes.heal()
-    assert f"{key[1:]} is lost and will be deleted" in "".join(map(nodes.log, nodes.all))
+    assert f"{key[1:]} is lost, because" in "".join(map(nodes.log, nodes.all))
 
 
 @pytest.mark.nightly
