@@ -222,11 +222,27 @@ def starved(_cluster) -> Iterator[None]:
 
 
 @contextlib.contextmanager
-def stalled(_cluster) -> Iterator[None]:
-    """Freeze the node's drive, so that writes block."""
+def stalled(cluster) -> Iterator[None]:
+    """Freeze the node's drive. MinIO must take it offline, although it still serves reads."""
+    clients = {node: cluster.boto3(node_url(node)) for node in NODES}
+    since = "@" + ssh(SLOW, "date", "+%s").stdout.strip()
+
+    def logged(text: str) -> bool:
+        clients[SLOW].list_buckets()
+        return text in ssh(SLOW, "journalctl", "-u", "minio", "--since", since).stdout
+
     assert ssh(SLOW, "fsfreeze", "--freeze", "/mnt/minio/drive1").returncode == 0
-    yield
-    ssh(SLOW, "fsfreeze", "--unfreeze", "/mnt/minio/drive1")
+    try:
+        yield
+        # The test has already waited for 20 of the 30 seconds.
+        wait_until("the drive is offline", lambda: logged("its writes hang"), 10 * PATIENCE)
+        with new_bucket(cluster, "drive-stalled") as bucket:
+            for node, client in clients.items():
+                written, refused = write(client, bucket, node, 2)
+                assert refused == [] and lost(client, bucket, written) == []
+    finally:
+        ssh(SLOW, "fsfreeze", "--unfreeze", "/mnt/minio/drive1")
+    wait_until("the drive is online", lambda: logged("its writes have resumed"))
 
 
 @contextlib.contextmanager

@@ -149,6 +149,7 @@ def await_repairs(order: Order, timeout: float) -> int:
         if time.monotonic() + POLL_INTERVAL > deadline:
             raise NotServing(
                 f"objects still lack redundancy after {timeout:.0f} s ({'; '.join(pending)}). The "
+                "count includes running uploads that lost a drive, for up to ten minutes. The "
                 "servers keep repairing; run the playbook again later, or raise "
                 "minio_server_heal_timeout"
             )

@@ -1037,6 +1037,18 @@ BACKGROUND = Board(
                 advice="See the alert MinioHealFailing.",
                 steps=ANY_IS_RED,
             ),
+            Panel(
+                "Set aside",
+                "none",
+                {
+                    "{{node}}": "oracle1_minio_set_aside@host",
+                    "{{node}} leftovers": "oracle1_minio_leftovers@host",
+                },
+                says="Objects and buckets that a node keeps, although the other drives lack them. "
+                "Leftovers, such as the remains of deleted buckets, need no action.",
+                advice="See the alert MinioDataSetAside.",
+                seldom="the update to a server that sets data aside",
+            ),
             stat(
                 "Time since last deep scrub",
                 "s",

@@ -39,7 +39,13 @@
     - minio_topology_healthy | bool
     - __minio_topology_replacement.unmount
 
-# The heal in the previous task can take hours, and another drive might have failed in that time.
+- name: replace_drive | Check that no failed repair needs the working drive
+  ansible.builtin.include_tasks: drives/check_repairs.yml
+  when:
+    - minio_topology_healthy | bool
+    - __minio_topology_replacement.unmount
+
+# The heal above can take hours, and another drive might have failed in that time.
 - name: replace_drive | Check again that the drive is safe to remove
   when: __minio_topology_replacement.unmount
   block:

@@ -49,6 +49,8 @@ HELP = {
     "oracle1_minio_repair_pending": "Number of object repairs pending on this node. A MinIO build without this collection's patches reports at most 1.",
     "oracle1_minio_repair_pending_since_timestamp_seconds": "Unix timestamp of the oldest pending repair, or 0 if there is none.",
     "oracle1_minio_repair_failed": "Objects that this node cannot repair.",
+    "oracle1_minio_set_aside": "Objects and buckets that this node keeps, although the other drives lack them and no deletion is recorded.",
+    "oracle1_minio_leftovers": "Remains of deleted buckets and unreferenced data directories that this node keeps for seven days.",
     "oracle1_minio_scrub_finished_timestamp_seconds": "End of the last deep scrub (a check of all objects for bit rot), as a Unix timestamp.",
     "nginx_up": "Whether nginx's stub_status page responds.",
     "nginx_connections_accepted_total": "Accepted client connections.",
@@ -172,6 +174,8 @@ def repairs(config: dict) -> list[tuple[str, dict, float]]:
         "repair_pending_since_timestamp_seconds": found.get("since", 0),
         "repair_failed": found.get("failed", 0) + len(healer.get("failed", [])),
     }
+    for name, value in re.findall(r"(?im)^X-Minio-(Set-Aside|Leftovers): (\d+)", answer):
+        values[name.lower().replace("-", "_")] = float(value)
     if healer.get("scrubbed"):
         values["scrub_finished_timestamp_seconds"] = healer["scrubbed"]
     return [(f"oracle1_minio_{name}", {}, value) for name, value in values.items()]

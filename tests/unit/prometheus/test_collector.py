@@ -139,6 +139,13 @@ def test_node_is_reported_up_only_if_its_health_check_passes_over_verified_tls(
     assert found == [("oracle1_minio_balancer_upstream_up", {"upstream": "minio1"}, up)]
 
 
+def test_set_aside_metrics_are_read_from_the_liveness_check(monkeypatch):
+    headers = "X-Minio-Repair-Pending: 0\r\nX-Minio-Set-Aside: 3\r\nX-Minio-Leftovers: 4\r\n"
+    monkeypatch.setattr(collect, "fetch", lambda *_arguments: headers)
+    found = collect.repairs({"minio": "", "ca_file": "", "server_name": ""})
+    assert found[-2:] == [("oracle1_minio_set_aside", {}, 3), ("oracle1_minio_leftovers", {}, 4)]
+
+
 def test_minio_request_limit_metric_is_read_from_http_response_headers(listener):
     config = {
         **NOTHING,

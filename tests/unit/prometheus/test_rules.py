@@ -105,6 +105,11 @@ CASES: dict[str, Case] = {
         counters={"minio_heal_objects_errors_total" + c("minio-cluster", server="a"): (2, 2)},
         labels={"cluster": "one", "node": "minio1"},
     ),
+    "MinioDataSetAside": Case(
+        {"oracle1_minio_set_aside" + c("node", node="minio1"): (0, 2)},
+        steady={"oracle1_minio_leftovers" + c("node", node="minio1"): 5},
+        labels={"cluster": "one", "node": "minio1"},
+    ),
     "MinioQuorumMarginGone": Case({ONLINE: (3, 2)}, steady={QUORUM: 2}, labels=SET),
     "MinioWriteQuorumLost": Case({ONLINE: (2, 1), STATUS: (1, 0)}, steady={QUORUM: 2}, labels=SET),
     "MinioSplitView": Case(

@@ -1,0 +1,23 @@
+---
+- name: check_repairs | List the objects that cannot be repaired
+  oracle1.minio.redundancy_info:
+    endpoint: "{{ inventory_hostname | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}"
+    ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
+    drives: "{{ minio_server_drives | map(attribute='path') | list }}"
+  register: __minio_topology_repairs
+
+# Failed repairs do not block a restart. But their objects may not survive the removal of another drive.
+- name: check_repairs | Fail if an object needs the drive because its repair on another drive fails
+  ansible.builtin.fail:
+    msg: >-
+      The old drive was not unmounted. {{ item.bucket }}/{{ item.object }} lacks redundancy, because its repair fails on
+      {{ item.drives | join(', ') or 'a drive' }}: {{ item.reason }}. Fix or replace that drive first.
+  loop: "{{ __minio_topology_repairs.damage.failures | default([], true) }}"
+  loop_control:
+    label: "{{ item.bucket }}/{{ item.object }}"
+  vars:
+    __minio_topology_drive_url: "{{ minio_topology_host | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}{{ minio_topology_drive }}"
+  when:
+    - not item.lost
+    # A single node names its drives by path.
+    - item.drives not in [[__minio_topology_drive_url], [minio_topology_drive]]
