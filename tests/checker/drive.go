@@ -7,7 +7,6 @@ package main
 import (
 	"io"
 	"os"
-	"os/exec"
 
 	"golang.org/x/sys/unix"
 )
@@ -70,10 +69,9 @@ func (d drive) release() {
 }
 
 func (d drive) snapshot() {
-	run("fsfreeze", "--freeze", string(d))
-	err := exec.Command("cp", "--sparse=always", d.image(), d.image()+".snapshot").Run()
-	run("fsfreeze", "--unfreeze", string(d))
-	must(err)
+	d.unmount()
+	run("cp", "--sparse=always", d.image(), d.image()+".snapshot")
+	d.mount()
 }
 
 // rollBack mounts a copy of the snapshot, and keeps the current image for rollForward.

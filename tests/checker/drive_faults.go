@@ -5,7 +5,7 @@
 package main
 
 import (
-	"slices"
+	"fmt"
 	"syscall"
 	"time"
 )
@@ -75,15 +75,17 @@ func (m *nemesis) fullDrives() {
 	m.pause(2, 2) // MinIO caches the free space, at the drive and again at its peers.
 }
 
-// takeSnapshots copies all drives if a fault needs that, and then adds a bucket that they lack.
-func (m *nemesis) takeSnapshots() {
-	if slices.Contains(m.faults, "rollback") || slices.Contains(m.faults, "rollback-most") {
-		m.load.suspend()
-		eachDrive(m.cluster.nodes, drive.snapshot)
-		m.load.addBucket(&dataBucket{name: "late", weight: 8})
-		m.load.route(m.cluster.nodes...)
-		m.pause(2, 3)
-	}
+// takeSnapshots copies the drives of stopped nodes. Then the clients make the copies outdated, also
+// with a new bucket.
+func (m *nemesis) takeSnapshots(nodes []*node) {
+	m.load.suspend()
+	end := m.begin(m.cluster.nodes, "the nodes %v are stopped for a snapshot", ids(nodes))
+	m.restartWith(nodes, drive.snapshot)
+	end()
+	m.awaitRedundancy()
+	m.load.addBucket(&dataBucket{name: fmt.Sprint("late-", len(m.history.Faults)), weight: 8})
+	m.load.route(m.cluster.nodes...)
+	m.pause(4, 6)
 }
 
 // rollback restores one node from its snapshot, under load. No journal knows what the node lacks,
@@ -104,12 +106,15 @@ func (m *nemesis) rollback() {
 // rollbackMost runs all nodes but one from their snapshots, and then returns their drives one after
 // the other. The majority is wrong meanwhile, so clients only read, and the responses are not checked.
 func (m *nemesis) rollbackMost() {
-	m.load.suspend()
-	defer m.load.route(m.cluster.nodes...)
-	if !m.cluster.awaitRedundancy(m.cluster.nodes...) {
+	if !m.awaitCalm() {
 		return
 	}
+	// The snapshots are new, because full and replaced drives lack the records of earlier deletions.
 	nodes := m.cluster.except(m.anyNode())
+	m.takeSnapshots(nodes)
+	m.load.suspend()
+	defer m.load.route(m.cluster.nodes...)
+	m.cluster.awaitRedundancy(m.cluster.nodes...)
 	defer m.begin(m.cluster.nodes, "the nodes %v run from old snapshots, get their drives back, and are healed", ids(nodes))()
 	m.restartWith(nodes, drive.rollBack)
 	for _, n := range nodes {

@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// The faults that the checker can inject, by name. Those that call awaitCalm, "rollback-most" and
+// The faults that the checker can inject, by name. Those that call awaitCalm and
 // "update" first wait until the cluster has healed. The others start at once.
 var faultsByName = map[string]func(*nemesis){
 	"none":           func(m *nemesis) { m.pause(1, 1) },

@@ -52,7 +52,10 @@ func (m *nemesis) run() {
 		m.name = "update"
 		m.rollForward()
 	}
-	m.takeSnapshots()
+	if slices.Contains(m.faults, "rollback") {
+		m.name = "snapshot"
+		m.takeSnapshots(m.cluster.nodes)
+	}
 	for dealt := 0; !m.cluster.degraded && (dealt < len(m.faults) || now() < end); dealt++ {
 		if dealt%len(m.faults) == 0 {
 			m.random.Shuffle(len(m.faults), func(i, j int) { m.faults[i], m.faults[j] = m.faults[j], m.faults[i] })

@@ -81,7 +81,7 @@ def test_each_cluster_layout_loses_no_write_in_ten_minutes_of_fault_injection(
 
 @pytest.mark.nightly
 def test_unchanged_keys_survive_more_failures_than_the_parity_covers(check, server: Path) -> None:
-    check(server, "-faults=second-failure", "-duration=0")
+    check(server, "-faults=second-failure", "-duration=3m")
 
 
 @pytest.mark.nightly
