@@ -180,8 +180,8 @@ def test_listing_is_served_during_writes_with_a_node_down(nodes: Nodes, versione
 
 
 @pytest.mark.nightly
-@fixed_by("listings-by-quorum", count=4, drives=2, environment=NO_SCANNER)
-def test_listing_on_eight_drives_returns_an_error_unless_four_drives_agree(nodes: Nodes) -> None:
+@fixed_by("listings-by-quorum", fails_on="1.2.0", count=4, drives=2, environment=NO_SCANNER)
+def test_listing_on_eight_drives_omits_no_key_unless_four_drives_agree(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     fill(nodes, bucket, ["deleted", "kept"])
     stale = [nodes.drive(node, drive) / bucket[1:] for node, drive in ((2, 1), (2, 2), (3, 1))]
@@ -192,7 +192,7 @@ def test_listing_on_eight_drives_returns_an_error_unless_four_drives_agree(nodes
         drive.with_name(f".saved-{drive.name}").rename(drive / "deleted")
     assert listed(nodes, bucket) == ["kept"]
     nodes.kill(4)
-    assert listed(nodes, bucket) == ["SlowDownRead"]
+    assert listed(nodes, bucket) == ["deleted", "kept"]
     assert listed(nodes, bucket, prefix="k") == ["kept"]
 
 
