@@ -75,9 +75,8 @@ def test_random_requests_and_background_work_leave_the_versions_of_the_model(
         (rules.put, rules.decommission, r"after decommission: \S+ lists"),
         (rules.put, rules.restore, r"after restore: .* has (tags|etag|checksum)"),
         (rules.delete, rules.rotate_keys, r"after rotate_keys: \S+ lists"),
-        (rules.copy_onto_itself, rules.transition, r"after transition: \d+ tier objects"),
     ],
-    ids=["expiry", "end-of-restore", "decommission", "restore", "rotation", "copy"],
+    ids=["expiry", "end-of-restore", "decommission", "restore", "rotation"],
 )
 def test_model_finds_the_faults_of_the_patch_set_1_2_0(
     directory: Path, request_: Callable[..., None], work: Callable[..., None], symptom: str

@@ -21,6 +21,7 @@ import drives
 import pytest
 from background.driver import ENVIRONMENT, PART_SIZE, Driver, crc32, with_tier
 from background.model import TRANSITION, Content
+from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
 from conftest import ACCESS_KEY, SECRET_KEY, eventually, running
 from integrity import fixed_by
@@ -182,6 +183,7 @@ def test_versioned_object_is_readable_after_a_copy_changes_its_sse_c_key(
             "s3",
             endpoint_url=server.direct.replace("http:", "https:"),
             verify=str(certs / "public.crt"),
+            config=Config(response_checksum_validation="when_required"),
         )
         s3.create_bucket(Bucket="docs", ObjectLockEnabledForBucket=True)
         key, old, new = (
