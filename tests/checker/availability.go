@@ -28,9 +28,11 @@ func (h *History) recovered(fault Fault) time.Duration {
 // calm reports whether no fault was active during a request. Clock skew and clients that
 // disconnect hit no node, so they excuse nothing.
 func (h *History) calm(op Op) bool {
-	return len(h.Healed) > 0 && !slices.ContainsFunc(h.Faults, func(fault Fault) bool {
-		return len(fault.Nodes) > 0 && fault.From <= op.Return && op.Call < h.recovered(fault)
-	})
+	return len(h.Healed) > 0 && !slices.ContainsFunc(h.Faults, func(fault Fault) bool { return h.active(fault, op) })
+}
+
+func (h *History) active(fault Fault, op Op) bool {
+	return len(fault.Nodes) > 0 && fault.From <= op.Return && op.Call < h.recovered(fault)
 }
 
 // nextCalm returns the first moment from t on at which no fault is active.
@@ -78,7 +80,7 @@ func checkStatus(h *History, r *Register) *Violation {
 			continue
 		}
 		full := slices.ContainsFunc(h.Faults, func(fault Fault) bool {
-			return fault.Name == "full-drives" && fault.From <= op.Return && op.Call < h.recovered(fault)
+			return fault.Name == "full-drives" && h.active(fault, op)
 		})
 		if op.Status != 507 || !full {
 			return violation(wrongStatus, op.Detail, r, op)
@@ -136,11 +138,17 @@ func (h *History) listsUndecidedKey(r *Register, op Op) bool {
 	if !op.lists() || op.Outcome != Done || op.Value == 0 && len(op.Versions) == 0 || op.NodeDown != 0 || len(h.Healed) == 0 || h.calm(op) {
 		return false
 	}
+	// A new drive lacks old delete markers, too. In a second fault they may have no quorum.
+	lacksMarkers := slices.ContainsFunc(h.Faults, func(fault Fault) bool {
+		return fault.replacesDrive() && fault.From <= op.Return && !slices.ContainsFunc(h.Healed, Span{fault.To, op.Call}.contains) &&
+			slices.ContainsFunc(h.Faults, func(second Fault) bool { return second.From > fault.From && h.active(second, op) })
+	})
 	return slices.ContainsFunc(r.Ops, func(write Op) bool {
 		failedPut := write.Verb == Put && write.indeterminate() && (op.Value == write.Value || slices.Contains(op.Versions, write.Value))
 		deleted := (write.Verb == Delete || write.Verb == DeleteVersion) && (write.Outcome == Done || write.indeterminate())
 		repaired := slices.ContainsFunc(h.Healed, Span{write.Return, op.Call}.contains)
-		return (failedPut || deleted) && write.Call <= op.Return && !h.calm(write) && !repaired
+		missed := !h.calm(write) && !repaired || lacksMarkers && r.Versioned && write.Verb == Delete
+		return (failedPut || deleted) && write.Call <= op.Return && missed
 	})
 }
 

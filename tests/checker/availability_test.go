@@ -57,6 +57,9 @@ func TestAvailabilityRules(t *testing.T) {
 		"failed write is listed after its repair": {sequence(plain, committing, listed(1), notFound).with("kill", 14, 16).with("kill", 18, 25).healedAt(17), wrongRead},
 		"missed delete is listed in an outage":    {sequence(plain, put(1), erase, listed(1)).with("kill", 15, 35), passes},
 		"earlier delete is listed in an outage":   {sequence(plain, put(1), erase, listed(1)).with("kill", 25, 35), wrongRead},
+		"marker is ignored beside a new drive":    {sequence(versioned, put(1), erase, listed(1)).with("lost-host", 23, 24), wrongRead},
+		"marker is ignored in a second fault":     {sequence(versioned, put(1), erase, listed(1)).with("lost-host", 23, 24).with("kill", 26, 35), passes},
+		"marker is ignored after the heal":        {sequence(versioned, put(1), erase, listed(1)).with("lost-host", 23, 24).with("kill", 26, 35).healedAt(25), wrongRead},
 		"old value is listed in an outage":        {sequence(plain, put(1), put(2), listed(1)).with("kill", 15, 35), wrongRead},
 		"undecided key is omitted":                {sequence(plain, put(1), cutShort, Op{Verb: List, Outcome: Missing}, get(1)).with("kill", 15, 35), wrongRead},
 

@@ -182,6 +182,6 @@ func allowCachedReads(h *History, r *Register, read Op) time.Duration {
 // afterEmptyDrive reports whether a fault began before MinIO could format a new drive.
 func afterEmptyDrive(h *History, fault Fault) bool {
 	return slices.ContainsFunc(h.Faults, func(earlier Fault) bool {
-		return (earlier.Name == "empty-drive" || earlier.Name == "lost-host") && earlier.To <= fault.From && fault.From <= earlier.To+formatDelay
+		return earlier.replacesDrive() && earlier.To <= fault.From && fault.From <= earlier.To+formatDelay
 	})
 }

@@ -103,6 +103,8 @@ type Fault struct {
 	Nodes []int // the nodes that may have missed a change
 }
 
+func (f Fault) replacesDrive() bool { return f.Name == "empty-drive" || f.Name == "lost-host" }
+
 // An Outage is a period in which exactly one node of a fully healed cluster was down.
 type Outage struct {
 	Node     int
