@@ -6,6 +6,7 @@ package cmd
 import (
 	"context"
 	"net/url"
+	"slices"
 	"time"
 
 	"github.com/minio/minio/internal/dsync"
@@ -23,24 +24,20 @@ const lateGrants = 3 * time.Second
 const refreshOverdue = 15 * time.Second
 
 // dropUnrefreshed drops the locks that a node took or last refreshed before a time.
-func (l *localLocker) dropUnrefreshed(ctx context.Context, owner string, before time.Time) {
-	var locks []dsync.LockArgs
-	unlock := l.getMutex()
-	for _, holders := range l.lockMap {
-		for _, holder := range holders {
-			if holder.Owner == owner && holder.TimeLastRefresh < before.UnixNano() && holder.idx == 0 {
-				locks = append(locks, dsync.LockArgs{UID: holder.UID})
+func (l *localLocker) dropUnrefreshed(owner string, before time.Time) {
+	defer l.getMutex()()
+	for name, holders := range l.lockMap {
+		for _, holder := range slices.Clone(holders) {
+			// By name: a retried read lock is held twice with one UID, and ForceUnlock finds only one.
+			if holder.Owner == owner && holder.TimeLastRefresh < before.UnixNano() {
+				l.removeEntry(name, dsync.LockArgs{UID: holder.UID}, &holders)
 			}
 		}
-	}
-	unlock()
-	for _, lock := range locks {
-		l.ForceUnlock(ctx, lock)
 	}
 }
 
 func dropLocksOfLostPeers(ctx context.Context, peers *grid.Manager, locker *localLocker) {
-	sessions := make(map[string]int64)
+	sessions, nextSweep := make(map[string]int64), make(map[string]time.Time)
 	for ; ctx.Err() == nil; time.Sleep(100 * time.Millisecond) {
 		for _, target := range peers.Targets() {
 			connection := peers.Connection(target)
@@ -50,16 +47,25 @@ func dropLocksOfLostPeers(ctx context.Context, peers *grid.Manager, locker *loca
 			}
 			before, session := sessions[target], connection.Session()
 			if sessions[target] = session; before == session {
+				// A busy node can grant a request after it has noticed the end of the connection.
+				if now := time.Now(); session == 0 && now.After(nextSweep[target]) {
+					nextSweep[target] = now.Add(lostPeerGrace)
+					locker.dropUnrefreshed(address.Host, now.Add(-lostPeerGrace))
+				}
 				continue
 			}
 			ended := time.Now()
+			nextSweep[target] = ended.Add(lostPeerGrace)
 			if session != 0 {
+				// The peer is about to drop this node's locks, too. Its side of the connection may be ready later.
+				dsync.RefreshAll()
+				time.AfterFunc(lostPeerGrace/3, dsync.RefreshAll)
 				ended = time.Unix(0, session)
 				time.AfterFunc(lateGrants+refreshOverdue, func() {
-					locker.dropUnrefreshed(ctx, address.Host, ended.Add(lateGrants))
+					locker.dropUnrefreshed(address.Host, ended.Add(lateGrants))
 				})
 			}
-			time.AfterFunc(lostPeerGrace, func() { locker.dropUnrefreshed(ctx, address.Host, ended) })
+			time.AfterFunc(lostPeerGrace, func() { locker.dropUnrefreshed(address.Host, ended) })
 		}
 	}
 }

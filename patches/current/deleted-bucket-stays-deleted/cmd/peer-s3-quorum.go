@@ -149,14 +149,20 @@ func (z *erasureServerPools) bucketToKeep(ctx context.Context, bucket string) (e
 	return false, remains, err
 }
 
-// prepareNewBucket reports whether the bucket exists. If not, it removes the remains of an earlier one.
-// The caller holds the bucket's lock.
-func (z *erasureServerPools) prepareNewBucket(ctx context.Context, bucket string) (bool, error) {
-	exists, remains, err := z.bucketToKeep(ctx, bucket)
+// prepareNewBucket reports whether the bucket exists. If not, the remains of an earlier one are
+// removed or left to the repair of objects. The caller holds the bucket's lock.
+func (z *erasureServerPools) prepareNewBucket(ctx context.Context, bucket string) (exists, remains bool, err error) {
+	exists, remains, err = z.bucketToKeep(ctx, bucket)
 	if err == nil && remains {
-		z.removeBucketRemains(ctx, bucket)
+		_, failure := z.settleBucket(ctx, bucket, false)
+		healingLogIf(ctx, failure)
+		// New settings would replace those of a hidden bucket, and so end its object lock.
+		if failure == nil && z.bucketTraces(ctx, bucket).settingsInMinority() && z.anyDriveHasObject(ctx, bucket) {
+			return false, true, BucketExists{Bucket: bucket}
+		}
+		globalRepairs.add(repairKey{bucket: bucket, scope: repairPrefix})
 	}
-	return exists, err
+	return exists, remains, err
 }
 
 // closeEmptyBucket comes between DeleteBucket's look for objects and its forced removal. It removes empty
@@ -176,7 +182,7 @@ func (z *erasureServerPools) closeEmptyBucket(ctx context.Context, bucket string
 	return ctx.Err()
 }
 
-// healBucketByQuorum creates a bucket that exists on all drives, and removes one that does not.
+// healBucketByQuorum creates a bucket that exists on all drives, and removes one that was deleted.
 func (z *erasureServerPools) healBucketByQuorum(ctx context.Context, bucket string, opts madmin.HealOpts) (madmin.HealResultItem, error) {
 	lock := z.NewNSLock(minioMetaTmpBucket, bucket+".lck")
 	lkctx, err := lock.GetRLock(ctx, briefLockTimeout())
@@ -187,42 +193,14 @@ func (z *erasureServerPools) healBucketByQuorum(ctx context.Context, bucket stri
 	ctx = lkctx.Context()
 
 	exists, _, err := z.bucketToKeep(ctx, bucket)
-	if err != nil {
-		return madmin.HealResultItem{}, toObjectErr(err, bucket)
+	if err == nil && !opts.DryRun {
+		exists, err = z.settleBucket(ctx, bucket, exists)
 	}
-	if !exists && !opts.DryRun {
-		z.removeBucketRemains(ctx, bucket)
+	if err != nil || !exists {
+		return madmin.HealResultItem{Type: madmin.HealItemBucket, Bucket: bucket, SetCount: -1}, toObjectErr(err, bucket)
 	}
-	// Remove takes away empty directories only.
-	opts.Recreate, opts.Remove = exists, !exists
+	opts.Recreate, opts.Remove = true, false
 	return z.s3Peer.HealBucket(ctx, bucket, opts)
-}
-
-// bucketSettingsRemain reports whether any drive has the bucket's settings, and whether half of a set may have them.
-func (z *erasureServerPools) bucketSettingsRemain(ctx context.Context, bucket string) (anywhere, byQuorum bool) {
-	file := pathJoin(bucketMetaPrefix, bucket, bucketMetadataFile)
-	for _, pool := range z.serverPools {
-		_, errs := readAllRawFileInfo(ctx, pool.getHashedSet(file).getDisks(), minioMetaBucket, file, false)
-		anywhere = anywhere || slices.Contains(errs, nil)
-		byQuorum = byQuorum || 2*countErrs(errs, errFileNotFound) <= len(errs)
-	}
-	return anywhere, byQuorum
-}
-
-// removeBucketRemains removes a bucket that most nodes lack, with its content. It spares one whose settings
-// are still there (drives were replaced), and a directory that was never a bucket.
-func (z *erasureServerPools) removeBucketRemains(ctx context.Context, bucket string) {
-	if isReservedOrInvalidBucket(bucket, false) {
-		return
-	}
-	anywhere, byQuorum := z.bucketSettingsRemain(ctx, bucket)
-	if byQuorum || !anywhere && !z.anyDriveHasObject(ctx, bucket) || ctx.Err() != nil {
-		return
-	}
-	err := z.s3Peer.DeleteBucket(ctx, bucket, DeleteBucketOptions{Force: true, NoRecreate: true})
-	if err == nil {
-		z.deleteAll(ctx, minioMetaBucket, pathJoin(bucketMetaPrefix, bucket))
-	}
 }
 
 func (z *erasureServerPools) anyDriveHasObject(ctx context.Context, bucket string) (found bool) {

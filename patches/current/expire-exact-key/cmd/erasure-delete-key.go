@@ -11,18 +11,14 @@ import (
 )
 
 // deleteKey deletes the versions of exactly one key in all pools, except those after opts.MTime if that is set.
-// The caller holds the key's lock. A key that does not exist is no error, except for a lifecycle rule.
+// The caller holds the key's lock. A key that does not exist is no error.
 func (z *erasureServerPools) deleteKey(ctx context.Context, bucket, object string, opts ObjectOptions) error {
 	until := opts.MTime
-	if opts.Expiration.Expire {
-		latest, err := z.stillExpired(ctx, bucket, object, opts)
-		if err != nil {
-			return err
-		}
-		until = latest.ModTime
+	if err := z.checkKeyRemoval(ctx, bucket, object, until); err != nil {
+		return err
 	}
 	for _, pool := range z.serverPools {
-		err := pool.getHashedSet(object).deleteChosenVersions(ctx, bucket, object, false, func(version xlMetaV2VersionHeader, _ bool) bool {
+		err := pool.getHashedSet(object).deleteChosenVersions(ctx, bucket, object, func(version xlMetaV2VersionHeader) bool {
 			// The scanner needs free versions to clean up the remote tier.
 			return !version.FreeVersion() && (until.IsZero() || version.ModTime <= until.UnixNano())
 		})
@@ -33,57 +29,6 @@ func (z *erasureServerPools) deleteKey(ctx context.Context, bucket, object strin
 	return nil
 }
 
-// stillExpired returns the current version if the bucket's rules expire all versions of the key.
-func (z *erasureServerPools) stillExpired(ctx context.Context, bucket, object string, opts ObjectOptions) (ObjectInfo, error) {
-	rules, err := globalLifecycleSys.Get(bucket)
-	if err != nil {
-		return ObjectInfo{}, err
-	}
-	retention, err := globalBucketObjectLockSys.Get(bucket)
-	if err != nil {
-		return ObjectInfo{}, err
-	}
-	replication, err := getReplicationConfig(ctx, bucket)
-	if err != nil {
-		return ObjectInfo{}, err
-	}
-	latest, err := z.GetObjectInfo(ctx, bucket, object, ObjectOptions{
-		NoLock:           true,
-		Versioned:        opts.Versioned,
-		VersionSuspended: opts.VersionSuspended,
-	})
-	if err != nil && !latest.DeleteMarker {
-		return latest, err
-	}
-	if !evalActionFromLifecycle(ctx, *rules, retention, replication, latest).Action.DeleteAll() {
-		return latest, ObjectNotFound{Bucket: bucket, Object: decodeDirObject(object)}
-	}
-	return latest, nil
-}
-
-// deleteMovedVersions removes the versions that are now in another pool.
-func (er *erasureObjects) deleteMovedVersions(ctx context.Context, bucket, object string, versions []FileInfo) error {
-	lock := er.NewNSLock(bucket, object)
-	lkctx, err := lock.GetLock(ctx, globalDeleteOperationTimeout)
-	if err != nil {
-		return err
-	}
-	defer lock.Unlock(lkctx)
-
-	var newest int64
-	moved := make(map[string]int64, len(versions))
-	for _, version := range versions {
-		moved[version.VersionID] = version.ModTime.UnixNano()
-		newest = max(newest, version.ModTime.UnixNano())
-	}
-	return er.deleteChosenVersions(lkctx.Context(), bucket, object, true, func(version xlMetaV2VersionHeader, stale bool) bool {
-		if modTime, found := moved[headerVersionID(version)]; found {
-			return version.ModTime <= modTime
-		}
-		return stale && version.ModTime <= newest
-	})
-}
-
 func headerVersionID(version xlMetaV2VersionHeader) string {
 	if version.VersionID == uuid.Nil {
 		return ""
@@ -91,14 +36,12 @@ func headerVersionID(version xlMetaV2VersionHeader) string {
 	return uuid.UUID(version.VersionID).String()
 }
 
-// deleteChosenVersions deletes on each drive the versions that it has and that are chosen. A version is stale
-// if more than half of the drives lack it. With keepRemote, content in a remote tier stays.
-func (er *erasureObjects) deleteChosenVersions(ctx context.Context, bucket, object string, keepRemote bool, chosen func(version xlMetaV2VersionHeader, stale bool) bool) error {
+// deleteChosenVersions deletes on each drive the versions that it has and that are chosen.
+func (er *erasureObjects) deleteChosenVersions(ctx context.Context, bucket, object string, chosen func(version xlMetaV2VersionHeader) bool) error {
 	disks := er.getDisks()
 	quorum := len(disks)/2 + 1
 	raws, errs := readAllRawFileInfo(ctx, disks, bucket, object, false)
 	metas := make([]xlMetaV2, len(disks))
-	copies := make(map[[16]byte]int)
 	freeIDs := make(map[[16]byte]string) // The same on all drives.
 	for i, err := range errs {
 		switch {
@@ -108,14 +51,12 @@ func (er *erasureObjects) deleteChosenVersions(ctx context.Context, bucket, obje
 			errs[i] = nil
 		}
 		for _, version := range metas[i].versions {
-			copies[version.header.VersionID]++
 			freeIDs[version.header.VersionID] = mustGetUUID()
 		}
 	}
 	if err := reduceWriteQuorumErrs(ctx, errs, objectOpIgnoredErrs, quorum); err != nil {
 		return toObjectErr(err, bucket, object)
 	}
-	answered := countErrs(errs, nil)
 
 	change := globalRepairs.begin(objectKey(bucket, object))
 	defer change.end()
@@ -133,14 +74,11 @@ func (er *erasureObjects) deleteChosenVersions(ctx context.Context, bucket, obje
 			doomed := FileInfoVersions{Name: object}
 			for _, version := range metas[i].versions {
 				id := version.header.VersionID
-				if !chosen(version.header, answered-copies[id] >= quorum) {
+				if !chosen(version.header) {
 					continue
 				}
 				fi := FileInfo{Name: object, VersionID: headerVersionID(version.header)}
 				fi.SetTierFreeVersionID(freeIDs[id])
-				if keepRemote {
-					fi.SetSkipTierFreeVersion()
-				}
 				doomed.Versions = append(doomed.Versions, fi)
 			}
 			if len(doomed.Versions) == 0 {

@@ -4,6 +4,7 @@
 package cmd
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -22,7 +23,8 @@ func briefLockTimeout() *dynamicTimeout {
 
 // listByQuorum is listPathRaw for callers that act on the result. It calls opts.agreed for every entry
 // that exists, and fails with errErasureReadQuorum where that depends on a silent drive.
-// With latestOnly, a key's older versions need not be certain.
+// With latestOnly, a key's older versions need not be certain. With opts.listUndecided, a key that
+// may exist is listed: see possibleVersions.
 func (er *erasureObjects) listByQuorum(ctx context.Context, askDisks string, latestOnly bool, opts listPathRawOptions) error {
 	if getListQuorum(askDisks, er.setDriveCount) != er.setDriveCount {
 		return listPathRaw(ctx, opts)
@@ -36,6 +38,7 @@ func (er *erasureObjects) listByQuorum(ctx context.Context, askDisks string, lat
 	defer stop()
 	var failure error
 	var restartAt string
+	probes := damageProbes
 	raw := opts
 	raw.agreed = func(entry metaCacheEntry) {
 		if entry.name >= opts.forwardTo {
@@ -59,13 +62,17 @@ func (er *erasureObjects) listByQuorum(ctx context.Context, askDisks string, lat
 				return
 			}
 			if !certain {
-				entry, failure = er.rereadKey(listCtx, disks, opts.bucket, name, latestOnly)
+				entry, failure = er.rereadKey(listCtx, opts, name, latestOnly)
+			} else if entry != nil && answered == len(disks) && probes > 0 && slices.ContainsFunc(copies, unusable) {
+				if !er.queueIfDamaged(listCtx, opts.bucket, name) {
+					probes--
+				}
 			}
 		}
 		if entry == nil && failure == nil && !opts.recursive && slices.ContainsFunc(copies, metaCacheEntry.isDir) {
 			exists := found == answered
 			if !exists && 2*(answered-found) <= len(disks) {
-				exists, failure = er.prefixHoldsKey(listCtx, disks, opts.bucket, name)
+				exists, failure = er.prefixHoldsKey(listCtx, opts, name)
 			}
 			if exists {
 				entry = &metaCacheEntry{name: name}
@@ -123,8 +130,8 @@ func commonCopy(copies metaCacheEntries, answered int) (entry *metaCacheEntry, c
 }
 
 // rereadKey resolves a key on which the drives disagreed. Mostly a write was in flight.
-func (er *erasureObjects) rereadKey(ctx context.Context, disks []StorageAPI, bucket, name string, latestOnly bool) (*metaCacheEntry, error) {
-	object := encodeDirObject(name)
+func (er *erasureObjects) rereadKey(ctx context.Context, opts listPathRawOptions, name string, latestOnly bool) (*metaCacheEntry, error) {
+	disks, bucket, object := opts.disks, opts.bucket, encodeDirObject(name)
 	if entry, certain := commonCopy(readCopies(ctx, disks, bucket, name)); certain {
 		return entry, nil
 	}
@@ -137,13 +144,18 @@ func (er *erasureObjects) rereadKey(ctx context.Context, disks []StorageAPI, buc
 	if entry, certain := commonCopy(copies, answered); certain {
 		return entry, nil
 	}
-	if entry, certain := commonVersions(copies, answered, latestOnly); certain {
+	// An account's file that no read quorum has is listed, so that reading it restores or reports it.
+	listLost := opts.listUndecided && bucket == minioMetaBucket
+	if entry, certain := commonVersions(copies, answered, latestOnly); certain && (entry != nil || !listLost) {
 		return entry, nil
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
 	globalMRFState.addPartialOp(PartialOperation{Bucket: bucket, Object: object, Queued: time.Now()})
+	if opts.listUndecided && 2*answered >= len(disks) {
+		return possibleVersions(copies, answered, latestOnly)
+	}
 	return nil, fmt.Errorf("%w: the drives disagree on %s/%s", errErasureReadQuorum, bucket, name)
 }
 
@@ -166,10 +178,33 @@ func readCopies(ctx context.Context, disks []StorageAPI, bucket, name string) (c
 	return copies, answered
 }
 
-// commonVersions applies the rule of commonCopy to each version, for drives that missed different changes.
-func commonVersions(copies metaCacheEntries, answered int, latestOnly bool) (entry *metaCacheEntry, certain bool) {
-	var name string
-	readable := answered
+// damageProbes limits the keys that one listing reads again in vain. A new drive lacks all keys.
+const damageProbes = 16
+
+func unusable(entry metaCacheEntry) bool {
+	_, err := entry.xlmeta()
+	return err != nil
+}
+
+// queueIfDamaged tells a damaged copy, which a walk skips, from a write in flight, and queues its repair.
+func (er *erasureObjects) queueIfDamaged(ctx context.Context, bucket, name string) bool {
+	damaged := er.readDriveCopies(ctx, bucket, encodeDirObject(name), "").damaged > 0
+	if damaged {
+		globalMRFState.addPartialOp(PartialOperation{Bucket: bucket, Object: encodeDirObject(name), Queued: time.Now()})
+	}
+	return damaged
+}
+
+// versionTally sorts the versions of a key. Versions that half of the drives lack are left out.
+type versionTally struct {
+	name     string
+	readable int                        // Drives that have a sound copy, or none.
+	agreed   []xlMetaV2ShallowVersion   // Half of the drives have these.
+	disputed [][]xlMetaV2ShallowVersion // The copies of each other version, newest first.
+}
+
+func tallyVersions(copies metaCacheEntries, answered int) versionTally {
+	tally := versionTally{readable: answered}
 	byID := make(map[[16]byte][]xlMetaV2ShallowVersion)
 	for i := range copies {
 		if !copies[i].isObject() {
@@ -177,22 +212,16 @@ func commonVersions(copies metaCacheEntries, answered int, latestOnly bool) (ent
 		}
 		xl, err := copies[i].xlmeta()
 		if err != nil {
-			readable--
+			tally.readable--
 			continue
 		}
-		name = copies[i].name
+		tally.name = copies[i].name
 		for _, version := range xl.versions {
 			byID[version.header.VersionID] = append(byID[version.header.VersionID], version)
 		}
 	}
-	silent := answered < len(copies)
-	if silent && 2*readable < len(copies) {
-		return nil, false
-	}
-
-	var merged xlMetaV2
-	var doubtful []xlMetaV2ShallowVersion
 	for _, versions := range byID {
+		(&xlMetaV2{versions: versions}).sortByModTime()
 		var best xlMetaV2ShallowVersion
 		var most int
 		for _, version := range versions {
@@ -202,15 +231,60 @@ func commonVersions(copies metaCacheEntries, answered int, latestOnly bool) (ent
 					count++
 				}
 			}
-			if count > most || count == most && version.header.sortsBefore(best.header) {
+			if count > most {
 				best, most = version, count
 			}
 		}
 		switch {
 		case 2*most >= len(copies):
-			merged.versions = append(merged.versions, best)
-		case silent && 2*(readable-len(versions)) < len(copies) && !best.header.FreeVersion():
-			doubtful = append(doubtful, best)
+			tally.agreed = append(tally.agreed, best)
+		case 2*(tally.readable-len(versions)) < len(copies) && !best.header.FreeVersion():
+			tally.disputed = append(tally.disputed, versions)
+		}
+	}
+	return tally
+}
+
+// undecidedMark ends the metadata of an entry from possibleVersions, also in a listing's cache. It
+// takes the place of inline data, which listings do not use.
+const undecidedMark = "undecided listing entry"
+
+// isUndecided says whether the entry may show versions that do not exist. Nothing may act on it.
+func (e metaCacheEntry) isUndecided() bool {
+	return bytes.HasSuffix(e.metadata, []byte(undecidedMark))
+}
+
+// possibleVersions has every version that may exist, so that a client that mirrors the bucket
+// removes nothing wrongly. With latestOnly, a delete marker hides the key only if it is certain.
+func possibleVersions(copies metaCacheEntries, answered int, latestOnly bool) (*metaCacheEntry, error) {
+	tally := tallyVersions(copies, answered)
+	merged := xlMetaV2{versions: tally.agreed}
+	for _, versions := range tally.disputed {
+		content := slices.IndexFunc(versions, func(version xlMetaV2ShallowVersion) bool { return version.header.Type != DeleteType })
+		if content >= 0 || !latestOnly {
+			merged.versions = append(merged.versions, versions[max(content, 0)])
+		}
+	}
+	if len(merged.versions) == 0 {
+		return nil, nil
+	}
+	merged.sortByModTime()
+	merged.data.replace(undecidedMark, []byte(undecidedMark))
+	metadata, err := merged.AppendTo(nil)
+	return &metaCacheEntry{name: tally.name, metadata: metadata}, err
+}
+
+// commonVersions applies the rule of commonCopy to each version, for drives that missed different changes.
+func commonVersions(copies metaCacheEntries, answered int, latestOnly bool) (entry *metaCacheEntry, certain bool) {
+	tally := tallyVersions(copies, answered)
+	merged := xlMetaV2{versions: tally.agreed}
+	var doubtful []xlMetaV2ShallowVersion
+	if answered < len(copies) {
+		if 2*tally.readable < len(copies) {
+			return nil, false
+		}
+		for _, versions := range tally.disputed {
+			doubtful = append(doubtful, versions[0])
 		}
 	}
 	for _, version := range doubtful {
@@ -228,19 +302,20 @@ func commonVersions(copies metaCacheEntries, answered int, latestOnly bool) (ent
 	}
 	merged.sortByModTime()
 	metadata, err := merged.AppendTo(nil)
-	return &metaCacheEntry{name: name, metadata: metadata}, err == nil
+	return &metaCacheEntry{name: tally.name, metadata: metadata}, err == nil
 }
 
 // prefixHoldsKey looks into a directory that some drives lack: the others may hold only deleted keys.
-func (er *erasureObjects) prefixHoldsKey(ctx context.Context, disks []StorageAPI, bucket, prefix string) (found bool, err error) {
+func (er *erasureObjects) prefixHoldsKey(ctx context.Context, opts listPathRawOptions, prefix string) (found bool, err error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	err = er.listByQuorum(ctx, "strict", true, listPathRawOptions{
-		disks:        disks,
-		bucket:       bucket,
-		path:         prefix,
-		recursive:    true,
-		perDiskLimit: 1,
+		disks:         opts.disks,
+		bucket:        opts.bucket,
+		listUndecided: opts.listUndecided,
+		path:          prefix,
+		recursive:     true,
+		perDiskLimit:  1,
 		agreed: func(entry metaCacheEntry) {
 			if entry.isObject() {
 				found = true

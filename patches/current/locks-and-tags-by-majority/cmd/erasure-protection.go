@@ -7,12 +7,14 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/minio/minio/internal/crypto"
 	xhttp "github.com/minio/minio/internal/http"
 )
 
 // protection is what clients can change in a version without changing its time.
 type protection struct {
 	tags, hold, mode, until string
+	sealedKey, restore      string
 }
 
 func (fi FileInfo) protection() protection {
@@ -21,6 +23,9 @@ func (fi FileInfo) protection() protection {
 		hold:  fi.Metadata["x-amz-object-lock-legal-hold"],
 		mode:  fi.Metadata["x-amz-object-lock-mode"],
 		until: fi.Metadata["x-amz-object-lock-retain-until-date"],
+
+		sealedKey: cmp.Or(fi.Metadata[crypto.MetaSealedKeyKMS], fi.Metadata[crypto.MetaSealedKeyS3]),
+		restore:   fi.Metadata[xhttp.AmzRestore],
 	}
 }
 
@@ -43,6 +48,7 @@ func protectionUndecided(metas []FileInfo, errs []error) bool {
 	for i, err := range errs {
 		if err == nil {
 			vote := metas[i].protection()
+			vote.restore = "" // Either status gives the right data.
 			if votes[vote]++; 2*votes[vote] >= len(errs) {
 				return false
 			}

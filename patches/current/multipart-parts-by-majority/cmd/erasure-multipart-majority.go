@@ -19,13 +19,16 @@ func partsUndecided(parts []ObjectPartInfo, ofDrives [][]*ObjectPartInfo, quorum
 		if part.Error == "" {
 			continue
 		}
-		possible := 0
+		silent, most, holders := 0, 0, make(map[string]int)
 		for _, ofDrive := range ofDrives {
-			if len(ofDrive) != len(parts) || ofDrive[index] != nil && ofDrive[index].ETag != "" {
-				possible++
+			if len(ofDrive) != len(parts) {
+				silent++
+			} else if held := ofDrive[index]; held != nil && held.ETag != "" {
+				holders[held.ETag]++
+				most = max(most, holders[held.ETag])
 			}
 		}
-		if possible >= quorum {
+		if silent+most >= quorum {
 			return true
 		}
 	}

@@ -101,6 +101,9 @@ func (z *erasureServerPools) repairInSet(ctx context.Context, set *erasureObject
 			return err
 		}
 	}
+	if len(versions) > 0 && !away && 2*countErrs(answers, nil) < len(answers) && z.inHiddenBucket(ctx, key.bucket, key.object) {
+		return nil
+	}
 	var errs []error
 	for _, version := range versions {
 		errs = append(errs, set.repairVersion(ctx, key, version, interrupted))
@@ -109,7 +112,7 @@ func (z *erasureServerPools) repairInSet(ctx context.Context, set *erasureObject
 		}
 	}
 	if away {
-		return errRepairWaits
+		return set.blameAway(answers)
 	}
 	return errors.Join(errs...)
 }
@@ -152,7 +155,7 @@ func (er *erasureObjects) differences(ctx context.Context, bucket, object string
 	return slices.Compact(versions), answers
 }
 
-func (er *erasureObjects) repairVersion(ctx context.Context, key repairKey, version string, interrupted bool) error {
+func (er *erasureObjects) repairVersion(ctx context.Context, key repairKey, version string, interrupted bool) (failure error) {
 	lock := er.NewNSLock(key.bucket, key.object)
 	held, err := lock.GetLock(ctx, newDynamicTimeout(2*time.Second, 2*time.Second))
 	if err != nil {
@@ -166,6 +169,7 @@ func (er *erasureObjects) repairVersion(ctx context.Context, key repairKey, vers
 		opts.ScanMode = madmin.HealDeepScan
 	}
 	result, err := er.healObject(ctx, key.bucket, key.object, version, opts)
+	defer func() { failure = er.blameHeal(ctx, failure, key, version, result) }()
 	if errors.Is(err, errFileCorrupt) && opts.ScanMode != madmin.HealDeepScan {
 		opts.ScanMode = madmin.HealDeepScan
 		result, err = er.healObject(ctx, key.bucket, key.object, version, opts)
@@ -189,13 +193,14 @@ func (er *erasureObjects) repairVersion(ctx context.Context, key repairKey, vers
 	}
 	// An acknowledged overwrite would have been restored. So the interrupted change was the
 	// object's first write, or its delete.
-	if interrupted && version == nullVersionID {
+	// Lost settings stay until an operator decides: without them, the defaults would apply unnoticed.
+	if interrupted && version == nullVersionID && !(key.bucket == minioMetaBucket && isPermanentSettings(key.object)) {
 		metas, errs := readAllFileInfo(ctx, er.getDisks(), "", key.bucket, key.object, version, false, false)
 		marker := slices.ContainsFunc(metas, func(fi FileInfo) bool { return fi.Deleted })
 		if noCopyHasQuorum(metas, errs) && slices.ContainsFunc(errs, isAbsence) && !marker {
-			fi := FileInfo{Name: key.object}
-			fi.SetTierFreeVersionID(mustGetUUID())
-			er.deleteObjectVersion(ctx, key.bucket, key.object, fi, false)
+			if err := er.setAside(ctx, key.bucket, key.object, version, "a change was interrupted, and no copy is readable"); err != nil {
+				return err
+			}
 			return errRepairBusy // The next try checks the result.
 		}
 	}
@@ -228,7 +233,7 @@ func (z *erasureServerPools) compare(ctx context.Context, bucket, prefix string)
 		}
 		return errors.Join(errs...)
 	case prefix == "":
-		if err := z.repairBucket(ctx, bucket); err != nil {
+		if err := z.repairBucket(ctx, bucket); err != nil || z.inHiddenBucket(ctx, bucket, "") {
 			return err
 		}
 	default:

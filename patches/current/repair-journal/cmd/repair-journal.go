@@ -25,7 +25,7 @@ const (
 )
 
 // appendRepairRecord adds: length, CRC-32, scope, Unix time, then bucket, version and object with
-// NUL between them. A length of zero ends the journal.
+// NUL between them. A length and CRC of zero end the journal.
 func appendRepairRecord(records []byte, key repairKey, since time.Time) []byte {
 	body := binary.LittleEndian.AppendUint64([]byte{byte(key.scope)}, uint64(since.Unix()))
 	body = append(body, key.bucket+"\x00"+key.version+"\x00"+key.object...)
@@ -39,7 +39,7 @@ func readRepairRecords(records []byte, found func(repairKey, time.Time)) bool {
 	for len(records) >= 8 {
 		size, sum := binary.LittleEndian.Uint32(records), binary.LittleEndian.Uint32(records[4:])
 		if size == 0 {
-			return true
+			return sum == 0
 		}
 		if records = records[8:]; size < 9 || uint64(size) > uint64(len(records)) || crc32.ChecksumIEEE(records[:size]) != sum {
 			return false
@@ -156,8 +156,12 @@ func (j *repairJournal) write() {
 		j.mu.Unlock()
 
 		var err error
+		pause := time.Second
 		if rewrite || j.extend(records) != nil {
-			err = j.replace(j.all())
+			// Changes wait while the records are collected, so a long journal is retried less often.
+			all := j.all()
+			pause += time.Duration(min(len(all)>>19, 30)) * time.Second
+			err = j.replace(all)
 		}
 
 		j.mu.Lock()
@@ -172,8 +176,8 @@ func (j *repairJournal) write() {
 		j.mu.Unlock()
 
 		if err != nil {
-			healingLogOnceIf(GlobalContext, fmt.Errorf("no local drive takes the repair journal: %w", err), "repair-journal")
-			time.Sleep(time.Second)
+			storageLogOnceIf(GlobalContext, fmt.Errorf("no local drive takes the repair journal: %w", err), "repair-journal")
+			time.Sleep(pause)
 		}
 	}
 }
@@ -261,7 +265,7 @@ func (m *repairMarker) set(sequence uint64) {
 		ctx, cancel := context.WithTimeout(GlobalContext, time.Minute)
 		defer cancel()
 		err := saveConfig(ctx, api, m.name, []byte(globalLocalNodeName))
-		healingLogOnceIf(ctx, err, "repair-marker")
+		storageLogOnceIf(ctx, err, "repair-marker")
 		m.stored = err == nil
 	}
 }

@@ -52,6 +52,7 @@ const (
 	repairNotNeeded repairState = iota // Changes are under way, and no drive has missed one.
 	repairPending
 	repairFailed // All drives answer, and too few of them have the object.
+	repairStuck  // All drives are online, and the repair keeps failing. It is reported as failed.
 )
 
 type repairEntry struct {
@@ -61,35 +62,51 @@ type repairEntry struct {
 	changes  int    // Under way.
 	misses   uint64 // A repair settles only the misses that came before its start.
 	changed  bool   // This node has changed the object, and may have been interrupted.
+	found    bool   // A read or comparison queued it, and no change has been announced since.
 
 	running bool
 	tries   int
 	next    time.Time
-	drives  string // The state of the drives at the last try. Another state makes it due.
+	drives  string    // The state of the drives at the last try. Another state makes it due.
+	first   time.Time // Of the first try in that state.
+	failure *repairFailure
 }
 
 // repairQueue holds the changes that this node coordinates, until all drives have them.
 type repairQueue struct {
-	limit   int
-	journal *repairJournal
+	limit     int
+	journal   *repairJournal
+	transfers repairTransfers
 
 	mu      sync.Mutex
 	entries map[repairKey]*repairEntry
-	counts  [repairFailed + 1]int
+	counts  [repairStuck + 1]int
 	oldest  time.Time
 	unsure  bool // The journal may be incomplete; see repairMarker.
+
+	// Between two sweeps of all entries, the scheduler looks only at those that may become due.
+	soon        map[repairKey]*repairEntry
+	nextSweep   time.Time
+	sweptDrives string
 }
 
 func openRepairQueue(drives []string) *repairQueue {
-	q := &repairQueue{entries: make(map[repairKey]*repairEntry), unsure: true, oldest: time.Now()}
+	q := &repairQueue{entries: make(map[repairKey]*repairEntry), soon: make(map[repairKey]*repairEntry), unsure: true, oldest: time.Now()}
 	if q.limit, _ = strconv.Atoi(env.Get("_MINIO_REPAIR_LIMIT", "")); q.limit <= 0 {
 		q.limit = 250_000
 	}
 	q.journal = newRepairJournal(drives, q.records)
 	found := q.journal.load(func(key repairKey, since time.Time) {
+		changed := key.scope == repairVersions && key.version != repairFoundMark
+		if key.scope == repairVersions {
+			key.version = ""
+		}
 		if q.entries[key] == nil {
-			q.entries[key] = &repairEntry{since: since, changed: true}
+			q.entries[key] = &repairEntry{since: since, found: true}
 			q.setState(q.entries[key], repairPending)
+		}
+		if changed {
+			q.entries[key].changed, q.entries[key].found = true, false
 		}
 	})
 	if !found {
@@ -105,7 +122,7 @@ func (q *repairQueue) records() (records []byte) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for key, entry := range q.entries {
-		records = appendRepairRecord(records, key, entry.since)
+		records = appendRepairRecord(records, entry.journalKey(key), entry.since)
 	}
 	return records
 }
@@ -118,14 +135,29 @@ func (q *repairQueue) compact() {
 }
 
 // entry finds or adds the key's entry. The caller holds mu, as for setState, miss and release.
-func (q *repairQueue) entry(key repairKey) *repairEntry {
+func (q *repairQueue) entry(key repairKey, found bool) *repairEntry {
 	entry := q.entries[key]
-	if entry == nil {
+	switch {
+	case entry == nil:
 		entry = &repairEntry{since: time.Now()}
 		q.entries[key] = entry
-		entry.sequence = q.journal.append(key, entry.since)
+	case found || !entry.found:
+		return entry
 	}
+	entry.found = found
+	entry.sequence = q.journal.append(entry.journalKey(key), entry.since)
 	return entry
+}
+
+// repairFoundMark keeps a restart from taking a lost object for an interrupted change. It is in the
+// version of a repairVersions record, which no build uses otherwise.
+const repairFoundMark = "found"
+
+func (e *repairEntry) journalKey(key repairKey) repairKey {
+	if e.found && !e.changed && key.scope == repairVersions {
+		key.version = repairFoundMark
+	}
+	return key
 }
 
 func (q *repairQueue) setState(entry *repairEntry, state repairState) {
@@ -134,25 +166,27 @@ func (q *repairQueue) setState(entry *repairEntry, state repairState) {
 	}
 	q.counts[entry.state]--
 	q.counts[state]++
-	entry.state = state
+	entry.state, entry.failure = state, nil
 }
 
 func (q *repairQueue) miss(key repairKey) *repairEntry {
 	if known := q.entries[key]; q.counts[repairPending] >= q.limit && key.scope != repairBucket && key.scope != repairUpload && (known == nil || known.state == repairNotNeeded) {
 		key = repairKey{bucket: key.bucket, scope: repairPrefix}
 	}
-	entry := q.entry(key)
+	entry := q.entry(key, true)
 	if entry.state == repairNotNeeded {
-		entry.since, entry.tries, entry.next = time.Now(), 0, time.Time{}
+		entry.since, entry.drives = time.Now(), ""
 		q.setState(entry, repairPending)
 	}
 	entry.misses++
+	q.soon[key] = entry
 	return entry
 }
 
 func (q *repairQueue) release(key repairKey, entry *repairEntry) {
 	if entry.changes == 0 && entry.state == repairNotNeeded {
 		delete(q.entries, key)
+		delete(q.soon, key)
 	}
 }
 
@@ -181,7 +215,7 @@ func (q *repairQueue) announce(key repairKey) *repairChange {
 	}
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	entry := q.entry(key)
+	entry := q.entry(key, false)
 	entry.changes++
 	return &repairChange{queue: q, key: key, entry: entry}
 }
@@ -219,11 +253,12 @@ func (c *repairChange) end() {
 		entry := q.miss(c.key)
 		entry.changed = true
 		if entry.state == repairFailed {
-			entry.since, entry.tries, entry.next = time.Now(), 0, time.Time{}
+			entry.since, entry.drives = time.Now(), ""
 			q.setState(entry, repairPending)
 		}
 	} else if c.entry.state == repairFailed {
 		c.entry.next = time.Time{} // It may have been replaced or deleted.
+		q.soon[c.key] = c.entry
 	}
 	c.entry.changes--
 	q.release(c.key, c.entry)

@@ -19,6 +19,15 @@ const (
 	repairTries = 3
 	// The pause for what waits for a drive, or is lost. A change of the drives ends it.
 	repairLongPause = 10 * time.Minute
+	// After so many tries with all drives, which take a minute, a repair no longer blocks maintenance.
+	repairStuckTries = 7
+	// The same for an object that stays locked, such as by overlapping downloads.
+	repairStuckLocked = 30 * time.Minute
+	// More stuck repairs than this are the fault of a whole drive, and stay pending.
+	repairStuckLimit = 100
+	// A queue with more entries than this is swept only after that interval, or a change of the drives.
+	repairSweepSize     = 1000
+	repairSweepInterval = time.Minute
 )
 
 // The letters of driveStates.
@@ -67,6 +76,9 @@ func (q *repairQueue) run(ctx context.Context, z *erasureServerPools) {
 			continue
 		}
 		drives := z.driveStates(ctx)
+		if strings.Contains(drives, driveAway) {
+			q.transfers.driveIsAway(time.Now())
+		}
 		for _, key := range q.due(drives) {
 			workers := objects
 			if key.scope == repairPrefix {
@@ -101,19 +113,39 @@ func (q *repairQueue) readMarker(ctx context.Context, z *erasureServerPools) {
 	}
 }
 
+// sweep finds the oldest pending repair, and the entries that are due before the next sweep. The
+// caller holds mu.
+func (q *repairQueue) sweep(drives string, now time.Time) {
+	q.oldest, q.sweptDrives, q.nextSweep = now, drives, now.Add(repairSweepInterval)
+	q.soon = make(map[repairKey]*repairEntry)
+	for key, entry := range q.entries {
+		if entry.state == repairPending && entry.since.Before(q.oldest) {
+			q.oldest = entry.since
+		}
+		if entry.dueAt(drives, q.nextSweep) {
+			q.soon[key] = entry
+		}
+	}
+}
+
+func (e *repairEntry) dueAt(drives string, when time.Time) bool {
+	return e.state != repairNotNeeded && !e.running && (e.drives != drives || !when.Before(e.next))
+}
+
 // due lists what is worth a try now: buckets first, then settings, then objects.
 func (q *repairQueue) due(drives string) []repairKey {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	var buckets, settings, objects []repairKey
 	now := time.Now()
-	q.oldest = now
-	for key, entry := range q.entries {
-		if entry.state == repairPending && entry.since.Before(q.oldest) {
-			q.oldest = entry.since
-		}
+	if len(q.entries) <= repairSweepSize || drives != q.sweptDrives || now.After(q.nextSweep) {
+		q.sweep(drives, now)
+	}
+	for key, entry := range q.soon {
 		switch {
-		case entry.state == repairNotNeeded || entry.running || entry.drives == drives && now.Before(entry.next):
+		case !entry.dueAt(drives, q.nextSweep):
+			delete(q.soon, key)
+		case !entry.dueAt(drives, now):
 		case key.scope == repairBucket:
 			buckets = append(buckets, key)
 		case key.bucket == minioMetaBucket:
@@ -125,6 +157,24 @@ func (q *repairQueue) due(drives string) []repairKey {
 	return slices.Concat(buckets, settings, objects)
 }
 
+// fail reports a repair as failed. It is still retried. The caller holds mu, as for markStuck.
+func (q *repairQueue) fail(key repairKey, entry *repairEntry, state repairState, err error) {
+	if entry.state != state {
+		healingLogIf(GlobalContext, fmt.Errorf("%s/%s cannot be repaired: %w", key.bucket, decodeDirObject(key.object), err))
+	}
+	q.setState(entry, state)
+	entry.failure = newRepairFailure(key, err)
+}
+
+// markStuck lets maintenance go on without a repair. A comparison stays pending, since it stands
+// for any number of objects.
+func (q *repairQueue) markStuck(key repairKey, entry *repairEntry, drives string, err error) {
+	room := entry.state == repairStuck || q.counts[repairStuck] < repairStuckLimit
+	if room && key.scope != repairPrefix && strings.Trim(drives, driveReady) == "" {
+		q.fail(key, entry, repairStuck, err)
+	}
+}
+
 // start marks a repair as running, and returns the function that takes its result.
 func (q *repairQueue) start(key repairKey, drives string) (settle func(error), changed bool) {
 	q.mu.Lock()
@@ -132,13 +182,13 @@ func (q *repairQueue) start(key repairKey, drives string) (settle func(error), c
 	entry := q.entries[key]
 	misses := entry.misses
 	if entry.drives != drives {
-		entry.tries = 0
+		entry.tries, entry.first = 0, time.Now()
 	}
 	entry.running, entry.drives = true, drives
 	return func(err error) {
 		q.mu.Lock()
 		defer q.mu.Unlock()
-		entry.running = false
+		entry.running, q.soon[key] = false, entry
 		pause := time.Second << min(entry.tries, 5)
 		switch {
 		case err == nil && entry.misses == misses:
@@ -146,20 +196,24 @@ func (q *repairQueue) start(key repairKey, drives string) (settle func(error), c
 			q.setState(entry, repairNotNeeded)
 			q.release(key, entry)
 		case err == nil:
-			pause = 0
+			entry.tries, entry.first, pause = 0, time.Now(), 0
+			q.setState(entry, repairPending)
 		case errors.Is(err, errRepairBusy):
 			pause = time.Second
+			if entry.state == repairPending && time.Since(entry.first) > repairStuckLocked {
+				q.markStuck(key, entry, drives, err)
+			}
 		case errors.Is(err, errRepairWaits) && strings.Trim(drives, driveReady) != "":
 			pause = repairLongPause
 		case errors.Is(err, errRepairLost) && (entry.tries >= repairTries-1 || entry.state == repairFailed):
-			if entry.state != repairFailed {
-				healingLogIf(GlobalContext, fmt.Errorf("%s/%s cannot be repaired: %w", key.bucket, decodeDirObject(key.object), err))
-			}
-			q.setState(entry, repairFailed)
+			q.fail(key, entry, repairFailed, err)
 			pause = repairLongPause
 		default:
-			if entry.tries++; entry.tries > repairTries {
-				healingLogOnceIf(GlobalContext, fmt.Errorf("the repair of %s/%s will be retried: %w", key.bucket, decodeDirObject(key.object), err), "repair-"+key.bucket)
+			if entry.tries++; entry.tries >= repairStuckTries {
+				q.markStuck(key, entry, drives, err)
+			}
+			if entry.tries > repairTries && entry.state == repairPending {
+				storageLogOnceIf(GlobalContext, fmt.Errorf("the repair of %s/%s will be retried: %w", key.bucket, decodeDirObject(key.object), err), "repair-"+key.bucket)
 			}
 		}
 		entry.next = time.Now().Add(pause)

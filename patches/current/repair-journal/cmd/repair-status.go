@@ -29,13 +29,24 @@ func (q *repairQueue) status() repairStatus {
 	if q == nil {
 		return repairStatus{}
 	}
+	// Transfers first: each queues its repair before it ends.
+	transfers := q.transfers.pending(time.Now())
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	status := repairStatus{q.counts[repairPending], q.counts[repairFailed], q.oldest, q.unsure}
+	status := repairStatus{q.counts[repairPending], q.counts[repairFailed] + q.counts[repairStuck], q.oldest, q.unsure}
 	if q.unsure {
 		status.pending++
 	}
+	status.add(transfers)
 	return status
+}
+
+func (s *repairStatus) add(other repairStatus) {
+	if other.pending > 0 && (s.pending == 0 || other.since.Before(s.since)) {
+		s.since = other.since
+	}
+	s.pending += other.pending
+	s.failed += other.failed
 }
 
 func (s repairStatus) setHeaders(header http.Header) {
@@ -76,12 +87,7 @@ func clusterRepairStatus(ctx context.Context) repairStatus {
 		go func() { answers <- peerRepairStatus(ctx, peer.host.String()) }()
 	}
 	for range peers {
-		status := <-answers
-		if status.pending > 0 && (total.pending == 0 || status.since.Before(total.since)) {
-			total.since = status.since
-		}
-		total.pending += status.pending
-		total.failed += status.failed
+		total.add(<-answers)
 	}
 	return total
 }

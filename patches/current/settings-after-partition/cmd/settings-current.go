@@ -170,7 +170,7 @@ func sameSettings(stored, known BucketMetadata) bool {
 }
 
 // newestOnDrives says whether the drives that answer have these settings or older ones. A later
-// change would be on one of them, if they are at least half.
+// change would be on one of them, if they are at least half. A damaged copy counts as no later.
 func newestOnDrives(ctx context.Context, api ObjectLayer, known BucketMetadata) bool {
 	z, ok := api.(*erasureServerPools)
 	if !ok {
@@ -179,13 +179,12 @@ func newestOnDrives(ctx context.Context, api ObjectLayer, known BucketMetadata) 
 	name := pathJoin(bucketMetaPrefix, known.Name, bucketMetadataFile)
 	var newest FileInfo
 	for _, pool := range z.serverPools {
-		copies, errs := readAllFileInfo(ctx, pool.getHashedSet(name).getDisks(), "", minioMetaBucket, name, "", false, false)
-		has, lacks := countErrs(errs, nil), countErrs(errs, errFileNotFound)
+		copies := pool.getHashedSet(name).readDriveCopies(ctx, minioMetaBucket, name, "")
 		// A drive without the file may have seen the bucket's deletion.
-		if has > 0 && lacks > 0 || 2*(has+lacks) < len(errs) {
+		if len(copies.sound) > 0 && copies.absent > 0 || 2*copies.silent > copies.drives() {
 			return false
 		}
-		for _, fi := range copies {
+		for _, fi := range copies.sound {
 			if fi.ModTime.After(newest.ModTime) {
 				newest = fi
 			}

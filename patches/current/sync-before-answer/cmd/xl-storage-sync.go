@@ -24,6 +24,7 @@ func syncDirectory(name string) error {
 
 // syncParent syncs the nearest directory above name that still exists.
 func (s *xlStorage) syncParent(name string) error {
+	reserveOf(s.drivePath).topUp() // Every change passes here, also on a replaced drive.
 	for {
 		name = path.Dir(path.Clean(name))
 		err := syncDirectory(name)
