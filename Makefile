@@ -18,7 +18,7 @@ demo-down:  ## Remove everything that `make demo` created
 
 test: lab  ## Run the tests that every change must pass, as CI does: all except those marked `nightly`
 	@$(RUN) PYTEST_ADDOPTS='-m "not nightly" --no-cov' python tests/run.py unit+meta binaries \
-		integration clients checker+sanity-short molecule-default+lint
+		integration clients checker+sanity-short molecule-default+lint+server-short
 
 test-nightly: tools  ## Run all tests, including the long scenarios (several hours)
 	@$(RUN) python tests/run.py lint+docs+sanity+unit+meta binaries server integration clients sso checker molecule-default molecule-ordinary upstream arm64 \
@@ -33,7 +33,7 @@ lint sanity unit meta: venv  ## Run a single suite
 integration clients sso upstream arm64: tools
 	@$(RUN) python tests/run.py binaries $@
 
-checker: lab  ## Check linearizability under random faults (2 minutes, plus an hour of nightly tests)
+checker: lab  ## Check linearizability and availability under random faults (2 minutes, plus hours of nightly tests)
 	@$(RUN) python tests/run.py binaries $@
 
 server-tree: venv  ## Create build/server: MinIO's source as a git work tree, with a commit for each patch

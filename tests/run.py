@@ -93,7 +93,7 @@ SUITES: dict[str, list[list[str]]] = {
 }
 # The suites that run at the lowest CPU priority, so that they do not slow down a parallel suite.
 # This is safe because they have no timeouts.
-BACKGROUND = ("lint", "sanity-short")
+BACKGROUND = ("lint", "sanity-short", "server-short")
 
 
 def failures(report: Path) -> list[str]:

@@ -68,7 +68,7 @@ catalogue:
       - SN-2026-023
       - SN-2026-024
       - SN-2026-025
-    fixed_faults: []
+    fixed_faults: [DATA-33, DATA-55, DATA-57]
 
   - component: server
     distribution: minio
@@ -126,7 +126,7 @@ catalogue:
       - SN-2026-025
       - CVE-2026-34986
       - CVE-2026-39883
-    fixed_faults: []
+    fixed_faults: [DATA-33, DATA-55, DATA-57]
 
   - component: server
     distribution: silo
@@ -158,7 +158,7 @@ catalogue:
       - SN-2026-023
       - SN-2026-024
       - SN-2026-025
-    fixed_faults: [DATA-12, DATA-15]
+    fixed_faults: [DATA-12, DATA-15, DATA-33, DATA-55, DATA-57]
 
   - component: server
     distribution: silo
@@ -179,7 +179,7 @@ catalogue:
         sha256: ae4b1aec3481751fb50980b8074773bcc64e2ce388eb150fa10336ad808a62f3
         member: silo
     advisories: []
-    fixed_faults: [DATA-7, DATA-12, DATA-15]
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57]
 
   - component: client
     distribution: minio
@@ -464,6 +464,8 @@ advisories:
 # IDs (DATA-n). A bug counts as fixed only if the release lists it in `fixed_faults`, or a patch
 # lists it in its `closes` header. Partial fixes do not count. The entries for the MinIO fork Silo
 # follow its release notes and were not tested.
+# A bug that one of our released patches introduced is in that patch's `causes` header, and in
+# `fixed_faults` of every release.
 # `covered_by`: mitigations that make a bug rarer or shorter, but do not remove it.
 integrity_faults:
   - id: DATA-1
@@ -624,5 +626,150 @@ integrity_faults:
   - id: DATA-32
     severity: medium
     title: "A node that has missed a change of a user or group undoes it"
+    fixed_in: []
+    covered_by: []
+  - id: DATA-33
+    severity: critical
+    title: A bucket that most drives lack is erased
+    fixed_in: []
+    covered_by: []
+  - id: DATA-34
+    severity: high
+    title: A heal destroys newer data after hosts ran from old snapshots
+    fixed_in: []
+    covered_by: []
+  - id: DATA-35
+    severity: medium
+    title: A heal spreads deleted objects and accounts from old snapshots
+    fixed_in: []
+    covered_by: []
+  - id: DATA-36
+    severity: medium
+    title: A listing takes a drive whose walk failed for an empty drive
+    fixed_in: []
+    covered_by: []
+  - id: DATA-37
+    severity: critical
+    title: Expiry destroys a tiered version below its delete marker
+    fixed_in: []
+    covered_by: []
+  - id: DATA-38
+    severity: critical
+    title: Decommission destroys current versions whose expiry is due
+    fixed_in: []
+    covered_by: [the lifecycle check of decommission.yml]
+  - id: DATA-39
+    severity: high
+    title: The end of a restore period hides the object
+    fixed_in: []
+    covered_by: []
+  - id: DATA-40
+    severity: high
+    title: Expiry removes versions and delete markers that are not due
+    fixed_in: []
+    covered_by: []
+  - id: DATA-41
+    severity: critical
+    title: Batch expiry and replicated deletes ignore object lock
+    fixed_in: []
+    covered_by: []
+  - id: DATA-42
+    severity: high
+    title: Deleting a tiered version lets the current one below it expire
+    fixed_in: []
+    covered_by: []
+  - id: DATA-43
+    severity: high
+    title: Rebalance and decommission undo deletes and overwrites
+    fixed_in: []
+    covered_by: []
+  - id: DATA-44
+    severity: critical
+    title: The console deletes other objects than the chosen one
+    fixed_in: []
+    covered_by: []
+  - id: DATA-45
+    severity: high
+    title: A copy of a tiered version is lost with its source
+    fixed_in: []
+    covered_by: []
+  - id: DATA-46
+    severity: high
+    title: A copy of a restored object becomes unreadable
+    fixed_in: []
+    covered_by: []
+  - id: DATA-47
+    severity: high
+    title: A self-copy that changes compression or SSE-C key is unreadable
+    fixed_in: []
+    covered_by: []
+  - id: DATA-48
+    severity: high
+    title: RestoreObject corrupts encrypted objects and drops tags
+    fixed_in: []
+    covered_by: []
+  - id: DATA-49
+    severity: high
+    title: RestoreObject undoes overwrites and holds, and reorders versions
+    fixed_in: []
+    covered_by: []
+  - id: DATA-50
+    severity: medium
+    title: With several pools, RestoreObject blocks the object
+    fixed_in: []
+    covered_by: []
+  - id: DATA-51
+    severity: high
+    title: Key rotation brings deleted objects back and drops tags
+    fixed_in: []
+    covered_by: []
+  - id: DATA-52
+    severity: medium
+    title: Healing a tiered version deletes a shard of its copy
+    fixed_in: []
+    covered_by: []
+  - id: DATA-53
+    severity: medium
+    title: On a busy host, a heal skips versions
+    fixed_in: []
+    covered_by: []
+  - id: DATA-54
+    severity: low
+    title: A power loss during CompleteMultipartUpload leaves the upload at 503
+    fixed_in: []
+    covered_by: []
+  - id: DATA-55
+    severity: medium
+    title: One crash or damaged file stops listings while a node is down
+    fixed_in: []
+    covered_by: []
+  - id: DATA-56
+    severity: low
+    title: A key on which drives disagree cannot be deleted in an outage
+    fixed_in: []
+    covered_by: []
+  - id: DATA-57
+    severity: medium
+    title: Versions cannot be deleted on full drives
+    fixed_in: []
+    covered_by: []
+  - id: DATA-58
+    severity: high
+    title: One lost settings file drops versioning, or closes the cluster
+    fixed_in: []
+    covered_by: []
+  - id: DATA-59
+    severity: medium
+    title: A drive with hung writes stays online and stalls all writes
+    fixed_in: []
+    covered_by: []
+  - id: DATA-60
+    severity: medium
+    title: A bulk delete that an offline drive missed is never repaired
+    fixed_in: []
+    covered_by: []
+  - id: DATA-61
+    severity: high
+    title: Maintenance is allowed while a running upload lacks a drive
     fixed_in: []
     covered_by: []

@@ -31,6 +31,7 @@ const Version = "corrected"
 .
 """
 DEFAULT = "RELEASE.2026-02-12T20-18-48Z"
+CAUSED_BY_1_2_0 = {"DATA-33", "DATA-55", "DATA-57"}
 
 
 @pytest.fixture
@@ -295,7 +296,18 @@ def test_default_minio_build_fixes_all_known_data_loss_bugs(role):
     running = {"minio1": f"{DEFAULT}.oracle1.d74f2a11"}
     plan = releases.upgrade(running, built["release"], built["entries"], [], faults=faults)
     fixed = [line.split()[1] for line in plan["lines"] if line.startswith("fixed")]
-    assert fixed == [item["id"] for item in faults]
+    assert fixed == [item["id"] for item in faults if item["id"] not in CAUSED_BY_1_2_0]
+
+
+def test_faults_of_our_own_patches_are_listed_only_for_the_set_that_has_them(role):
+    built = releases.builds(role["releases"]["catalogue"], DEFAULT)
+    affected = {
+        entry["release"]: CAUSED_BY_1_2_0 - set(entry["fixed_faults"])
+        for entry in built["entries"]
+        if entry["component"] == "server"
+    }
+    assert affected.pop(f"{DEFAULT}.oracle1.bacb0965") == CAUSED_BY_1_2_0
+    assert not any(affected.values())
 
 
 def test_patches_refer_only_to_documented_data_loss_bugs(role):
