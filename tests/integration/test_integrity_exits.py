@@ -348,6 +348,29 @@ def test_settings_of_a_deleted_bucket_are_not_restored_in_another_pool(nodes: No
 
 
 @pytest.mark.nightly
+@fixed_by("settings-survive-loss", passes_unpatched=True, pools=2)
+def test_first_start_and_deletes_by_an_older_build_do_not_pass_for_a_loss(
+    nodes: Nodes,
+) -> None:
+    buckets = [nodes.bucket() for _ in range(8)]
+    nodes.await_repairs()
+    nodes.kill(*nodes.all)
+    current, nodes.executable = nodes.executable, binary("", "minio", ["1.2.0"])
+    nodes.start(1, 2)
+    for bucket in buckets:
+        must(nodes.delete(1, bucket))
+        must(nodes.put(1, bucket, b""))
+    nodes.stop(1, 2)
+    nodes.executable = current
+    nodes.start(*nodes.all)
+    nodes.await_repairs()
+    nodes.heal()
+    for bucket in buckets:
+        assert len(list(nodes.directory.glob(f"pool*{settings_of(bucket)}/xl.meta"))) == 3
+    assert not any("pool.bin: restored" in nodes.log(node) for node in nodes.all)
+
+
+@pytest.mark.nightly
 def test_verify_names_lost_settings_and_heal_playbook_resets_them(tmp_path: Path) -> None:
     """The build of 1.2.0 writes no whole copies, so nothing can restore its files."""
     with Nodes(tmp_path, executable=binary("", "minio", ["1.2.0"])) as nodes:
