@@ -15,7 +15,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from conftest import Server, eventually
+import requests
+from background.driver import crc32
+from conftest import Server, binary, eventually
 from drives import differing
 from integrity import fixed_by
 from nodes import LEGAL_HOLD, PROBE, ROOT_USER, TAGS, VERSIONING, Nodes, must, until
@@ -228,6 +230,81 @@ def test_version_below_a_deleted_tiered_version_is_current(nodes: Nodes, second:
     assert not eventually(lambda: nodes.get(1, key).status != 200, 20)
     assert nodes.list(1, bucket).all("Key") == ["key"]
     assert entries(nodes, bucket, "VersionId") == [version]
+
+
+def restart_with(nodes: Nodes, executable: str) -> None:
+    nodes.stop(*nodes.all)
+    nodes.executable = executable
+    nodes.start(*nodes.all)
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("removal", ["delete", "bulk delete", "expiry"])
+@fixed_by("tier-follows-version", fails_on="1.2.0", environment=FAST_SCANNER)
+def test_tier_object_shared_before_the_update_stays_until_its_last_version_goes(
+    nodes: Nodes, second: Server, removal: str
+) -> None:
+    updated = nodes.executable
+    restart_with(nodes, binary("", "minio", ["1.2.0"]))
+    bucket = nodes.bucket(versioned=True)
+    key = f"{bucket}/key"
+    tiered = add_cold_tier(nodes, bucket, second)
+    # Without a checksum, the copy would compute one, and write its own data.
+    old = put_tiered(nodes, key, x_amz_checksum_crc32=crc32(PROBE), **LONG_AGO)
+    must(nodes.delete(1, bucket, lifecycle=""))
+    source = f"{key}?versionId={old}"
+    current = must(nodes.put(1, key, b"", x_amz_copy_source=source, **LATER)).version
+    until(
+        "two versions with one tier object",
+        lambda: "STANDARD" not in entries(nodes, bucket, "StorageClass") and tiered() == 1,
+        10,
+    )
+    restart_with(nodes, updated)
+    until("the tier", lambda: all(nodes.get(node, key).body == PROBE for node in nodes.all))
+
+    if removal == "delete":
+        must(nodes.delete(1, key, versionId=old))
+    elif removal == "bulk delete":
+        objects = [{"Key": "key", "VersionId": old}]
+        nodes.s3().delete_objects(Bucket=bucket[1:], Delete={"Objects": objects})
+    else:
+        set_rule(nodes, bucket, EXPIRE_NONCURRENT)
+    until("the removal", lambda: old not in entries(nodes, bucket, "VersionId"), 150)
+    assert not eventually(lambda: not tiered(), 10)
+    assert nodes.get(2, key).body == PROBE
+    assert entries(nodes, bucket, "VersionId") == [current]
+
+    must(nodes.delete(1, key, versionId=current))
+    assert eventually(lambda: not tiered() and not entries(nodes, bucket, "Key"), 30)
+
+
+def check_locked_markers_survive(nodes: Nodes, upload: Callable[[str, str], int]) -> None:
+    bucket = nodes.bucket(locked=True)
+    for name, lock in LOCKS.items():
+        must(nodes.put(1, f"{bucket}/{name}/", b"old", **lock))
+        status = upload(bucket, f"{name}/")
+        kept = nodes.get(2, f"{bucket}/{name}/").body
+        assert (status, kept) == ((400, b"old") if lock else (200, b"new")), name
+    assert upload(bucket, "absent/") == 200
+
+
+@fixed_by("SN-2026-016")
+def test_put_replaces_no_locked_folder_marker(nodes: Nodes) -> None:
+    check_locked_markers_survive(
+        nodes, lambda bucket, key: nodes.put(1, f"{bucket}/{key}", b"new", **BYPASS).status
+    )
+
+
+@fixed_by("locks-guard-removals", fails_on="1.2.0")
+def test_post_replaces_no_locked_folder_marker(nodes: Nodes) -> None:
+    s3, fields = nodes.s3(), {"success_action_status": "200"}
+
+    def post(bucket: str, key: str) -> int:
+        form = s3.generate_presigned_post(bucket[1:], key, Fields=fields, Conditions=[fields])
+        sent = requests.post(form["url"], form["fields"], files={"file": b"new"}, timeout=30)
+        return sent.status_code
+
+    check_locked_markers_survive(nodes, post)
 
 
 @pytest.mark.parametrize("retained", [0, 1])

@@ -313,3 +313,16 @@ def test_upload_keeps_its_lock_over_a_reconnect_and_gets_503_if_it_loses_it(
         # Longer than the interval at which a holder refreshes its lock.
         time.sleep(12)
         assert finish(upload).status == status
+
+
+@pytest.mark.nightly
+@fixed_by("dead-node-locks", fails_on="1.2.0", own=True)
+def test_stopping_node_acknowledges_no_upload_that_waits_in_a_service_freeze(nodes: Nodes) -> None:
+    """A speed test freezes the S3 API, too."""
+    bucket, freeze = nodes.bucket(), {"action": "freeze", "type": "2"}
+    must(nodes.request(1, "POST", "/minio/admin/v3/service", freeze))
+    waiting = [nodes.send(node, "PUT", f"{bucket}/key", body=b"x") for node in nodes.all * 20]
+    time.sleep(1)
+    nodes.stop(*nodes.all)
+    # The process can end before it responds.
+    assert {receive(connection).status for connection in waiting} <= {0, 503}
