@@ -14,7 +14,6 @@ import signal
 import subprocess
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
 
 import boto3
 import drives
@@ -32,10 +31,6 @@ LOCAL = Content(BODY, frozenset(["kept"]), checksum=crc32(BODY))
 TIERED = replace(LOCAL, tags=frozenset([TRANSITION]))
 
 
-def regression(patch: str, **layout: Any) -> Any:
-    return fixed_by(patch, fails_on="1.2.0", environment=ENVIRONMENT, **layout)
-
-
 def await_transition(driver: Driver, path: str, version: str) -> str:
     until("the transition", lambda: driver.header(path, version, "x-amz-storage-class") == "COLD")
     return version
@@ -46,7 +41,7 @@ def tiered(driver: Driver, path: str) -> str:
 
 
 @pytest.mark.nightly
-@regression("restore-keeps-version")
+@fixed_by("restore-keeps-version", fails_on="1.2.0", environment=ENVIRONMENT)
 def test_restored_copy_equals_the_version_and_is_read_without_the_tier(nodes: Nodes) -> None:
     with with_tier(nodes) as driver:
         bucket, before = driver.bucket(versioned=True), {}
@@ -66,7 +61,7 @@ def test_restored_copy_equals_the_version_and_is_read_without_the_tier(nodes: No
 
 
 @pytest.mark.nightly
-@regression("restore-keeps-version", pools=2)
+@fixed_by("restore-keeps-version", fails_on="1.2.0", environment=ENVIRONMENT, pools=2)
 def test_restore_finishes_with_two_pools(nodes: Nodes) -> None:
     with with_tier(nodes, seconds=30) as driver:
         path = f"{driver.bucket()}/key"
@@ -75,7 +70,7 @@ def test_restore_finishes_with_two_pools(nodes: Nodes) -> None:
         assert nodes.get(2, path).body == BODY
 
 
-@regression("restore-keeps-version")
+@fixed_by("restore-keeps-version", fails_on="1.2.0", environment=ENVIRONMENT)
 def test_restore_keeps_an_overwrite_delete_or_hold_that_arrives_during_its_download(
     nodes: Nodes,
 ) -> None:
@@ -100,7 +95,7 @@ def test_restore_keeps_an_overwrite_delete_or_hold_that_arrives_during_its_downl
 
 
 @pytest.mark.nightly
-@regression("restore-keeps-version")
+@fixed_by("restore-keeps-version", fails_on="1.2.0", environment=ENVIRONMENT)
 def test_failed_restore_does_not_make_an_old_version_current(nodes: Nodes) -> None:
     with with_tier(nodes) as driver:
         path = f"{driver.bucket(versioned=True)}/key"
@@ -112,7 +107,7 @@ def test_failed_restore_does_not_make_an_old_version_current(nodes: Nodes) -> No
 
 
 @pytest.mark.nightly
-@regression("copy-owns-its-data")
+@fixed_by("copy-owns-its-data", fails_on="1.2.0", environment=ENVIRONMENT)
 def test_copy_of_a_tiered_version_onto_its_key_outlives_the_source(nodes: Nodes) -> None:
     with with_tier(nodes) as driver:
         path = f"{driver.bucket(versioned=True)}/key"
@@ -124,7 +119,7 @@ def test_copy_of_a_tiered_version_onto_its_key_outlives_the_source(nodes: Nodes)
 
 
 @pytest.mark.nightly
-@regression("copy-owns-its-data")
+@fixed_by("copy-owns-its-data", fails_on="1.2.0", environment=ENVIRONMENT)
 def test_copy_of_a_restored_version_is_readable_after_its_own_transition(nodes: Nodes) -> None:
     with with_tier(nodes) as driver:
         source = f"{driver.bucket()}/key"
@@ -136,7 +131,7 @@ def test_copy_of_a_restored_version_is_readable_after_its_own_transition(nodes: 
 
 
 @pytest.mark.nightly
-@regression("copy-owns-its-data")
+@fixed_by("copy-owns-its-data", fails_on="1.2.0", environment=ENVIRONMENT)
 def test_copy_onto_its_key_is_readable_if_the_new_content_type_changes_compression(
     nodes: Nodes,
 ) -> None:
@@ -157,7 +152,7 @@ def test_copy_onto_its_key_is_readable_if_the_new_content_type_changes_compressi
 
 
 @pytest.mark.nightly
-@regression("copy-owns-its-data")
+@fixed_by("copy-owns-its-data", fails_on="1.2.0", environment=ENVIRONMENT)
 def test_copy_onto_its_key_keeps_the_source_version_while_versioning_is_suspended(
     nodes: Nodes,
 ) -> None:
@@ -170,7 +165,7 @@ def test_copy_onto_its_key_keeps_the_source_version_while_versioning_is_suspende
 
 
 @pytest.mark.nightly
-@regression("copy-owns-its-data")
+@fixed_by("copy-owns-its-data", fails_on="1.2.0", environment=ENVIRONMENT)
 def test_versioned_object_is_readable_after_a_copy_changes_its_sse_c_key(
     nodes: Nodes, tmp_path: Path
 ) -> None:
@@ -206,7 +201,7 @@ def test_versioned_object_is_readable_after_a_copy_changes_its_sse_c_key(
 
 
 @pytest.mark.nightly
-@regression("rotation-keeps-version")
+@fixed_by("rotation-keeps-version", fails_on="1.2.0", environment=ENVIRONMENT)
 def test_key_rotation_keeps_order_and_tags_and_applies_its_context(nodes: Nodes) -> None:
     with with_tier(nodes) as driver:
         bucket, context = driver.bucket(versioned=True), base64.b64encode(b'{"a":"b"}').decode()
@@ -220,7 +215,9 @@ def test_key_rotation_keeps_order_and_tags_and_applies_its_context(nodes: Nodes)
 
 
 @pytest.mark.nightly
-@regression("rotation-keeps-version", passes_unpatched=True)
+@fixed_by(
+    "rotation-keeps-version", fails_on="1.2.0", environment=ENVIRONMENT, passes_unpatched=True
+)
 def test_heal_repairs_a_drive_that_missed_a_key_rotation_or_a_restore(nodes: Nodes) -> None:
     with with_tier(nodes) as driver:
         bucket = driver.bucket(versioned=True)
@@ -235,7 +232,7 @@ def test_heal_repairs_a_drive_that_missed_a_key_rotation_or_a_restore(nodes: Nod
 
 
 @pytest.mark.nightly
-@regression("heal-keeps-shared-data")
+@fixed_by("heal-keeps-shared-data", fails_on="1.2.0", environment=ENVIRONMENT)
 def test_heal_of_a_tiered_version_keeps_the_shard_of_its_local_copy(nodes: Nodes) -> None:
     with with_tier(nodes) as driver:
         bucket = driver.bucket(versioned=True)
@@ -249,7 +246,7 @@ def test_heal_of_a_tiered_version_keeps_the_shard_of_its_local_copy(nodes: Nodes
 
 
 @pytest.mark.nightly
-@regression("copy-owns-its-data")
+@fixed_by("copy-owns-its-data", fails_on="1.2.0", environment=ENVIRONMENT)
 def test_metadata_update_of_a_replica_keeps_its_compression(nodes: Nodes) -> None:
     path = f"{nodes.bucket(versioned=True)}/key"
     version = must(nodes.put(1, path, BODY, x_amz_checksum_crc32=LOCAL.checksum)).version

@@ -45,7 +45,7 @@ ANSIBLE = {
 PROGRAMS = {
     *ANSIBLE,
     *"make python python3 pip mc systemctl journalctl systemd-analyze".split(),
-    *". apt cd chown cp curl df docker echo eval export find git go mkdir mv nft openssl podman rm ssh ssh-add ssh-agent tail tar test printf read".split(),
+    *". apt cd chown cp curl df docker echo eval export find git go grep mkdir mv nft openssl podman rm ssh ssh-add ssh-agent tail tar test printf read".split(),
     *"touch umask useradd xfs_growfs".split(),
 }
 VARIABLE = re.compile(r"(?<![\w./{$\"-])minio_[a-z0-9_]*[a-z0-9]\b(?![@{\[/.-]\w|_|\()")
