@@ -14,7 +14,8 @@
     - name: members | Lock the cluster
       ansible.builtin.import_tasks: lock.yml
       vars:
-        __minio_down: "{{ __minio_preflight_members.down }}"
+        # Ansible evaluates the loop of a skipped task, too. With minio_lock false, the hosts may not have been queried.
+        __minio_down: "{{ __minio_preflight_members.down | default([]) }}"
       when: __minio_preflight_changes
 
     - name: members | Query the hosts again after waiting for another run's lock
