@@ -773,3 +773,13 @@ integrity_faults:
     title: Maintenance is allowed while a running upload lacks a drive
     fixed_in: []
     covered_by: []
+  - id: DATA-62
+    severity: medium
+    title: A POST upload replaces a locked folder marker
+    fixed_in: []
+    covered_by: []
+  - id: DATA-63
+    severity: high
+    title: A node that stops during a service freeze acknowledges uploads that it never stored
+    fixed_in: []
+    covered_by: []

@@ -127,6 +127,21 @@ func (er *erasureObjects) checkDelete(ctx context.Context, bucket, object string
 	return er.checkStoredRemoval(ctx, bucket, object, opts.VersionID, opts)
 }
 
+// checkFormUpload checks the version that a POST upload replaces: a folder marker has only one.
+func checkFormUpload(ctx context.Context, store ObjectLayer, bucket, object string, opts ObjectOptions) error {
+	if opts.VersionID == "" || !mayHaveLocks(bucket) {
+		return nil
+	}
+	version, err := store.GetObjectInfo(ctx, bucket, object, ObjectOptions{VersionID: opts.VersionID})
+	switch {
+	case isErrObjectNotFound(err) || isErrVersionNotFound(err) || isErrMethodNotAllowed(err):
+		return nil
+	case err != nil:
+		return err
+	}
+	return checkRemoval(version, nil)
+}
+
 // checkCopiesRemoval fails if any of the copies is locked.
 func checkCopiesRemoval(bucket string, copies []storedVersion) error {
 	for _, version := range copies {

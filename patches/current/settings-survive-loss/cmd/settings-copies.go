@@ -121,12 +121,26 @@ func (er erasureObjects) settingsWereDeleted(ctx context.Context, name string, f
 	return deleted || err != nil || deletionWitnesses(ctx, er.getDisks(), writeIDOf(minioMetaBucket, name, fi)) > 0
 }
 
+// newerInOtherPool finds the successor of a copy whose deletion another build has not recorded.
+func (er erasureObjects) newerInOtherPool(ctx context.Context, name string, fi FileInfo) bool {
+	z, started := newObjectLayerFn().(*erasureServerPools)
+	return started && bucketOfSettings(name) != "" && slices.ContainsFunc(z.setsOf(name), func(set *erasureObjects) bool {
+		return set.poolIndex != er.poolIndex && set.readDriveCopies(ctx, minioMetaBucket, name, "").newest().ModTime.After(fi.ModTime) &&
+			set.canReadSettings(ctx, name)
+	})
+}
+
 func (er erasureObjects) inspectSettings(ctx context.Context, name string) (settingsVerdict, FileInfo) {
 	copies := er.readDriveCopies(ctx, minioMetaBucket, name, "")
 	verdict := copies.judgeSettings(isPermanentSettings(name))
 	// A decommission deletes even permanent files, and a bucket can come back in another pool.
-	if verdict != settingsAsRead && 2*copies.absent >= copies.drives() && er.settingsWereDeleted(ctx, name, copies.newest()) {
+	if verdict != settingsAsRead && 2*copies.absent >= copies.drives() &&
+		(er.settingsWereDeleted(ctx, name, copies.newest()) || er.newerInOtherPool(ctx, name, copies.newest())) {
 		return settingsAsRead, FileInfo{}
+	}
+	// Starting nodes all write pool.bin, each to the drives that it sees. That is no loss.
+	if verdict == settingsRestorable && name == poolMetaName && copies.silent > 0 {
+		verdict = settingsUsable
 	}
 	if bucket := bucketOfSettings(name); bucket != "" && verdict != settingsAsRead && verdict != settingsOffline {
 		// A bucket's directories go before its settings do.
@@ -250,7 +264,7 @@ func (z *erasureServerPools) loadPoolMeta(ctx context.Context, meta *poolMeta) e
 	for _, pool := range z.serverPools {
 		if err := meta.load(ctx, pool, z.serverPools); err != nil || len(meta.Pools) > 0 {
 			if err == nil && pool != z.serverPools[0] {
-				err = meta.save(ctx, z.serverPools[:1])
+				err = replaceLostPoolMeta(ctx, pool, z.serverPools[0])
 			}
 			return err
 		}
@@ -260,6 +274,25 @@ func (z *erasureServerPools) loadPoolMeta(ctx context.Context, meta *poolMeta) e
 		}
 	}
 	return nil
+}
+
+// replaceLostPoolMeta copies pool.bin, unless another node has saved it meanwhile.
+func replaceLostPoolMeta(ctx context.Context, from, to *erasureSets) error {
+	content, err := readConfig(ctx, from, poolMetaName)
+	if err != nil {
+		return err
+	}
+	set := to.getHashedSet(poolMetaName)
+	lock := set.NewNSLock(minioMetaBucket, poolMetaName)
+	held, err := lock.GetLock(ctx, globalOperationTimeout)
+	if err != nil {
+		return err
+	}
+	defer lock.Unlock(held)
+	if set.canReadSettings(held.Context(), poolMetaName) {
+		return nil
+	}
+	return saveConfigWithOpts(held.Context(), to, poolMetaName, content, ObjectOptions{NoLock: true, MaxParity: true})
 }
 
 // accountsLoadKey marks the context of a load of all accounts. Its value is true for the first load.
@@ -288,9 +321,6 @@ func readConfigWithMetadata(ctx context.Context, store objectIO, name string, op
 		return readStoredConfig(ctx, store, name, opts)
 	case worst == settingsUsable && wholeCopy(newest) != nil:
 		return readWholeCopy(name, newest)
-	case worst == settingsUndecided && firstLoad && strings.HasPrefix(name, iamConfigPoliciesPrefix) && wholeCopy(newest) != nil:
-		// A policy can deny. If it was deleted, nobody has it.
-		return readWholeCopy(name, newest)
 	case (worst == settingsLost || worst == settingsUndecided && firstLoad) && strings.HasPrefix(name, iamConfigPoliciesPrefix):
 		storageLogOnceIf(ctx, fmt.Errorf("the policy %s cannot be read, and denies everything meanwhile", name), name)
 		suspectSettings.Store(name, nil)
@@ -299,7 +329,7 @@ func readConfigWithMetadata(ctx context.Context, store objectIO, name string, op
 		// One account must not keep the others from loading. A later load fails, and keeps what is in memory.
 		return nil, info, errConfigNotFound
 	case worst == settingsLost && (name == poolMetaName || name == rebalMetaName || name == getIAMFormatFilePath()):
-		storageLogOnceIf(ctx, fmt.Errorf("the settings file %s is lost and is written anew: check the state of any decommission or rebalance", name), name)
+		storageLogOnceIf(ctx, fmt.Errorf("the settings file %s is lost and starts empty: check the state of any decommission or rebalance", name), name)
 		return nil, info, errConfigNotFound
 	case worst == settingsLost:
 		storageLogOnceIf(ctx, fmt.Errorf("the settings file %s is lost: no drive has a usable copy", name), name)

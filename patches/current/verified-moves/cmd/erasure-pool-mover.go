@@ -161,7 +161,7 @@ func (m *keyMove) copyData(ctx context.Context, versions []movingVersion) error 
 	return nil
 }
 
-// inlineDataKey marks a version whose data is inside xl.meta. The target pool decides that anew.
+// inlineDataKey marks a version whose data is inside xl.meta. The target pool decides that again.
 const inlineDataKey = ReservedMetadataPrefixLower + "inline-data"
 
 type moveCheckKey struct{}

@@ -15,17 +15,17 @@ func (er erasureObjects) nextVersionTime(ctx context.Context, bucket, object str
 	if next.IsZero() {
 		next = UTCNow()
 	}
-	z, ok := newObjectLayerFn().(*erasureServerPools)
-	if !ok {
-		return next
-	}
 	disks := er.getDisks()
-	for _, pool := range z.serverPools {
-		if pool.poolIndex != er.poolIndex {
-			disks = append(disks, pool.getHashedSet(object).getDisks()...)
+	// A starting node writes pool.bin before it has an object layer.
+	z, started := newObjectLayerFn().(*erasureServerPools)
+	if started {
+		for _, pool := range z.serverPools {
+			if pool.poolIndex != er.poolIndex {
+				disks = append(disks, pool.getHashedSet(object).getDisks()...)
+			}
 		}
 	}
-	if z.SinglePool() && bucket != minioMetaBucket {
+	if started && z.SinglePool() && bucket != minioMetaBucket {
 		// A single version needs no order. Settings do: nodes compare their copy in memory.
 		if versioning, err := globalBucketVersioningSys.Get(bucket); err == nil && versioning.Status == "" {
 			return next
