@@ -1,7 +1,7 @@
 # Every target works from a fresh clone and installs its missing dependencies first (Debian 12/13, Ubuntu 24.04).
 PYTHON3 := $(shell command -v /usr/bin/python3 || command -v python3)
 RUN     := PATH="$(CURDIR)/.venv/bin:$$PATH" PYTHONPATH=collections
-SCENARIO ?= default
+SCENARIO ?= full
 # CI images often set this. .venv is installed without bytecode, so Ansible would recompile on every start.
 unexport PYTHONDONTWRITEBYTECODE
 
@@ -18,10 +18,10 @@ demo-down:  ## Remove everything that `make demo` created
 
 test: lab  ## Run the tests that every change must pass, as CI does: all except those marked `nightly`
 	@$(RUN) PYTEST_ADDOPTS='-m "not nightly" --no-cov' python tests/run.py unit+meta binaries \
-		integration clients checker+sanity-short molecule-default+lint+server-short
+		integration clients checker+sanity-short molecule-full+lint+server-short
 
 test-nightly: tools  ## Run all tests, including the long scenarios (several hours)
-	@$(RUN) python tests/run.py lint+docs+sanity+unit+meta binaries server integration clients sso checker molecule-default molecule-ordinary upstream arm64 \
+	@$(RUN) python tests/run.py lint+docs+sanity+unit+meta binaries server integration clients sso checker molecule-full molecule-ordinary upstream arm64 \
 		molecule-images molecule-debian13 molecule-tls molecule-operations molecule-topology molecule-adopt molecule-offline molecule-releases molecule-sites molecule-changes molecule-vm
 
 test-fast: venv  ## Run the lint, unit and meta tests (a few minutes)

@@ -62,14 +62,14 @@ VARIABLES = (ROOT / "molecule" / SCENARIO / "vars.yml").read_text()
 # Maps a test file in molecule/shared/tests to whether it runs in the current Molecule scenario. Unlisted files always run.
 APPLIES = {
     # test_01_first_steps.py installs the cluster by following the README. Scenarios other than
-    # `default` install it in Molecule's converge step instead.
-    "test_01_first_steps.py": SCENARIO == "default",
-    "test_04_rules.py": SCENARIO == "default",
-    "test_37_awx.py": SCENARIO == "default",
+    # `full` install it in Molecule's converge step instead.
+    "test_01_first_steps.py": SCENARIO == "full",
+    "test_04_rules.py": SCENARIO == "full",
+    "test_37_awx.py": SCENARIO == "full",
     "test_25_address.py": "minio_lb_address" in VARIABLES,
-    "test_75_changes.py": SCENARIO == "default",
+    "test_75_changes.py": SCENARIO == "full",
     "test_26_vpn.py": "minio_vpn" in VARIABLES,
-    "test_36_ansible_versions.py": SCENARIO in ("default", "debian13"),
+    "test_36_ansible_versions.py": SCENARIO in ("full", "debian13"),
     # Skip the next two files in the scenario `debian13` to save time: their results depend on neither the distribution nor the network.
     "test_35_operations.py": SCENARIO != "debian13",
     "test_82_power.py": SCENARIO != "debian13",

@@ -17,7 +17,7 @@ jobs:
           - server-check checker
           - upstream
           - arm64
-          - molecule SCENARIO=default
+          - molecule SCENARIO=full
           - molecule SCENARIO=ordinary
           - molecule SCENARIO=images
           - molecule SCENARIO=debian13

@@ -44,7 +44,7 @@ def test_upgrade_under_load_causes_no_failed_requests():
         plant = f"mkdir /opt/minio/{year} && touch -d {year}-01-01 /opt/minio/{year}/minio.sha256"
         LAB.on(NODES[0], "sh", "-c", f"{plant} && mkdir -p /opt/minio/theirs")
     if set(releases()) == {NEW}:
-        # Scenarios other than `default` already run the new release, so downgrade first.
+        # Scenarios other than `full` already run the new release, so downgrade first.
         LAB.move(OLD)
     before = releases()[0]
     LAB.wait_whole()
