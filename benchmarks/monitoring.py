@@ -38,7 +38,7 @@ import conftest  # noqa: E402
 from ansible_collections.oracle1.minio.plugins.module_utils._node import (  # noqa: E402
     prometheus_token as token_of,
 )  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _prometheus as prometheus  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import prometheus  # noqa: E402
 
 ENDPOINTS = {
     "minio-cluster": ("/minio/v2/metrics/cluster", prometheus.NODE_SCOPE),

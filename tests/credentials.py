@@ -13,7 +13,8 @@ import yaml
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT / "collections"))
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _authority, _derive  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority as _authority  # noqa: E402
 
 MASTER = yaml.safe_load((ROOT / "molecule/inventory/group_vars/all/main.yml").read_text())[
     "minio_master_secret"
@@ -23,7 +24,7 @@ CLUSTER, USER = "oracle1", "oracle1-root"
 
 def secret(name: str, generation: int = 1) -> str:
     """Return the derived secret of an account, such as "root" or "user:ocr"."""
-    return _derive.secret(MASTER, CLUSTER, name, generation)
+    return derive.secret(MASTER, CLUSTER, name, generation)
 
 
 def authority(generation: int = 1) -> str:

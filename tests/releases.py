@@ -16,7 +16,7 @@ import yaml
 ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "collections"))
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _releases  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._server import releases  # noqa: E402
 
 ROLE = ROOT / "roles/minio_cluster"
 DEFAULTS = yaml.safe_load((ROLE / "defaults/main.yml").read_text(encoding="utf-8"))
@@ -26,7 +26,7 @@ CLIENT: str = DEFAULTS["minio_release_client"]
 
 def builds(release: str = DEFAULT, corrections: Sequence[str] = ("all",)) -> dict[str, Any]:
     """For a MinIO release, return the name of the build that the collection installs, and a table of known releases that includes this build."""
-    return _releases.builds(
+    return releases.builds(
         yaml.safe_load((ROLE / "files/releases.yml").read_text(encoding="utf-8"))["catalogue"],
         release,
         corrections,

@@ -19,7 +19,7 @@ import yaml
 from plugins.module_utils._release import catalogue, corrections
 from plugins.module_utils._release import go as golang
 from plugins.module_utils._release.binary import controller_architecture
-from plugins.plugin_utils import _patch_sets, _releases
+from plugins.plugin_utils._server import patch_sets, releases
 
 from .tree import Tree, headers
 
@@ -34,7 +34,7 @@ ISOLATED = "unshare --net --map-root-user sh -c 'ip link set lo up && exec \"$@\
 def index() -> str:
     """Return the rows of the README's table: each patch, with the first sentence of its cause."""
     rows = []
-    for file in _patch_sets.series(CURRENT)[1]:
+    for file in patch_sets.series(CURRENT)[1]:
         cause = " ".join(headers(file.read_text())["cause"].split()).partition(". ")[0]
         cause = re.sub(r"[*|<]", r"\\\g<0>", cause.rstrip("."))
         rows.append(f"| [{file.stem}](current/{file.stem}/{file.name}) | {cause} |\n")
@@ -45,9 +45,9 @@ class Server:
     """The source of the default build in `folder`, and the Go that compiles it."""
 
     def __init__(self, folder: Path) -> None:
-        self.release, self.files = _patch_sets.series(CURRENT)
+        self.release, self.files = patch_sets.series(CURRENT)
         known = yaml.safe_load((ROOT / "roles/minio_cluster/files/releases.yml").read_text())
-        built = _releases.builds(known["catalogue"], self.release)
+        built = releases.builds(known["catalogue"], self.release)
         self.entry = catalogue.resolve(
             catalogue.parse(built["entries"]), "server", built["release"]
         )

@@ -19,9 +19,9 @@ from ansible.utils.display import Display
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import unescaped
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged, read
-from ansible_collections.oracle1.minio.plugins.plugin_utils._progress import Watched
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import merged, read
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output.progress import Watched
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 
 # Manifest section -> (the option that names an account, the prefix of its secret's name).
 # For example, the secret key of the user "ocr" is derived under the name "user:ocr".

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._progress import Watched
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output.progress import Watched
 
 
 class ActionModule(Watched):

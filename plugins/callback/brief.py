@@ -26,7 +26,7 @@ from typing import Any
 
 from ansible.plugins.callback.default import CallbackModule as Default
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._summary import Summary
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output.summary import Summary
 
 SLOW_SECONDS = 2.0
 

@@ -54,7 +54,7 @@ from typing import Any
 
 from ansible.plugins.callback import CallbackBase
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _drift as drift
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output import drift
 
 # The two names under which a task can call the module `apply`, which manages buckets and users. The
 # drift report lists that module's changes under "cluster" instead of a host name.

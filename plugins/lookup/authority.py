@@ -92,8 +92,8 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
-from ansible_collections.oracle1.minio.plugins.plugin_utils._former import Files
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.former import Files
 
 
 class LookupModule(LookupBase):
@@ -101,7 +101,7 @@ class LookupModule(LookupBase):
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
     ) -> list[dict[str, Any]]:
         # Import lazily, because cryptography is slow to load and most tasks do not need it.
-        from ansible_collections.oracle1.minio.plugins.plugin_utils import _authority as authority
+        from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority
 
         self.set_options(var_options=variables, direct=kwargs)
         variables = variables or {}

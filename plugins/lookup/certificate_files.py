@@ -70,10 +70,10 @@ class LookupModule(LookupBase):
 
     def _validate(self, given: Mapping[str, Any]) -> tuple[list[str], list[str]]:
         # Import lazily, because cryptography is slow to load and most tasks do not need it.
-        from ansible_collections.oracle1.minio.plugins.plugin_utils import _certificates
+        from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import certificates
 
         files = {}
-        for name in (_certificates.CERTIFICATE, _certificates.KEY, _certificates.AUTHORITIES):
+        for name in (certificates.CERTIFICATE, certificates.KEY, certificates.AUTHORITIES):
             path = str(self._templar.template(given.get(name)) or "")
             files[name] = path, self._read(path)
         shared, endpoints, floating, domain, directory, shown = (
@@ -91,7 +91,7 @@ class LookupModule(LookupBase):
             # minio_lb_certificate gives this load balancer a separate certificate for clients. So
             # the host's own certificate need not cover the API endpoints or the domain.
             endpoints, domain = [], ""
-        names, others = _certificates.asked(
+        names, others = certificates.asked(
             given["inventory_hostname"],
             given["groups"],
             given["hostvars"],
@@ -100,7 +100,7 @@ class LookupModule(LookupBase):
             floating,
             str(domain),
         )
-        return _certificates.validate(files, names, others)
+        return certificates.validate(files, names, others)
 
     def _read(self, path: str) -> bytes | str | None:
         """Return the file's decrypted bytes, the read error as a str, or None if missing."""

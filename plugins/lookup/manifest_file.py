@@ -40,7 +40,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest_file import (
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.manifest_file import (
     MAX_BYTES,
     TOO_LARGE,
 )

@@ -52,7 +52,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 
 
 class LookupModule(LookupBase):

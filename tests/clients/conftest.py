@@ -30,8 +30,9 @@ import conftest as integration  # noqa: E402
 from test_balancer import rendered  # noqa: E402
 
 from ansible_collections.oracle1.minio.plugins.action.apply import with_secrets  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _authority, _derive  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import merged  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority as _authority  # noqa: E402
 
 MASTER = "a master secret of the client tests alone"
 # The cluster's region. No client defaults to it, so each must get it from its generated config or
@@ -130,7 +131,7 @@ class Site:
         return result
 
     def apply(self, parts: dict[str, Any]) -> dict[str, Any]:
-        secrets = _derive.Secrets(MASTER, "oracle1")
+        secrets = derive.Secrets(MASTER, "oracle1")
         return self.module("apply", manifest=with_secrets(merged(parts), secrets))
 
     def write_folder(self, account: str, folder: Path, **variables: str) -> Path:

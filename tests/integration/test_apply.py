@@ -16,7 +16,7 @@ import pytest
 import yaml
 from test_playbooks import play
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 
 ROOT = Path(__file__).resolve().parents[2]
 READ = {

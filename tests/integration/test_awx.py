@@ -15,7 +15,7 @@ import pytest
 import yaml
 from conftest import ROOT
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _releases as releases
+from ansible_collections.oracle1.minio.plugins.plugin_utils._server import releases
 
 sys.path.insert(0, str(ROOT))
 from tests.awx import TOKEN, Awx  # noqa: E402

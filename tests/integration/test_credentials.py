@@ -18,7 +18,7 @@ import yaml
 from conftest import ACCESS_KEY, SECRET_KEY, running, takes_writes
 from test_playbooks import MASTER
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 
 ROOT = Path(__file__).resolve().parents[2]
 NEW = "another-root-secret-nobody-may-see"

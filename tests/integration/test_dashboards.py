@@ -23,7 +23,9 @@ import yaml
 from conftest import ROOT, Server, cluster, eventually, execute, free_port, nginx
 from nodes import Nodes
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _prometheus
+from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import (
+    prometheus as _prometheus,
+)
 
 sys.path[:0] = [str(ROOT / "docs"), str(ROOT / "tests"), str(ROOT / "tests/unit/prometheus")]
 import dashboards  # noqa: E402

@@ -12,8 +12,8 @@ import yaml
 from conftest import ROOT
 from test_playbooks import MASTER, play
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import merged
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import merged
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 
 # The mc commands from the guides. Omits `mc admin trace`, which never exits, and `mc cp`, whose
 # example needs a server with encryption.

@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 
 ROOT = Path(__file__).resolve().parents[2]
 MODULES = (

@@ -17,7 +17,7 @@ from typing import Any, Callable
 import pytest
 from conftest import eventually, free_port
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _silences as silences
+from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import silences
 
 # A shell script that starts Alertmanager from its unpacked package. It copies the templates to
 # /usr/share in a private mount namespace, because Alertmanager expects them there.

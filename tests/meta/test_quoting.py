@@ -344,7 +344,7 @@ def test_keepalived_unit_omits_no_new_privileges_under_selinux(status: str, line
 
 
 def quoted(word: object, syntax: str) -> str:
-    return ours("plugin_utils._quoting").quoted(word, syntax)
+    return ours("plugin_utils._host.quoting").quoted(word, syntax)
 
 
 WORDS = ["a b", "a;#{b}", "a\"b'c", "a\\n\\b\\", "a%ib%", "é"]

@@ -370,7 +370,7 @@ def evaluate_nested(name: str, value: Any) -> Any:
     """Pass `value` for a nested boolean option, such as minio_server_drives.format, to the Python code that reads it, and return the result."""
     # Import here, because Ansible's collection loader must be initialised first.
     from ansible_collections.oracle1.minio.plugins.module_utils._release import argspec
-    from ansible_collections.oracle1.minio.plugins.plugin_utils import _prometheus as prometheus
+    from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import prometheus
     from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import drive_plan
 
     if name == "minio_server_drives.format":

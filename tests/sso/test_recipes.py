@@ -27,7 +27,7 @@ from conftest import Server, free_port, runner, running  # noqa: E402
 from test_sign_on import APPLICATION, applied, assumed, fill, reads_reports_alone  # noqa: E402
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api import client  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _manifest  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import parts as _manifest  # noqa: E402
 
 pytestmark = pytest.mark.nightly
 GUIDE = (ROOT / "docs/sign_on.md").read_text()

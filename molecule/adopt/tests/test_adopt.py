@@ -20,7 +20,8 @@ import yaml
 from botocore.config import Config
 from conftest import LAB, NODES, ROOT, STATE, Run, environment, interrupt, play, ssh
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _authority, _derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority
 from tests.credentials import CLUSTER, USER
 from tests.resilience.load import Load
 
@@ -46,12 +47,12 @@ class Existing:
     @property
     def new_root(self) -> tuple[str, str]:
         """Return the root credentials that the cluster has after this collection has taken it over."""
-        return USER, _derive.secret(self.master, CLUSTER, "root", 1)
+        return USER, derive.secret(self.master, CLUSTER, "root", 1)
 
     def with_tls(self, host: str) -> Existing:
         """Return a copy of this cluster's connection details that uses HTTPS to reach the given node or load balancer."""
         ca = self.folder / "ca.crt"
-        ca.write_text(_authority.authority(self.master, CLUSTER, 1).certificate)
+        ca.write_text(authority.authority(self.master, CLUSTER, 1).certificate)
         port = self.endpoint.rpartition(":")[2]
         return replace(self, endpoint=f"https://{LAB[host]['ansible_host']}:{port}", ca=str(ca))
 

@@ -13,7 +13,8 @@ import yaml
 from conftest import LAB, MASTER, ROOT, Run, play, ssh, wait_until
 
 sys.path.insert(0, str(ROOT))
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _authority, _derive  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority  # noqa: E402
 from tests.resilience.load import Load  # noqa: E402
 
 GUIDE = (
@@ -31,7 +32,7 @@ OTHER = {"berlin": "paris", "paris": "berlin"}
 
 
 def root(site: str) -> str:
-    return _derive.secret(MASTER, site, "root", 1)
+    return derive.secret(MASTER, site, "root", 1)
 
 
 def as_documented(text: str, site: str) -> dict:
@@ -56,7 +57,7 @@ class Site:
         self.name, self.host, self.inventory = name, f"{name}1", folder / f"{name}.json"
         self.endpoint, self.secret_key = f"https://{ADDRESSES[name]}:9000", root(name)
         self.ca = str(folder / f"{name}.crt")
-        Path(self.ca).write_text(_authority.authority(MASTER, name, 1).certificate)
+        Path(self.ca).write_text(authority.authority(MASTER, name, 1).certificate)
         self.variables = {
             "minio_master_secret": MASTER,
             "minio_cluster_name": name,

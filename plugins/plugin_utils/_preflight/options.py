@@ -28,8 +28,8 @@ from jinja2 import Undefined, UndefinedError
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
-from .. import _prometheus as prometheus
-from .. import _tables as tables
+from .._controller import tables
+from .._monitoring import prometheus
 from . import domain
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"

@@ -133,7 +133,7 @@ def plan(
     scheme: str = "https",
     port: int = 9000,
     parity: int | None = None,
-    set_drive_count: int | None = None,
+    set_drive_count: int | str | None = None,
     allow_node_loss: bool = False,
 ) -> dict[str, Any]:
     """Compute the erasure coding layout of the pools by MinIO's rules.

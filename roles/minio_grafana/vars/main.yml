@@ -4,7 +4,7 @@ __minio_grafana_repository_key:
   Debian: "{{ grafana_apt_key | default('https://apt.grafana.com/gpg.key') }}"
   RedHat: "{{ grafana_yum_key | default('https://rpm.grafana.com/gpg.key') }}"
 __minio_grafana_binary: /usr/sbin/grafana
-# Whether Grafana is installed or can be installed from its package repository. Later tasks are skipped if not (plugins/plugin_utils/_grafana.py).
+# Whether Grafana is installed or can be installed from its package repository. Later tasks are skipped if not (plugins/plugin_utils/_monitoring/grafana.py).
 __minio_grafana_state: >-
   {{ minio_grafana_install | bool
   | oracle1.minio.grafana_state(__minio_grafana_found | default({}), __minio_grafana_repository | default({}), ansible_check_mode) }}

@@ -1,5 +1,5 @@
 ---
-# The services of this host, and their ports (plugins/plugin_utils/_host_plan.py).
+# The services of this host, and their ports (plugins/plugin_utils/_host/plan.py).
 __minio_host_services: "{{ __minio_host_inputs | oracle1.minio.host_services }}"
 __minio_host_inputs:
   is_server: "{{ __minio_is_server }}"

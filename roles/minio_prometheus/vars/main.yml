@@ -27,7 +27,7 @@ __minio_prometheus_archives:
     programs: [node_exporter]
     amd64: becb950ee80daa8ae7331d77966d94a611af79ad0d3307380907e0ec08f5b4e8
     arm64: 848f139986f63232ced83babe3cad1679efdbb26c694737edc1f4fbd27b96203
-# How to install the monitoring services on this host: the packages or release archives, and the systemd units (plugins/plugin_utils/_monitoring.py).
+# How to install the monitoring services on this host: the packages or release archives, and the systemd units (plugins/plugin_utils/_monitoring/plan.py).
 __minio_prometheus_plan: >-
   {{ ansible_facts | oracle1.minio.prometheus_plan(__minio_is_monitor, __minio_prometheus_packages, __minio_prometheus_archives, __minio_prometheus_paths) }}
 __minio_prometheus_paths:

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _drift as drift
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output import drift
 
 ROOT = Path(__file__).resolve().parents[3]
 

@@ -18,8 +18,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest i
     merge,
     problems_of,
 )
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import problems
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest_file import parse
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.manifest_file import parse
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import problems
 
 SECRET = "a-secret-nobody-may-see"
 GUIDES = Path(__file__).resolve().parents[3] / "docs"

@@ -16,8 +16,8 @@ from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 
 from ansible_collections.oracle1.minio.plugins.lookup.manifest_file import LookupModule
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _manifest_file
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import problems
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import manifest_file
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import problems
 
 EXPIRES = {"ID": "a", "Status": "Enabled", "Expiration": {"Days": 1}}
 MOVES = {"ID": "b", "Status": "Enabled", "Transitions": [{"Days": 1, "StorageClass": "COLD"}]}
@@ -141,7 +141,7 @@ def test_manifest_file_over_a_size_or_complexity_limit_is_rejected_before_loadin
 def test_manifest_file_with_50000_buckets_that_share_a_yaml_anchor_is_accepted():
     text = "buckets:\n- &all {name: first, versioning: enabled, quota: 1GiB, tags: {team: a}}\n"
     text += "".join(f"- {{<<: *all, name: bucket-{number}}}\n" for number in range(1, 50_000))
-    assert len(_manifest_file.parse(text, "f.yml")["buckets"]) == 50_000
+    assert len(manifest_file.parse(text, "f.yml")["buckets"]) == 50_000
 
 
 def test_limit_of_60000_resources_applies_to_all_manifests_together():

@@ -13,9 +13,9 @@ from cryptography.hazmat.primitives import serialization
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import NotPossible
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import restore
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _authority as authority
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
-from ansible_collections.oracle1.minio.plugins.plugin_utils._former import Files
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.former import Files
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority
 
 RELEASED = Path(__file__).parent / "released"
 MASTER = "a master secret of the tests, long enough"

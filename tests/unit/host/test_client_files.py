@@ -11,7 +11,7 @@ import subprocess
 import pytest
 from test_surroundings import play
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _client_files
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import client_files
 
 SECRET = """a$(b)'c" d{{ e }}"""
 ARGUMENTS = {
@@ -45,7 +45,7 @@ def test_credentials_playbook_writes_client_files_without_printing_the_secret_ke
 
 
 def written(tmp_path, **arguments):
-    found = _client_files.folder(**{**ARGUMENTS, "path": str(tmp_path), **arguments})
+    found = client_files.folder(**{**ARGUMENTS, "path": str(tmp_path), **arguments})
     return {file["path"].removeprefix(f"{tmp_path}/"): file for file in found["files"]}
 
 
@@ -84,7 +84,7 @@ def test_generated_kubernetes_secret_has_a_valid_resource_name(tmp_path):
     ],
 )
 def test_invalid_client_folder_option_is_rejected_with_a_suggested_fix(tmp_path, arguments, words):
-    found = _client_files.folder(**{**ARGUMENTS, "path": str(tmp_path), **arguments})
+    found = client_files.folder(**{**ARGUMENTS, "path": str(tmp_path), **arguments})
     (problem,) = found["problems"]
     assert words in problem and "hidden" not in problem and found["files"] == []
 
@@ -92,7 +92,7 @@ def test_invalid_client_folder_option_is_rejected_with_a_suggested_fix(tmp_path,
 @pytest.mark.parametrize(("path", "words"), [(".", "did not write"), ("env", "not a directory")])
 def test_client_files_are_not_written_into_a_folder_with_unrelated_files(tmp_path, path, words):
     (tmp_path / "env").write_text("MINE=1\n")
-    (problem,) = _client_files.folder(**ARGUMENTS, path=str(tmp_path / path))["problems"]
+    (problem,) = client_files.folder(**ARGUMENTS, path=str(tmp_path / path))["problems"]
     assert words in problem and "Name a new or empty folder" in problem
 
 
@@ -104,4 +104,4 @@ def test_client_files_prefer_the_region_in_the_server_settings_to_that_in_the_ma
     settings, configured, region
 ):
     parts = {"part": {"config": [{"name": "site", "settings": {"region": configured}}]}}
-    assert _client_files.site_region(settings, parts) == region
+    assert client_files.site_region(settings, parts) == region

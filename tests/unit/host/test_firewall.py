@@ -15,7 +15,7 @@ import pytest
 from jinja2 import Environment
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import firewall, vip
-from ansible_collections.oracle1.minio.plugins.plugin_utils._addresses import (
+from ansible_collections.oracle1.minio.plugins.plugin_utils._network.addresses import (
     by_family,
     client_addresses,
     host_addresses,

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _host_plan
+from ansible_collections.oracle1.minio.plugins.plugin_utils._host import plan as host_plan
 
 NODE = {
     "is_server": True,
@@ -34,7 +34,7 @@ CURRENT = {
     "firewall": {"loaded": "rules_1"},
 }
 DESIRED = {
-    "services": _host_plan.services(NODE),
+    "services": host_plan.services(NODE),
     "record_outdated": False,
     "bundle": "",
     "os_family": "Debian",
@@ -50,20 +50,20 @@ DESIRED = {
 def test_firewall_restricts_a_nodes_s3_port_only_if_the_cluster_has_a_load_balancer(
     has_balancers, node, admin
 ):
-    found = _host_plan.services({**NODE, "has_balancers": has_balancers})
+    found = host_plan.services({**NODE, "has_balancers": has_balancers})
     assert (found["node_ports"], found["admin_ports"]) == (node, admin)
 
 
 def test_firewall_opens_udp_ports_only_for_the_vpn_and_the_vip():
-    found = _host_plan.services({**NODE, "is_balancer": True, "vpn": True})
+    found = host_plan.services({**NODE, "is_balancer": True, "vpn": True})
     assert found["ufw_ports"] == ["51820/udp", "9001/tcp", "9145/udp"]
-    assert _host_plan.services(NODE)["udp_ports"] == []
+    assert host_plan.services(NODE)["udp_ports"] == []
 
 
 def test_firewall_rule_allows_cluster_hosts_the_vip_and_admin_networks():
     addresses = {"minio1": ["192.0.2.11"], "minio2": []}
     ports = {"node_ports": [], "admin_ports": [9443]}
-    found = _host_plan.firewall(addresses, ports, "192.0.2.10", ["10.0.0.0/8"], ["203.0.113.0/24"])
+    found = host_plan.firewall(addresses, ports, "192.0.2.10", ["10.0.0.0/8"], ["203.0.113.0/24"])
     assert found == {
         "rules": [{"ports": [9443], "from": ["192.0.2.11", "192.0.2.10", "203.0.113.0/24"]}],
         "unresolved": ["minio2"],
@@ -77,7 +77,7 @@ def test_facts_from_preflight_are_reused_if_they_have_a_dns_result_for_every_pee
         "minio2": {"inventory_hostname": "minio2", "minio_vpn": True},
     }
     facts = {"peers": [{"name": resolved}]}
-    found = _host_plan.facts_query(hostvars, hostvars, facts)
+    found = host_plan.facts_query(hostvars, hostvars, facts)
     assert found == {"peers": ["minio2"], "known": facts if reused else {}}
 
 
@@ -96,7 +96,7 @@ def test_facts_from_preflight_are_reused_if_they_have_a_dns_result_for_every_pee
     ],
 )
 def test_host_role_runs_only_the_task_files_that_have_something_to_change(current, desired, due):
-    assert _host_plan.due_tasks({**CURRENT, **current}, {**DESIRED, **desired}) == due
+    assert host_plan.due_tasks({**CURRENT, **current}, {**DESIRED, **desired}) == due
 
 
 @pytest.mark.parametrize(
@@ -113,4 +113,4 @@ def test_host_role_runs_only_the_task_files_that_have_something_to_change(curren
 def test_removed_host_counts_as_a_cluster_member_only_if_its_stored_cluster_name_matches(
     result, inventory, expected
 ):
-    assert _host_plan.is_member(result, "lb1", "prod", inventory) is expected
+    assert host_plan.is_member(result, "lb1", "prod", inventory) is expected

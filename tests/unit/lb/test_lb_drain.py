@@ -11,8 +11,12 @@ from typing import Any
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._node import lb_drain as lb
-from ansible_collections.oracle1.minio.plugins.plugin_utils._lb_layout import groups, layout, up_to
-from ansible_collections.oracle1.minio.plugins.plugin_utils._restart_plan import plan
+from ansible_collections.oracle1.minio.plugins.plugin_utils._network.lb_layout import (
+    groups,
+    layout,
+    up_to,
+)
+from ansible_collections.oracle1.minio.plugins.plugin_utils._server.restart_plan import plan
 
 
 def nodes(count: int) -> list[str]:

@@ -7,7 +7,10 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._lb_layout import node_status, vrrp
+from ansible_collections.oracle1.minio.plugins.plugin_utils._network.lb_layout import (
+    node_status,
+    vrrp,
+)
 
 NODES = {
     "minio1": {"__minio_preflight_host": {"facts": {}}},

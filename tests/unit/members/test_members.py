@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import membership
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _members as members
+from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import members
 
 NODES = ["minio1", "minio2", "minio3"]
 GROUPS = {"minio_server": NODES, "minio_lb": NODES, "minio_monitoring": ["minio3"]}

@@ -6,7 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._summary import Summary
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output.summary import Summary
 
 PLAY = """
 - hosts: localhost

@@ -9,7 +9,7 @@ import re
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._addresses import entry_address
+from ansible_collections.oracle1.minio.plugins.plugin_utils._network.addresses import entry_address
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import addresses
 
 from .cluster import check_variables, mentions

@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import encryption as on_node
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import encryption
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 
 from .cluster import MASTER, NODES, TASKS, check_hosts
 

@@ -10,7 +10,7 @@ import re
 import pytest
 from ansible.errors import AnsibleUndefinedVariable
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _prometheus as prometheus
+from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import prometheus
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
     options as preflight_options,
 )

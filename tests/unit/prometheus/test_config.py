@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _prometheus as made
+from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import prometheus as made
 
 INPUTS: dict[str, Any] = {
     "cluster": "one",

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _grafana, _monitoring
+from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import grafana
+from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import plan as monitoring
 
 HOSTVARS = {
     "minio1": {"inventory_hostname": "minio1", "ansible_host": "192.0.2.11"},
@@ -34,7 +35,7 @@ COLLECTOR = {
 
 
 def plan(facts, is_monitor=True):
-    return _monitoring.plan(facts, is_monitor, PACKAGES, ARCHIVES, PATHS)
+    return monitoring.plan(facts, is_monitor, PACKAGES, ARCHIVES, PATHS)
 
 
 @pytest.mark.parametrize(
@@ -44,14 +45,12 @@ def plan(facts, is_monitor=True):
 def test_cluster_metrics_are_scraped_through_a_load_balancer_or_else_from_all_nodes(
     host, balancers, expected
 ):
-    found = _monitoring.targets(host, HOSTVARS, NODES, balancers, [host])
+    found = monitoring.targets(host, HOSTVARS, NODES, balancers, [host])
     assert found["cluster_hosts"] == expected
 
 
 def test_list_of_hosts_allowed_to_scrape_exporters_contains_only_ip_addresses():
-    assert _monitoring.targets("minio1", HOSTVARS, NODES, [], NODES)["scraper_ips"] == [
-        "192.0.2.11"
-    ]
+    assert monitoring.targets("minio1", HOSTVARS, NODES, [], NODES)["scraper_ips"] == ["192.0.2.11"]
 
 
 @pytest.mark.parametrize(
@@ -88,14 +87,14 @@ def test_alertmanager_secrets_are_inline_only_on_ubuntu_22_04(name, version, inl
 
 
 def test_metrics_collector_on_a_load_balancer_checks_the_health_of_every_node():
-    found = _monitoring.collector({**COLLECTOR, "is_balancer": True})
+    found = monitoring.collector({**COLLECTOR, "is_balancer": True})
     assert found["upstreams"] == {"minio1": "https://[2001:db8::11]:9001/minio/health/live"}
     assert found["served"] == {"balancer": "127.0.0.1:9000"}
     assert (found["health"], found["minio"]) == ("https://127.0.0.1:9000/health", "")
 
 
 def test_metrics_collector_checks_no_certificates_when_tls_is_off():
-    found = _monitoring.collector({**COLLECTOR, "is_server": True, "tls": False})
+    found = monitoring.collector({**COLLECTOR, "is_server": True, "tls": False})
     assert (found["served"], found["files"], found["ca_file"]) == ({}, {}, "")
     assert (found["minio"], found["healer"]) == ("http://127.0.0.1:9001/", "/healer/status.json")
 
@@ -103,7 +102,7 @@ def test_metrics_collector_checks_no_certificates_when_tls_is_off():
 @pytest.mark.parametrize("before", [True, False])
 def test_uninstall_keeps_package_and_data_of_a_preexisting_prometheus(before):
     programs = {"prometheus": {"before": before}, "nginx": {"before": True}}
-    found = _monitoring.removal(programs, "Debian", PACKAGES, [])
+    found = monitoring.removal(programs, "Debian", PACKAGES, [])
     assert ("prometheus" not in found["packages"]) is before
     assert ({"path": "/var/lib/prometheus", "state": "absent"} not in found["files"]) is before
 
@@ -112,7 +111,7 @@ def test_uninstall_keeps_package_and_data_of_a_preexisting_prometheus(before):
 def test_uninstall_stops_the_prometheus_service_explicitly_only_for_a_tarball_installation(
     family, stopped
 ):
-    units = _monitoring.removal({}, family, PACKAGES, [])["units"]
+    units = monitoring.removal({}, family, PACKAGES, [])["units"]
     assert ({"name": "prometheus.service", "state": "stopped"} in units) is stopped
 
 
@@ -130,7 +129,7 @@ def test_grafana_is_downloaded_only_if_it_is_missing_and_its_repository_is_reach
     install, exists, status, check_mode, expected
 ):
     binary = {"stat": {"exists": exists}} if install else {}
-    found = _grafana.state(install, binary, {"status": status} if status else {}, check_mode)
+    found = grafana.state(install, binary, {"status": status} if status else {}, check_mode)
     assert {name for name, value in found.items() if value} == expected
 
 
@@ -146,16 +145,16 @@ def test_grafana_is_downloaded_only_if_it_is_missing_and_its_repository_is_reach
 def test_grafana_data_source_url_uses_a_name_in_the_prometheus_certificate(
     source, listen, external, expected
 ):
-    assert _grafana.prometheus_url(HOSTVARS["minio1"], source, listen, 9090, external) == expected
+    assert grafana.prometheus_url(HOSTVARS["minio1"], source, listen, 9090, external) == expected
 
 
 @pytest.mark.parametrize(("listen", "host"), [("0.0.0.0", "127.0.0.1"), ("::1", "[::1]")])
 def test_grafana_api_url_is_derived_from_its_listen_address(listen, host):
     server = {"http_addr": listen, "protocol": "https", "http_port": 3000}
-    assert _grafana.api_url(server) == f"https://{host}:3000/api"
+    assert grafana.api_url(server) == f"https://{host}:3000/api"
 
 
 def test_dashboard_json_files_are_read_without_template_expansion(tmp_path):
     (tmp_path / "a.json").write_text('{"legend": "{{node}}"}\n')
     (tmp_path / "notes.txt").touch()
-    assert _grafana.dashboards(str(tmp_path)) == {"a.json": '{"legend": "{{node}}"}\n'}
+    assert grafana.dashboards(str(tmp_path)) == {"a.json": '{"legend": "{{node}}"}\n'}

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from datetime import datetime, timedelta, timezone
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _silences as silences
+from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import silences
 
 NOW = datetime(2026, 3, 1, 12, tzinfo=timezone.utc)
 

@@ -16,8 +16,7 @@ from release_support import LIBRARY, NATIVE, ROOT
 from ansible_collections.oracle1.minio.plugins.module_utils._release import corrections
 from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts import ensure
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import ReleaseError
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _patch_sets
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _releases as releases
+from ansible_collections.oracle1.minio.plugins.plugin_utils._server import patch_sets, releases
 
 SOURCE = 'package library\n\nconst Version = "v1.1.0"\n'
 CORRECTION = f"""closes: SN-1, part of SN-2
@@ -233,7 +232,7 @@ def needing(folder, name, needs):
 def test_selecting_a_patch_also_selects_the_patches_it_depends_on(role, tmp_path, monkeypatch):
     own = tmp_path / "1.2.0"
     own.mkdir()
-    monkeypatch.setattr(_patch_sets, "PATCHES", tmp_path)
+    monkeypatch.setattr(patch_sets, "PATCHES", tmp_path)
     (own / "series").write_text(f"release: {DEFAULT}\na.txt\nb.txt\nc.txt\nd.txt\nunrelated.txt\n")
     for name, needs in {"a": "b,c", "b": "d", "c": "a", "d": "d", "unrelated": "a"}.items():
         needing(own, name, needs)
@@ -351,7 +350,7 @@ def test_applying_the_stored_diff_file_reproduces_the_patched_source_code(tmp_pa
 
 
 def test_release_guide_lists_each_data_loss_bug_with_the_patch_that_fixes_it(role):
-    patches = map(corrections.read, _patch_sets.sets(DEFAULT)["all"])
+    patches = map(corrections.read, patch_sets.sets(DEFAULT)["all"])
     closed_by = {name: patch.name for patch in patches for name in patch.closes}
     manual = (ROOT / "docs/releases.md").read_text()
     for fault in role["releases"]["integrity_faults"]:

@@ -18,7 +18,7 @@ from patches.tools import __main__ as commands
 from patches.tools.edits import PatchedFile
 from patches.tools.tree import Tree
 from plugins.module_utils._release import corrections
-from plugins.plugin_utils._patch_sets import series
+from plugins.plugin_utils._server.patch_sets import series
 
 MODULE = "example.com/server"
 THEIRS = "\tremove(everything, that, upstream, wants)\n"

@@ -11,7 +11,7 @@ from release_support import RELEASE, ROOT, VERSION
 
 from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue
 from ansible_collections.oracle1.minio.plugins.module_utils._release.argspec import ARGUMENT_SPEC
-from ansible_collections.oracle1.minio.plugins.plugin_utils._releases import advisories
+from ansible_collections.oracle1.minio.plugins.plugin_utils._server.releases import advisories
 
 
 def shipped():

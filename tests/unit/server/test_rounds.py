@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._restart_plan import plan
+from ansible_collections.oracle1.minio.plugins.plugin_utils._server.restart_plan import plan
 from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import topology
 
 NODES = ["minio1", "minio2", "minio3"]

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _server as server
+from ansible_collections.oracle1.minio.plugins.plugin_utils._server import node as server
 
 NODES = ["minio1", "minio2", "minio3"]
 DRIVE = "/mnt/minio/drive1"

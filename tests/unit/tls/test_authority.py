@@ -11,8 +11,8 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.kdf.hkdf import HKDF
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _authority as authority
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _derive as derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority
 
 MASTER, CLUSTER = "a master secret of the tests, long enough", "oracle1"
 

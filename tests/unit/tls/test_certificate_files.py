@@ -21,7 +21,7 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
 from ansible_collections.oracle1.minio.plugins.modules.endpoint_info import probe
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _certificates as certificates
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import certificates
 
 ROOT = Path(__file__).parents[3]
 PLAYBOOK = Path(sys.executable).parent / "ansible-playbook"

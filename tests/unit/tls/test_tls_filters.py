@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _tls as tls
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import issuing as tls
 
 VIP = "192.0.2.10"
 NEEDED, MORE = ["DNS:minio1"], ["DNS:minio1", "IP:192.0.2.99"]

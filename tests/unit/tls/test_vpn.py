@@ -6,8 +6,8 @@ import ipaddress
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _vpn
-from ansible_collections.oracle1.minio.plugins.plugin_utils._addresses import (
+from ansible_collections.oracle1.minio.plugins.plugin_utils._network import vpn
+from ansible_collections.oracle1.minio.plugins.plugin_utils._network.addresses import (
     peer_address,
     vpn_hosts,
 )
@@ -15,7 +15,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._addresses import (
 HOSTS = [
     {
         "name": name,
-        "address": _vpn.address("oracle1", name),
+        "address": vpn.address("oracle1", name),
         "endpoint": endpoint,
         "secret": f"secret of {name}",
     }
@@ -37,14 +37,14 @@ def test_each_host_gets_a_unique_private_vpn_address_in_one_subnet() -> None:
 
 
 def test_wireguard_config_has_the_hosts_private_key_and_the_public_keys_of_its_peers() -> None:
-    text = _vpn.config(HOSTS, "minio2", 51820)
-    assert text.count("PrivateKey") == 1 and _vpn.keys("secret of minio2")[0] in text
+    text = vpn.config(HOSTS, "minio2", 51820)
+    assert text.count("PrivateKey") == 1 and vpn.keys("secret of minio2")[0] in text
     for name, endpoint in (("minio1", "192.0.2.11:51820"), ("minio3", "192.0.2.13:51820")):
         assert (
-            f"# {name}\n[Peer]\nPublicKey = {_vpn.keys(f'secret of {name}')[1]}\n" in text
+            f"# {name}\n[Peer]\nPublicKey = {vpn.keys(f'secret of {name}')[1]}\n" in text
             and f"Endpoint = {endpoint}\n" in text
         )
-    assert "Endpoint = [2001:db8::12]:51820\n" in _vpn.config(HOSTS, "minio1", 51820)
+    assert "Endpoint = [2001:db8::12]:51820\n" in vpn.config(HOSTS, "minio1", 51820)
 
 
 @pytest.mark.parametrize(

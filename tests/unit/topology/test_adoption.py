@@ -7,7 +7,7 @@ from collections import defaultdict
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._adoption import adoption
+from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.adoption import adoption
 
 HOSTS = ["192.0.2.11", "192.0.2.12", "192.0.2.13"]
 VARS = defaultdict(dict, old={"ansible_host": "192.0.2.1", "ansible_password": "secret"})

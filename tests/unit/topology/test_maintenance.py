@@ -9,7 +9,7 @@ import base64
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _maintenance as maintenance
+from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import maintenance
 
 
 def test_list_of_names_is_split_at_commas_and_whitespace():

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _awx as awx
+from ansible_collections.oracle1.minio.plugins.plugin_utils._controller import awx
 
 LONG = "12345678901234567890123456789012"
 

@@ -6,7 +6,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._releases import upgrade, upgrades
+from ansible_collections.oracle1.minio.plugins.plugin_utils._server.releases import (
+    upgrade,
+    upgrades,
+)
 
 OLD, NEW, FORK, ELSE = (
     "RELEASE.2025-01-01T00-00-00Z",

@@ -17,8 +17,9 @@ from ansible_collections.oracle1.minio.plugins.module_utils._common.basics impor
 from ansible_collections.oracle1.minio.plugins.module_utils._common.envfile import is_secret
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import running_servers
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import escaped
-from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import drives as drive_checks
-from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.topology import plan
+
+from .._preflight import drives as drive_checks
+from .topology import plan
 
 Server = Mapping[str, Any]
 

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ._drift import Findings
+from .drift import Findings
 
 # Prefix of task messages about work that is left for a later run, such as updating a host that is
 # down. The summary at the end of the run repeats these messages.

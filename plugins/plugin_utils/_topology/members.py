@@ -14,7 +14,7 @@ from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
-from ._addresses import peer_address
+from .._network.addresses import peer_address
 
 Facts = Mapping[str, Any]
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Container, Mapping, Sequence
 from typing import Any
 
-from ._addresses import bracketed, peer_address
+from .addresses import bracketed, peer_address
 
 
 def layout(

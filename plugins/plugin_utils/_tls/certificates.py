@@ -17,8 +17,8 @@ from urllib.parse import urlsplit
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
-from ._addresses import entry_address, peer_address
-from ._authority import MISSING
+from .._network.addresses import entry_address, peer_address
+from .authority import MISSING
 
 if not MISSING:
     from cryptography import x509

@@ -12,7 +12,7 @@ from pathlib import Path
 from ansible_collections.oracle1.minio.plugins.module_utils._release import corrections
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import ReleaseError
 
-PATCHES = Path(__file__).parents[2] / "patches"
+PATCHES = Path(__file__).parents[3] / "patches"
 # The set from which users select patches by name. Later sets compile only as a whole.
 _BY_NAME = "1.2.0"
 

@@ -14,7 +14,7 @@ from typing import Any, Callable
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from ._addresses import bracketed
+from .._network.addresses import bracketed
 
 Data = Mapping[str, Any]
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from ansible.module_utils.common.yaml import yaml_load
 
-FOLDER = Path(__file__).parents[2] / "roles/minio_cluster/files"
+FOLDER = Path(__file__).parents[3] / "roles/minio_cluster/files"
 
 
 @functools.cache

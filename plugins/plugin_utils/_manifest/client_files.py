@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ._manifest import merged, read
+from .parts import merged, read
 
 # Name of the mc alias and of the rclone remote.
 ALIAS = "minio"

@@ -16,7 +16,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Callable
 
-from . import _derive as derive
+from .._secrets import derive
 
 try:
     from cryptography import x509

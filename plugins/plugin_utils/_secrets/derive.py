@@ -14,7 +14,7 @@ import string
 from collections.abc import Mapping
 from typing import Any
 
-from ._former import Files
+from .former import Files
 
 ALPHABET = string.ascii_letters + string.digits
 # Length of a derived secret: the most that MinIO accepts for a service account's secret key.

@@ -9,11 +9,11 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ._topology import drive_plan
+from .._topology import drive_plan
 
 HostVars = Mapping[str, Mapping[str, Any]]
 
-MODULE_UTILS = Path(__file__).parents[1] / "module_utils"
+MODULE_UTILS = Path(__file__).parents[2] / "module_utils"
 EARLIER_RELEASES = 2
 
 

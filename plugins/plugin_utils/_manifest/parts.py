@@ -13,7 +13,8 @@ from ansible.errors import AnsibleError
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.canonical import text
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest import manifest
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import unescaped
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest_file import parse
+
+from .manifest_file import parse
 
 merged = manifest.merge
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from ._addresses import is_ip, peer_address
+from .._network.addresses import is_ip, peer_address
 
 Data = Mapping[str, Any]
 

@@ -12,7 +12,7 @@ from typing import Any
 
 import yaml
 
-from ._derive import MASTER
+from .._secrets.derive import MASTER
 
 # AWX returns this placeholder instead of a secret. Sending it back keeps the stored secret.
 ENCRYPTED = "$encrypted$"

@@ -12,7 +12,7 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from . import _vpn
+from . import vpn
 
 
 def is_ip(address: str) -> bool:
@@ -28,7 +28,7 @@ def peer_address(variables: Mapping[str, Any], outside: bool = False) -> str:
     """
     if boolean(variables.get("minio_vpn") or False) and not outside:
         cluster = str(variables.get("minio_cluster_name") or "oracle1")
-        return _vpn.address(cluster, str(variables["inventory_hostname"]))
+        return vpn.address(cluster, str(variables["inventory_hostname"]))
     if variables.get("minio_address"):
         return str(variables["minio_address"])
     host = str(variables.get("ansible_host") or "")

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ._addresses import is_ip, peer_address, url
+from .._network.addresses import is_ip, peer_address, url
 
 Data = Mapping[str, Any]
 

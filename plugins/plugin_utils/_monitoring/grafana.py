@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from ._addresses import peer_address, url
+from .._network.addresses import peer_address, url
 
 Data = Mapping[str, Any]
 

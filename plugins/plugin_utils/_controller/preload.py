@@ -17,8 +17,8 @@ from typing import TypeVar
 
 from ansible.plugins.loader import lookup_loader, test_loader
 
-from ._preflight import options
-from ._tables import table
+from .._preflight import options
+from .tables import table
 
 T = TypeVar("T")
 
@@ -31,18 +31,18 @@ LOOKUPS = (
     "oracle1.minio.template",
 )
 CODE = (
-    "._topology.drive_plan",
-    "._addresses",
-    "._authority",
-    "._lb_layout",
-    "._preflight.variables",
-    "._prometheus",
-    "._releases",
-    "._restart_plan",
-    "._server",
-    "._tls",
-    "._host_plan",
-    "._monitoring",
+    ".._topology.drive_plan",
+    ".._network.addresses",
+    ".._tls.authority",
+    ".._network.lb_layout",
+    ".._preflight.variables",
+    ".._monitoring.prometheus",
+    ".._server.releases",
+    ".._server.restart_plan",
+    ".._server.node",
+    ".._tls.issuing",
+    ".._host.plan",
+    ".._monitoring.plan",
 )
 
 

@@ -21,7 +21,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue i
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.strict import (
     read_more_strictly,
 )
-from ansible_collections.oracle1.minio.plugins.plugin_utils import _patch_sets
+
+from . import patch_sets
 
 
 def _corrected(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any]:
@@ -70,8 +71,8 @@ def builds(
             continue
         # Also list the patched builds that earlier versions of this collection shipped. An upgrade
         # from such a build can then show which bugs it fixes.
-        shipped = _patch_sets.sets(name).values()
-        here = _patch_sets.chosen(name, wanted) if name == release else []
+        shipped = patch_sets.sets(name).values()
+        here = patch_sets.chosen(name, wanted) if name == release else []
         for paths in filter(None, (*shipped, here)):
             built = _corrected({"advisories": [], **entry}, paths)
             made[built["release"]] = built
