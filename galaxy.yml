@@ -15,10 +15,8 @@ dependencies:
   community.crypto: ">=2.20.0"
   community.general: ">=9.0.0"
   grafana.grafana: ">=6.0.0"
-repository: https://github.com/oracle1/oracle1.minio
-documentation: https://github.com/oracle1/oracle1.minio/tree/main/docs
-homepage: https://github.com/oracle1/oracle1.minio
-issues: https://github.com/oracle1/oracle1.minio/issues
+# A placeholder, because Galaxy requires this key. Set it before you publish.
+repository: https://git.example.com/oracle1.minio
 build_ignore:
   - .*
   - Makefile
@@ -27,7 +25,10 @@ build_ignore:
   - build
   - changelogs/.*
   - collections
-  - docs
+  - docs/*.css
+  - docs/*.json
+  - docs/*.py
+  - docs/coverage.yml
   - drift
   - execution-environment.yml
   - inventories/*/.*

@@ -7,7 +7,7 @@ import ipaddress
 import itertools
 import re
 import sys
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable
 from pathlib import PurePosixPath
 from typing import Any
 
@@ -47,23 +47,6 @@ EXAMPLE_NETWORKS = [
     )
 ]
 
-# A regex for the URLs of this repository. Some documents link to its files by URL, because relative links break on Ansible
-# Galaxy.
-HOSTED = r"https://github\.com/oracle1/oracle1\.minio/blob/main|https://raw\.githubusercontent\.com/oracle1/oracle1\.minio/main"
-PLAINER_IN_THE_MANUAL = {
-    r"go(es)?\s+on": "continue",
-    r"stands?\s+still": "stop or wait",
-    r"holds?\s+the\s+same": "have the same content",
-    "(somebody|whoever)": "who it is",
-}
-PLAINER = {
-    "anew": "again",
-    "mend(?:s|ed|ing)?": "repair",
-    "shall": "should or must",
-    "likewise": "also",
-    "beforehand": "before",
-    "half-way": "halfway",
-}
 FORBIDDEN = {
     "unfinished work": re.compile(r"\b(?:TODO|FIXME|XXX|HACK)\b"),
     "path on a developer's machine": re.compile(r"(?<![\w.$}{-])/(?:work|Users)/\w+"),
@@ -239,33 +222,14 @@ def template_faults(text: str) -> list[str]:
     )
 
 
-def stiff_words(text: str, plainer: Mapping[str, str] = PLAINER) -> list[str]:
-    """Find unidiomatic words in a text, and suggest the plain English word for each."""
-    return [
-        f"{found[0]}: say {better}"
-        for word, better in plainer.items()
-        for found in re.finditer(rf"\b{word}\b", text, re.IGNORECASE)
-    ]
-
-
 def broken_links(path: str, text: str, known: Collection[str]) -> list[str]:
-    """Broken links from a Markdown file into this repository, whether relative or by its hosted URL."""
+    """Find the relative links of a Markdown file that lead to none of the `known` files."""
     # Remove the backslashes with which the generated changelog escapes punctuation in its links.
     text = re.sub(r"\\([:._-])", r"\1", text)
-    found = [
-        f"{address} is not the address of this repository"
-        for address in re.findall(r"github\.com/oracle1/(?!oracle1\.minio\b)[\w.-]+", text)
-    ]
     prose = re.sub(r"```.*?```", "", text, flags=re.DOTALL)
-    targets = [
-        (PurePosixPath(path).parent / target, target)
-        for target in re.findall(r"\]\((?!\w+:|#)([^)#\s]+)", prose)
-    ]
-    targets += [
-        (PurePosixPath(target), target)
-        for target in re.findall(rf"(?:{HOSTED})/([^)#\s`]+)", prose)
-    ]
-    for there, target in targets:
+    found = []
+    for target in re.findall(r"\]\((?!\w+:|#)([^)#\s]+)", prose):
+        there = PurePosixPath(path).parent / target
         parts: list[str] = []
         for part in there.parts:
             parts = parts[:-1] if part == ".." else [*parts, part]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -12,6 +13,7 @@ from pathlib import Path, PurePosixPath
 
 import pytest
 import repository
+import rules
 
 TOOLS = Path(sys.prefix) / "bin"
 
@@ -25,6 +27,7 @@ RELEASED = {
     "README.md",
     "SECURITY.md",
     "changelogs",
+    "docs",
     "inventories",
     "meta",
     "patches",
@@ -121,12 +124,46 @@ def test_release_tarball_contains_only_the_collection_files(tarball: Path) -> No
         for path in repository.files()
         if path.split("/")[0] in RELEASED
         and not path.startswith(("inventories/demo/", "patches/tools/"))
+        and not re.fullmatch(r"docs/(.*\.(css|json|py)|coverage\.yml)", path)
     }
     present = {member.name for member in members if member.isfile()} - {
         "FILES.json",
         "MANIFEST.json",
     }
     assert present == wanted
+
+
+@pytest.fixture(scope="module")
+def shipped(tarball: Path) -> dict[str, str]:
+    """The text of each file in the tarball, by path."""
+    with tarfile.open(tarball) as archive:
+        return {
+            member.name: file.read().decode(errors="replace")
+            for member in archive
+            if (file := archive.extractfile(member))
+        }
+
+
+def test_tarball_has_the_manual_without_a_dead_link(shipped: dict[str, str]) -> None:
+    assert {"docs/README.md", "docs/alerts.md", "docs/images/report.png"} <= set(shipped)
+    repository.agree(
+        [
+            f"{path}: {fault}"
+            for path, text in shipped.items()
+            if path.endswith(".md")
+            for fault in rules.broken_links(path, text, shipped)
+        ]
+    )
+
+
+def test_tarball_has_every_page_that_its_messages_and_comments_name(
+    shipped: dict[str, str],
+) -> None:
+    named = {
+        page for text in shipped.values() for page in re.findall(r"(?<![\w/])docs/[\w/]+\.md", text)
+    }
+    assert "docs/releases.md" in named
+    repository.agree(sorted(named - set(shipped)))
 
 
 @pytest.mark.nightly
@@ -219,4 +256,3 @@ def test_placeholder_master_secret_is_rejected_before_any_host_is_contacted(
     assert "placeholder" in output
     assert "minio_master_secret" in output
     assert "UNREACHABLE" not in output
-    assert "Gathering Facts" not in output

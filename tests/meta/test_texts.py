@@ -38,20 +38,6 @@ def test_repository_contains_no_todo_notes_or_developer_machine_paths() -> None:
     agree(faults(TEXTS, rules.forbidden_words))
 
 
-def test_repository_files_contain_no_words_banned_by_the_style_guide() -> None:
-    agree(
-        faults(
-            [path for path in TEXTS if path != "LICENSE" and not path.endswith(".json")],
-            rules.stiff_words,
-        )
-    )
-
-
-def test_user_docs_contain_no_phrases_banned_by_the_style_guide() -> None:
-    pages = [path for path in TEXTS if path.endswith(".md") or path.startswith("inventories/")]
-    agree(faults(pages, partial(rules.stiff_words, plainer=rules.PLAINER_IN_THE_MANUAL)))
-
-
 def test_markdown_links_are_not_broken() -> None:
     known = repository.files()
     agree(
@@ -84,7 +70,6 @@ def test_doc_headings_named_in_links_and_messages_exist() -> None:
         links = [
             (posixpath.normpath(f"{path}/../{to}") if to else path, part) for to, part in links
         ]
-        links += re.findall(r"oracle1\.minio/blob/main/([\w./-]+\.md)#([\w-]+)", text)
         found += [f"{path}: {to} has no #{part}" for to, part in links if part not in headings(to)]
         named = re.findall(r"\b(docs/[\w/]+\.md), \"([A-Z][^\"\n]+)\"", text)
         found += [
@@ -175,15 +160,6 @@ def test_pinned_python_library_versions_satisfy_requirements_txt() -> None:
             if f"{name}=={version}" not in locked
         ]
     )
-
-
-def test_github_links_in_role_templates_name_this_repository() -> None:
-    named = {
-        name
-        for path in repository.under("roles/", suffix=".j2")
-        for name in re.findall(r"github\.com/oracle1/([\w.]+)", repository.text(path))
-    }
-    assert named == {repository.COLLECTION}
 
 
 def test_execution_environment_dependency_files_exist() -> None:

@@ -9,5 +9,7 @@ galaxy_info:
       versions: [bookworm, trixie]
     - name: Ubuntu
       versions: [jammy, noble]
+    - name: EL
+      versions: ["9", "10"]
 dependencies:
   - role: oracle1.minio.minio_cluster
