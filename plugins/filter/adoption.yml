@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: adoption
-  short_description: Derive inventory variables from a running cluster
+  short_description: Internal. Derive inventory variables from a running cluster
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

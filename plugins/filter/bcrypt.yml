@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: bcrypt
-  short_description: Compute a deterministic bcrypt hash of a password
+  short_description: Internal. Compute a deterministic bcrypt hash of a password
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

@@ -1,6 +1,6 @@
 DOCUMENTATION:
   name: drive_identity
-  short_description: Look up the expected UUID of a drive
+  short_description: Internal. Look up the expected UUID of a drive
   version_added: 1.0.0
   deprecated:
     removed_in: 2.0.0

@@ -69,7 +69,6 @@ FILTERS = {
     "own_networks": "plugin_utils._network.addresses.own_networks",
     "peer_address": "plugin_utils._network.addresses.peer_address",
     "pool_change": "plugin_utils._topology.pools.change",
-    "pool_expiring": "plugin_utils._topology.pool_content.expiring",
     "pool_left": "plugin_utils._topology.pool_content.left",
     "pool_moving": "plugin_utils._topology.pool_content.moving",
     "pool_room": "plugin_utils._topology.pools.room",

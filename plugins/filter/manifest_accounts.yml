@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: manifest_accounts
-  short_description: List the accounts in a manifest
+  short_description: Internal. List the accounts in a manifest
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: mount_unit
-  short_description: Get the systemd mount unit for a path
+  short_description: Internal. Get the systemd mount unit for a path
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

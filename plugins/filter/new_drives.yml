@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: new_drives
-  short_description: List a node's drives that belong to new pools
+  short_description: Internal. List a node's drives that belong to new pools
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

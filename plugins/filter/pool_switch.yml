@@ -1,6 +1,6 @@
 DOCUMENTATION:
   name: pool_switch
-  short_description: Plan the restart order for a change of the pool list
+  short_description: Internal. Plan the restart order for a change of the pool list
   version_added: 1.0.0
   deprecated:
     removed_in: 2.0.0

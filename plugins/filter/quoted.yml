@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: quoted
-  short_description: Quote text as one word of an nginx, systemd or YAML file
+  short_description: Internal. Quote text as one word of an nginx, systemd or YAML file
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.2.0

@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: server_environment
-  short_description: Lines of the MinIO server's environment file
+  short_description: Internal. Lines of the MinIO server's environment file
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: site_region
-  short_description: The region of the cluster
+  short_description: Internal. The region of the cluster
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.2.0

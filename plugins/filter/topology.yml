@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: topology
-  short_description: Plan a MinIO cluster from its hosts and drives
+  short_description: Internal. Plan a MinIO cluster from its hosts and drives
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.0.0

@@ -1,5 +1,5 @@
 DOCUMENTATION:
   name: upgrades
-  short_description: List the releases that a cluster can upgrade to
+  short_description: Internal. List the releases that a cluster can upgrade to
   description: Internal. For the roles of this collection, not for your playbooks.
   version_added: 1.1.0

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: certificate_files
-short_description: Validate the user-supplied certificate files of a host
+short_description: Internal. Validate the user-supplied certificate files of a host
 version_added: 1.1.0
 author:
   - The oracle1.minio maintainers (@oracle1)

@@ -5,12 +5,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: manifest_file
-short_description: Read a manifest file, unless it is too large
+short_description: Internal. Read a manifest file, unless it is too large
 version_added: 1.2.0
 author:
   - The oracle1.minio maintainers (@oracle1)
 description:
-  - For the roles of this collection. It may change with every release.
+  - Internal. For the roles of this collection, not for your playbooks.
   - Finds and decrypts a file as P(ansible.builtin.file#lookup) does, but checks its size first.
 options:
   _terms:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: preflight_options
-short_description: Collect a host's variables for the preflight checks
+short_description: Internal. Collect a host's variables for the preflight checks
 version_added: 1.0.0
 author:
   - The oracle1.minio maintainers (@oracle1)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: template
-short_description: Render a template without copying all variables
+short_description: Internal. Render a template without copying all variables
 version_added: 1.1.0
 author:
   - The oracle1.minio maintainers (@oracle1)

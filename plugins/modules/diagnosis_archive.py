@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: diagnosis_archive
-short_description: Pack host and cluster diagnostics into one archive
+short_description: Internal. Pack host and cluster diagnostics into one archive
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

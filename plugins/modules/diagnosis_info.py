@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: diagnosis_info
-short_description: Collect a host's logs, mounts and configuration for troubleshooting
+short_description: Internal. Collect a host's logs, mounts and configuration for troubleshooting
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: endpoint_info
-short_description: Probe an HTTP health endpoint and its TLS certificate
+short_description: Internal. Probe an HTTP health endpoint and its TLS certificate
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: heal_bucket_settings
-short_description: Repair outdated copies of bucket settings
+short_description: Internal. Repair outdated copies of bucket settings
 version_added: 1.2.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host
-short_description: Configure packages, users, sysctls, files and systemd units in one task
+short_description: Internal. Configure packages, users, sysctls, files and systemd units in one task
 version_added: 1.1.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_facts
-short_description: Gather the host facts that the preflight checks need
+short_description: Internal. Gather the host facts that the preflight checks need
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

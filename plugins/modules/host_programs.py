@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_programs
-short_description: Back up and restore the configuration of pre-existing services
+short_description: Internal. Back up and restore the configuration of pre-existing services
 version_added: 1.1.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

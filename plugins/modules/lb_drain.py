@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: lb_drain
-short_description: Drain nodes on a load balancer without reloading nginx
+short_description: Internal. Drain nodes on a load balancer without reloading nginx
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: member_info
-short_description: Read a host's cluster membership record and installed components
+short_description: Internal. Read a host's cluster membership record and installed components
 version_added: 1.2.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

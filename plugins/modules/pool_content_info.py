@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: pool_content_info
-short_description: Scan a pool's drives for objects that a decommission or rebalance would damage
+short_description: Internal. Find objects that a decommission or rebalance would damage
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: prometheus_token
-short_description: Generate the bearer token that Prometheus uses to scrape MinIO
+short_description: Internal. Generate the bearer token that Prometheus uses to scrape MinIO
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: redundancy_info
-short_description: Show whether objects lack redundancy, and since when
+short_description: Internal. Show whether objects lack redundancy, and since when
 version_added: 1.2.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: release
-short_description: Get verified MinIO binaries into a cache on the controller
+short_description: Internal. Get verified MinIO binaries into a cache on the controller
 version_added: 1.0.0
 author:
   - The oracle1.minio maintainers (@oracle1)

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: report
-short_description: Write an HTML report about a cluster
+short_description: Internal. Write an HTML report about a cluster
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: run_lock
-short_description: Hold a lock on a host until the playbook ends
+short_description: Internal. Hold a lock on a host until the playbook ends
 version_added: 1.2.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: running_servers_info
-short_description: Find the MinIO servers that run on a host, however they were installed
+short_description: Internal. Find the MinIO servers that run on a host, however they were installed
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: server_info
-short_description: Check whether the running MinIO server needs a restart
+short_description: Internal. Check whether the running MinIO server needs a restart
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

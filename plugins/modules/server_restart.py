@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: server_restart
-short_description: Start or restart MinIO on one node, with quorum checks
+short_description: Internal. Start or restart MinIO on one node, with quorum checks
 version_added: 1.0.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: server_tuning
-short_description: Apply or revert kernel settings for a MinIO node
+short_description: Internal. Apply or revert kernel settings for a MinIO node
 version_added: 1.0.0
 deprecated:
   removed_in: 2.0.0

@@ -196,11 +196,29 @@ def test_plugin_without_a_reference_page_is_marked_internal() -> None:
         kind = path.split("/")[1].removesuffix("s")
         public = f"docs/reference/{kind}s/{stem(path)}.md" in repository.files()
         text = repository.text(path)
+        if "DOCUMENTATION" in text:
+            assert ("short_description: Internal. " in text) != public, (
+                f"{path}: `ansible-doc -l` shows only the short description. Begin it with "
+                "'Internal. ' for internal plugins, and only for those"
+            )
         if "DOCUMENTATION" in text and "removed_in:" not in text:
             assert ("For the roles of this collection" in text) != public, (
                 f"{path}: internal plugins, and only those, must begin their description with "
                 "'Internal. For the roles of this collection, not for your playbooks.'"
             )
+
+
+def test_no_internal_filter_name_is_added_to_those_of_release_1_2_0() -> None:
+    """Every name that ansible-doc shows must stay until the next major release."""
+    released = re.findall(r"^filter/(\w+) ", repository.text("tests/compat/1.2.0.txt"), re.MULTILINE)
+    agree(
+        [
+            f"{path} is a new internal filter: extend an existing filter or module instead"
+            for path in repository.under("plugins/filter/", suffix=".yml")
+            if stem(path) not in released
+            and f"docs/reference/filters/{stem(path)}.md" not in repository.files()
+        ]
+    )
 
 
 def test_api_modules_are_in_the_minio_action_group() -> None:

@@ -26,6 +26,7 @@ def moving(
     kind: str,
     aside: bool = False,
     fixed: Collection[str] = (),
+    buckets: Sequence[Facts] = (),
 ) -> dict[str, Any]:
     """Find the objects that a decommission or rebalance would damage.
 
@@ -36,6 +37,7 @@ def moving(
     `kind`: decommission or rebalance. A rebalance does not move settings.
     `aside`: whether outdated copies may be set aside, that is, moved to .minio.sys/superseded.
     `fixed`: the integrity faults that are fixed in every running server.
+    `buckets`: the entries that oracle1.minio.manifest_info exports, to check their lifecycle rules.
 
     Returns `problems` with their fixes, a `note` about unfinished uploads, the paths of superseded
     `settings`, and `due`, which says whether anything must be set aside.
@@ -80,6 +82,16 @@ def moving(
         names = _names(here, key)
         if names and not (key == "nested" and NESTED_FAULTS.issubset(fixed)):
             problems.append(f"{_count(here, key)} objects {why} ({_show(names)})")
+    rules = _expiring(buckets) if kind == "decommission" and "DATA-38" not in fixed else []
+    if rules:
+        problems.append(
+            "The running MinIO release has the integrity fault DATA-38: a decommission destroys "
+            "current versions whose expiry is due, even under retention or legal hold. These rules "
+            f"expire current versions: {', '.join(rules)}. Update all nodes to the default build "
+            "with upgrade.yml. Or set `enabled: false` on these rules and run configure.yml, then "
+            "enable them again after the decommission. If the decommission is already running, "
+            "stop it first with -e minio_topology_stop=true"
+        )
     uploads = max((content["uploads"] for content in here.values()), default=0)
     note = (
         f"{uploads} multipart uploads are in progress; any that are not completed before the "
@@ -90,10 +102,9 @@ def moving(
     return {"problems": problems, "note": note, "settings": older, "due": bool(superseded or older)}
 
 
-def expiring(buckets: Sequence[Facts]) -> list[str]:
+def _expiring(buckets: Sequence[Facts]) -> list[str]:
     """Name the enabled lifecycle rules that expire current versions in buckets with versions.
 
-    `buckets`: the entries that oracle1.minio.manifest_info exports.
     A rule counts even if nothing is due yet, because a decommission can take days.
     """
     return [

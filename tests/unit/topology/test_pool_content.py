@@ -297,7 +297,10 @@ def test_decommissioning_a_pool_with_nested_objects_requires_patched_minio(fixed
 )
 def test_only_expiry_of_current_versions_endangers_a_decommission(bucket, rule, unsafe):
     buckets = [{"name": "plain"}, {"name": "docs", "lifecycle": [{"id": "old", **rule}], **bucket}]
-    assert pool_content.expiring(buckets) == (["old (bucket docs)"] if unsafe else [])
+    found = pool_content.moving({}, [], "decommission", buckets=buckets)["problems"]
+    assert ["versions: old (bucket docs)." in problem for problem in found] == [True] * unsafe
+    patched = pool_content.moving({}, [], "decommission", fixed=["DATA-38"], buckets=buckets)
+    assert patched["problems"] == []
 
 
 def test_outdated_copies_of_minio_metadata_block_a_decommission_but_not_a_rebalance():

@@ -18,10 +18,7 @@
       ansible.builtin.assert:
         that: __minio_topology_expiring | length == 0
         quiet: true
-        fail_msg: >-
-          Nothing was changed. The running MinIO release has the integrity fault DATA-38: a decommission destroys current versions whose
-          expiry is due, even under retention or legal hold. These rules expire current versions: {{ __minio_topology_expiring | join(', ') }}.
-          Update all nodes to the default build with upgrade.yml. Or set `enabled: false` on these rules and run configure.yml, then
-          enable them again after the decommission. If the decommission is already running, stop it first with -e minio_topology_stop=true
+        fail_msg: Nothing was changed. {{ __minio_topology_expiring | join(' ') }}
       vars:
-        __minio_topology_expiring: "{{ __minio_topology_buckets.manifest.buckets | oracle1.minio.pool_expiring }}"
+        # Only the buckets are checked here. The drives are scanned later.
+        __minio_topology_expiring: "{{ ({} | oracle1.minio.pool_moving([], 'decommission', buckets=__minio_topology_buckets.manifest.buckets)).problems }}"
