@@ -11,29 +11,19 @@ The response is an encrypted zip: a version byte (1), the key (32 bytes), then c
 each with a 16-byte tag. The cipher is AES-256-GCM, and the nonce is the chunk number, starting at
 1. The tags are not verified: the key is in the same response, the zip has its own checksums, and
 TLS protects the transfer.
-
-AES is implemented here because this code runs on the nodes, also inside minio-healer. It may use
-only the standard library there, which has no AES. The roles install python3-cryptography only for
-TLS, and the openssl command only for backups. This code protects no secret; do not reuse it for
-that.
-
-Cost (time.process_time, Python 3.11, a shared 2 GHz Xeon core): about 20 s per MiB. `drives`
-decrypts at most 80 KiB, and takes 0.2 s for 16 drives, 0.7 s for 64 and 1.6 s for 256. `files`
-decrypts the whole response. No I/O.
 """
 
 from __future__ import annotations
 
+import functools
 import io
 import zipfile
-from collections.abc import Sequence
+from typing import Any
 
 FILE = ".minio.sys/format.json"
 PATH = "/minio/admin/v3/inspect-data"
 _PIECE, _TAG, _HEAD = 16384, 16, 33
-# Number of 16 KiB chunks to decrypt at the end of the zip file when only its file names are needed.
-# A zip lists its names at the end, and five chunks cover several hundred drives.
-_WANTED_PIECES = 5
+_NO_AES = "cannot decrypt the inspect-data response: install python3-cryptography on this host"
 
 
 def drives(answer: bytes) -> set[str]:
@@ -41,7 +31,7 @@ def drives(answer: bytes) -> set[str]:
 
     Raises ValueError if the response is invalid.
     """
-    names = _open(answer, _WANTED_PIECES).namelist()
+    names = _open(answer).namelist()
     return {name[: -len(FILE) - 1] for name in names if name.endswith(f"/{FILE}")}
 
 
@@ -50,97 +40,67 @@ def files(answer: bytes) -> dict[str, bytes]:
 
     Raises ValueError if the response is invalid.
     """
-    archive = _open(answer, len(answer))
+    archive = _open(answer)
     return {name: archive.read(name) for name in archive.namelist()}
 
 
-def _open(answer: bytes, pieces: int) -> zipfile.ZipFile:
+def _open(answer: bytes) -> zipfile.ZipFile:
     if len(answer) <= _HEAD or answer[0] != 1:
         raise ValueError("the inspect-data response has an unknown format")
     try:
-        return zipfile.ZipFile(io.BytesIO(_decrypt(answer[1:_HEAD], answer[_HEAD:], pieces)))
+        return zipfile.ZipFile(io.BytesIO(_decrypt(answer[1:_HEAD], answer[_HEAD:])))
     except zipfile.BadZipFile as error:
         raise ValueError(f"the inspect-data response is not a zip file: {error}") from None
 
 
-def _decrypt(key: bytes, data: bytes, pieces: int) -> bytes:
-    """Decrypt the last `pieces` chunks of AES-GCM data. To save time, return zeros for the rest."""
-    rounds = _round_keys(key)
-    starts = range(0, len(data), _PIECE + _TAG)
-    clear = bytearray()
-    for number, start in enumerate(starts, start=1):
-        piece = data[start : start + _PIECE + _TAG][:-_TAG]
-        if number <= len(starts) - pieces:
-            clear += bytes(len(piece))
-            continue
-        nonce = bytes(8) + number.to_bytes(4, "little")
-        for offset in range(0, len(piece), 16):
-            # GCM's counter starts at 2 for data; counter 1 is used for the tag.
-            mask = _block(rounds, nonce + (offset // 16 + 2).to_bytes(4, "big"))
-            clear += bytes(a ^ b for a, b in zip(piece[offset : offset + 16], mask))
-    return bytes(clear)
-
-
-def _times_two(value: int) -> int:
-    return (value << 1 ^ (0x11B if value & 0x80 else 0)) & 0xFF
-
-
-def _substitutions() -> bytes:
-    """The S-box of AES (FIPS 197, 5.1.1)."""
-    box, p, q = bytearray(256), 1, 1
-    while True:
-        p ^= _times_two(p)
-        q ^= q << 1
-        q ^= q << 2
-        q = (q ^ q << 4) & 0xFF
-        q ^= 0x09 if q & 0x80 else 0
-        x = q | q << 8
-        box[p] = (q ^ x >> 7 ^ x >> 6 ^ x >> 5 ^ x >> 4 ^ 0x63) & 0xFF
-        if p == 1:
-            break
-    box[0] = 0x63
-    return bytes(box)
-
-
-_BOX = _substitutions()
-_DOUBLED = bytes(_times_two(value) for value in range(256))
-# Lookup table for the ShiftRows step of AES: the input position of each output byte.
-_SHIFTED = tuple((4 * (column + row) + row) % 16 for column in range(4) for row in range(4))
-
-
-def _round_keys(key: bytes) -> list[bytes]:
-    """The fifteen round keys of AES-256 (FIPS 197, 5.2)."""
-    words = [key[start : start + 4] for start in range(0, 32, 4)]
-    constant = 1
-    for number in range(8, 60):
-        word = words[-1]
-        if number % 8 == 0:
-            word = bytes(_BOX[byte] for byte in word[1:] + word[:1])
-            word = bytes([word[0] ^ constant]) + word[1:]
-            constant = _times_two(constant)
-        elif number % 8 == 4:
-            word = bytes(_BOX[byte] for byte in word)
-        words.append(bytes(a ^ b for a, b in zip(words[-8], word)))
-    return [b"".join(words[start : start + 4]) for start in range(0, 60, 4)]
-
-
-def _block(rounds: Sequence[bytes], block: bytes) -> bytes:
-    """Encrypt one block with AES (FIPS 197, 5.1)."""
-    state = bytes(a ^ b for a, b in zip(block, rounds[0]))
-    for number, key in enumerate(rounds[1:], start=1):
-        state = bytes(_BOX[state[index]] for index in _SHIFTED)
-        if number < len(rounds) - 1:
-            state = _mixed(state)
-        state = bytes(a ^ b for a, b in zip(state, key))
-    return state
-
-
-def _mixed(state: bytes) -> bytes:
-    mixed = bytearray()
-    for start in range(0, 16, 4):
-        column = state[start : start + 4]
-        total = column[0] ^ column[1] ^ column[2] ^ column[3]
-        mixed += bytes(
-            column[row] ^ total ^ _DOUBLED[column[row] ^ column[(row + 1) % 4]] for row in range(4)
+def _decrypt(key: bytes, data: bytes) -> bytes:
+    """Decrypt the chunks. Without its tag, AES-GCM is AES-CTR with a counter that starts at 2."""
+    return b"".join(
+        _aes_ctr(
+            key,
+            bytes(8) + number.to_bytes(4, "little") + (2).to_bytes(4, "big"),
+            data[start : start + _PIECE + _TAG][:-_TAG],
         )
-    return bytes(mixed)
+        for number, start in enumerate(range(0, len(data), _PIECE + _TAG), start=1)
+    )
+
+
+def _aes_ctr(key: bytes, counter: bytes, data: bytes) -> bytes:
+    try:
+        # Imported late: most modules that include this file never decrypt.
+        from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
+    except ImportError:
+        return _aes_ctr_of_openssl(key, counter, data)
+    return Cipher(algorithms.AES(key), modes.CTR(counter)).decryptor().update(data)
+
+
+def _aes_ctr_of_openssl(key: bytes, counter: bytes, data: bytes) -> bytes:
+    """Decrypt on a host without `cryptography`, which the roles install only for the private CA."""
+    import ctypes
+
+    openssl = _libcrypto()
+    clear, size = ctypes.create_string_buffer(len(data)), ctypes.c_int()
+    cipher = ctypes.c_void_p(openssl.EVP_aes_256_ctr())
+    context = ctypes.c_void_p(openssl.EVP_CIPHER_CTX_new())
+    done = (
+        context
+        and openssl.EVP_DecryptInit_ex(context, cipher, None, key, counter)
+        and openssl.EVP_DecryptUpdate(context, clear, ctypes.byref(size), data, len(data))
+    )
+    openssl.EVP_CIPHER_CTX_free(context)
+    if not done:
+        raise ValueError(_NO_AES)
+    return clear.raw
+
+
+@functools.cache
+def _libcrypto() -> Any:
+    """Load OpenSSL's library. Every host has it, because sshd and Python's ssl module need it."""
+    import ctypes.util
+
+    try:
+        openssl = ctypes.CDLL(ctypes.util.find_library("crypto"))
+        openssl.EVP_aes_256_ctr.restype = openssl.EVP_CIPHER_CTX_new.restype = ctypes.c_void_p
+    except (OSError, AttributeError):
+        raise ValueError(_NO_AES) from None
+    return openssl

@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import json
 import os
+import sys
 import zipfile
 
 import pytest
@@ -31,6 +32,21 @@ def answer(drives: list[str], other: bytes = b"x") -> bytes:
     return b"\1" + key + sealed
 
 
+@pytest.fixture(params=["with cryptography", "without cryptography"])
+def library(request, monkeypatch):
+    if request.param == "with cryptography":
+        monkeypatch.delattr(inspection, "_aes_ctr_of_openssl")
+    else:
+        monkeypatch.setitem(sys.modules, "cryptography.hazmat.primitives.ciphers", None)
+
+
+@pytest.mark.usefixtures("library")
+def test_files_of_a_large_inspect_data_response_are_decrypted():
+    content = os.urandom(2**20)
+    assert inspection.files(answer([], content))["cluster.info"] == content
+
+
+@pytest.mark.usefixtures("library")
 @pytest.mark.parametrize("count", [1, 3, 60])
 @pytest.mark.parametrize("size", [1, 16384, 40_000])
 def test_drive_list_is_parsed_from_minio_inspect_data_responses_of_any_size(count, size):
@@ -54,8 +70,17 @@ def test_drive_names_from_the_server_info_and_inspect_data_apis_match(monkeypatc
     assert node.present("root", "")[0] == node.used("root", "")[0] == {drive}
 
 
+@pytest.mark.usefixtures("library")
 @pytest.mark.parametrize(
-    "wrong", [b"", b"<Error/>", b"\2" + bytes(100), b"\1" + bytes(32), b"\1" + bytes(500)]
+    "wrong",
+    [
+        b"",
+        b"\1" + bytes(40),
+        b"<Error/>",
+        b"\2" + bytes(100),
+        b"\1" + bytes(32),
+        b"\1" + bytes(500),
+    ],
 )
 def test_invalid_response_from_the_minio_inspect_data_api_raises_value_error(wrong):
     with pytest.raises(ValueError, match="inspect-data"):
