@@ -3,7 +3,7 @@ ancestor: null
 releases:
   1.0.0:
     changes:
-      release_summary: The first release. Three servers become an S3 cluster with
+      release_summary: The first stable release. Three servers become an S3 cluster with
         load balancing, monitoring and alerts, which you can upgrade and repair while
         your applications use it.
     fragments:
@@ -25,41 +25,14 @@ releases:
       - description: Manage a subsystem of the server's configuration.
         name: config
         namespace: ''
-      - description: Make one archive of what hosts and cluster say, and a summary.
-        name: diagnosis_archive
-        namespace: ''
-      - description: Gather what a host's logs, drives and configuration say of its
-          part of a cluster.
-        name: diagnosis_info
-        namespace: ''
-      - description: Ask one HTTP health endpoint and look at the certificate that
-          it serves.
-        name: endpoint_info
-        namespace: ''
       - description: Manage a group of the server's own identity store.
         name: group
         namespace: ''
       - description: Heal a cluster, a bucket or a prefix.
         name: heal
         namespace: ''
-      - description: Read everything that preflight judges about a host.
-        name: host_facts
-        namespace: ''
-      - description: Keep several small files and directories of a host, in one task.
-        name: host_files
-        namespace: ''
-      - description: Install the distribution's packages that are missing.
-        name: host_packages
-        namespace: ''
-      - description: Keep several units of systemd running, and say which run on old
-          files.
-        name: host_units
-        namespace: ''
       - description: Have a key in the key management service of a server.
         name: kms_key
-        namespace: ''
-      - description: Keep new requests of a balancer from nodes, without a reload.
-        name: lb_drain
         namespace: ''
       - description: Manage the configuration of LDAP.
         name: ldap
@@ -79,37 +52,11 @@ releases:
       - description: Decommission and rebalance server pools.
         name: pool
         namespace: ''
-      - description: Look at what a pool's drives hold, and at what would be lost
-          by moving it.
-        name: pool_content_info
-        namespace: ''
-      - description: Make the token with which Prometheus scrapes a server.
-        name: prometheus_token
-        namespace: ''
-      - description: Get verified MinIO binaries into a cache on the controller.
-        name: release
-        namespace: ''
       - description: Send everything in a bucket to its replication targets again.
         name: replication_resync
         namespace: ''
-      - description: Write one page about a cluster, with charts.
-        name: report
-        namespace: ''
       - description: Put a backup into a cluster.
         name: restore
-        namespace: ''
-      - description: Find the MinIO servers that run on a host, however they were
-          installed.
-        name: running_servers_info
-        namespace: ''
-      - description: Compare the running MinIO server with what its files want.
-        name: server_info
-        namespace: ''
-      - description: Start or restart the MinIO server of one node behind guards.
-        name: server_restart
-        namespace: ''
-      - description: Set kernel settings for a MinIO node, and take them back.
-        name: server_tuning
         namespace: ''
       - description: Restart, freeze and unfreeze all servers of a cluster.
         name: service
@@ -134,114 +81,9 @@ releases:
         - description: Report what a run of drift.yml would change.
           name: drift
           namespace: null
-      filter:
-        - description: What an inventory must say about a cluster that runs already.
-          name: adoption
-          namespace: null
-        - description: Open security advisories of a release.
-          name: advisories
-          namespace: null
-        - description: The configuration of Alertmanager and the secrets beside it.
-          name: alertmanager
-          namespace: null
-        - description: A type of credential that gives jobs their secrets as variables.
-          name: awx_credential_type
-          namespace: null
-        - description: Questions of a job template as AWX takes them.
-          name: awx_survey
-          namespace: null
-        - description: Addresses and networks as nftables takes them.
-          name: by_family
-          namespace: null
-        - description: Whether a file system may become a drive of a MinIO node.
-          name: drive_content
-          namespace: null
-        - description: The id that a drive of a place has.
-          name: drive_identity
-          namespace: null
-        - description: Whether and how a drive of a MinIO node is replaced.
-          name: drive_replacement
-          namespace: null
-        - description: Addresses of the nodes and groups without drained ones, for
-            a balancer.
-          name: lb_layout
-          namespace: null
-        - description: Regular expression of all whole numbers up to one, for nginx.
-          name: lb_up_to
-          namespace: null
-        - description: Merge the parts of a manifest into one.
-          name: manifest
-          namespace: null
-        - description: The accounts of a manifest.
-          name: manifest_accounts
-          namespace: null
-        - description: Say what is wrong with a manifest, without a server.
-          name: manifest_problems
-          namespace: null
-        - description: The systemd unit that mounts a path.
-          name: mount_unit
-          namespace: null
-        - description: The drives of a node that belong to new pools.
-          name: new_drives
-          namespace: null
-        - description: The networks that a host is in.
-          name: own_networks
-          namespace: null
-        - description: Where other hosts reach a host.
-          name: peer_address
-          namespace: null
-        - description: What an inventory adds to a cluster's pools, or removes from
-            them.
-          name: pool_change
-          namespace: null
-        - description: What a decommission has left in a pool.
-          name: pool_left
-          namespace: null
-        - description: What moving objects off pools would damage.
-          name: pool_moving
-          namespace: null
-        - description: Whether the other pools have space for what a pool holds.
-          name: pool_room
-          namespace: null
-        - description: In which order nodes change over to another list of pools.
-          name: pool_switch
-          namespace: null
-        - description: Check the hosts of a cluster against its plan.
-          name: preflight
-          namespace: null
-        - description: Check the variables of all hosts before any host is touched.
-          name: preflight_variables
-          namespace: null
-        - description: The configuration of Prometheus for a MinIO cluster.
-          name: prometheus
-          namespace: null
-        - description: What is to be done with each drive of a MinIO node.
-          name: server_drives
-          namespace: null
-        - description: Lines of the MinIO server's environment file.
-          name: server_environment
-          namespace: null
-        - description: The order in which MinIO nodes are started and restarted.
-          name: server_plan
-          namespace: null
-        - description: What the erasure sets of a MinIO cluster can still lose.
-          name: set_margins
-          namespace: null
-        - description: Plan a MinIO cluster from its hosts and drives.
-          name: topology
-          namespace: null
-        - description: Check the upgrade of a cluster to another release.
-          name: upgrade
-          namespace: null
-        - description: The address of a service.
-          name: url
-          namespace: null
       lookup:
         - description: The cluster's private CA, derived from its master secret.
           name: authority
-          namespace: null
-        - description: Collect what a host's variables give the roles of this collection.
-          name: preflight_options
           namespace: null
         - description: A credential of the cluster, derived from its master secret.
           name: secret
@@ -346,7 +188,7 @@ releases:
           only a host has.
         - The playbook ``rotate_ca.yml`` finishes a run that was interrupted. Nodes
           could refuse each other after one.
-        - The playbook ``site.yml`` removes a shared address that is no longer in
+        - The playbook ``site.yml`` removes a virtual IP that is no longer in
           the inventory, and opens a new port in the firewall also with ``--tags lb``.
         - The playbook ``verify.yml`` ended at a host that does not answer. It names
           this host, and says whether the others serve.
@@ -361,7 +203,7 @@ releases:
         - The playbooks work with hosts that speak another language than English,
           have several versions of Python, have a proxy in ``/etc/environment``, or
           have an IPv6 route only.
-        - The shared address moved to another host when its own paused for a snapshot
+        - The virtual IP moved to another host when its own paused for a snapshot
           or was busy. Each move broke open requests.
         - The workflow for upgrades fails if one of its steps has failed.
         - Values that YAML changes, such as ``no`` and ``1.10``, are refused as tags
@@ -393,7 +235,7 @@ releases:
           of comparing every object of every bucket.
         - site_replication - links sites with certificates of ``minio_tls_extra_authorities``.
       major_changes:
-        - MinIO is built with corrections for its known flaws, because nobody maintains
+        - MinIO is built with patches for its known vulnerabilities, because nobody maintains
           its source any more. ``site.yml`` and ``upgrade.yml`` bring a running cluster
           to this build, one node at a time. ``minio_release_corrections`` chooses
           the corrections.
@@ -422,7 +264,7 @@ releases:
           ``export``, ``region``, ``minio_verify`` and ``--tags release``.
         - Preflight finds more mistakes before it touches a host, such as another
           cluster name, variables that are set for one group only, hosts that share
-          an address, firewalls that the playbooks do not know, and a shared address
+          an address, firewalls that the playbooks do not know, and a virtual IP
           that another machine has.
         - Scrapes of the hosts are much faster, because the node exporter no longer
           reads the state of all systemd units.
@@ -431,7 +273,7 @@ releases:
           site refuses objects.
         - The command ``make demo`` continues after an interruption, and works on
           Ubuntu 22.04.
-        - The example inventory formats empty drives and uses a shared address, and
+        - The example inventory formats empty drives and uses a virtual IP, and
           the commands of the README find the password of the vault by themselves.
         - The example inventory keeps SSH connections to different clusters apart,
           whose hosts may have the same addresses.
@@ -458,7 +300,7 @@ releases:
           for the lines that keep your ports.
         - When a host loses its power or its network, clients wait for about two seconds
           instead of up to 25. Port 9146 must be open between the nodes.
-        - When the shared address moves, clients repeat their requests at once, because
+        - When the virtual IP moves, clients repeat their requests at once, because
           the new host resets their old connections.
         - With LDAP, the users of the manifest become access keys of the root user,
           so that your applications keep their keys.
@@ -489,13 +331,13 @@ releases:
           playbooks begin with it, also with ``--tags`` of one service.
         - roles - an account that is on a host already keeps its shell and its own
           group.
-      release_summary: MinIO is now built with corrections for its known flaws. You
+      release_summary: MinIO is now built with patches for its known vulnerabilities. You
         can stop and start a cluster for planned work, and clusters of all earlier
-        releases can be updated. `How to update <https://github.com/oracle1/oracle1.minio/blob/main/docs/update.md>`_
+        releases can be updated. ``docs/update.md``
         says what changes for yours.
       security_fixes:
         - MinIO and ``mc`` are built with a newer Go and newer libraries, because
-          those that their sources ask for have known flaws.
+          those that their sources ask for have known vulnerabilities.
         - On Red Hat and its clones, the ports of the cluster were open to strangers
           after a reboot if ``nftables.service`` was enabled.
         - config - the diff showed a password in the connection string of PostgreSQL
@@ -677,8 +519,7 @@ releases:
           in use. Older ones are deleted from ``/opt/minio``.
         - A patch can name others in its header ``needs``, and ``minio_release_corrections``
           pulls them in.
-        - Play names, task names, messages, panel titles and alert texts use the same
-          terms. Adapt scripts that match their text, or that use ``--start-at-task``.
+        - Play names, task names, messages, panel titles and alert texts use the usual terms (CA, VIP, rolling restart). Adapt scripts that match their text, or that use ``--start-at-task``.
           Variables, options, tags and the names of alerts and metrics are unchanged.
         - Preflight refuses an ansible-core older than 2.19, and warns about fapolicyd
           and about a device that is larger than its file system.

@@ -9,7 +9,6 @@ from pathlib import Path
 from sphinx.application import Sphinx
 
 ROOT = Path(__file__).resolve().parents[1]
-HOSTED = "https://github.com/oracle1/oracle1.minio"
 
 project = "oracle1.minio"
 author = "The oracle1.minio maintainers"
@@ -32,7 +31,6 @@ html_title = "oracle1.minio"
 html_static_path = ["site.css"]
 html_css_files = ["site.css"]
 html_copy_source = html_show_sourcelink = html_show_copyright = False
-html_theme_options = {"source_repository": HOSTED, "source_branch": "main", "source_directory": ""}
 
 
 def menu() -> str:
@@ -52,24 +50,10 @@ def menu() -> str:
     )
 
 
-def adapt(app: Sphinx, page: str, source: list[str]) -> None:
-    """Keep links between pages inside the site, and point links to code at GitHub."""
-
-    def target(found: re.Match[str]) -> str:
-        path, _, anchor = found[1].partition("#")
-        there = os.path.normpath(os.path.join(os.path.dirname(page), path))
-        return (
-            found[0]
-            if path.endswith((".md", ".png"))
-            else f"]({HOSTED}/blob/main/{there}{'#' + anchor if anchor else ''})"
-        )
-
-    text = re.sub(rf"{HOSTED}/blob/main/(\S+?\.md)", r"/\1", source[0])
-    text = re.sub(r"https://raw\.githubusercontent\.com/oracle1/oracle1\.minio/main/", "/", text)
-    source[0] = re.sub(r"\]\((?!\w+:|#|/)([^)\s]+)\)", target, text) + (
-        f"\n\n{menu()}\n" if page == root_doc else ""
-    )
+def add_menu(app: Sphinx, page: str, source: list[str]) -> None:
+    if page == root_doc:
+        source[0] += f"\n\n{menu()}\n"
 
 
 def setup(app: Sphinx) -> None:
-    app.connect("source-read", adapt)
+    app.connect("source-read", add_menu)

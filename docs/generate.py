@@ -1,4 +1,4 @@
-"""Generate docs/reference from the plugins' documentation, roles/*/README.md from the argument specs, and the dashboards.
+"""Generate docs/reference from the plugins' documentation, roles/*/README.md from the argument specs, the dashboards and the runbook.
 
 .venv/bin/python docs/generate.py            write the files that have changed
 .venv/bin/python docs/generate.py --check    write nothing, and fail with a list of the outdated files
@@ -18,6 +18,7 @@ from runpy import run_path
 from typing import Any
 
 import dashboards
+import runbook
 import yaml
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -351,7 +352,7 @@ def variables_page() -> str:
 
 def pages() -> dict[Path, str]:
     """Return the text of every generated file (reference pages, role READMEs, dashboards), keyed by its path in the repository."""
-    result: dict[Path, str] = dashboards.files()
+    result: dict[Path, str] = dashboards.files() | runbook.files()
     index = [
         "See also [one list of all variables](variables.md), [how the modules connect to a cluster](connection.md) and [which MinIO features are covered](coverage.md).",
         "",
@@ -424,6 +425,7 @@ def main() -> int:
             "docs/reference/**/*.md",
             "roles/*/README.md",
             f"{dashboards.FOLDER}/*.json",
+            str(runbook.PAGE),
         )
         for path in ROOT.glob(pattern)
     }

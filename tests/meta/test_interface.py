@@ -14,6 +14,14 @@ COMPAT = repository.ROOT / "tests" / "compat"
 # Interface changes that compare.py reports but that are allowed, each with the reason. A key is a
 # line of compare.py's output, or the first word of that line.
 CORRECTED: dict[str, str] = {
+    "variable/minio_prometheus_runbook_url": "the default was an address that does not exist",
+    **dict.fromkeys(
+        (
+            "variable/minio_prometheus_external_url",
+            "variable/minio_prometheus_alertmanager_external_url",
+        ),
+        "the same service, by its IP address where browsers may not resolve the inventory name",
+    ),
     "variable/minio_server_inline_objects": "the default worked around DATA-5, and still does on servers that have that fault",
     **{
         f"modules/{option}{change}": "cors took only empty values, and still takes them"
@@ -62,9 +70,6 @@ BEFORE_1_0_0: dict[str, str] = {
     "variable/minio_lb_console_port": ASKED,
     "variable/minio_lb_listen_addresses": "clients with IPv6 are served, too",
     "variable/minio_master_secret": "preflight asks for it",
-    "variable/minio_prometheus_alertmanager_external_url": SAME,
-    "variable/minio_prometheus_external_url": SAME,
-    "variable/minio_prometheus_runbook_url": "the page has moved",
     "variable/minio_prometheus_web_password": KEPT,
     "variable/minio_report_path": SAME,
     "variable/minio_server_api_port": ASKED,

@@ -166,6 +166,16 @@ def test_tarball_has_every_page_that_its_messages_and_comments_name(
     repository.agree(sorted(named - set(shipped)))
 
 
+def test_tarball_names_the_unpublished_repository_only_as_the_marker_of_our_unit(
+    shipped: dict[str, str],
+) -> None:
+    """Installed clusters are recognized by that line of minio.service, and a change would restart them."""
+    assert {path for path, text in shipped.items() if re.search(r"github\S*com/oracle1", text)} == {
+        "plugins/module_utils/_facts/ownership.py",
+        "roles/minio_server/templates/minio.service.j2",
+    }
+
+
 @pytest.mark.nightly
 def test_galaxy_importer_accepts_the_tarball(tarball: Path, tmp_path: Path) -> None:
     # Pass pip's package index settings on to uv, which ignores them. uv installs galaxy-importer separately, because it needs an

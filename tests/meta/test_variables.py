@@ -247,6 +247,22 @@ def known_variables() -> frozenset[str]:
             {"minio_lb_health_path": "/alive", "minio_lb_port": 443},
             "https://127.0.0.1:443/alive",
         ),
+        ("minio_prometheus_runbook_url", {}, "https://192.0.2.11:9090/user/runbook.html"),
+        (
+            "minio_prometheus_alertmanager_external_url",
+            {"ansible_host": "2001:db8::1"},
+            "https://[2001:db8::1]:9093",
+        ),
+        (
+            "minio_prometheus_external_url",
+            {"inventory_hostname": "a.example.com"},
+            "https://a.example.com:9090",
+        ),
+        (
+            "minio_prometheus_external_url",
+            {"inventory_hostname": "a", "minio_tls_source": "files"},
+            "https://a:9090",
+        ),
         # AWX deletes a job's files when the job ends, so reports are copied to a persistent
         # directory. Outside AWX, no copy is made.
         ("minio_report_keep_dir", {}, ""),

@@ -21,9 +21,8 @@ argument_specs:
         description: External URL of Alertmanager, for links in notifications.
         type: str
       minio_prometheus_runbook_url:
-        description: URL of the alert runbook. Each alert links to its own heading on that page.
+        description: URL of the alert runbook. Each alert links to its own heading on that page. By default Prometheus serves it.
         type: str
-        default: https://github.com/oracle1/oracle1.minio/blob/main/docs/alerts.md
       minio_prometheus_retention_time:
         description: Retention time of metrics.
         type: str

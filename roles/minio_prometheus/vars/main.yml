@@ -55,7 +55,15 @@ __minio_prometheus_unit: "{{ lookup('oracle1.minio.template', 'unit.service.j2')
 
 __minio_prometheus_targets: "{{ inventory_hostname | oracle1.minio.prometheus_targets(hostvars, __minio_servers, __minio_balancers, __minio_monitors) }}"
 
+# The host in the links of notifications. A browser may not resolve a short inventory name, so prefer the IP address in ansible_host,
+# unless the user's own certificate may lack it.
+__minio_prometheus_link_host: >-
+  {{ inventory_hostname if '.' in inventory_hostname or minio_tls_source == 'files'
+  else {'inventory_hostname': inventory_hostname, 'ansible_host': ansible_host | default('')} | oracle1.minio.peer_address }}
+
 __minio_prometheus_dir: /etc/prometheus
+# Prometheus serves the files in this directory below /user.
+__minio_prometheus_assets: "{{ __minio_prometheus_dir }}/oracle1_minio_assets"
 # Directory of the Prometheus binaries.
 __minio_prometheus_bin: "{{ '/usr/bin' if __minio_prometheus_is_packaged else __minio_prometheus_lib ~ '/bin' }}"
 __minio_prometheus_lib: /usr/local/lib/oracle1-minio
@@ -170,6 +178,7 @@ __minio_prometheus_service:
     - --web.config.file={{ __minio_prometheus_web_file }}
     - --web.listen-address={{ minio_prometheus_listen_address }}:{{ minio_prometheus_port }}
     - --web.external-url={{ minio_prometheus_external_url }}
+    - --web.user-assets={{ __minio_prometheus_assets }}
     - --storage.tsdb.path=/var/lib/prometheus/metrics2
     - --storage.tsdb.retention.time={{ minio_prometheus_retention_time }}
     - "{{ '--storage.tsdb.retention.size=' ~ minio_prometheus_retention_size if minio_prometheus_retention_size else '' }}"
@@ -231,6 +240,9 @@ __minio_prometheus_monitor_files:
   - {path: /etc/systemd/system/prometheus-alertmanager.service.d, state: directory}
   - path: /etc/systemd/system/prometheus-alertmanager.service.d/oracle1_minio.conf
     content: "{{ lookup('oracle1.minio.template', 'drop-in.conf.j2', template_vars={'service': __minio_prometheus_alertmanager_service}) }}"
+  - {path: "{{ __minio_prometheus_assets }}", state: directory}
+  - path: "{{ __minio_prometheus_assets }}/runbook.html"
+    content: "{{ lookup('ansible.builtin.file', 'runbook.html', rstrip=false) }}"
   - path: "{{ __minio_prometheus_rules_file }}"
     content: "{{ lookup('oracle1.minio.template', 'rules.yml.j2') }}"
     validate: "{{ __minio_prometheus_bin }}/promtool check rules %s"

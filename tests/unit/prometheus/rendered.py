@@ -35,6 +35,7 @@ def text(**more: Any) -> str:
         for name in ("defaults", "vars")
     )
     limits = {"__minio_prometheus_limits": internal["__minio_prometheus_usual_limits"]}
+    defaults["minio_prometheus_runbook_url"] = "https://git.example.com/docs/alerts.md"
     return environment.from_string(body).render(
         {**defaults, **limits, "__minio_managed": "managed", **more}
     )
