@@ -164,6 +164,7 @@ def main() -> int:
     found = {
         **known.get(release, {}),
         "date": datetime.date.today().isoformat(),
+        "build": installed(release),
         "machine": platform.machine(),
     }
     if "modules" in parts or not parts:

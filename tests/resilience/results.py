@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Store the results of fault runs in a JSON file, and render the documentation's tables from it."""
+"""Store the results of fault runs in a JSON file, and render the fault table from it."""
 
 from __future__ import annotations
 
@@ -14,14 +14,10 @@ from collections import Counter
 from pathlib import Path
 from typing import Any
 
+from tests.releases import installed
 from tests.resilience.load import Load, Report
-from tests.resilience.rows import ROWS, Row
+from tests.resilience.rows import NEW, ROWS, Row
 
-# The headings of the two result tables. The key says whether the load balancers run on the MinIO nodes.
-HEADINGS = {
-    True: "### Load balancers on the nodes, with a shared address\n\nAs in the sample inventory. A host that fails takes a node and a load balancer with it.",
-    False: "### The load balancer on a host of its own",
-}
 # Matches the generated part of a documentation page, which lies between two HTML comments.
 WRITTEN = re.compile(
     r"(<!-- `make resilience` writes .*? -->\n).*?(<!-- End of the table. -->)", re.DOTALL
@@ -46,6 +42,7 @@ def result(
         "row": row.name,
         "mode": "retries" if load.retries else "plain",
         "shared": shared,
+        "build": installed(NEW),
         "date": time.strftime("%Y-%m-%d %H:%M", time.gmtime()),
         "load": round(load.busy, 1),
         "took": round(took, 1),
@@ -100,122 +97,48 @@ def count_failed(runs: list[dict[str, Any]]) -> str:
     return f"{failed} of {sum(run['report']['requests'] for run in runs)}" if runs else "-"
 
 
-def line(row: Row, plain: list[dict[str, Any]], retried: list[dict[str, Any]]) -> str:
-    """Return one row of the results table for a fault: its request counts summed over all runs, and the worst times."""
-    runs = plain + retried
+def line(title: str, runs: list[dict[str, Any]]) -> str:
+    """Return the table row of one fault: its counts summed over all runs, and the longest times."""
     reports = [run["report"] for run in runs]
-    whole, healed = (
-        [run[name] for run in runs if run[name] is not None] for name in ("whole", "healed")
-    )
+    plain, retried = ([run for run in runs if run["mode"] == mode] for mode in ("plain", "retries"))
+    recovered = [run["whole"] + run["healed"] for run in runs if run["healed"] is not None]
     cells = [
-        row.title,
-        count_failed(plain),
-        count_failed(retried),
+        title,
+        len(runs),
+        count_failed(plain) + (f"; with retries {count_failed(retried)}" if retried else ""),
         f"{max(report['gap'] for report in reports):.1f}",
         sum(sum(report["wrong"].values()) for report in reports),
         sum(len(report["lost"]) + len(report["returned"]) for report in reports),
-        *(f"{max(times):.0f}" if times else "-" for times in (whole, healed)),
-        "no" if any(run["problems"] for run in runs) else "yes",
+        f"{max(recovered):.0f}" if len(recovered) == len(runs) else "-",
+        "**missed**" if any(run["problems"] for run in runs) else "met",
     ]
     return "| " + " | ".join(str(cell) for cell in cells) + " |"
 
 
-def when(runs: list[dict[str, Any]]) -> str:
-    """Describe the number of runs, their dates and the machine's load average."""
-    if not runs:
-        return "no runs"
-    dates, busy = sorted(run["date"] for run in runs), [run["load"] for run in runs]
-    return f"{len(runs)} runs from {dates[0]} to {dates[-1]} UTC, with a load average of {min(busy)} to {max(busy)} before they began"
+def table(document: dict[str, Any]) -> str:
+    """Return the fault table, with a row for each fault and layout, below a line that names the measured builds."""
+    builds = Counter(run["build"] for run in document["runs"])
+    measured = "; ".join(f"{number} runs on {build}" for build, number in builds.items())
+    lines = [
+        f"**Measured: {measured}.** Machine: {document['machine']}.",
+        "",
+        "| event | runs | failed requests | pause, s | wrong | lost | recovery, s | target |",
+        "|---|---|---|---|---|---|---|---|",
+    ]
+    for row in ROWS:
+        for shared, mark in ((True, ""), (False, " †")):
+            runs = [
+                run for run in document["runs"] if (run["row"], run["shared"]) == (row.name, shared)
+            ]
+            if runs:
+                lines.append(line(row.title + mark, runs))
+    return "\n".join(lines) + "\n"
 
 
 def render(path: Path) -> None:
-    """Write the measurements into the documentation: a summary in resilience.md, and the full tables in the contributors' page."""
-    document = read(path)
-    parts = [
-        f"{heading}\n\n{tables(runs)}"
-        for shared, heading in HEADINGS.items()
-        if (runs := [run for run in document["runs"] if run.get("shared", False) == shared])
-    ]
-    parts.append(f"There are {when(document['runs'])}, on {document['machine']}.\n")
-    for name, text in {
-        "resilience.md": summary(document["runs"]),
-        "contributing/performance.md": "\n".join(parts),
-    }.items():
-        page = path.parent / name
-        # Skip a page that does not exist, which is the case if the results file is outside docs/.
-        if page.exists():
-            page.write_text(
-                WRITTEN.sub(lambda found: f"{found[1]}\n{text}\n{found[2]}", page.read_text())
-            )
-
-
-def summary(measured: list[dict[str, Any]]) -> str:
-    """Return the summary table of docs/resilience.md: for each event, the worst figures of all its measurements."""
-    table = [
-        "| event | failed requests | with retries | longest pause | wrong answers | lost objects |",
-        "|---|---|---|---|---|---|",
-    ]
-    for event in dict.fromkeys(row.told for row in ROWS if row.told):
-        names = {row.name for row in ROWS if row.told == event}
-        runs = [run for run in measured if run["row"] in names]
-        if not runs:
-            continue
-        reports = [run["report"] for run in runs]
-        cells = [
-            event,
-            *(count_failed(worst(runs, mode)) for mode in ("plain", "retries")),
-            f"{max(report['gap'] for report in reports):.1f} s",
-            sum(sum(report["wrong"].values()) for report in reports),
-            sum(len(report["lost"]) + len(report["returned"]) for report in reports),
-        ]
-        table.append("| " + " | ".join(str(cell) for cell in cells) + " |")
-    return "\n".join(table) + "\n"
-
-
-def worst(runs: list[dict[str, Any]], mode: str) -> list[dict[str, Any]]:
-    """Group the runs by fault and load balancer layout, and return the group with the highest share of failed requests."""
-
-    def share(group: list[dict[str, Any]]) -> float:
-        failed = sum(sum(run["report"]["failed"].values()) for run in group)
-        return failed / max(1, sum(run["report"]["requests"] for run in group))
-
-    kinds = sorted({kind(run) for run in runs if run["mode"] == mode})
-    return max(([run for run in runs if kind(run) == one] for one in kinds), key=share, default=[])
-
-
-def tables(measured: list[dict[str, Any]]) -> str:
-    """Return the Markdown table of all measured faults, followed by a list of the failed requests by error type."""
-    table = [
-        "| what | failed | with retries | gap | wrong | lost | whole | healed | aim |",
-        "|---|---|---|---|---|---|---|---|---|",
-    ]
-    failures = []
-    for row in ROWS:
-        by_mode = {
-            mode: [run for run in measured if (run["row"], run["mode"]) == (row.name, mode)]
-            for mode in ("plain", "retries")
-        }
-        if any(by_mode.values()):
-            table.append(line(row, *by_mode.values()))
-        for mode, runs in by_mode.items():
-            found = sum(
-                (
-                    Counter(run["report"]["failed"])
-                    + Counter(
-                        {f"wrong {name}": number for name, number in run["report"]["wrong"].items()}
-                    )
-                    for run in runs
-                ),
-                Counter(),
-            )
-            if found:
-                failures.append(
-                    f"- {row.title}, {'with' if mode == 'retries' else 'without'} retries: "
-                    + ", ".join(f"{number} x {name}" for name, number in found.most_common())
-                )
-    text = "\n".join(table) + "\n"
-    return text + (
-        "\nFailed requests and wrong answers by kind:\n\n" + "\n".join(failures) + "\n"
-        if failures
-        else ""
-    )
+    """Write the fault table into the page resilience.md beside the results file, if there is one."""
+    page, text = path.with_name("resilience.md"), table(read(path))
+    if page.exists():
+        page.write_text(
+            WRITTEN.sub(lambda found: f"{found[1]}\n{text}\n{found[2]}", page.read_text())
+        )

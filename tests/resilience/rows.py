@@ -49,7 +49,6 @@ class Row:
     `retried`: the most failed requests allowed with client retries.
     `known`: the number of failed requests that the Molecule test tolerates, because MinIO or the
         load balancer cannot avoid them.
-    `told`: the event's name in docs/resilience.md, which shows the worst row of that name.
     `fenced`: whether the watchdog service may cut the connections to unresponsive nodes.
     `clock`: whether to run the MinIO build whose clock can be shifted.
     `release`: the MinIO release that runs before the fault.
@@ -62,7 +61,6 @@ class Row:
     gap: float | None = 0.5
     retried: int | None = 0
     known: int = 0
-    told: str = ""
     fenced: bool = False
     clock: bool = False
     release: str = NEW
@@ -388,79 +386,28 @@ def dropped(cluster: Cluster, host: str, *rules: list[str]) -> Iterator[None]:
         yield
 
 
-RESTART = "a rolling restart (`restart.yml`, or a changed setting)"
-UPGRADE = "an upgrade or downgrade of MinIO (`upgrade.yml`)"
-FREEZE = "a host freezes for 25 s"
-PARTITION = "two nodes cannot reach each other for 25 s"
-BALANCER = "a load balancer is reloaded or restarted"
-
 ROWS = [
-    Row("control", "nothing is done", nothing),
-    Row(
-        "restart",
-        "rolling restart (restart.yml)",
-        rolling_restart,
-        told=RESTART,
-    ),
-    Row("rollback", "older release (upgrade.yml)", rollback, told=UPGRADE),
-    Row(
-        "upgrade",
-        "newer release (upgrade.yml)",
-        upgrade,
-        release=OLD,
-        told=UPGRADE,
-    ),
-    Row("environment", "changed environment (deploy.yml)", environment, told=RESTART),
-    Row(
-        "rotation",
-        "new root password (rotate_credentials.yml)",
-        rotation,
-        gap=5,
-        told="a new root password (`rotate_credentials.yml`)",
-    ),
+    Row("control", "no fault (control)", nothing),
+    Row("restart", "rolling restart (restart.yml)", rolling_restart),
+    Row("rollback", "older release (upgrade.yml)", rollback),
+    Row("upgrade", "newer release (upgrade.yml)", upgrade, release=OLD),
+    Row("environment", "changed environment (deploy.yml)", environment),
+    Row("rotation", "new root password (rotate_credentials.yml)", rotation, gap=5),
     Row("dynamic", "dynamic configuration, twice", dynamic),
     Row("certificates", "certificate renewal (deploy.yml)", certificates),
-    Row("restore", "a backup put over a cluster in use (restore.yml)", restore),
-    Row("kill", "kill -9 of a server", kill, gap=None, known=4, told="a MinIO server crashes"),
-    Row(
-        "off",
-        "power-off of a node for 25 s, unflushed data lost",
-        power_off,
-        gap=10,
-        told="a host loses its power",
-    ),
+    Row("restore", "a backup restored into a cluster in use (restore.yml)", restore),
+    Row("kill", "kill -9 of a server", kill, gap=None, known=4),
+    Row("off", "power-off of a node for 25 s, unflushed data lost", power_off, gap=10),
     Row(
         "entrance",
         "power-off of the host with the virtual IP for 25 s",
         power_off_entrance,
-        told="the host with the virtual IP loses its power",
         failed=None,
         gap=2,
     ),
-    Row(
-        "reboots",
-        "three hosts rebooted by hand, a minute apart",
-        reboots,
-        told="hosts reboot without a playbook, a minute apart",
-        failed=None,
-        gap=2,
-    ),
-    Row(
-        "stopped",
-        "server process stopped (SIGSTOP)",
-        freeze_process,
-        failed=None,
-        gap=10,
-        told="a MinIO server hangs",
-    ),
-    Row(
-        "frozen",
-        "a host's programs frozen for 25 s (docker pause)",
-        freeze_host,
-        told=FREEZE,
-        failed=None,
-        gap=None,
-    ),
+    Row("reboots", "three hosts rebooted by hand, a minute apart", reboots, failed=None, gap=2),
+    Row("stopped", "server process stopped (SIGSTOP)", freeze_process, failed=None, gap=10),
+    Row("frozen", "a host frozen for 25 s (docker pause)", freeze_host, failed=None, gap=None),
     Row(
         "frozen-fenced",
         "the same with minio_watchdog_fence",
@@ -468,78 +415,29 @@ ROWS = [
         failed=None,
         gap=10,
         fenced=True,
-        told=FREEZE,
     ),
-    Row(
-        "cut",
-        "a node's network cable pulled for 25 s",
-        cut,
-        failed=None,
-        gap=10,
-        told="a host loses its network",
-    ),
+    Row("cut", "a node's network cable pulled for 25 s", cut, failed=None, gap=10),
     Row(
         "partition",
         "one-way partition between two nodes for 25 s",
         partition,
-        told=PARTITION,
         failed=None,
         gap=None,
     ),
+    Row("split", "two-way partition between two nodes for 25 s", split, failed=None, gap=None),
+    Row("clock", "a node's clock an hour ahead for 25 s", clock_jump, failed=None, clock=True),
+    Row("reload", "load balancer reloaded", reload_balancer, failed=None),
+    Row("balancer", "the only load balancer restarted", restart_balancer, failed=None),
     Row(
-        "split",
-        "two-way partition between two nodes for 25 s",
-        split,
-        failed=None,
-        gap=None,
-        told=PARTITION,
+        "two", "two nodes of three stopped for 8 s", two_nodes, failed=None, gap=None, retried=None
     ),
-    Row(
-        "clock",
-        "a node's clock an hour ahead for 25 s",
-        clock_jump,
-        failed=None,
-        clock=True,
-        told="a host's clock is an hour ahead for 25 s",
-    ),
-    Row("reload", "balancer reloaded", reload_balancer, failed=None, told=BALANCER),
-    Row("balancer", "the only balancer restarted", restart_balancer, failed=None, told=BALANCER),
-    Row(
-        "two",
-        "two nodes of three stopped for 8 s",
-        two_nodes,
-        failed=None,
-        gap=None,
-        retried=None,
-        told="two of three nodes stop for 8 s",
-    ),
-    Row("wipe", "a drive emptied", wipe, gap=None, known=40, told="a drive is emptied"),
-    Row(
-        "read-only",
-        "a drive read-only for 25 s",
-        read_only,
-        gap=None,
-        told="a drive is read-only for 25 s",
-    ),
-    Row(
-        "full",
-        "a drive full for 25 s",
-        fill,
-        failed=None,
-        gap=None,
-        retried=None,
-        told="a drive is full for 25 s",
-    ),
-    Row(
-        "corrupt",
-        "a file of a drive overwritten, and a scrub",
-        rot,
-        gap=None,
-        told="bit rot, and the deep scrub that repairs it",
-    ),
-    Row("interrupted", "changed environment, killed and run again", interrupted, told=RESTART),
+    Row("wipe", "a drive emptied", wipe, gap=None, known=40),
+    Row("read-only", "a drive read-only for 25 s", read_only, gap=None),
+    Row("full", "a drive full for 25 s", fill, failed=None, gap=None, retried=None),
+    Row("corrupt", "bit rot, and a scrub", rot, gap=None),
+    Row("interrupted", "deploy.yml killed and run again", interrupted),
     Row("expand", "a pool of three nodes added (expand.yml)", None),
-    Row("rebalance", "pools evened out, clients read only (rebalance.yml)", None),
+    Row("rebalance", "pools rebalanced, clients read only (rebalance.yml)", None),
     Row("decommission", "a pool emptied, clients read only (decommission.yml)", None),
     Row("remove-pool", "an emptied pool removed (remove_pool.yml)", None),
     Row("replace-drive", "a dead drive replaced (replace_drive.yml)", None),

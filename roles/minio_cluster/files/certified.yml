@@ -2,6 +2,7 @@
 # The results of the certification tests, by MinIO release. Written by `make certify`.
 RELEASE.2026-02-12T20-18-48Z:
   date: '2026-12-22'
+  build: a development build without the data integrity patches
   machine: x86_64
   modules: 1066 tests passed, 0 failed
   upgrade: 0 of 11408 requests failed, 0 objects lost

@@ -5,26 +5,36 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[3]))
+ROOT = Path(__file__).resolve().parents[3]
+sys.path.insert(0, str(ROOT))
 
-from tests.resilience.results import summary  # noqa: E402
+from tests.resilience.results import read, table  # noqa: E402
 
 
-def run(row: str, failed: int, gap: float, mode: str = "plain", shared: bool = True, lost=()):
+def run(
+    row: str, failed: int, gap: float, lost: tuple[str, ...] = (), **changed: object
+) -> dict[str, object]:
     report = {"requests": 100, "failed": {"PUT": failed}, "gap": gap, "wrong": {}, "returned": []}
-    report["lost"] = lost
-    return {"row": row, "mode": mode, "shared": shared, "report": report}
+    usual = {"mode": "plain", "shared": True, "build": "A", "whole": 2, "healed": 3, "problems": []}
+    return {"row": row, "report": {**report, "lost": lost}, **usual, **changed}
 
 
-def test_outage_results_table_shows_the_worst_run_of_each_failure_scenario():
+def test_fault_table_names_builds_and_runs_and_keeps_faults_and_layouts_apart() -> None:
     runs = [
-        run("split", 0, 9.0),
-        run("partition", 1, 2.0, lost=["key"]),
-        run("partition", 7, 1.0, shared=False),
-        run("full", 30, 0.2),
-        run("full", 2, 0.4, mode="retries"),
+        run("kill", 1, 2.0, lost=("key",), problems=["1 lost"]),
+        run("kill", 2, 1.0, healed=9),
+        run("kill", 7, 1.0, shared=False, healed=None),
+        run("full", 30, 0.2, build="B"),
+        run("full", 2, 0.4, build="B", mode="retries"),
     ]
-    assert summary(runs).splitlines()[2:] == [
-        "| two nodes cannot reach each other for 25 s | 7 of 100 | - | 9.0 s | 0 | 1 |",
-        "| a drive is full for 25 s | 30 of 100 | 2 of 100 | 0.4 s | 0 | 0 |",
+    lines = table({"machine": "2 cores", "runs": runs}).splitlines()
+    assert "3 runs on A; 2 runs on B" in lines[0]
+    assert lines[4:] == [
+        "| kill -9 of a server | 2 | 3 of 200 | 2.0 | 0 | 1 | 11 | **missed** |",
+        "| kill -9 of a server † | 1 | 7 of 100 | 1.0 | 0 | 0 | - | met |",
+        "| a drive full for 25 s | 2 | 30 of 100; with retries 2 of 100 | 0.4 | 0 | 0 | 5 | met |",
     ]
+
+
+def test_manual_shows_the_stored_measurements() -> None:
+    assert table(read(ROOT / "docs/resilience.json")) in (ROOT / "docs/resilience.md").read_text()
