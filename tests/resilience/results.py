@@ -14,7 +14,6 @@ from collections import Counter
 from pathlib import Path
 from typing import Any
 
-from tests.releases import installed
 from tests.resilience.load import Load, Report
 from tests.resilience.rows import NEW, ROWS, Row
 
@@ -42,7 +41,7 @@ def result(
         "row": row.name,
         "mode": "retries" if load.retries else "plain",
         "shared": shared,
-        "build": installed(NEW),
+        "build": NEW,
         "date": time.strftime("%Y-%m-%d %H:%M", time.gmtime()),
         "load": round(load.busy, 1),
         "took": round(took, 1),

@@ -144,10 +144,12 @@ def capacity(measured: Measured) -> str:
     points = series.get("used", [])
     if points:
         start = points[0][0]
-        ahead += max(measured.end - start, 3600)
-    forecast, foreseen = "forecast", charts.trend(points, ahead)
-    if foreseen:
-        series[forecast] = foreseen
+    forecast = "forecast"
+    # Like the tile "Days until full", the forecast needs an hour of history.
+    if points and round(measured.end - start) >= 3600:
+        ahead += measured.end - start
+        if foreseen := charts.trend(points, ahead):
+            series[forecast] = foreseen
     (query,) = panels.find("minio-capacity", "Largest buckets").queries.values()
     buckets = {labels.get("bucket", ""): value for labels, value in measured.now(query)}
     largest = dict(sorted(buckets.items(), key=lambda item: -item[1])[:MOST])
@@ -250,7 +252,7 @@ def page(measured: Measured, given: Mapping[str, Any]) -> str:
         )
     if drift:
         problems.append(
-            f"Drift: {len(drift)} objects differ from the manifest. Run "
+            f"Drift: the manifest differs in {len(drift)} of its entries. Run "
             "playbooks/configure.yml --check --diff."
         )
     if problems:
