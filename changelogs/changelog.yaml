@@ -498,7 +498,7 @@ releases:
           ``heal.yml`` afterwards.
         - 'The default server is built with patches for the data integrity faults
           DATA-1 to DATA-32, by which upstream''s server loses acknowledged writes
-          or returns wrong data (``docs/releases.md``). ``site.yml`` installs it by
+          or returns wrong data (``docs/patches.md``). ``site.yml`` installs it by
           a rolling restart. ``minio_release_corrections: [1.1.0]`` selects the patches
           of 1.1.0 instead.'
         - 'The patched server rejects operations and protections that it lacks with
@@ -613,7 +613,7 @@ releases:
         that it cannot repair, and ``configure.yml --check --diff``, which shows bucket
         settings that differ from your manifest. No heal finds an object that was
         lost on all drives: compare with a backup or a second site. ``docs/update.md``
-        has the steps, and ``docs/releases.md`` lists each fault.'
+        has the steps, and ``docs/patches.md`` lists each fault.'
       security_fixes:
         - SSO guide - the recipes for Active Directory and Keycloak now remove the
           access keys of disabled and deleted people. The Keycloak recipe uses client

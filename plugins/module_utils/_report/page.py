@@ -247,7 +247,7 @@ def page(measured: Measured, given: Mapping[str, Any]) -> str:
         )
     if advisories:
         problems.append(
-            f"Advisories: {len(advisories)} open for this release of MinIO. docs/releases.md says "
+            f"Advisories: {len(advisories)} open for this release of MinIO. docs/patches.md says "
             "what to do about these vulnerabilities."
         )
     if drift:

@@ -156,7 +156,7 @@ def integrity_faults(
     warning = (
         f"{release} is not known to fix the data integrity faults "
         f"{', '.join(item['id'] for item in found)}: it can lose acknowledged writes or return "
-        'wrong data. The default build fixes them (docs/releases.md, "Data integrity faults")'
+        'wrong data. The default build fixes them (docs/patches.md, "Data integrity faults")'
     )
     return {"open": found, "lines": table(found), "warnings": [warning] if found else []}
 

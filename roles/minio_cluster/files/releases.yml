@@ -1,5 +1,5 @@
 ---
-# The releases that the collection can install. docs/releases.md explains how to verify and extend this list; users add to it with
+# The releases that the collection can install. docs/builds.md explains how to extend this list; users add to it with
 # minio_release_extra.
 # "tagged: false" marks an upstream commit that was never published as a release. Its name and version are derived from the commit time, in upstream's
 # format.
@@ -17,7 +17,7 @@ catalogue:
       module: github.com/minio/minio
       version: v0.0.0-20260212201848-7aac2a2c5b7c
       go: "1.26.12"
-      # Go modules that the build upgrades, to fix the vulnerabilities known in December 2026. docs/releases.md explains how to scan for new ones.
+      # Go modules that the build upgrades, to fix the vulnerabilities known in December 2026. docs/patches.md explains how to scan for new ones.
       libraries: &libraries
         filippo.io/edwards25519: v1.1.1
         github.com/Azure/go-ntlmssp: v0.1.1

@@ -63,7 +63,7 @@ __minio_lb_rules: >-
   | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_node_status.up, hostvars,
   __minio_lb_asked.results | default([])) }}
 # Whether nginx completes a request after its client disconnects. It is needed for MinIO releases in which a cancelled write can destroy the object that it
-# overwrites (bug DATA-1 in docs/releases.md).
+# overwrites (bug DATA-1 in docs/patches.md).
 __minio_lb_ignore_client_abort: >-
   {{ [{'closes': ['DATA-1']}]
   | oracle1.minio.release_rules(__minio_release_builds.entries, __minio_release, __minio_lb_node_status.up, hostvars,

@@ -24,7 +24,7 @@ __minio_preflight_faults: >-
   {{ __minio_release_builds.entries
   | oracle1.minio.integrity_faults(__minio_release, __minio_releases.integrity_faults, minio_preflight_accept_advisories) }}
 __minio_preflight_advice: >-
-  To hide an entry, add its ID to minio_preflight_accept_advisories. For mitigations, see docs/releases.md, "Known flaws".
+  To hide an entry, add its ID to minio_preflight_accept_advisories. For mitigations, see docs/patches.md, "Known vulnerabilities".
 
 # The inventory variables, secrets and facts of all hosts. Each list follows the order of
 # ansible_play_hosts.

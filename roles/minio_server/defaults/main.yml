@@ -18,7 +18,7 @@ minio_server_listen_address: ""
 
 # Whether MinIO stores small objects inline (inside their metadata file), which is faster. `null`
 # turns this on for builds with this collection's patches, and off for others. Unpatched builds can
-# return wrong bytes for an inline object after a heal (bug DATA-5 in docs/releases.md).
+# return wrong bytes for an inline object after a heal (bug DATA-5 in docs/patches.md).
 minio_server_inline_objects: null
 
 # --- Binaries (docs/releases.md) ---------------------------------------------------------------------------------------

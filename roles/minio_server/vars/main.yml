@@ -82,7 +82,7 @@ __minio_server_own:
   # Always set the parity here, because the environment overrides `mc admin config set storage_class`.
   MINIO_STORAGE_CLASS_STANDARD: "{{ 'EC:' ~ __minio_topology.parity if __minio_topology.drives > 1 else none }}"
   # '0' stops MinIO from storing small objects inline (inside their metadata file). Inline storage
-  # is unsafe without this collection's patches (bug DATA-5 in docs/releases.md).
+  # is unsafe without this collection's patches (bug DATA-5 in docs/patches.md).
   MINIO_STORAGE_CLASS_INLINE_BLOCK: "{{ none if minio_server_inline_objects is not none and minio_server_inline_objects | bool else '0' }}"
   # The value 'on' enables inline storage despite MINIO_STORAGE_CLASS_INLINE_BLOCK=0. Only patched
   # builds read this variable, so it can stay set after a rollback to an unpatched build.

@@ -352,6 +352,6 @@ def test_applying_the_stored_diff_file_reproduces_the_patched_source_code(tmp_pa
 def test_release_guide_lists_each_data_loss_bug_with_the_patch_that_fixes_it(role):
     patches = map(corrections.read, patch_sets.sets(DEFAULT)["all"])
     closed_by = {name: patch.name for patch in patches for name in patch.closes}
-    manual = (ROOT / "docs/releases.md").read_text()
+    manual = (ROOT / "docs/patches.md").read_text()
     for fault in role["releases"]["integrity_faults"]:
         assert f"| {fault['id']} | {fault['title']} | `{closed_by[fault['id']]}` |" in manual
