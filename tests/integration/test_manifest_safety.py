@@ -49,7 +49,9 @@ def test_jinja_syntax_in_an_exported_manifest_is_not_evaluated(run, server, tmp_
 
 def test_error_for_an_invalid_option_value_names_the_manifest_entry(run):
     result = run("apply", {"manifest": {"buckets": [{"name": "abc", "versioning": False}]}})
-    assert result["msg"].startswith("bucket abc: value of versioning must be one of")
+    assert (
+        result["msg"] == "bucket abc: versioning: False is not valid: use one of enabled, suspended"
+    )
 
 
 def test_prune_keeps_listed_users_and_policies_whose_names_have_extra_slashes(

@@ -190,6 +190,8 @@ def test_configure_playbook_needs_a_reachable_cluster_except_in_check_mode(
             {
                 "minio_tls_source": "none",
                 "minio_server_api_port": port,
+                # A controller without SSH access.
+                "ansible_ssh_executable": "/bin/false",
                 "minio_server_root_user": server.connection["access_key"],
                 "minio_server_root_password": server.connection["secret_key"],
                 "minio_master_secret": MASTER,
@@ -233,6 +235,8 @@ def test_configure_playbook_needs_a_reachable_cluster_except_in_check_mode(
     assert secret not in output and server.signs(name, secret) is reachable
     if reachable:
         assert "changed=0" in configure().stdout
+        said = " ".join(real.stdout.split())
+        assert "It took no run lock" in said and "is down" not in said and "Pending" not in said
 
 
 @pytest.mark.nightly

@@ -35,7 +35,10 @@ class TestWhileAHostIsDead:
     def test_playbook_reports_the_work_on_an_unreachable_host_as_pending(self, playbook, limit):
         with clients():
             run = play(playbook, *limit)
-        assert f"Pending: {DEAD} is down" in run.text, run.text[-3000:]
+        # configure.yml changes nothing on hosts, so nothing is pending.
+        assert (f"Pending: {DEAD} is down" in run.text) == (playbook != "configure"), run.text[
+            -3000:
+        ]
         failed = {
             line.split(" | ", 1)[1]
             for line in run.text.splitlines()

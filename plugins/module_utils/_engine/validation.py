@@ -95,7 +95,7 @@ def _option(value: Any, option: Mapping[str, Any], exact: bool = False) -> Any:
         isinstance(value, float) and value.is_integer()
     )
     if kind == "int" and not whole and not isinstance(value, str):
-        raise NotPossible("expected an integer")
+        raise NotPossible(f"expected an integer, got {value}")
     if kind == "bool" and isinstance(value, date):
         raise NotPossible("expected true or false, got a date")
     of_text = kind in ("str", "jsonarg") and "choices" not in option

@@ -257,13 +257,19 @@ class Reconciling(Module):
 
     def __init__(self, **rules: Any) -> None:
         self._validating = True
+        self._written: Mapping[str, Any] = {}
         super().__init__(**rules)
         self._validating = False
+
+    def _load_params(self) -> None:
+        super()._load_params()
+        # Ansible's validation replaces this with a copy in which every unset option is None.
+        self._written = self.params.get("manifest") or {}
 
     def fail_json(self, msg: str, **result: Any) -> None:
         """Fail the module. Argument errors are reworded to name the invalid manifest entry."""
         if self._validating and "invocation" not in result:
-            msg = "; ".join(validated(self.params.get("manifest") or {})[1]) or msg
+            msg = "; ".join(validated(self._written)[1]) or msg
         super().fail_json(msg, **result)
 
     def _log_invocation(self) -> None:

@@ -34,6 +34,7 @@ from .._resources.user import USER
 from . import grants
 from .directory import contradictions
 from .escapes import unescaped
+from .mistakes import mistakes
 
 # Maps each top-level key of a manifest to its resource type. Results are listed in this order.
 MANIFEST: dict[str, Resource] = {
@@ -98,7 +99,8 @@ def wishes_of(manifest: Mapping[str, Any]) -> list[Wanted]:
     return wishes
 
 
-def _wishes(manifest: Mapping[str, Any]) -> tuple[list[Wanted], list[str]]:
+def _wishes(manifest: Mapping[str, Any], buckets: int = 0) -> tuple[list[Wanted], list[str]]:
+    """buckets: the number of buckets before invalid entries were dropped from the manifest."""
     expanded, problems = _expanded(manifest)
     wishes = []
     for key, resource in MANIFEST.items():
@@ -107,15 +109,18 @@ def _wishes(manifest: Mapping[str, Any]) -> tuple[list[Wanted], list[str]]:
                 wishes.append(want(resource, entry))
             except Problem as problem:
                 problems.append(str(problem))
-    problems += [
-        f"{_subject(key, entry)}: {problem}"
-        for key in grants.KEYS
-        for entry in expanded.get(key, [])
-        for problem in grants.unprotected(entry, wishes)
-    ]
+    # An invalid bucket has its own error, and would look unversioned here.
+    listed = buckets or len(manifest.get("buckets") or ())
+    if sum(wanted.resource is BUCKET for wanted in wishes) == listed:
+        problems += [
+            f"{_subject(key, entry)}: {problem}"
+            for key in grants.KEYS
+            for entry in expanded.get(key, [])
+            for problem in grants.unprotected(entry, wishes)
+        ]
     for subject, number in Counter(wanted.subject for wanted in wishes).items():
         if number > 1:
-            problems.append(f"{subject}: listed {number} times in the manifest")
+            problems.append(f"{subject}: listed {number} times in the manifest: merge the entries")
     return wishes, problems + _contradictions(wishes) + contradictions(wishes)
 
 
@@ -126,6 +131,8 @@ def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, 
     """
     expanded: dict[str, list[Mapping[str, Any]]] = {key: [] for key in MANIFEST}
     written = {entry["name"] for entry in manifest.get("policies") or []}
+    # By name, so that a duplicate user is not reported again as a duplicate policy.
+    generated = {}
     problems = []
     for key, resource in MANIFEST.items():
         for entry in manifest.get(key) or []:
@@ -141,7 +148,9 @@ def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, 
                     f"{policy['name']}, which the manifest also defines: remove it from policies"
                 )
             elif policy:
-                expanded["policies"].append(policy)
+                generated[policy["name"]] = policy
+    if generated:
+        expanded["policies"] += generated.values()
     return expanded, problems
 
 
@@ -248,11 +257,11 @@ def _misshapen(manifest: Any) -> list[str]:
         if key not in MANIFEST
     ]
     for key, entries in manifest.items():
-        if entries is None:
+        if entries is None or key not in MANIFEST:
             continue
         if not isinstance(entries, list) or not all(isinstance(item, Mapping) for item in entries):
             problems.append(f"{key} must be a list of dictionaries")
-        elif key in MANIFEST:
+        else:
             name = MANIFEST[key].key
             if any(isinstance(entry.get(name), (dict, list)) for entry in entries):
                 problems.append(f"{key}: {name} must be a string")
@@ -288,9 +297,9 @@ def problems_of(parts: Mapping[str, Any]) -> list[str]:
     manifest, problems = _merged(parts)
     if problems:
         return problems
-    manifest, problems = read(manifest)
-    sound, invalid = validated(manifest)
-    return problems + invalid + _wishes(sound)[1]
+    readable, problems = read(manifest)
+    sound, invalid = validated(readable)
+    return problems + invalid + _wishes(sound, len(manifest.get("buckets", ())))[1]
 
 
 def validated(manifest: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
@@ -302,7 +311,9 @@ def validated(manifest: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any
         for number, entry in enumerate(manifest.get(key) or [], start=1):
             checked = validator.validate(entry)
             subject = f"{resource.kind} {entry.get(resource.key, f'number {number}')}"
-            problems += [f"{subject}: {message}" for message in checked.error_messages]
-            if not checked.error_messages:
+            if checked.error_messages:
+                found = list(mistakes(_spec(key), entry)) or checked.error_messages
+                problems += [f"{subject}: {message}" for message in found]
+            else:
                 sound.setdefault(key, []).append(checked.validated_parameters)
     return sound, problems

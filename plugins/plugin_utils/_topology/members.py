@@ -39,6 +39,10 @@ _SUDO = (
     "sudo-rs, which ansible-core before 2.21 does not support: set ansible_become_exe to sudo.ws "
     "for such hosts. If the host is busy, raise the timeout in ansible.cfg"
 )
+_UNLOCKED = (
+    "This run used only MinIO's API. It took no run lock, because SSH or sudo worked on no node. "
+    "If this controller has no SSH access, set minio_lock: false to skip the attempt."
+)
 _CONNECT = "Check ansible_host and ansible_user, and that ssh connects from the controller"
 
 
@@ -272,6 +276,10 @@ def _pending(run: Facts, hostvars: Mapping[str, Facts]) -> dict[str, Facts]:
 
 def waiting(run: Facts, hostvars: Mapping[str, Facts]) -> list[str]:
     """Return a "Pending:" message for each host that this run could not update or clean up."""
+    if run.get("needs") == "api":
+        # The changes went through MinIO's API, so no host has missed them.
+        nodes = {name for name, member in run["members"].items() if "server" in member["parts"]}
+        return [] if nodes - set(run["down"]) else [_UNLOCKED]
     lines = [
         f"Pending: {name} is down and did not get this run's changes. Run this playbook again "
         "when the host is back."

@@ -59,19 +59,19 @@ BAD = [
     ({"base": {"buckets": ["a"]}}, "base: buckets must be a list of dictionaries"),
     (
         {"base": {"buckets": [{"versioning": "enabled"}]}},
-        "bucket number 1: missing required arguments: name",
+        "bucket number 1: name is missing: add it",
     ),
     (
         {"base": {"buckets": [{"name": "a", "versionning": "enabled"}]}},
-        "bucket a: versionning. Supported parameters include",
+        "bucket a: unknown key versionning: did you mean versioning?",
     ),
     (
         {"base": {"buckets": [{"name": "a", "versioning": "on"}]}},
-        "bucket a: value of versioning must be one of: enabled, suspended, got: on",
+        "bucket a: versioning: 'on' is not valid: use one of enabled, suspended",
     ),
     (
         {"base": {"buckets": [{"name": "a", "lifecycle": [{"id": "x", "expire_dais": 3}]}]}},
-        "bucket a: lifecycle.expire_dais",
+        "bucket a: lifecycle: entry 1: unknown key expire_dais: did you mean expire_days?",
     ),
     (
         {"base": {"buckets": [{"name": "a", "quota": "much"}]}},
@@ -207,7 +207,7 @@ FILES = [
     ("buckets: [{name: a, versioning: on}]", []),
     (
         "buckets: [{name: a, versioning: off}]",
-        ["bucket a: value of versioning must be one of: enabled, suspended, got: False"],
+        ["bucket a: versioning: False is not valid: use one of enabled, suspended"],
     ),
     (
         # Overriding a key that was inherited through a YAML merge (<<) is not a duplicate key.

@@ -206,3 +206,9 @@ def test_renamed_node_keeps_its_position_in_the_pool_even_after_an_interrupted_r
 )
 def test_node_order_is_parsed_from_the_minio_volumes_setting(pools, expected):
     assert membership.nodes(pools) == expected
+
+
+@pytest.mark.parametrize(("down", "notes"), [(NODES[:1], 0), (NODES, 1)])
+def test_run_through_the_api_leaves_nothing_pending_on_hosts_without_ssh(down, notes):
+    run = {**survey(GROUPS, installed(GROUPS)), "needs": "api", "down": down}
+    assert ["took no run lock" in line for line in members.waiting(run, {})] == [True] * notes

@@ -338,3 +338,28 @@ def test_outdated_ansible_core_is_rejected_by_the_first_task(tmp_path, version):
         done.stdout + done.stderr
     )
     assert done.returncode != 0 and said.count("PLAY [") == 1
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(
+    ("variables", "message"),
+    [
+        (
+            {"minio_configure_manifest_file": "/missing.yml"},
+            "the manifest file /missing.yml does not exist",
+        ),
+        (
+            {
+                "minio_configure_manifest": {
+                    "users": [{"name": "app", "secret_key": "{{ vault_ap }}"}]
+                }
+            },
+            "'vault_ap' is undefined",
+        ),
+    ],
+    ids=["file", "variable"],
+)
+def test_missing_source_of_a_manifest_is_named(preflight, variables, message):
+    output, status, connected = preflight({**GOOD, **variables})
+    assert status != 0 and not connected
+    assert message in " ".join(output.split()) and "Marker" not in output, output

@@ -82,7 +82,7 @@ def _canonical(rule: Mapping[str, Any]) -> dict[str, Any]:
         if name == "tags":
             value = shared.tags_of(value)
         elif name.endswith("_date"):
-            value = _date(value)
+            value = located(name, _date, value)
         result[name] = value
     _add_days(result)
     problem = _problem(result)
@@ -104,7 +104,7 @@ def _problem(rule: Mapping[str, Any]) -> str | None:
         )
     for name in _POSITIVE:
         if rule.get(name, 1) < 1:
-            return f"{name} must be at least 1"
+            return f"{name} must be at least 1, not {rule[name]}"
     if "expire_days" in rule and "expire_date" in rule:
         return "expire_days and expire_date are mutually exclusive"
     if "expire_delete_marker" in rule and ("expire_days" in rule or "expire_date" in rule):
@@ -121,7 +121,7 @@ def _problem(rule: Mapping[str, Any]) -> str | None:
         )
     for kind in ("transition", "noncurrent_transition"):
         if rule.get(f"{kind}_days", 0) < 0:
-            return f"{kind}_days must be at least 0"
+            return f"{kind}_days must be at least 0, not {rule[kind + '_days']}"
         if f"{kind}_tier" not in rule and (f"{kind}_days" in rule or f"{kind}_date" in rule):
             return f"{kind}_days and {kind}_date need {kind}_tier"
     if "transition_days" in rule and "transition_date" in rule:

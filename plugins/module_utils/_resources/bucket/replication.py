@@ -140,7 +140,7 @@ def _canonical(entry: Rule) -> dict[str, Any]:
     if not entry.get("target"):
         problem = "target is required"
     elif rule["priority"] < 0:
-        problem = "priority must be at least 0"
+        problem = f"priority must be at least 0, not {rule['priority']}"
     elif rule["delete_markers"] and len(rule.get("tags", {})) == 1 and "prefix" not in rule:
         problem = (
             "the server rejects a rule that filters on a single tag and replicates delete "
