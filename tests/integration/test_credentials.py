@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import base64
 import json
 import os
 import subprocess
@@ -16,6 +17,7 @@ from pathlib import Path
 import pytest
 import yaml
 from conftest import ACCESS_KEY, SECRET_KEY, running, takes_writes
+from packages import program
 from test_playbooks import MASTER
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
@@ -183,3 +185,45 @@ def test_rotated_service_account_keeps_working_beside_its_replacement_until_it_i
         retired = replace(minio_accounts_retire=True)
         assert retired.returncode == 0 and f"changed={changed} " in retired.stdout, retired.stdout
     assert not server.signs("gate-1", secret) and server.signs("gate-2", new)
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(
+    "choice",
+    [
+        {"minio_server_encryption": "all"},
+        {"minio_server_settings": {"MINIO_KMS_AUTO_ENCRYPTION": "on"}},
+    ],
+    ids=["variable", "setting"],
+)
+def test_generated_rclone_configuration_uploads_to_a_cluster_that_encrypts_everything(
+    tmp_path, choice
+):
+    key = f"key:{base64.b64encode(os.urandom(32)).decode()}"
+    with running(
+        tmp_path / "own", MINIO_KMS_SECRET_KEY=key, MINIO_KMS_AUTO_ENCRYPTION="on"
+    ) as server:
+        server.mc("mb", "s3/data")
+        variables = {
+            "minio_master_secret": MASTER,
+            "minio_tls_source": "none",
+            "minio_server_root_user": ACCESS_KEY,
+            "minio_server_root_password": SECRET_KEY,
+            "minio_credentials": "root",
+            "minio_credentials_dir": str(tmp_path / "s3"),
+            "minio_credentials_endpoint": server.direct,
+            **choice,
+        }
+        hosts = tmp_path / "hosts.json"
+        hosts.write_text(json.dumps({"minio_server": {"hosts": {"minio1": variables}}}))
+        playbook = [Path(sys.executable).with_name("ansible-playbook"), "playbooks/credentials.yml"]
+        subprocess.run([*playbook, "-i", hosts], cwd=ROOT, check=True)
+        script = (
+            '. s3/env; "$0" copy --retries 1 hosts.json minio:data; "$0" cat minio:data/hosts.json'
+        )
+        stored = subprocess.check_output(
+            ["/bin/sh", "-ec", script, program("rclone", "rclone")],
+            cwd=tmp_path,
+            env={"HOME": str(tmp_path), "AWS_EC2_METADATA_DISABLED": "true"},
+        )
+    assert stored == hosts.read_bytes()

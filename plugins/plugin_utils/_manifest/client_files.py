@@ -42,6 +42,7 @@ class Connection:
     """The settings that an S3 client needs to connect to the cluster.
 
     `ca`: the CA bundle in PEM, or empty. `home`: the path of the generated folder on the client.
+    `encrypted`: whether the cluster encrypts every new object.
     """
 
     endpoint: str
@@ -50,6 +51,7 @@ class Connection:
     secret_key: str
     ca: str
     home: str
+    encrypted: bool = False
 
     def variables(self) -> dict[str, str]:
         """The AWS_* environment variables for this connection's keys, endpoint and region."""
@@ -64,7 +66,14 @@ class Connection:
 
 
 def folder(
-    credential: Any, name: str, path: Any, endpoint: Any, region: str, ca: str, install_dir: Any
+    credential: Any,
+    name: str,
+    path: Any,
+    endpoint: Any,
+    region: str,
+    ca: str,
+    install_dir: Any,
+    encrypted: bool = False,
 ) -> dict[str, Any]:
     """Plan the folder of S3 client configuration files for one account.
 
@@ -82,7 +91,7 @@ def folder(
     place = Path(os.path.realpath(os.path.expanduser(str(path))))
     keys = str(credential["access_key"]), str(credential["secret_key"])
     home = str(install_dir or "").rstrip("/") or str(place)
-    connection = Connection(str(endpoint).removesuffix("/"), region, *keys, ca, home)
+    connection = Connection(str(endpoint).removesuffix("/"), region, *keys, ca, home, encrypted)
     problems = _problems(connection, name) + _occupied(place)
     if problems:
         return {"problems": problems, "files": []}
@@ -201,6 +210,8 @@ def _rclone(connection: Connection) -> str:
         "region": connection.region,
         # Without no_check_bucket, rclone tries to create the bucket before each upload.
         "no_check_bucket": "true",
+        # Without this, rclone takes ETags for MD5 sums, and deletes each upload as corrupted.
+        **({"server_side_encryption": "aws:kms"} if connection.encrypted else {}),
     }
     return _ini(ALIAS, values)
 

@@ -24,4 +24,5 @@ __minio_configure_region: "{{ minio_server_settings | oracle1.minio.site_region(
 __minio_configure_folder: >-
   {{ __minio_configure_credential | oracle1.minio.client_files(name=minio_credentials, path=minio_credentials_dir,
   endpoint=minio_credentials_endpoint or [minio_api_endpoint] | flatten | first, region=__minio_configure_region, ca=__minio_ca,
-  install_dir=minio_credentials_install_dir) }}
+  install_dir=minio_credentials_install_dir,
+  encrypted=minio_server_settings.MINIO_KMS_AUTO_ENCRYPTION | default(minio_server_encryption == 'all') in [true, 'on']) }}
