@@ -71,7 +71,8 @@ def package(tree: Path, target: Path) -> None:
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(text)
         path.chmod(mode)
-    (tree / "etc/grafana").mkdir(parents=True)
+    for folder in ("etc/grafana", "usr/share/grafana"):
+        (tree / folder).mkdir(parents=True)
     subprocess.run(
         ["dpkg-deb", "--root-owner-group", "-Zgzip", "--build", tree, target],
         check=True,

@@ -154,6 +154,8 @@ def serve() -> None:
 
 
 if __name__ == "__main__":
+    # Like Grafana, fail in a working directory that this user cannot enter.
+    Path().stat()
     if sys.argv[1:] == ["server"]:
         serve()
     elif sys.argv[1:] == ["cli", "admin", "reset-admin-password", "--password-from-stdin"]:

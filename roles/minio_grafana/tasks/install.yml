@@ -1,4 +1,8 @@
 ---
+- name: install | Refresh the signing key of Grafana's APT repository
+  ansible.builtin.import_tasks: key.yml
+  when: ansible_facts.os_family == 'Debian' and grafana_manage_repo | default(true) | bool
+
 - name: install | Install python3-debian, which is needed to add an APT repository
   oracle1.minio.host:
     packages: [python3-debian]

@@ -5,6 +5,8 @@
   ansible.builtin.command:
     argv: [runuser, -u, grafana, --, "{{ __minio_grafana_binary }}", cli, admin, reset-admin-password, --password-from-stdin]
     stdin: "{{ minio_grafana_admin_password }}"
+    # Grafana crashes in a directory that its user cannot enter, such as the SSH user's home.
+    chdir: "{{ __minio_grafana_account.home }}"
   no_log: true
   changed_when: true
   when:

@@ -3,6 +3,8 @@
 __minio_grafana_repository_key:
   Debian: "{{ grafana_apt_key | default('https://apt.grafana.com/gpg.key') }}"
   RedHat: "{{ grafana_yum_key | default('https://rpm.grafana.com/gpg.key') }}"
+# Where the role grafana.grafana.grafana stores that key for APT. The second directory is for Ubuntu 22.04.
+__minio_grafana_keyrings: [/etc/apt/keyrings, /usr/share/keyrings]
 __minio_grafana_binary: /usr/sbin/grafana
 # Whether Grafana is installed or can be installed from its package repository. Later tasks are skipped if not (plugins/plugin_utils/_monitoring/grafana.py).
 __minio_grafana_state: >-
@@ -81,5 +83,9 @@ __minio_grafana_ini:
     reporting_enabled: false
     check_for_updates: false
     check_for_plugin_updates: false
+  # Grafana would download plugins at each start, and a failed update can unload the Prometheus plugin.
+  plugins:
+    preinstall_auto_update: false
+    preinstall_disabled: "{{ not minio_grafana_settings.plugins | default({}) | intersect(['preinstall', 'preinstall_sync']) }}"
   dashboards:
     default_home_dashboard_path: "{{ minio_grafana_dashboards_dir }}/minio-overview.json"
