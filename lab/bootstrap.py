@@ -23,7 +23,7 @@ from pathlib import Path
 from containers import CACHE, ROOT, STATE, LabError, run, step
 
 OS_RELEASE, LOOP_CONTROL = Path("/etc/os-release"), Path("/dev/loop-control")
-SYSTEMS = {"debian": ("12", "13"), "ubuntu": ("22.04", "24.04")}
+SYSTEMS = {"debian": ("12", "13"), "ubuntu": ("22.04", "24.04", "26.04")}
 LAB_PACKAGES = [
     "iproute2",
     "iptables",

@@ -194,6 +194,13 @@ def test_error_for_an_unsupported_linux_distribution_lists_the_supported_ones(
         bootstrap.check_machine()
 
 
+def test_demo_accepts_ubuntu_26_04(tmp_path, monkeypatch):
+    (tmp_path / "os-release").write_text('ID=ubuntu\nVERSION_ID="26.04"\n')
+    monkeypatch.setattr(bootstrap, "OS_RELEASE", tmp_path / "os-release")
+    monkeypatch.setattr(bootstrap, "LOOP_CONTROL", tmp_path)
+    bootstrap.check_machine()
+
+
 def test_missing_loop_devices_fail_with_a_modprobe_hint(tmp_path, monkeypatch):
     monkeypatch.setattr(bootstrap, "LOOP_CONTROL", tmp_path / "absent")
     with pytest.raises(containers.LabError, match="No loop device.*modprobe loop"):
