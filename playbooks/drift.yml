@@ -7,15 +7,12 @@
   connection: local
   gather_facts: false
   tasks:
-    - name: Require --check, --diff and the drift callback
+    - name: Require --check and --diff
       ansible.builtin.assert:
         that:
           - ansible_check_mode
           - ansible_diff_mode
-          - "'oracle1.minio.drift' in lookup('ansible.builtin.config', 'CALLBACKS_ENABLED')"
-        fail_msg: >-
-          Nothing was changed. Run this playbook with --check --diff, and with callbacks_enabled = oracle1.minio.drift in ansible.cfg
-          or ANSIBLE_CALLBACKS_ENABLED=oracle1.minio.drift.
+        fail_msg: Nothing was changed. Run this playbook with --check --diff.
         quiet: true
       # Check for --check and --diff even with --tags. Otherwise the imported site.yml could make real changes.
       tags: [always]

@@ -20,9 +20,7 @@ description:
     incomplete.
   - Manifest objects are compared field by field, without credentials. For files, the report shows
     the first missing lines and the number of unexpected lines.
-requirements:
-  - Enabled in C(ansible.cfg) as C(callbacks_enabled = oracle1.minio.drift), or with
-    C(ANSIBLE_CALLBACKS_ENABLED).
+  - The playbook loads this callback itself, so it need not be in C(callbacks_enabled).
 options:
   directory:
     description: Directory for the report. It is created if it does not exist.
@@ -78,7 +76,7 @@ class CallbackModule(CallbackBase):
 
     def v2_playbook_on_start(self, playbook: Any) -> None:
         self._playbook = Path(playbook._file_name).name
-        # ansible.cfg enables this callback for all playbooks, but only drift.yml needs it.
+        # This callback is loaded for all playbooks, but only drift.yml needs it.
         self.disabled = self._playbook != "drift.yml"
 
     def v2_runner_on_ok(self, result: Any) -> None:

@@ -151,3 +151,32 @@ def test_drift_report_counts_unexpected_lines_in_a_file_without_showing_them():
         "/etc/x",
         {"missing lines": {"before": [], "after": ["b"]}, "other lines": {"before": 1, "after": 0}},
     )
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(
+    ("playbook", "enabled"),
+    [
+        ("playbooks/drift.yml", "ansible.posix.timer"),
+        ("oracle1.minio.drift", "ansible.posix.timer"),
+        ("playbooks/drift.yml", "oracle1.minio.drift"),
+    ],
+)
+def test_drift_report_is_written_whichever_callbacks_awx_enables(tmp_path, playbook, enabled):
+    done = subprocess.run(
+        [Path(sys.executable).with_name("ansible-playbook"), playbook, "--check", "--diff"],
+        cwd=ROOT,
+        env={
+            **os.environ,
+            "ANSIBLE_INVENTORY": os.devnull,
+            "ANSIBLE_CALLBACKS_ENABLED": enabled,
+            "ORACLE1_MINIO_DRIFT_DIR": str(tmp_path),
+            "ORACLE1_MINIO_DRIFT_METRICS_DIR": str(tmp_path),
+        },
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert done.stdout.count(str(tmp_path / "drift.json")) == 1, done.stdout + done.stderr
+    assert "Require --check" not in (tmp_path / "drift.json").read_text()
+    assert "callback" not in done.stderr
