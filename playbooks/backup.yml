@@ -4,7 +4,7 @@
 - name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:
-    __minio_needs: all
+    __minio_needs: quorum
 
 - name: Back up users, policies and settings
   hosts: minio_server
@@ -25,3 +25,6 @@
         tasks_from: run
       when: not ansible_check_mode
       tags: [backup]
+
+- name: Show pending work for unreachable hosts
+  ansible.builtin.import_playbook: _end.yml

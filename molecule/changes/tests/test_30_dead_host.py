@@ -56,7 +56,7 @@ class TestWhileAHostIsDead:
     @pytest.mark.parametrize(
         "words",
         [
-            *"restart upgrade migrate_to_silo rotate_ca backup move move_live".split(),
+            *"restart upgrade migrate_to_silo rotate_ca move move_live".split(),
             *"expand decommission rebalance remove_pool".split(),
             "destroy -e minio_destroy_confirm=oracle1",
             "replace_node -e minio_topology_host=minio2",
@@ -81,6 +81,16 @@ class TestWhileAHostIsDead:
         run = play(playbook, *limit)
         errors = run.text.partition("\nFAILED ")[2]
         assert run.status == 0 or DEAD in errors or "verify.yml shows" in errors, run.text[-3000:]
+
+    @LIMITS
+    def test_backup_is_made_while_another_host_is_down(self, limit):
+        run = play("backup", *limit)
+        assert f"Pending: {DEAD} is down" in run.text, run.text[-3000:]
+        assert any("Make a backup now" in name for name in run.changed())
+
+    def test_backup_fails_before_any_change_if_the_backup_host_is_down(self):
+        run = play("backup", "-e", f"minio_backup_host={DEAD}")
+        assert f"minio_backup_host ({DEAD}) is down" in run.text and run.changed() == []
 
     @LIMITS
     def test_backup_can_be_restored_while_a_host_is_down(self, limit, backup):

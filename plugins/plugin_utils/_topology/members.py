@@ -227,7 +227,8 @@ def _unusable(name: str, error: str, installed: bool, needs: str) -> str:
     way = ""
     if installed and not _REFUSED.search(error):
         way = ". If the host is down, bring it back or replace it (replace_node.yml). " + (
-            "Until then, site.yml, configure.yml, monitoring.yml and stop.yml work without it"
+            "Until then, site.yml, configure.yml, monitoring.yml, backup.yml and stop.yml work "
+            "without it"
             if needs == "all"
             else "Too many nodes are down to continue; diagnose.yml still works"
         )

@@ -12,3 +12,11 @@
       and minio_backup_recipient must be a certificate in PEM.
     quiet: true
   run_once: true
+
+- name: check | Fail if the backup host is down
+  ansible.builtin.fail:
+    msg: >-
+      Nothing was changed. minio_backup_host ({{ __minio_backup_host }}) is down. Bring it back, or move the backups to a node that is up
+      with -e minio_backup_host={{ ansible_play_hosts | first }}.
+  run_once: true
+  when: __minio_backup_host in __minio_down
