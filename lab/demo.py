@@ -18,6 +18,7 @@ import shutil
 import subprocess
 import sys
 import time
+from collections.abc import Iterator
 from pathlib import Path
 
 import bootstrap
@@ -42,34 +43,49 @@ def up() -> None:
     title(3, "Three hosts, each with an XFS drive")
     lab = Lab("demo", json.loads((ROOT / "lab" / "demo.json").read_text()))
     master_secret(lab)
-    lab.up()
-    title(4, "ansible-playbook site.yml -i inventories/demo")
-    REPORT.unlink(missing_ok=True)
-    done = subprocess.run(
-        [
-            str(programs / "ansible-playbook"),
-            "site.yml",
-            "-i",
-            str(DEMO),
-            "-e",
-            f"minio_verify_report={REPORT}",
-        ],
-        cwd=ROOT,
-        check=False,
-        stdin=subprocess.DEVNULL,
-        env={
-            **os.environ,
-            "PATH": f"{programs}:{os.environ['PATH']}",
-            "ANSIBLE_CALLBACKS_ENABLED": "ansible.posix.profile_tasks",
-            "PROFILE_TASKS_TASK_OUTPUT_LIMIT": "10",
-            "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
-        },
-    )
+    site = [str(programs / "ansible-playbook"), "site.yml", "-i", str(DEMO)]
+    environment = {
+        **os.environ,
+        "PATH": f"{programs}:{os.environ['PATH']}",
+        "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
+    }
+    with building(site, environment):
+        lab.up()
+        title(4, "ansible-playbook site.yml -i inventories/demo")
+        REPORT.unlink(missing_ok=True)
+        done = subprocess.run(
+            [*site, "-e", f"minio_verify_report={REPORT}"],
+            cwd=ROOT,
+            check=False,
+            stdin=subprocess.DEVNULL,
+            env=environment,
+        )
     if done.returncode != 0:
         raise LabError(
             "site.yml failed; the reason is above. Run `make demo` again to resume, or `make demo-down` to start over."
         )
     table()
+
+
+@contextlib.contextmanager
+def building(site: list[str], environment: dict[str, str]) -> Iterator[None]:
+    """Build MinIO and mc in the background, without contacting a host.
+
+    When site.yml needs a binary, it waits for this build and shows its progress. If this build has failed, site.yml repeats it and shows the error.
+    """
+    print("  - Build MinIO and mc in the background, unless they are cached", flush=True)
+    with subprocess.Popen(
+        [*site, "--tags", "release", "--skip-tags", "always"],
+        cwd=ROOT,
+        env=environment,
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.DEVNULL,
+        stderr=subprocess.DEVNULL,
+    ) as build:
+        try:
+            yield
+        finally:
+            build.terminate()
 
 
 def master_secret(lab: Lab) -> None:

@@ -13,6 +13,8 @@ version_added: 1.2.0
 description:
   - Hides tasks that were skipped or changed nothing, unless they run for more than two
     seconds. With C(-v), it shows every task as the default callback does.
+  - Hides plays without such output, and deprecation warnings about the code of other collections'
+    modules that the roles call.
   - Ends with a summary of the changes per host, the restarted services and the pending work.
 extends_documentation_fragment:
   - ansible.builtin.default_callback
@@ -24,11 +26,13 @@ requirements:
 import threading
 from typing import Any
 
+from ansible import constants
 from ansible.plugins.callback.default import CallbackModule as Default
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output.summary import Summary
 
 SLOW_SECONDS = 2.0
+OURS = "oracle1.minio."
 
 
 class CallbackModule(Default):
@@ -65,14 +69,14 @@ class CallbackModule(Default):
 
     def _print_task_banner(self, task: Any) -> None:
         with self._lock:
+            if self._waiting_play:
+                super().v2_playbook_on_play_start(self._waiting_play)
+                self._waiting_play = None
             if self._last_task_banner != task._uuid or not self._brief:
                 super()._print_task_banner(task)
 
     def _task_start(self, task: Any, prefix: str | None = None) -> None:
         self._end_task()
-        if self._waiting_play:
-            super().v2_playbook_on_play_start(self._waiting_play)
-            self._waiting_play = None
         super()._task_start(task, prefix)
         if self._brief:
             self._timer = threading.Timer(SLOW_SECONDS, self._show_slow, [task])
@@ -83,7 +87,7 @@ class CallbackModule(Default):
         self._end_task()
         self._summary.check_mode |= bool(play.check_mode)
         if self._brief:
-            # Print the PLAY banner only at the first task, so that an empty play prints none.
+            # Print the PLAY banner only with the first task that is shown, no play is empty.
             self._play = self._waiting_play = play
         else:
             super().v2_playbook_on_play_start(play)
@@ -96,9 +100,18 @@ class CallbackModule(Default):
         if not self._brief:
             super().v2_playbook_on_include(included_file)
 
+    def _record(self, result: Any) -> None:
+        task = result.task
+        host = "the controller" if task.delegate_to == "localhost" else result.host.get_name()
+        self._summary.add(host, task.get_name(), task.action, result.result, task.args)
+
     def _is_shown(self, result: Any) -> bool:
         task = result.task
-        self._summary.add(result.host.get_name(), task.get_name(), task.action, result.result)
+        self._record(result)
+        is_foreign = not task.action.startswith((OURS, "ansible.builtin."))
+        if self._brief and is_foreign and task.get_name().startswith(OURS):
+            # Only the module's authors can act on these, as with ansible.posix.mount.
+            result.result.pop("deprecations", None)
         action = task.action.rpartition(".")[2]
         is_message = action == "debug" or (
             action == "assert" and "success_msg" in task.args and not task.args.get("quiet")
@@ -109,8 +122,26 @@ class CallbackModule(Default):
         return False
 
     def v2_runner_on_ok(self, result: Any) -> None:
-        if self._is_shown(result):
+        if not self._is_shown(result):
+            return
+        lines = result.result.get("msg") if result.task.action == "ansible.builtin.debug" else None
+        if not isinstance(lines, list) or not all(isinstance(line, str) for line in lines):
             super().v2_runner_on_ok(result)
+            return
+        # Roles print a table as a list of lines. YAML's quotes would shift its columns.
+        if self._last_task_banner != result.task._uuid:
+            self._print_task_banner(result.task)
+        self._handle_warnings_and_exception(result)
+        status = "changed" if result.result.get("changed") else "ok"
+        text = "\n    ".join([f"{status}: [{self.host_label(result)}]", *lines])
+        self._display.display(text, color=constants.COLOR_OK)
+
+    def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
+        # A manifest or a list of files can fail after some of its changes. An ansible-core that is
+        # too old has no `task`, and must still show the failure of the version check.
+        if hasattr(result, "task") and result.task.action.startswith(OURS):
+            self._record(result)
+        super().v2_runner_on_failed(result, ignore_errors)
 
     def v2_runner_item_on_ok(self, result: Any) -> None:
         if self._is_shown(result):

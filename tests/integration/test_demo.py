@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import signal
 import subprocess
 import time
@@ -39,6 +40,9 @@ def make(target: str = "demo") -> str:
         check=False,
     )
     assert done.returncode == 0, done.stdout[-6000:]
+    assert "DEPRECATION" not in done.stdout
+    assert not re.search(r"^PLAY \[.*\s+PLAY ", done.stdout, re.MULTILINE), "a play is empty"
+    assert not re.search(r"\d:\d\d:\d\d.*\*$", done.stdout, re.MULTILINE), "a bare timestamp"
     return done.stdout
 
 

@@ -23,9 +23,7 @@ def failures():
     """Run verify.yml and return the FAILED rows of its result table."""
     run = play("verify", "-e", "minio_verify_repair_timeout=0")
     assert run.status != 0
-    return "\n".join(
-        row for row in run.result("Show the result")["msg"].splitlines() if "FAILED" in row
-    )
+    return "\n".join(row for row in run.result("Show the result")["msg"] if "FAILED" in row)
 
 
 def test_verify_playbook_reports_a_node_left_drained_on_a_load_balancer():

@@ -443,6 +443,10 @@ def build(
         raise ReleaseError(f"{entry.release} cannot be built from source")
     module, target = entry.build.module, f"{entry.build.module}@{entry.build.version}"
     environment = build_environment(go, arch, cache, work / "gopath", checksum_database)
+    log(
+        f"building {entry.release} for linux/{arch} with {go.version} ({go.executable}); this "
+        "takes minutes if Go's caches are empty"
+    )
     prepare(go, entry.build, work, environment, cache)
     command = [
         go.executable,
@@ -459,10 +463,6 @@ def build(
         f"{work}/bin/",
         module,
     ]
-    log(
-        f"building {entry.release} for linux/{arch} with {go.version} ({go.executable}); this "
-        "takes minutes if Go's caches are empty"
-    )
     with open(log_file, "a+", encoding="utf-8", errors="replace") as stream:
         stream.seek(0, os.SEEK_END)
         start = stream.tell()

@@ -9,14 +9,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from .drift import Findings
-
 # Prefix of task messages about work that is left for a later run, such as updating a host that is
 # down. The summary at the end of the run repeats these messages.
 PENDING = "Pending: "
 MOST = 6
-# Modules whose changes the run's summary leaves out, because they are temporary steps of a restart.
-PASSING = ("oracle1.minio.lb_drain",)
+# Modules whose changes the run's summary leaves out, because they are steps towards another change.
+PASSING = ("oracle1.minio.lb_drain", "community.crypto.x509_certificate_pipe")
+# The result keys and task arguments that name what a module changed, in order of preference.
+NAMES = ("dest", "path", "dev", "names", "name", "unit", "service")
 
 
 @dataclass
@@ -24,29 +24,34 @@ class Summary:
     """Collects task results, to list changes and restarts at the end of a playbook run."""
 
     check_mode: bool = False
-    changes: Findings = field(default_factory=Findings)
+    changes: dict[str, list[str]] = field(default_factory=dict)
     restarts: dict[str, list[str]] = field(default_factory=dict)
     pending: list[str] = field(default_factory=list)
 
-    def add(self, host: str, task: str, module: str, result: Mapping[str, Any]) -> None:
+    def add(
+        self,
+        host: str,
+        task: str,
+        module: str,
+        result: Mapping[str, Any],
+        arguments: Mapping[str, Any] | None = None,
+    ) -> None:
         said = result.get("msg")
         self.pending += [
             line
             for line in (said if isinstance(said, list) else [said])
             if isinstance(line, str) and line.startswith(PENDING) and line not in self.pending
         ]
-        if not result.get("changed"):
+        # A loop's items arrive one by one, and then once more as `results`.
+        if not result.get("changed") or ("results" in result and "counts" not in result):
             return
+        given = {} if "censored" in result else arguments or {}
         title = task.rpartition(" : ")[2].rpartition(" | ")[2]
-        if module == "oracle1.minio.server_restart" and result.get("action") == "restarted":
-            self.restarts.setdefault("minio", []).append(host)
-        elif module.endswith(".reboot"):
-            self.restarts.setdefault("the host", []).append(host)
-        elif module.endswith(".systemd_service") and result.get("state") == "started":
-            self.restarts.setdefault(str(result["name"]), []).append(host)
+        if unit := _restarted(module, result):
+            self.restarts.setdefault(unit, []).append(host)
         elif module not in PASSING or "Drain" in title:
-            cluster = "cluster" if module == "oracle1.minio.apply" else ""
-            self.changes.add(cluster or host, title, {}, result, cluster, module)
+            place = "cluster" if "counts" in result or "requests" in result else host
+            self.changes.setdefault(place, []).extend(_objects(module, result, given) or [title])
 
     def lines(self) -> list[str]:
         changed, restarted = (
@@ -54,12 +59,54 @@ class Summary:
             if self.check_mode
             else ("Changed", "Restarted or reloaded")
         )
-        by_host: dict[str, list[str]] = {}
-        for entry in self.changes.drift:
-            by_host.setdefault(entry["host"], []).append(entry["object"])
-        lines = [f"{changed} on {host}: {_some(names)}" for host, names in sorted(by_host.items())]
+        lines = [
+            f"{changed} on {host}: {_some(names)}" for host, names in sorted(self.changes.items())
+        ]
         lines += [f"{restarted} {unit}: {_some(hosts)}" for unit, hosts in self.restarts.items()]
         return (lines or [f"{changed} nothing."]) + self.pending
+
+
+def _restarted(module: str, result: Mapping[str, Any]) -> str:
+    """Name what a task restarted or reloaded, if anything."""
+    if module == "oracle1.minio.server_restart" and result.get("action") == "restarted":
+        return "minio"
+    if module.endswith(".reboot"):
+        return "the host"
+    if module.endswith(".systemd_service") and result.get("state") == "started":
+        return str(result["name"])
+    command = result.get("cmd") or []
+    return str(command[-1]) if command[:2] == ["systemctl", "restart"] else ""
+
+
+def _objects(module: str, result: Mapping[str, Any], arguments: Mapping[str, Any]) -> list[str]:
+    """Name the buckets, accounts, packages, files and units that a task changed."""
+    if "counts" in result:
+        return [
+            f"{one['kind'].replace('_', ' ')} {one['name']}"
+            + " (removed)" * (one["action"] == "removed")
+            for one in result.get("results", [])
+            if one["changed"]
+        ]
+    if module == "oracle1.minio.host":
+        headers = [diff.get("before_header") for diff in result.get("diff", [])]
+        return [
+            *(f"package {name}" for name in result.get("missing", [])),
+            *(header for header in headers if header not in (None, "packages", "units")),
+            *(unit for key in ("enabled", "started", "stopped") for unit in result.get(key, [])),
+            *(stale["unit"] for stale in result.get("stale", [])),
+        ]
+    if module == "oracle1.minio.release":
+        artifacts = result.get("artifacts", {}).values()
+        return [binary["path"] for binaries in artifacts for binary in binaries.values()]
+    if module == "oracle1.minio.server_restart":
+        return ["minio.service"]
+    if module == "oracle1.minio.lb_drain":
+        return ["the load balancer's drained nodes"]
+    for value in (place.get(key) for key in NAMES for place in (result, arguments)):
+        if value and isinstance(value, (str, list)) and "{{" not in str(value):
+            return [value] if isinstance(value, str) else [str(one) for one in value]
+    # The commands of the roles that change a file or a drive end with its path.
+    return [word for word in map(str, arguments.get("argv", [])[1:][-1:]) if word.startswith("/")]
 
 
 def _some(names: Sequence[str]) -> str:

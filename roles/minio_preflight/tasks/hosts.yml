@@ -10,7 +10,7 @@
 
 - name: hosts | Show the topology plan and the warnings
   ansible.builtin.debug:
-    msg: "{{ __minio_preflight_result.lines | join('\n') }}"
+    msg: "{{ __minio_preflight_result.lines }}"
   run_once: true # noqa: run-once[task] one plan for all hosts
 
 - name: hosts | Fail if a host check found a problem

@@ -18,12 +18,12 @@
 
 - name: release | Print the open advisories of {{ __minio_release }}
   ansible.builtin.debug:
-    msg: "{{ (__minio_preflight_advisories.lines + [__minio_preflight_advice]) | join('\n') }}"
+    msg: "{{ __minio_preflight_advisories.lines + [__minio_preflight_advice] }}"
   run_once: true # noqa: run-once[task] one release for all hosts
   when: __minio_preflight_advisories.open | length > 0
 
 - name: release | Print the open data integrity faults of {{ __minio_release }}
   ansible.builtin.debug:
-    msg: "{{ (__minio_preflight_faults.lines + [__minio_preflight_advice]) | join('\n') }}"
+    msg: "{{ __minio_preflight_faults.lines + [__minio_preflight_advice] }}"
   run_once: true # noqa: run-once[task] one release for all hosts
   when: __minio_preflight_faults.open | length > 0

@@ -50,11 +50,8 @@
 
 - name: verify | Show the result
   ansible.builtin.debug:
-    msg: "{{ __minio_verify_lines | join('\n') }}"
+    msg: "{{ __minio_verify_result.table | default(['Verification is skipped in check mode, because the cluster may not exist yet.']) }}"
   run_once: true
-  vars:
-    __minio_verify_lines: >-
-      {{ __minio_verify_result.table | default(['Verification is skipped in check mode, because the cluster may not exist yet.']) }}
 
 - name: verify | Fail if any check failed
   ansible.builtin.fail:

@@ -1,5 +1,5 @@
 ---
-- name: release | Download or build the release, which may take minutes; see build.log in {{ minio_release_cache_dir }}
+- name: release | Download or build the release
   oracle1.minio.release:
     wanted: "{{ __minio_release_wanted | selectattr('component', 'in', __minio_release_components | default(['server', 'client'])) }}"
     catalogue: "{{ __minio_release_builds.entries }}"

@@ -6,14 +6,23 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output.summary import Summary
 
 PLAY = """
+- name: Silent
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - {ansible.builtin.meta: noop}
+    - {ansible.builtin.set_fact: {quiet: true}}
 - hosts: localhost
   gather_facts: false
   tasks:
     - {name: Skipped, ansible.builtin.ping: {}, when: false}
     - {name: Message, ansible.builtin.debug: {msg: "Pending: minio3 is down"}}
+    - {name: Table, ansible.builtin.debug: {msg: ["nodes   ok", "drives  ok: 3"]}}
     - name: Change
       oracle1.minio.host: {files: [{path: "{{ playbook_dir }}/made", content: text}]}
     - {name: Failure, ansible.builtin.fail: {msg: the reason}}
@@ -32,6 +41,8 @@ def test_playbook_output_ends_with_a_summary_of_changes_and_pending_work(tmp_pat
     ).stdout
     assert "skipping" not in said and "the reason" in said
     assert [said.count(f"TASK [{name}]") for name in ("Message", "Change", "Failure")] == [1, 1, 1]
+    assert all("TASK [" in play for play in said.split("PLAY [")[1:])
+    assert "\n    nodes   ok\n    drives  ok: 3\n" in said
     assert said.splitlines()[-2:] == [
         f"Changed on localhost: {tmp_path}/made",
         "Pending: minio3 is down",
@@ -54,3 +65,60 @@ def test_playbook_summary_lists_restarts_but_not_load_balancer_draining():
             {"changed": True, "action": "restarted"},
         )
     assert summary.lines() == ["Restarted or reloaded minio: minio1, minio2"]
+
+
+APPLIED = [
+    {"kind": "bucket", "name": "scans", "action": "updated", "changed": True},
+    {"kind": "bucket", "name": "logs", "action": "unchanged", "changed": False},
+    {"kind": "service_account", "name": "ocr", "action": "removed", "changed": True},
+]
+INSTALLED = {
+    "missing": ["nginx"],
+    "diff": [{"before_header": name} for name in ("packages", "/etc/nginx/nginx.conf", "units")],
+    "enabled": ["nginx.service"],
+    "started": ["nginx.service"],
+}
+
+
+@pytest.mark.parametrize(
+    ("module", "result", "arguments", "line"),
+    [
+        (
+            "oracle1.minio.apply",
+            {"counts": {}, "results": APPLIED},
+            {},
+            "Changed on cluster: bucket scans, service account ocr (removed)",
+        ),
+        (
+            "oracle1.minio.host",
+            INSTALLED,
+            {},
+            "Changed on minio1: package nginx, /etc/nginx/nginx.conf, nginx.service",
+        ),
+        ("community.general.filesystem", {}, {"dev": "/dev/vdb"}, "Changed on minio1: /dev/vdb"),
+        (
+            "ansible.builtin.command",
+            {},
+            {"argv": ["chattr", "+i", "/mnt/a"]},
+            "Changed on minio1: /mnt/a",
+        ),
+        (
+            "ansible.builtin.command",
+            {"cmd": ["systemctl", "restart", "a.socket"]},
+            {},
+            "Restarted or reloaded a.socket: minio1",
+        ),
+        (
+            "ansible.builtin.copy",
+            {"censored": "no_log"},
+            {"dest": "/secret"},
+            "Changed on minio1: Title",
+        ),
+    ],
+)
+def test_playbook_summary_names_objects_and_files_unless_the_task_has_no_log(
+    module, result, arguments, line
+):
+    summary = Summary()
+    summary.add("minio1", "role : file | Title", module, {"changed": True, **result}, arguments)
+    assert summary.lines() == [line]
