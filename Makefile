@@ -1,4 +1,4 @@
-# Every target works from a fresh clone and installs its missing dependencies first (Debian 12/13, Ubuntu 24.04).
+# Every target works from a fresh clone and installs its missing dependencies first (Debian 12/13, Ubuntu 24.04/26.04).
 PYTHON3 := $(shell command -v /usr/bin/python3 || command -v python3)
 RUN     := PATH="$(CURDIR)/.venv/bin:$$PATH" PYTHONPATH=collections
 SCENARIO ?= full
