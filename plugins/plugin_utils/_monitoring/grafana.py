@@ -5,12 +5,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from .._network.addresses import peer_address, url
+from .._network.addresses import is_loopback, local_address, peer_address, route_prefix, url
 
 Data = Mapping[str, Any]
 
@@ -37,27 +36,21 @@ def state(install: bool, binary: Data, repository: Data, check_mode: bool) -> di
 def prometheus_url(
     host: Data, tls_source: str, listen_address: str | None, port: int, external_url: str | None
 ) -> str:
-    """The URL at which Grafana reaches the Prometheus server on the same host.
+    """The URL at which a host reaches its own Prometheus or Alertmanager.
 
     `host`: the variables of that host.
-    Prometheus serves below the path of its external URL.
     """
-    if tls_source == "files":
+    address = local_address(listen_address)
+    if tls_source == "files" and not is_loopback(str(listen_address).strip("[]")):
         # Use the host's address, because a user-supplied certificate might not cover 127.0.0.1.
         address = peer_address(host)
-    else:
-        address = _local(str(listen_address or "").strip("[]"))
-    path = re.sub(r"^[a-z]+://[^/]*|[?#].*", "", str(external_url or ""))
-    return url(address, "http" if tls_source == "none" else "https", port) + path.rstrip("/")
+    scheme = "http" if tls_source == "none" else "https"
+    return url(address, scheme, port) + route_prefix(external_url)
 
 
 def api_url(server: Data) -> str:
     """The URL of Grafana's API on its own host, from the section [server] of grafana.ini."""
-    return url(_local(server["http_addr"]), server["protocol"], server["http_port"]) + "/api"
-
-
-def _local(listen_address: str) -> str:
-    return "127.0.0.1" if listen_address in ("", "0.0.0.0", "::") else listen_address
+    return url(local_address(server["http_addr"]), server["protocol"], server["http_port"]) + "/api"
 
 
 def dashboards(folder: str) -> dict[str, str]:

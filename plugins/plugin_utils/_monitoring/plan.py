@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from .._network.addresses import is_ip, peer_address, url
+from .._network.addresses import is_ip, local_address, peer_address, url
 
 Data = Mapping[str, Any]
 
@@ -97,13 +97,15 @@ def collector(inputs: Data) -> dict[str, Any]:
 
     That script's docstring describes the keys.
     `inputs`: is_server, is_balancer, is_monitor, tls, servers, addresses (by name), ca_file,
-    server_name, health_path, healer_dir, ports (minio, balancer, prometheus, nginx_status).
+    server_name, health_path, healer_dir, ports (minio, balancer, prometheus, nginx_status),
+    listen (the listen addresses of minio and prometheus).
     """
     server, balancer, tls = inputs["is_server"], inputs["is_balancer"], inputs["tls"]
     ports, scheme = inputs["ports"], "https" if tls else "http"
     runs = {"minio": server, "balancer": balancer, "prometheus": inputs["is_monitor"]}
+    local = {name: local_address(inputs.get("listen", {}).get(name)) for name in runs}
     return {
-        "served": {name: f"{LOOPBACK}:{ports[name]}" for name in runs if runs[name] and tls},
+        "served": {name: f"{local[name]}:{ports[name]}" for name in runs if runs[name] and tls},
         "files": {"ca": inputs["ca_file"]} if tls else {},
         "upstreams": {
             node: url(inputs["addresses"][node], scheme, ports["minio"]) + "/minio/health/live"
@@ -113,7 +115,7 @@ def collector(inputs: Data) -> dict[str, Any]:
             f"{url(LOOPBACK, scheme, ports['balancer'])}{inputs['health_path']}" if balancer else ""
         ),
         "nginx": url(LOOPBACK, "http", ports["nginx_status"]) + "/status" if balancer else "",
-        "minio": url(LOOPBACK, scheme, ports["minio"]) + "/" if server else "",
+        "minio": url(local["minio"], scheme, ports["minio"]) + "/" if server else "",
         "ca_file": inputs["ca_file"] if tls else "",
         "server_name": inputs["server_name"],
         "unit": "minio.service" if server else "",

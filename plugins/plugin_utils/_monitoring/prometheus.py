@@ -14,7 +14,7 @@ from typing import Any, Callable
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from .._network.addresses import bracketed
+from .._network.addresses import bracketed, is_loopback, route_prefix
 
 Data = Mapping[str, Any]
 
@@ -99,7 +99,8 @@ def config(inputs: Data) -> dict[str, Any]:
     `inputs`: cluster (name), pace, interval (s), servers, monitors (names), addresses (by name),
     cluster_hosts (names, for cluster-wide metrics), ports (minio, cluster, node, prometheus,
     alertmanager), tls, ca_file, server_name, token_file, web_tls, web_user, web_password_file,
-    buckets (names), remote_write (passed on unchanged), rule_files, extra_scrape_configs.
+    buckets (names), remote_write (passed on unchanged), rule_files, extra_scrape_configs,
+    host (its own name), listen_address, external_urls (prometheus, alertmanager).
     """
     cluster, ports = inputs["cluster"], inputs["ports"]
     interval = seconds(inputs["interval"], inputs["pace"], 2)
@@ -130,6 +131,19 @@ def config(inputs: Data) -> dict[str, Any]:
             }
             for name in names
         ]
+
+    prefixes = {name: route_prefix(url) for name, url in inputs.get("external_urls", {}).items()}
+    listen = str(inputs.get("listen_address") or "").strip("[]")
+
+    def monitoring(service: str) -> dict[str, Any]:
+        """Build the scrape job of Prometheus or Alertmanager."""
+        groups = each(inputs["monitors"], service)
+        if is_loopback(listen):
+            # The other monitoring hosts are unreachable.
+            (own,) = each([inputs["host"]], service)
+            groups = [{**own, "targets": [join(listen, ports[service])]}]
+        path = {"metrics_path": f"{prefixes[service]}/metrics"} if prefixes.get(service) else {}
+        return {**web, **path, "static_configs": groups}
 
     def through(path: str, dropped: str = "") -> dict[str, Any]:
         addresses = [
@@ -184,8 +198,8 @@ def config(inputs: Data) -> dict[str, Any]:
         # them for the whole cluster.
         "minio-resource": resource,
         "node": {"static_configs": each(inputs["addresses"], "node")},
-        "prometheus": {**web, "static_configs": each(inputs["monitors"], "prometheus")},
-        "alertmanager": {**web, "static_configs": each(inputs["monitors"], "alertmanager")},
+        "prometheus": monitoring("prometheus"),
+        "alertmanager": monitoring("alertmanager"),
     }
     if inputs["buckets"]:
         jobs["minio-bucket-requests"] = {
@@ -204,6 +218,8 @@ def config(inputs: Data) -> dict[str, Any]:
     for name in ("minio-bucket", "minio-usage"):
         # Scrape the bucket and usage metrics less often: MinIO refreshes them only once a minute.
         jobs[name]["scrape_interval"] = seconds(4 * float(inputs["interval"]), inputs["pace"], 5)
+    notified = [group["targets"][0] for group in jobs["alertmanager"]["static_configs"]]
+    prefix = {"path_prefix": prefixes["alertmanager"]} if prefixes.get("alertmanager") else {}
     return {
         "global": {
             "scrape_interval": interval,
@@ -213,19 +229,7 @@ def config(inputs: Data) -> dict[str, Any]:
         },
         "rule_files": list(inputs["rule_files"]),
         "alerting": {
-            "alertmanagers": [
-                {
-                    **web,
-                    "static_configs": [
-                        {
-                            "targets": [
-                                join(inputs["addresses"][name], ports["alertmanager"])
-                                for name in inputs["monitors"]
-                            ]
-                        }
-                    ],
-                }
-            ]
+            "alertmanagers": [{**web, **prefix, "static_configs": [{"targets": notified}]}]
         },
         "scrape_configs": [
             {"job_name": name, **job} for name, job in jobs.items() if job["static_configs"]

@@ -100,8 +100,23 @@ def entry_address(variables: Mapping[str, Any]) -> str:
     That is ansible_host. If ansible_host is a forwarded local port, minio_address is preferred.
     """
     reached, own = (str(variables.get(name) or "") for name in ("ansible_host", "minio_address"))
-    forwarded = re.match(r"127\.|(::1|localhost)$", reached)
+    forwarded = is_loopback(reached)
     return (own if forwarded else "") or reached or own or str(variables["inventory_hostname"])
+
+
+def is_loopback(address: str) -> bool:
+    return bool(re.match(r"127\.|(::1|localhost)$", address))
+
+
+def local_address(listen_address: str | None) -> str:
+    """The address at which a host reaches its own service that listens on `listen_address`."""
+    address = str(listen_address or "").strip("[]")
+    return "127.0.0.1" if address in ("", "0.0.0.0", "::") else address
+
+
+def route_prefix(external_url: str | None) -> str:
+    """The path below which Prometheus or Alertmanager serves: that of its external URL."""
+    return re.sub(r"^[a-z]+://[^/]*|[?#].*", "", str(external_url or "")).rstrip("/")
 
 
 def own_networks(facts: Mapping[str, Any]) -> list[str]:

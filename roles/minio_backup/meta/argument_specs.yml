@@ -29,7 +29,7 @@ argument_specs:
         type: int
         default: 30
       minio_backup_paths:
-        description: Files and directories of the backup host to include in each backup. Missing paths are skipped.
+        description: Files and directories of the backup host to include in each backup. Missing paths are skipped, and so are those in /tmp.
         type: list
         elements: str
         default: [/etc/default/minio, /etc/minio/config.yml]

@@ -22,11 +22,11 @@
   become: true
   when:
     - inventory_hostname == __minio_backup_host
-    - minio_backup_restore_archive is not file
+    - minio_backup_restore_archive | expanduser is not file
 
 - name: restore | Restore the backup
   oracle1.minio.restore:
-    archive: "{{ minio_backup_restore_archive if minio_backup_restore_archive is file else __minio_backup_fetched }}"
+    archive: "{{ minio_backup_restore_archive | expanduser | realpath if minio_backup_restore_archive | expanduser is file else __minio_backup_fetched }}"
     key: "{{ minio_backup_restore_key }}"
     cluster: "{{ minio_backup_restore_confirm }}"
     overwrite: "{{ minio_backup_restore_overwrite | bool }}"

@@ -9,7 +9,7 @@ minio_configure_manifest: {}
 minio_configure_manifest_file: ""
 
 # Kinds of objects to prune (manifest keys such as policies or buckets): objects of these kinds that are not in the manifest are deleted.
-# Objects that are still in use and buckets that are not empty are kept.
+# Objects that are still in use and buckets that are not empty are kept. Such a bucket fails the run.
 minio_configure_prune: []
 
 # The credential that credentials.yml shows, such as `root`, `user:NAME`, `service_account:NAME`,

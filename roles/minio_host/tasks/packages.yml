@@ -2,7 +2,7 @@
 # For air-gapped hosts: the packages from `make bundle` become a local APT repository.
 - name: packages | Copy the packages to the host
   ansible.builtin.copy:
-    src: "{{ minio_packages }}"
+    src: "{{ ['.' | realpath, minio_packages] | path_join if minio_packages is file else minio_packages }}"
     dest: "{{ __minio_packages_folder }}/"
     mode: "0644"
   register: __minio_packages_copied

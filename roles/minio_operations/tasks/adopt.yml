@@ -36,7 +36,7 @@
       endpoint: "{{ minio_adopt_endpoint }}"
       access_key: "{{ __minio_adopted.root_user }}"
       secret_key: "{{ __minio_adopted.root_password }}"
-      ca_path: "{{ minio_adopt_ca_file or omit }}"
+      ca_path: "{{ __minio_adopt_ca_file or omit }}"
       proxy_command: "{{ minio_api_proxy_command }}"
   block:
     - name: adopt | Read the cluster's release

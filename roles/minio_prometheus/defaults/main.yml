@@ -1,5 +1,5 @@
 ---
-# Listen address of Prometheus and Alertmanager. Empty means all interfaces.
+# Listen address of Prometheus and Alertmanager, either the host's address in the cluster or loopback. Empty means all interfaces.
 minio_prometheus_listen_address: ""
 
 # External URLs of Prometheus, Alertmanager and the alert runbook. Notifications link to them.

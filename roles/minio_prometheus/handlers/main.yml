@@ -17,7 +17,9 @@
 
 - name: Wait until Prometheus and Alertmanager are ready
   ansible.builtin.uri:
-    url: "{{ __minio_scheme }}://127.0.0.1:{{ item }}/-/ready"
+    url: >-
+      {{ hostvars[inventory_hostname] | oracle1.minio.grafana_prometheus_url(minio_tls_source, minio_prometheus_listen_address,
+      __minio_prometheus_inputs.ports[item], __minio_prometheus_inputs.external_urls[item]) }}/-/ready
     url_username: "{{ minio_prometheus_web_user }}"
     url_password: "{{ minio_prometheus_web_password }}"
     force_basic_auth: true
@@ -28,7 +30,7 @@
   retries: 30
   delay: 1
   no_log: true
-  loop: "{{ [minio_prometheus_port, minio_prometheus_alertmanager_port] if __minio_is_monitor else [] }}"
+  loop: "{{ ['prometheus', 'alertmanager'] if __minio_is_monitor else [] }}"
   loop_control:
     label: "{{ item }}"
   when: not ansible_check_mode

@@ -11,7 +11,9 @@ argument_specs:
       - Needs gathered facts (C(min)) of the host.
     options:
       minio_prometheus_listen_address:
-        description: Listen address of Prometheus and Alertmanager. Empty means all interfaces.
+        description: >-
+          Listen address of Prometheus and Alertmanager. Use either the host's address in the cluster or loopback, which report.yml cannot query.
+          Empty means all interfaces.
         type: str
         default: ''
       minio_prometheus_external_url:

@@ -100,6 +100,11 @@ __minio_prometheus_manifest:
 
 # Inputs of the filter prometheus, which builds prometheus.yml.
 __minio_prometheus_inputs:
+  host: "{{ inventory_hostname }}"
+  listen_address: "{{ minio_prometheus_listen_address }}"
+  external_urls:
+    prometheus: "{{ minio_prometheus_external_url }}"
+    alertmanager: "{{ minio_prometheus_alertmanager_external_url }}"
   cluster: "{{ minio_cluster_name }}"
   pace: "{{ minio_prometheus_pace }}"
   interval: "{{ minio_prometheus_interval }}"
@@ -153,6 +158,9 @@ __minio_prometheus_web_config:
 
 # Inputs of the filter prometheus_collector, which builds the configuration of files/collect.py.
 __minio_prometheus_collector_inputs:
+  listen:
+    minio: "{{ minio_server_listen_address | default('') }}"
+    prometheus: "{{ minio_prometheus_listen_address }}"
   is_server: "{{ __minio_is_server }}"
   is_balancer: "{{ __minio_is_balancer }}"
   is_monitor: "{{ __minio_is_monitor }}"

@@ -2,7 +2,7 @@
 # A CA rotation waits here before it removes the old CA. MinIO loads a new certificate within ten seconds, but not in the first minute after it starts.
 - name: served | Wait until every service uses a certificate of the new CA
   community.crypto.get_certificate:
-    host: "{{ __minio_tls_service | split(':') | first }}"
+    host: "{{ __minio_tls_service.rpartition(':')[0].strip('[]') }}"
     port: "{{ __minio_tls_service | split(':') | last }}"
     timeout: 5
   become: true

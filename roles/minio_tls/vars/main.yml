@@ -22,4 +22,5 @@ __minio_tls_status: >-
 __minio_tls_services: >-
   {{ ([inventory_hostname ~ ':' ~ minio_server_api_port] if __minio_is_server else [])
   + (['127.0.0.1:' ~ minio_lb_port] if __minio_is_balancer else [])
-  + (['127.0.0.1:' ~ minio_prometheus_port] if __minio_is_monitor else []) }}
+  + ([hostvars[inventory_hostname] | oracle1.minio.grafana_prometheus_url(minio_tls_source, minio_prometheus_listen_address | default(''),
+  minio_prometheus_port, '') | urlsplit('netloc')] if __minio_is_monitor else []) }}

@@ -36,7 +36,7 @@ def fixture_preflight(tmp_path):
     ssh.write_text(f'#!/bin/sh\necho "$@" >> {calls}\nexit 255\n')
     ssh.chmod(0o755)
 
-    def run(variables, inventory=None, *arguments):
+    def run(variables, inventory=None, *arguments, playbook="preflight"):
         if inventory is None:
             hosts = {
                 "minio_server": {
@@ -62,7 +62,7 @@ def fixture_preflight(tmp_path):
         done = subprocess.run(
             [
                 PLAYBOOK,
-                "playbooks/preflight.yml",
+                f"playbooks/{playbook}.yml",
                 "-i",
                 inventory,
                 "-e",
@@ -363,3 +363,9 @@ def test_missing_source_of_a_manifest_is_named(preflight, variables, message):
     output, status, connected = preflight({**GOOD, **variables})
     assert status != 0 and not connected
     assert message in " ".join(output.split()) and "Marker" not in output, output
+
+
+def test_api_playbooks_need_no_ssh_without_the_lock(preflight):
+    variables = {**GOOD, "minio_lock": False, "__minio_needs": "api"}
+    output, status, connected = preflight(variables, playbook="_begin")
+    assert (status, connected) == (0, False), output

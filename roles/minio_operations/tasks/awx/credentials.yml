@@ -38,7 +38,8 @@
       {{ __minio_awx_found.credentials | selectattr('name', 'eq', __minio_awx_name ~ ' SSH') | map(attribute='inputs') | first | default({}) }}
     __minio_awx_ssh:
       username: "{{ hostvars[groups['minio_server'][0]].ansible_user | default('root') }}"
-      ssh_key_data: "{{ lookup('ansible.builtin.file', minio_awx_ssh_key_file, rstrip=false) }}"
+      ssh_key_data: >-
+        {{ lookup('ansible.builtin.file', minio_awx_ssh_key_file | realpath if minio_awx_ssh_key_file is file else minio_awx_ssh_key_file, rstrip=false) }}
 
 - name: awx | credentials | Configure notifications
   when: minio_awx_notification | length > 0

@@ -6,7 +6,6 @@
   any_errors_fatal: false
   module_defaults:
     ansible.builtin.uri:
-      url: "{{ __minio_scheme }}://127.0.0.1:{{ minio_prometheus_alertmanager_port }}/api/v2/silences"
       url_username: "{{ minio_prometheus_web_user }}"
       url_password: "{{ minio_prometheus_web_password }}"
       force_basic_auth: true
@@ -14,6 +13,7 @@
   block:
     - name: power | silences | List the existing silences
       ansible.builtin.uri:
+        url: "{{ __minio_power_silences_url }}"
         use_proxy: false
       delegate_to: "{{ __minio_power_monitor }}"
       loop: "{{ __minio_monitors | reject('in', __minio_down) }}"
@@ -27,14 +27,17 @@
 
     - name: power | silences | Create or expire silences
       ansible.builtin.uri:
+        url: "{{ __minio_power_silences_url }}"
         method: POST
         body_format: json
         body: "{{ __minio_power_silence.silence }}"
         use_proxy: false
       delegate_to: "{{ __minio_power_silence.monitor }}"
+      vars:
+        __minio_power_monitor: "{{ __minio_power_silence.monitor }}"
       loop: >-
         {{ __minio_power_silences.results | default([])
-        | oracle1.minio.silences(minio_cluster_name, __minio_power_round, __minio_power_whole, __minio_power_silent_hours) }}
+        | oracle1.minio.silences(minio_cluster_name, __minio_power_round, __minio_power_whole, __minio_power_silent_hours | float) }}
       loop_control:
         loop_var: __minio_power_silence
         label: "{{ __minio_power_silence.monitor }}"

@@ -4,7 +4,12 @@ __minio_power_mark: "{{ __minio_server_install_dir }}/stopped"
 # Whether the whole cluster stops: all nodes are selected, or minio_server_allow_outage is set.
 __minio_power_whole: >-
   {{ __minio_nodes | difference(ansible_play_hosts_all) | length == 0 or minio_server_allow_outage | default(false) | bool }}
-__minio_power_drained: "{{ hostvars[inventory_hostname].minio_lb_drained | default([]) }}"
+__minio_power_drained: "{{ hostvars[(__minio_balancers + __minio_nodes)[0]].minio_lb_drained | default([]) }}"
 # The nodes that need a quorum check before they stop. Empty if the whole cluster is being stopped,
 # or if MinIO is already down on the node.
 __minio_power_guarded: "{{ [] if __minio_power_whole or not hostvars[__minio_power_round[0]].__minio_power_state.running else __minio_power_round }}"
+# Alertmanager's API, as the monitoring host __minio_power_monitor reaches it.
+__minio_power_silences_url: >-
+  {{ hostvars[__minio_power_monitor] | oracle1.minio.grafana_prometheus_url(minio_tls_source,
+  hostvars[__minio_power_monitor].minio_prometheus_listen_address | default(''), minio_prometheus_alertmanager_port,
+  hostvars[__minio_power_monitor].minio_prometheus_alertmanager_external_url | default('')) }}/api/v2/silences

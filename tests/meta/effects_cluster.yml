@@ -1,0 +1,133 @@
+---
+# The sample cluster of effects.yml. `vars` is the inventory, and `results` is what each module returns.
+# The other results of host_facts come from tests/unit/preflight/cluster.py.
+usual:
+  hosts:
+    minio1: {vars: {ansible_host: 192.0.2.11}}
+    minio2: {vars: {ansible_host: 192.0.2.12}}
+    minio3: {vars: {ansible_host: 192.0.2.13}}
+  vars:
+    minio_master_secret: kV4v0m7sQp2XzR9cWb1LtY6nHd3FgJ8aUe5i
+    minio_server_drives: [{path: /mnt/minio/drive1, label: MINIO1}]
+    groups: {all: &nodes [minio1, minio2, minio3], minio_server: *nodes, minio_lb: [minio1, minio2], minio_monitoring: [minio1]}
+    ansible_play_hosts: *nodes
+    ansible_play_hosts_all: *nodes
+    ansible_check_mode: false
+    ansible_run_tags: [all]
+    ansible_skip_tags: []
+    ansible_version: {major: 2, minor: 19}
+    ansible_inventory_sources: [/project/inventory]
+    inventory_file: /project/inventory/hosts.yml
+    inventory_dir: /project/inventory
+    playbook_dir: /project/playbooks
+    ansible_facts:
+      architecture: x86_64
+      os_family: Debian
+      distribution: Debian
+      default_ipv4: {address: 192.0.2.11, interface: eth0}
+      all_ipv4_addresses: [192.0.2.11]
+    grafana_ini_default: {}
+  results:
+    apply: {results: []}
+    endpoint_info: {ok: true}
+    cluster_info: {info: {versions: ["2025-09-07T16:13:09Z"], drives: [], buckets: []}}
+    command: {rc: 1, stdout: ""}
+    find: {files: []}
+    host: {paths: [], stale: []}
+    host_facts: {facts: {client: "", certificates: {ca: "", extra: "", certificate: "", key_is_newer: false, authorities: [], files: []}}}
+    manifest_info: {manifest: {buckets: [], service_accounts: [{access_key: old, user: ocr}]}}
+    member_info: {member: {record: {}, written: 0, nodes: [], installed: false, parts: []}}
+    restore: {restore: {problems: []}}
+    running_servers_info: {servers: []}
+    server_info: {running: true, active_state: active, restart_due: false, reasons: []}
+    stat: {stat: {exists: false}}
+    uri: {status: 200, json: []}
+
+# Situations. Each is merged into the usual one.
+limit: {vars: {ansible_play_hosts: [minio1], ansible_play_hosts_all: [minio1]}}
+vip: {vars: {minio_lb_address: 192.0.2.10}}
+dropped: {vars: {minio_tls_rotation_until: dropped}}
+drained_on_balancer: {vars: {groups: {minio_lb: [minio2]}}, hosts: {minio2: {vars: {minio_lb_drained: [minio3]}}}}
+vpn: {vars: {minio_vpn: true}}
+proxy: {vars: {minio_http_proxy: "http://proxy:3128"}}
+encrypted: {vars: {minio_server_encryption: all}}
+unpatched: {vars: {minio_release_corrections: []}}
+no_parity: {vars: {minio_server_parity: 0}}
+two_drives: {vars: {minio_server_drives: [{path: /mnt/minio/drive1}, {path: /mnt/minio/drive2}]}}
+own_tls: {vars: {minio_tls_source: files}}
+user: {vars: {minio_configure_manifest: {users: [{name: ocr}]}}}
+client_dir: {vars: {minio_credentials_dir: /srv/client}}
+receiver: {vars: {minio_prometheus_receivers: [{name: ops, webhook: {url: "https://example.com/hook"}}]}}
+archive: {vars: {minio_backup_restore_archive: a.tar.cms}}
+successor: {vars: {minio_accounts: [{access_key: old, successor: new}]}}
+no_repository: {results: {uri: {status: -1}}}
+small: {results: {host_facts: {facts: {cores: 1}}}}
+skewed: {hosts: {minio2: {results: {host_facts: {facts: {time: {start: 1010.5, end: 1010.6}}}}}}}
+other_kms: {results: {host_facts: {facts: {encryption: {service: KES}}}}}
+newer: {vars: {minio_release: RELEASE.2025-09-07T16-13-09Z}, results: {server_info: {running_release: RELEASE.2026-02-12T20-18-48Z}}}
+unknown: {results: {server_info: {running_release: RELEASE.2020-01-01T00-00-00Z}}}
+host_gone:
+  results:
+    member_info: {member: {installed: true, record: {members: {minio1: {address: 192.0.2.11}, gone: {address: 192.0.2.99, parts: [exporter]}}}}}
+two_pools:
+  vars:
+    minio_topology_pool: 1
+    minio_server_pools: [{hosts: [minio1], drives: [/mnt/minio/drive1]}, {hosts: [minio2, minio3], drives: [/mnt/minio/drive1]}]
+  results:
+    cluster_info:
+      info: {pools: [{index: 0, name: a, state: serving, total: 100, free: 70}, {index: 1, name: b, state: serving, total: 100, free: 70}]}
+    pool_content_info:
+      content: {drives: 1, uploads: 0, settings: {}, objects: &none {count: 0, names: []}, superseded: *none, stuck: *none, nested: *none, markers: *none}
+older_copy: {results: {pool_content_info: {content: {superseded: {count: 1, names: [photos/a]}}}}}
+writes_stopped: {vars: {minio_topology_writes_stopped: true}}
+new_drive:
+  vars: {minio_topology_host: minio1, minio_topology_drive: /mnt/minio/drive1}
+  results:
+    cluster_info:
+      info:
+        drives:
+          - {endpoint: "https://minio2:9001/mnt/minio/drive1", state: ok, healing: false}
+          - {endpoint: "https://minio3:9001/mnt/minio/drive1", state: ok, healing: false}
+    host_facts:
+      facts:
+        drives:
+          - path: /mnt/minio/drive1
+            mounted: true
+            mount: {number: "8:16", source: /dev/sdb}
+            device: {block: true, number: "8:32", path: /dev/sdc, signature: ""}
+            format_json: {deployment_id: d}
+old_server:
+  vars: {ansible_play_hosts_all: [minio1], minio_adopt_hosts: [192.0.2.21, 192.0.2.22]}
+  results:
+    running_servers_info:
+      servers:
+        - &old {pid: 1, port: 9000, console_port: 0, tls: false, user: minio, group: minio, root_user: admin, root_password: secret, environment: {},
+                kept_by: {kind: docker, name: old}, volumes: ["http://old{1...2}/data"],
+                drives: [&drive {path: /data, directory: /srv/a, mounted: false, format_error: "",
+                                 format_json: &format {deployment_id: d, backend: xl, this: a, sets: [[a, b]]}}]}
+        - {<<: *old, pid: 2, drives: [{<<: *drive, directory: /srv/b, format_json: {<<: *format, this: b}}]}
+moving:
+  vars:
+    minio_move_from: {host: minio3, deployment: d, drives: {/mnt/minio/drive1: /srv/data}, kept_by: {kind: systemd, name: old.service}}
+  results: {command: {rc: 0, stdout_lines: [root]}}
+cutover: {vars: {minio_move_switch: true}}
+awx:
+  vars:
+    __minio_awx_found: {credentials: [], notifications: []}
+image: {vars: {minio_awx_image: example.com/minio}}
+# The host's certificate is valid for 36500 days.
+issued:
+  results:
+    host_facts:
+      facts:
+        certificates:
+          certificate: |
+            -----BEGIN CERTIFICATE-----
+            MIIBODCB66ADAgECAhQJsuLFsjAzdEoz33jPPPRy+Q2z/zAFBgMrZXAwETEPMA0G
+            A1UEAwwGbWluaW8xMCAXDTI2MTIyOTAwNDkyM1oYDzIxMjYxMjA1MDA0OTIzWjAR
+            MQ8wDQYDVQQDDAZtaW5pbzEwKjAFBgMrZXADIQCYdKA5NmNHphDqihjeeeqMxm/7
+            OvPHpF9FZCfyPZVjlKNTMFEwHQYDVR0OBBYEFLWa7e4/Hp3/F+wx0mH49firKrTB
+            MB8GA1UdIwQYMBaAFLWa7e4/Hp3/F+wx0mH49firKrTBMA8GA1UdEwEB/wQFMAMB
+            Af8wBQYDK2VwA0EAuvwsibqT+hchgRP8EGr9/YZCU7+anta4I5kVFpTmdTptylWv
+            NtaftlhgigMNXYaRdjIkXnfEHrPpZRaF9OA7CA==
+            -----END CERTIFICATE-----

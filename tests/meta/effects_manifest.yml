@@ -1,0 +1,2 @@
+---
+buckets: [{name: from-file}]

@@ -1,0 +1,237 @@
+"""Every public variable has an effect that its default does not have. effects.yml lists them."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Iterator
+from functools import cache
+from importlib import import_module
+from itertools import tee
+from types import SimpleNamespace
+from typing import Any, NamedTuple
+from unittest import mock
+
+import dry_run
+import pytest
+import repository
+import yaml
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+from ansible.plugins.loader import (
+    action_loader,
+    filter_loader,
+    init_plugin_loader,
+    lookup_loader,
+    test_loader,
+)
+from ansible.template import Templar
+from ansible.utils.vars import merge_hash
+from dry_run import Data, Task, evaluate, holds, render
+from jinja2 import Environment
+from repository import ROOT
+
+SAMPLE = repository.load("tests/meta/effects_cluster.yml")
+TABLE = yaml.load(
+    repository.text("tests/meta/effects.yml").replace("$PWD", str(ROOT)), repository.Loader
+)
+OPTIONS = {
+    name: option
+    for role in repository.roles()
+    for name, option in repository.public_options(role).items()
+}
+
+
+class Row(NamedTuple):
+    playbook: str
+    role: str
+    variable: str
+    value: Any
+    place: str
+    expected: Any
+    situation: str = ""
+
+
+ROWS = [Row(*section.split(), *row) for section, rows in TABLE.items() for row in rows]
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _ansible() -> Iterator[None]:
+    init_plugin_loader([str(ROOT / "collections")])
+    compile_anew, compiled = Environment.compile, {}
+
+    def compile_once(environment: Environment, *args: Any) -> Any:
+        """Ansible compiles a template at each use, which would take most of the time."""
+        key = repr(args)
+        if key not in compiled:
+            compiled[key] = compile_anew(environment, *args)
+        return compiled[key]
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Environment, "compile", compile_once)
+        for loader in (filter_loader, test_loader):
+            patch.setattr(loader, "get", cache(loader.get))
+        patch.chdir(ROOT)
+        patch.syspath_prepend(ROOT)
+        yield
+
+
+@cache
+def default_builds() -> Data:
+    """Evaluated once, because it reads all patches."""
+    return evaluate("__minio_release_builds", dry_run.role_variables(dry_run.SHARED))
+
+
+def cluster(situation: str, variables: Data) -> dry_run.Run:
+    """The sample cluster in the named situations, with `variables` in its inventory."""
+    sample = SAMPLE["usual"]
+    for name in situation.split():
+        sample = merge_hash(sample, SAMPLE[name])
+    if not any(name.startswith("minio_release") for name in {**sample["vars"], **variables}):
+        variables = {"__minio_release_builds": default_builds(), **variables}
+    facts = import_module("tests.unit.preflight.cluster").facts
+    hosts, results = {}, {}
+    for host, own in sample["hosts"].items():
+        names = {"inventory_hostname": host, "inventory_hostname_short": host}
+        hosts[host] = {**names, **sample["vars"], **own["vars"], **variables}
+        usual = merge_hash(
+            {"host_facts": {"facts": facts(host, len(hosts[host]["minio_server_drives"]))}},
+            sample["results"],
+        )
+        results[host] = merge_hash(usual, own.get("results", {}))
+    return dry_run.Run(hosts, results)
+
+
+def written(task: Task, variables: Data, path: str) -> Iterator[Any]:
+    """The content that a task of the module `host` gives to a file."""
+    given = {**variables, "files": task.args.get("files", []), "path": path}
+    deferred: list[Data] = []
+
+    def defer(_lookup: Any, terms: list[str], variables: Data, **options: Any) -> list[str]:
+        """Leave a placeholder, so that the templates of other files are not rendered."""
+        deferred.append({"src": terms[0], "options": json.loads(json.dumps(options))})
+        return [f"<template {len(deferred) - 1}>"]
+
+    with mock.patch.object(type(lookup_loader.get("oracle1.minio.template")), "run", defer):
+        files = evaluate("files | selectattr('path', 'eq', path)", given)
+    for file in files:
+        text = file.get("content") or file.get("secret") or json.dumps(file)
+        yield re.sub(
+            r"<template (\d+)>", lambda hit: template(variables, **deferred[int(hit[1])]), text
+        )
+
+
+def template(variables: Data, src: str, options: Data) -> str:
+    given = {**variables, "src": src, "options": options}
+    return evaluate("lookup('oracle1.minio.template', src, **options)", given)
+
+
+def argument(task: Task, variables: Data, option: str) -> Iterator[Any]:
+    """The value of a module's option, which may come from module_defaults, or of a task keyword."""
+    if (task.module, option) == ("apply", "manifest"):
+        # The action plugin completes the manifest, and reads variables itself.
+        call = SimpleNamespace(args=render(task.args, variables))
+        templar = Templar(dry_run.LOADER, variables)
+        action = action_loader.get("oracle1.minio.apply", call, None, None, dry_run.LOADER, templar)
+        yield action.arguments(variables)["manifest"]
+        return
+    if (task.module, option) == ("template", "src"):
+        yield template(variables, task.args["src"], {})
+        return
+    defaults = [one for step in task.path for one in step.get("module_defaults", {}).values()]
+    keywords = {"environment": task.path[-1].get("environment")}
+    passed = task.path[-1].get("vars", {}) if task.module == "include_role" else {}
+    given = {**variables, "sources": [task.args, passed, *defaults, keywords], "option": option}
+    yield from evaluate("(sources | select('contains', option))[:1] | map(attribute=option)", given)
+
+
+def observe(row: Row, variables: Data) -> Iterator[Any]:
+    """Yield what the row's playbook puts in the row's place."""
+    run, place = cluster(row.situation, variables), row.place
+    module, _, option = ("host", "", "") if place.startswith("/") else place.partition(".")
+    modules = ("assert", "fail") if module == "failure" else (module,)
+    for task in dry_run.tasks(row.playbook):
+        if task.module in modules and (task.role or "playbook") == row.role:
+            for call in run.calls(task, "minio1"):
+                if option:
+                    yield from argument(task, call, option)
+                elif module == "host":
+                    yield from written(task, call, place)
+                elif not holds(task.args.get("that", False), call):
+                    yield render(task.args.get("fail_msg") or task.args["msg"], call)
+                    return
+
+
+def shows(expected: Any, found: Iterable[Any]) -> bool:
+    if not isinstance(expected, str):
+        # Modules convert numbers that are given as strings.
+        return any(one in (expected, str(expected)) for one in found)
+    if expected.startswith("not "):
+        return not shows(expected.removeprefix("not "), found)
+    parts = expected.split(" ... ")
+    texts = (one if isinstance(one, str) else json.dumps(one) for one in found)
+    return any(
+        re.search(".*".join(map(re.escape, parts)), " ".join(text.split())) for text in texts
+    )
+
+
+DEFAULT_RESULTS: dict[tuple[str, ...], list[Any]] = {}
+
+
+def check(row: Row) -> None:
+    key = (row.playbook, row.role, row.place, row.situation)
+    if key not in DEFAULT_RESULTS:
+        DEFAULT_RESULTS[key] = list(observe(row, {}))
+    assert not shows(row.expected, DEFAULT_RESULTS[key]), (
+        f"the default has this effect, too: {DEFAULT_RESULTS[key]}"
+    )
+    found, again = tee(observe(row, {row.variable: row.value}))
+    assert shows(row.expected, found), f"{row.value!r} lacks this effect: {list(again)}"
+
+
+@pytest.mark.parametrize("row", ROWS, ids=lambda row: f"{row.variable}-{row.playbook}")
+def test_variable_has_an_effect_that_its_default_lacks(row: Row) -> None:
+    check(row)
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(
+    "row",
+    [row for row in ROWS if isinstance(row.value, (int, float))],
+    ids=lambda row: row.variable,
+)
+def test_number_or_boolean_has_the_same_effect_as_a_string(row: Row) -> None:
+    """They arrive as strings with -e NAME=VALUE, and from AWX surveys."""
+    check(row._replace(value=json.dumps(row.value)))
+
+
+def test_start_keeps_a_node_drained_that_only_the_load_balancers_list() -> None:
+    row = Row("start", "minio_lb", "", None, "lb_drain.nodes", ["minio3"], "drained_on_balancer")
+    assert list(observe(row, {})) == [row.expected]
+
+
+def test_every_public_variable_has_a_row() -> None:
+    missing = sorted(OPTIONS.keys() - {row.variable for row in ROWS})
+    repository.agree([f"{name}: add its effect to tests/meta/effects.yml" for name in missing])
+
+
+def test_rows_use_valid_values() -> None:
+    for row in ROWS:
+        if row.variable in OPTIONS:
+            validator = ArgumentSpecValidator({row.variable: OPTIONS[row.variable]})
+            assert not validator.validate({row.variable: row.value}).error_messages, row
+
+
+@pytest.mark.parametrize(
+    ("variable", "value", "expected", "message"),
+    [
+        ("minio_heal_scan", "normal", "normal", "the default has"),
+        ("minio_heal_scan", "deep", "", "the default has"),
+        ("minio_heal_scan", "deep", "not other", "the default has"),
+        ("minio_unused", "deep", "deep", "lacks this effect"),
+    ],
+)
+def test_row_that_only_mentions_a_variable_fails(
+    variable: str, value: str, expected: str, message: str
+) -> None:
+    with pytest.raises(AssertionError, match=message):
+        check(Row("heal", "minio_operations", variable, value, "heal.scan_mode", expected))
