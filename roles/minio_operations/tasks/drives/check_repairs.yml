@@ -1,5 +1,5 @@
 ---
-- name: check_repairs | List the objects that cannot be repaired
+- name: drives | check_repairs | List the objects that cannot be repaired
   oracle1.minio.redundancy_info:
     endpoint: "{{ inventory_hostname | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}"
     ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
@@ -7,7 +7,7 @@
   register: __minio_topology_repairs
 
 # Failed repairs do not block a restart. But their objects may not survive the removal of another drive.
-- name: check_repairs | Fail if an object needs the drive because its repair on another drive fails
+- name: drives | check_repairs | Fail if an object needs the drive because its repair on another drive fails
   ansible.builtin.fail:
     msg: >-
       The old drive was not unmounted. {{ item.bucket }}/{{ item.object }} lacks redundancy, because its repair fails on
