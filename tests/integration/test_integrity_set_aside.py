@@ -194,8 +194,9 @@ def test_last_shard_is_logged_counted_and_kept_for_seven_days(nodes: Nodes) -> N
     key = f"{nodes.bucket()}/key"
     with missed(nodes, key, 2, 3):
         upload(nodes, key)
-    must(nodes.get(2, key), 404)
-    until("the repair", lambda: not nodes.file(1, f"{key}/xl.meta").exists())
+    # A read ends after two drives lack the key, so not every read notices the third copy.
+    meta = nodes.file(1, f"{key}/xl.meta")
+    until("the repair", lambda: must(nodes.get(2, key), 404) and not meta.exists())
     assert logged(nodes, f"{key[1:]} (version null) is set aside")
     assert eventually(lambda: reported(nodes, 1), 20)
     (shard,) = nodes.file(1, SET_ASIDE).glob("objects/*/*/part.1")

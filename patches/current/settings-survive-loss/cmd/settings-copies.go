@@ -53,6 +53,15 @@ func isSettingsFile(bucket, name string) bool {
 		strings.HasPrefix(name, iamConfigPrefix+SlashSeparator) && !strings.HasPrefix(name, iamConfigSTSPrefix))
 }
 
+// canonicalName undoes a habit of the heal of a new drive, which takes .minio.sys/config and
+// .minio.sys/buckets for buckets. Under such a name a file has another lock, and looks temporary.
+func canonicalName(bucket, name string) (string, string) {
+	if top, folder, _ := strings.Cut(bucket, SlashSeparator); top == minioMetaBucket && (folder == minioConfigPrefix || folder == bucketMetaPrefix) {
+		return minioMetaBucket, folder + SlashSeparator + name
+	}
+	return bucket, name
+}
+
 // withWholeCopy passes an upload through. Afterwards, record puts a settings file into its metadata.
 func (er erasureObjects) withWholeCopy(bucket, name string, size int64, stored io.Reader) (_ io.Reader, record func(map[string]string)) {
 	if er.setDriveCount == 1 || size <= 0 || size > wholeCopyLimit || !isSettingsFile(bucket, name) {
@@ -139,7 +148,9 @@ func (er erasureObjects) inspectSettings(ctx context.Context, name string) (sett
 		return settingsAsRead, FileInfo{}
 	}
 	// Starting nodes all write pool.bin, each to the drives that it sees. That is no loss.
-	if verdict == settingsRestorable && name == poolMetaName && copies.silent > 0 {
+	// A drive that was just formatted answers, but counts as offline for reads and writes of objects.
+	offline := func(disk StorageAPI) bool { return disk == nil || !disk.IsOnline() }
+	if verdict == settingsRestorable && name == poolMetaName && (copies.silent > 0 || slices.ContainsFunc(er.getDisks(), offline)) {
 		verdict = settingsUsable
 	}
 	if bucket := bucketOfSettings(name); bucket != "" && verdict != settingsAsRead && verdict != settingsOffline {

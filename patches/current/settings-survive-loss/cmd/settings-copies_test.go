@@ -69,3 +69,14 @@ func TestJudgeSettingsUndoesNoAcknowledgedChange(t *testing.T) {
 		}
 	}
 }
+
+func TestHealOfANewDriveTakesNoSettingsForTemporary(t *testing.T) {
+	for folder, name := range map[string]string{minioConfigPrefix: tierConfigFile, bucketMetaPrefix: "photos/" + bucketMetadataFile} {
+		if bucket, name := canonicalName(pathJoin(minioMetaBucket, folder), name); disposable(bucket, name) || !isSettingsFile(bucket, name) {
+			t.Errorf("%s in %s is no settings file", name, bucket)
+		}
+	}
+	if bucket, name := canonicalName(minioMetaMultipartBucket, "upload"); bucket != minioMetaMultipartBucket || name != "upload" {
+		t.Errorf("an upload became %s in %s", name, bucket)
+	}
+}
