@@ -92,6 +92,14 @@
       terraform:
         - s3_bucket_replication_resync
       mc: replicate resync
+    - feature: comparison of a bucket with its replica
+      ours:
+        - bucket_compare
+      mc: diff
+    - feature: point-in-time restore
+      ours:
+        - bucket_rewind
+      mc: cp --rewind
     - feature: CORS of one bucket
       ours:
         - bucket.cors

@@ -7,6 +7,8 @@ action_groups:
     - apply
     - batch_job
     - bucket
+    - bucket_compare
+    - bucket_rewind
     - cluster_info
     - config
     - group

@@ -55,7 +55,7 @@
   any_errors_fatal: true
   tasks:
     - name: Run the resume step of minio_move_tasks
-      ansible.builtin.include_tasks: "{{ minio_move_tasks }}"
+      ansible.builtin.include_tasks: "{{ __minio_move_tasks }}"
       run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
       vars:
         minio_move_step: resume

@@ -13,6 +13,10 @@ description:
     data or was rebuilt. It is not needed after a target outage, because MinIO catches up
     automatically.
   - The rules must replicate existing objects, as those of M(oracle1.minio.bucket) do by default.
+  - Then compares each target with its source, as M(oracle1.minio.bucket_compare) does, and fails if
+    a version or delete marker that the rules select is missing or different. This needs O(targets).
+  - For a target that it cannot reach or may not list, the module warns, and fails only if the
+    source has recorded failures.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
@@ -25,8 +29,7 @@ options:
   action:
     description:
       - V(start) starts a resync for every target that has none running.
-      - V(complete) starts a resync only for targets that have no successful one yet. Repeat it
-        until every target has been resynced once.
+      - V(complete) skips targets whose last resync has finished, unless they lack objects.
       - V(status) returns the status and changes nothing.
     type: str
     choices: [start, complete, status]
@@ -41,6 +44,43 @@ options:
     description: Maximum seconds to wait. After a timeout, the resync continues on the servers.
     type: int
     default: 3600
+  targets:
+    description: Accounts with which to list the targets. MinIO does not reveal those that it uses.
+    type: list
+    elements: dict
+    default: []
+    version_added: 1.3.0
+    suboptions:
+      endpoint:
+        description: URL of the target, as in the replication rule or the list of sites.
+        type: str
+        required: true
+      connect_to:
+        description: URLs to use instead, if only the source can reach O(targets[].endpoint).
+        type: list
+        elements: str
+      bucket:
+        description: The target's bucket that this account is for. Defaults to all.
+        type: str
+      access_key:
+        description: Access key on the target.
+        type: str
+        required: true
+      secret_key:
+        description: Secret key on the target.
+        type: str
+        required: true
+      ca_content:
+        description:
+          - CA certificates of the target, as PEM text. Defaults to those of the source. An empty
+            string selects the system trust store.
+        type: str
+  progress_path:
+    description:
+      - File to which progress lines are appended. If it is not set and the module runs on the
+        controller, they are displayed.
+    type: path
+    version_added: 1.3.0
 attributes:
   check_mode:
     support: full
@@ -60,6 +100,10 @@ EXAMPLES = r"""
   oracle1.minio.replication_resync:
     buckets: [oracle1-backups]
     wait_timeout: 86400
+    targets:
+      - endpoint: "{{ offsite_endpoint }}"
+        access_key: "{{ offsite_access_key }}"
+        secret_key: "{{ offsite_secret_key }}"
 """
 
 RETURN = r"""
@@ -85,6 +129,10 @@ replication_resync:
         state:
           description: V(none), V(pending), V(ongoing), V(completed), V(failed) or V(canceled).
           type: str
+        compared:
+          description: Whether this task compared the target with its source.
+          type: bool
+          version_added: 1.3.0
         replicated:
           description: Data that was replicated.
           type: dict

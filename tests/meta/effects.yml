@@ -247,6 +247,12 @@ heal minio_operations:
 resync minio_operations:
   - [minio_resync_buckets, "photos,logs", replication_resync.buckets, [photos, logs]]
 
+rewind minio_operations:
+  - [minio_rewind_bucket, photos, bucket_rewind.bucket, photos]
+  - [minio_rewind_prefix, invoices/, bucket_rewind.prefix, invoices/]
+  - [minio_rewind_time, "2026-01-31T13:55Z", bucket_rewind.time, "2026-01-31T13:55Z"]
+  - [minio_rewind_delete_new, false, bucket_rewind.delete_new, false]
+
 replace_drive minio_operations:
   - [minio_topology_host, minio2, heal.drives, "minio2:"]
   - [minio_topology_drive, /mnt/minio/drive1, heal.drives, ":/mnt/minio/drive1"]
@@ -288,6 +294,7 @@ move minio_operations:
 move_live minio_operations:
   - [minio_move_old_endpoint, "http://old:9000", site_replication.sites, '"name": "old", "endpoint": "http://old:9000"']
   - [minio_move_unlink, true, site_replication.state, absent]
+  - [minio_move_skip_checks, [objects], bucket_compare.include, not tags, linked]
 
 awx minio_operations:
   - [minio_awx_organization, Storage, project.organization, Storage]

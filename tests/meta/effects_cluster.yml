@@ -110,6 +110,7 @@ moving:
   vars:
     minio_move_from: {host: minio3, deployment: d, drives: {/mnt/minio/drive1: /srv/data}, kept_by: {kind: systemd, name: old.service}}
   results: {command: {rc: 0, stdout_lines: [root]}}
+linked: {results: {manifest_info: {manifest: {site_replication: [{name: new}]}}}}
 cutover: {vars: {minio_move_switch: true}}
 awx:
   vars:

@@ -31,6 +31,12 @@ ANSWERS = {
     "Restart": {"minio_server_reboot": "false"},
     "Upgrade": {"minio_upgrade_allow_downgrade": "false"},
     "Heal": {"minio_heal_scan": "normal", "minio_heal_buckets": "oracle1-documents oracle1-logs"},
+    "Rewind a bucket": {
+        "minio_rewind_bucket": "oracle1-backups",
+        "minio_rewind_time": "2026-01-31T13:55+01:00",
+        "minio_rewind_prefix": "none/",
+        "minio_rewind_delete_new": "true",
+    },
     "Rotate the CA": {"minio_tls_rotation_until": "trusted"},
     "Replace a drive": {
         "minio_topology_host": NODES[1],

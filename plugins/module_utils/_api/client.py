@@ -45,6 +45,7 @@ else:
 
 ADMIN = "/minio/admin/v3/"
 KMS = "/minio/kms/v1/"
+NO_PROXY = "x-minio-source-proxy-request"
 READING = ("GET", "HEAD")
 # Prefixes that identify an HTML response body.
 PAGES = (b"<!doctype html", b"<html")
@@ -70,6 +71,7 @@ class Connection:
     validate_certs: bool = True
     timeout: float = 30
     retries: int = 4
+    ca_content: str | None = None
 
 
 @dataclass(frozen=True)
@@ -97,6 +99,21 @@ class Answer:
             return json.loads(self.body or b"null")
         except ValueError:
             raise self.foreign() from None
+
+    def xml(self, root: str) -> ElementTree.Element:
+        """Parse the body as XML with this root element, without S3's namespace.
+
+        Raises Rejected for an error that was sent with status 200, else NotMinIO.
+        """
+        try:
+            found = ElementTree.fromstring(re.sub(rb' xmlns="[^"]*"', b"", self.body.lstrip()))
+        except ElementTree.ParseError:
+            raise self.foreign() from None
+        if found.tag == "Error":
+            raise rejected(self.status, self.body.lstrip(), self.attempt)
+        if found.tag != root:
+            raise self.foreign()
+        return found
 
     @property
     def is_page(self) -> bool:
@@ -180,6 +197,24 @@ class Client:
             _check_document(answer)
         return answer
 
+    def object(
+        self,
+        method: str,
+        bucket: str,
+        key: str,
+        query: Mapping[str, str] | None = None,
+        headers: Mapping[str, str] | None = None,
+        body: bytes = b"",
+        attempt: str = "",
+    ) -> Answer:
+        """Send an S3 request for an object. The response may have any content, and is not decoded.
+
+        The server is told not to fetch a missing object from a replication target.
+        """
+        sent = {**(headers or {}), NO_PROXY: "false"}
+        path, reading = f"/{bucket}/{key}", method in READING
+        return self._send(method, path, query, body, sent, attempt, reading=reading, raw=True)
+
     def admin(
         self,
         method: str,
@@ -260,6 +295,7 @@ class Client:
         attempt: str,
         repeatable: bool = True,
         reading: bool = False,
+        raw: bool = False,
     ) -> Answer:
         self._guard(reading, method, attempt)
         sent = target(path, query)
@@ -274,6 +310,7 @@ class Client:
                     sent,
                     body,
                     self._signed(endpoint, method, sent, body, headers),
+                    raw,
                 )
             except urllib3.exceptions.HTTPError as error:
                 problem: Problem = _no_answer(endpoint, error, attempt)
@@ -289,7 +326,7 @@ class Client:
                 # MinIO's APIs never return HTML, so reject an HTML page that has no error status.
                 # An HTML error page is instead quoted in the error, because it often shows why a
                 # proxy failed.
-                if answer.status < 400 and answer.is_page:
+                if answer.status < 400 and not raw and answer.is_page:
                     raise answer.foreign()
                 if answer.status < 300:
                     return answer
@@ -300,7 +337,7 @@ class Client:
                     # server named.
                     self.region = wanted
                     return self._send(
-                        method, path, query, body, headers, attempt, repeatable, reading
+                        method, path, query, body, headers, attempt, repeatable, reading, raw
                     )
                 # 429 means that the node is at its request limit. After 429 or 503 the request was
                 # not processed, so a retry is always safe. After the other statuses it may have
@@ -354,10 +391,21 @@ class Client:
 
 
 def _open(
-    endpoint: Endpoint, method: str, sent: str, body: bytes, headers: Mapping[str, str]
+    endpoint: Endpoint,
+    method: str,
+    sent: str,
+    body: bytes,
+    headers: Mapping[str, str],
+    raw: bool = False,
 ) -> Any:
     return endpoint.pool.request(
-        method, sent, body=body or None, headers=headers, retries=False, redirect=False
+        method,
+        sent,
+        body=body or None,
+        headers=headers,
+        retries=False,
+        redirect=False,
+        decode_content=not raw,
     )
 
 
@@ -437,6 +485,8 @@ def _endpoint(written: str, connection: Connection, connections: int) -> Endpoin
                 f"ca_path {connection.ca_path} does not exist",
                 attempt="verify the server's certificate",
             )
+        if connection.ca_content:
+            options["ca_cert_data"] = connection.ca_content.encode("ascii", "ignore").decode()
         if connection.ca_path:
             option = "ca_cert_dir" if os.path.isdir(connection.ca_path) else "ca_certs"
             options[option] = connection.ca_path

@@ -81,7 +81,7 @@ def sign(
             method,
             path,
             query,
-            *(f"{name}:{signed[name]}" for name in sorted(signed)),
+            *(f"{name}:{' '.join(signed[name].split())}" for name in sorted(signed)),
             "",
             names,
             digest,
@@ -98,7 +98,7 @@ def sign(
         f"AWS4-HMAC-SHA256 Credential={access_key}/{scope}, SignedHeaders={names}, "
         f"Signature={signature}"
     )
-    # Pass the header's UTF-8 bytes through Python's Latin-1 header encoding unchanged, so that
-    # MinIO can read an access key with non-ASCII characters.
-    signed["authorization"] = credential.encode().decode("latin-1")
-    return signed
+    signed["authorization"] = credential
+    # Pass UTF-8 bytes through Python's Latin-1 header encoding unchanged, so that MinIO can read
+    # an access key or metadata with non-ASCII characters.
+    return {name: value.encode().decode("latin-1") for name, value in signed.items()}

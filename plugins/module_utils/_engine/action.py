@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Callable
 
@@ -21,11 +21,15 @@ class Step:
 
     changed, value: the module's result in check mode, or if there is nothing to do.
     act: runs the operation and returns the actual (changed, value). None if there is nothing to do.
+    failure: returns the error for a value, or "". A module that fails so still returns the value.
+    warnings: read after `act`, which may add to them.
     """
 
     changed: bool
     value: Mapping[str, Any]
     act: Callable[[], tuple[bool, Mapping[str, Any]]] | None = None
+    failure: Callable[[Mapping[str, Any]], str] | None = None
+    warnings: Sequence[str] = ()
 
 
 def until(
@@ -78,4 +82,9 @@ def perform(
     except Problem as problem:
         problem.subject = problem.subject or kind
         module.fail_json(msg=str(problem))
-    module.exit_json(**{"changed": changed, kind: value, "requests": client.requests})
+    for warning in step.warnings:
+        module.warn(warning)
+    result = {"changed": changed, kind: value, "requests": client.requests}
+    if step.failure and (message := step.failure(value)):
+        module.fail_json(msg=message, **result)
+    module.exit_json(**result)

@@ -23,6 +23,8 @@ _OCTAL = re.compile(r"\\([0-7]{3})")
 _NOTHING_FOUND = 2
 _AMBIVALENT = 8
 
+FS_MODE = "the drive is in FS mode, which MinIO no longer supports"
+
 
 def mounts(text: str | None = None) -> dict[str, dict[str, Any]]:
     """Parse the mount table into a dict by mount point. The last mount on a path wins.
@@ -194,6 +196,8 @@ def read_format(path: str) -> tuple[dict[str, Any] | None, str]:
     try:
         with open(name, encoding="utf-8") as handle:
             data = json.load(handle)
+        if "fs" in data:
+            return None, f"{name}: {FS_MODE}"
         erasure = data["xl"]
         return {
             "deployment_id": str(data["id"]),

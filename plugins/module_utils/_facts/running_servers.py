@@ -66,6 +66,8 @@ def _describe(
     status = read_text(os.path.join(directory, "status"))
     flags, volumes = parse_arguments(arguments[arguments.index("server") + 1 :])
     volumes = volumes or environment.get("MINIO_VOLUMES", "").split()
+    flags.setdefault("address", environment.get("MINIO_ADDRESS", ""))
+    flags.setdefault("console-address", environment.get("MINIO_CONSOLE_ADDRESS", ""))
     port = int(flags.get("address", "").rpartition(":")[2] or 9000)
     inside = mounts(read_text(os.path.join(directory, "mountinfo")))
     drives = []

@@ -6,23 +6,38 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from .._api.client import Client
-from .._api.errors import NotPossible, Problem, Rejected
+from .._api.errors import NotPossible, Problem, Rejected, Unreachable, Untrusted
 from .._engine.action import Step, until
+from .._engine.progress import Lines
 from .._engine.references import demand
-from .._resources.bucket.replication import targets
+from .._resources.bucket.replication import read, targets
+from .compare import ACCOUNT, Comparison, Pair, connect
+from .versions import SHOWN, Bucket, Version, some
 
 SPEC: dict[str, dict[str, Any]] = {
     "buckets": {"type": "list", "elements": "str", "default": [], "aliases": ["bucket"]},
     "action": {"type": "str", "choices": ["start", "complete", "status"], "default": "start"},
     "wait": {"type": "bool", "default": True},
     "wait_timeout": {"type": "int", "default": 3600},
+    "targets": {
+        "type": "list",
+        "elements": "dict",
+        "default": [],
+        "options": {
+            "endpoint": {"type": "str", "required": True},
+            "connect_to": {"type": "list", "elements": "str"},
+            **ACCOUNT,
+        },
+    },
+    "progress_path": {"type": "path"},
 }
 RUNNING = ("pending", "ongoing")
-# Maximum number of targets to name in a message.
-SHOWN = 5
+# Seconds for writes that are being replicated during the comparison.
+PATIENCE = 30
 
 
 def look(client: Client, buckets: list[str]) -> list[dict[str, Any]]:
@@ -56,6 +71,7 @@ def look(client: Client, buckets: list[str]) -> list[dict[str, Any]]:
                 "state": (seen.get("resyncStatus") or "none").lower(),
                 "replicated": _amount(seen, "replicationCount", "completedReplicationSize"),
                 "failed": _amount(seen, "failedReplicationCount", "failedReplicationSize"),
+                "compared": False,
             }
         )
     return sorted(found, key=lambda entry: (entry["bucket"], entry["target"]))
@@ -63,6 +79,94 @@ def look(client: Client, buckets: list[str]) -> list[dict[str, Any]]:
 
 def _amount(seen: Mapping[str, Any], count: str, size: str) -> dict[str, int]:
     return {"objects": seen.get(count) or 0, "bytes": seen.get(size) or 0}
+
+
+class Audit:
+    """Checks finished resyncs. MinIO calls them completed even if no object has arrived."""
+
+    def __init__(self, client: Client, params: Mapping[str, Any], lines: Lines) -> None:
+        self._client, self._params, self._lines = client, params, lines
+        self._compared: set[tuple[str, str]] = set()
+        self.warnings: list[str] = []
+
+    def fault(self, entry: Mapping[str, Any]) -> str:
+        """Say what the target lacks, or return ""."""
+        source = Bucket(self._client, entry["bucket"])
+        try:
+            fault = self._compare(source, entry["target"])
+        except (NotPossible, Unreachable, Untrusted, Rejected) as problem:
+            if isinstance(problem, Rejected) and problem.status != 403:
+                raise
+            self.warnings.append(
+                f"{entry['target']} was not compared with its source, and may lack objects: "
+                f"{problem}"
+            )
+            return _recorded_failures(source, entry["failed"]["objects"])
+        self._compared.add(_id(entry))
+        return fault
+
+    def result(self, entries: list[dict[str, Any]]) -> dict[str, Any]:
+        return {"targets": [{**item, "compared": _id(item) in self._compared} for item in entries]}
+
+    def _compare(self, source: Bucket, place: str) -> str:
+        account = next((item for item in self._params["targets"] if _is_for(item, place)), None)
+        if account is None:
+            raise NotPossible("its access_key and secret_key are not given")
+        urls = account["connect_to"] or [account["endpoint"]]
+        target = Bucket(connect(self._client, {**account, "endpoint": urls}), place.split("/")[1])
+        rules = [
+            rule
+            for rule in read(self._client, source.name, False).rules()
+            if rule["enabled"] and _is_for(rule["target"], place)
+        ]
+        if not rules:
+            raise NotPossible("no enabled rule replicates to it")
+        rules.sort(key=lambda rule: -rule["priority"])
+        result = Comparison(self._lines, min(PATIENCE, self._params["wait_timeout"]))
+        # A replica may keep more than its source, and may encrypt differently.
+        result.add(Pair(source, target, (), ("extra", "etag"), partial(_selected, source, rules)))
+        return result.failure
+
+
+def _id(entry: Mapping[str, Any]) -> tuple[str, str]:
+    return entry["bucket"], entry["arn"]
+
+
+def _is_for(target: Mapping[str, Any], place: str) -> bool:
+    """Whether an endpoint and an optional bucket name the replication target HOST[:PORT]/BUCKET."""
+    scheme, _mark, written = target.get("endpoint", "").lower().rstrip("/").partition("://")
+    host, bucket = place.split("/")
+    port = ":443" if scheme == "https" else ":80"
+    same_host = written.removesuffix(port) == host.lower().removesuffix(port)
+    return same_host and target.get("bucket") in (None, bucket)
+
+
+def _selected(source: Bucket, rules: list[Any], version: Version) -> bool:
+    """Whether the first matching rule replicates this version."""
+    for rule in rules:
+        if not version.key.startswith(rule.get("prefix", "")):
+            continue
+        tags = rule.get("tags")
+        if tags and (version.marker or not tags.items() <= source.tags(version).items()):
+            continue
+        return (rule["delete_markers"] or not version.marker) and not source.excludes(version.key)
+    return False
+
+
+def _recorded_failures(source: Bucket, counted: int) -> str:
+    """Name the versions that the source could not send. Its counter misses some of them."""
+    names, total = [], 0
+    for history in source.histories(status=True):
+        for version in history:
+            if version.replication == "FAILED":
+                total += 1
+                if total <= SHOWN:
+                    names.append(f"{source.name}/{version.key}")
+    if not total and not counted:
+        return ""
+    return (
+        f"{max(total, counted)} versions could not be sent: {some(names, total) or 'see the log'}"
+    )
 
 
 def prepare(client: Client, params: Mapping[str, Any]) -> Step:
@@ -78,8 +182,17 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
             subject=f"bucket {bucket}",
             attempt="start a resync",
         )
-    settled = (*RUNNING, "completed") if params["action"] == "complete" else RUNNING
-    due = [entry for entry in there if entry["state"] not in settled]
+    lines = Lines(params["progress_path"])
+    lines.tell(f"{len(there)} replication targets")
+    audit = Audit(client, params, lines)
+    done = {
+        _id(entry)
+        for entry in there
+        if params["action"] == "complete"
+        and entry["state"] == "completed"
+        and not audit.fault(entry)
+    }
+    due = [entry for entry in there if entry["state"] not in RUNNING and _id(entry) not in done]
     planned = [{**entry, "state": "pending"} if entry in due else entry for entry in there]
 
     def act() -> tuple[bool, Mapping[str, Any]]:
@@ -100,14 +213,26 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
                 params["wait_timeout"],
                 "wait for the resync",
                 _progress,
+                lines.tell,
             )
             # Fail unless every resync has completed. Also accept "none" (never resynced), the state
             # of a bucket that was created in the meantime.
             if any(entry["state"] not in ("completed", "none") for entry in now):
                 raise Problem(_progress(now), attempt="finish the resync")
-        return bool(due), {"targets": now}
+            faults = [
+                f"{entry['target']}: {fault}"
+                for entry in now
+                if _id(entry) not in done and (fault := audit.fault(entry))
+            ]
+            if faults:
+                raise Problem(
+                    f"{some(faults, len(faults))}. The source's log has the cause: remove it, "
+                    "and resync again",
+                    attempt="finish the resync",
+                )
+        return bool(due), audit.result(now)
 
-    return Step(bool(due), {"targets": planned}, act)
+    return Step(bool(due), audit.result(planned), act, warnings=audit.warnings)
 
 
 def _progress(entries: list[dict[str, Any]]) -> str:
@@ -118,4 +243,4 @@ def _progress(entries: list[dict[str, Any]]) -> str:
         f"{entry['failed']['objects']} failed"
         for entry in left[:SHOWN]
     ]
-    return "; ".join(lines + [f"and {len(left) - SHOWN} more"] * (len(left) > SHOWN))
+    return some(lines, len(left))

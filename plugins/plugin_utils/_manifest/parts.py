@@ -16,7 +16,11 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes im
 
 from .manifest_file import parse
 
-merged = manifest.merge
+
+def merged(parts: Mapping[str, Any]) -> dict[str, Any]:
+    """Merge a manifest's variables and file texts. See read() for the input format."""
+    texts = {name: part for name, part in parts.items() if isinstance(part, str)}
+    return manifest.merge({**parts, **read(texts)})
 
 
 def plain(value: Any) -> Any:

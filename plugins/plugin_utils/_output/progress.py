@@ -25,18 +25,24 @@ class Watched(ActionBase):
     """
 
     verbosity = 0
+    _supports_async = True
 
     def run(
         self, tmp: str | None = None, task_vars: dict[str, Any] | None = None
     ) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         arguments = self.arguments(task_vars or {})
+        detached = bool(self._task.async_val)
         if (
-            Display().verbosity < self.verbosity
+            detached
+            or Display().verbosity < self.verbosity
             or self._connection.transport != "local"
             or arguments.get("progress_path")
         ):
-            return {**result, **self._execute_module(module_args=arguments, task_vars=task_vars)}
+            done = self._execute_module(
+                module_args=arguments, task_vars=task_vars, wrap_async=detached
+            )
+            return {**result, **done}
         with tempfile.NamedTemporaryFile("r", prefix="oracle1-progress-") as file:
             if self._play_context.become:
                 Path(file.name).chmod(0o666)

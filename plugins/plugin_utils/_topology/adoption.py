@@ -16,9 +16,11 @@ import yaml
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 from ansible_collections.oracle1.minio.plugins.module_utils._common.envfile import is_secret
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import running_servers
+from ansible_collections.oracle1.minio.plugins.module_utils._facts.drives import FS_MODE
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import escaped
 
 from .._preflight import drives as drive_checks
+from .._preflight import settings as setting_checks
 from .topology import plan
 
 Server = Mapping[str, Any]
@@ -41,6 +43,19 @@ _LEFT_OUT = {
     "MINIO_PROMETHEUS_JOB_ID": "it belongs to the old Prometheus",
     "MINIO_PROMETHEUS_AUTH_TYPE": "this collection's Prometheus scrapes metrics with a token",
 }
+# Former names of settings, each with the name that preflight accepts.
+_RENAMED = {
+    "MINIO_REGION": "MINIO_SITE_REGION",
+    "MINIO_REGION_NAME": "MINIO_SITE_REGION",
+    "MINIO_API_TRANSITION_WORKERS": "MINIO_ILM_TRANSITION_WORKERS",
+    "MINIO_ILM_EXPIRY_WORKERS": "MINIO_ILM_EXPIRATION_WORKERS",
+    "MINIO_ROOTDISK_THRESHOLD_SIZE": "MINIO_ROOTDRIVE_THRESHOLD_SIZE",
+    "MINIO_BROWSER_SESSION_DURATION": "MINIO_STS_DURATION",
+}
+# Unsupported settings that protect data. They are kept, so that preflight makes the user decide.
+_PROTECTING = ("MINIO_SSE_", "MINIO_WORM")
+# The only place besides the drives where minio.service may store files.
+_QUEUES = "/var/lib/minio-queue/"
 # Prefixes of MINIO_* variables that adopt.yml drops from the existing cluster's settings, because
 # only the entrypoint scripts of container images read them.
 _SCRIPTS = (
@@ -138,7 +153,7 @@ def adoption(
         "secret_settings": {name: value for name, value in settings.items() if is_secret(name)},
         "vault_names": _vault_names(list(filter(is_secret, settings))),
         "root_name": escaped(first["root_user"]),
-        "left_out": {name: why for name, why in _LEFT_OUT.items() if name in first["environment"]},
+        "left_out": {name: why for name in _own(first["environment"]) if (why := _dropped(name))},
         **{
             name: first[name]
             for name in (
@@ -194,11 +209,32 @@ def _source(server: Server, paths: Sequence[str]) -> dict[str, Any]:
 
 
 def _settings(environment: Mapping[str, str]) -> dict[str, str]:
+    kept = {name: value for name, value in _own(environment).items() if not _dropped(name)}
+    for old, new in _RENAMED.items():
+        if old in kept:
+            kept.setdefault(new, kept.pop(old))
+    for name, value in kept.items():
+        # With one queue that it cannot write, MinIO loads no notification target at all.
+        if "_QUEUE_DIR" in name and value and not value.startswith(_QUEUES):
+            kept[name] = _QUEUES + name.removeprefix("MINIO_").replace("_QUEUE_DIR", "").lower()
+    return kept
+
+
+def _dropped(name: str) -> str:
+    """Return why a setting is not carried over, or "" if it is."""
+    if name in _RENAMED or name.startswith(_PROTECTING):
+        return ""
+    if name in setting_checks.OWNED:
+        return f"{setting_checks.OWNED[name]} replaces it"
+    return _LEFT_OUT.get(name) or setting_checks.removed(name)
+
+
+def _own(environment: Mapping[str, str]) -> dict[str, str]:
+    """The settings that belong to neither the role nor a container image."""
     return {
         name: value
         for name, value in sorted(environment.items())
         if name not in _WRITTEN
-        and name not in _LEFT_OUT
         and not name.startswith(_SCRIPTS)
         and not (name.endswith("_FILE") and name[: -len("_FILE")] in _WRITTEN)
     }
@@ -217,7 +253,13 @@ def _check_cluster(found: Mapping[str, Sequence[Server]], servers: Sequence[Serv
     if idle:
         return [
             f"no MinIO server runs on {join(idle)}; start the cluster that you want to adopt, or "
-            "remove the host from the inventory"
+            "remove the host from the inventory. A MinIO gateway cannot be adopted: copy its "
+            "objects with mc mirror (docs/migrate.md)"
+        ]
+    if any(FS_MODE in drive["format_error"] for server in servers for drive in server["drives"]):
+        return [
+            "the server runs in FS mode, whose data current releases cannot read; set up a new "
+            "cluster, and copy the objects with mc mirror (docs/migrate.md)"
         ]
     problems = [
         f"{server['machine']}: {drive['format_error']}; repair the drive first"

@@ -31,6 +31,22 @@ argument_specs:
         type: list
         elements: str
         default: []
+      minio_rewind_bucket:
+        description: The versioned bucket that C(rewind.yml) restores.
+        type: str
+        default: ""
+      minio_rewind_prefix:
+        description: Restore only keys that begin with this prefix.
+        type: str
+        default: ""
+      minio_rewind_time:
+        description: The point in time to restore, with a time zone, such as V(2026-01-31T13:55+01:00).
+        type: str
+        default: ""
+      minio_rewind_delete_new:
+        description: Whether keys that did not exist at that time get a delete marker.
+        type: bool
+        default: true
       minio_accounts:
         description: Service accounts to rotate. Each gets a successor account with the same permissions.
         type: list
@@ -144,6 +160,14 @@ argument_specs:
         description: Whether C(move_live.yml) ends the replication between the old cluster and the new one.
         type: bool
         default: false
+      minio_move_skip_checks:
+        description: >-
+          Checks that a migration skips. With V(manifest), the manifest is applied although it differs from the old cluster. With V(objects),
+          C(move_live.yml) continues although the new cluster may lack objects. V(nested_keys) skips only its search for keys below another object's key.
+        type: list
+        elements: str
+        choices: [manifest, objects, nested_keys]
+        default: []
       minio_awx_organization:
         description: The AWX organisation. It is created if it does not exist.
         type: str
@@ -242,6 +266,10 @@ argument_specs:
 
   resync:
     short_description: Internal. Replicate all objects to the replication targets again
+    description: For the roles and playbooks of this collection.
+
+  rewind:
+    short_description: Internal. Restore a versioned bucket to a point in time
     description: For the roles and playbooks of this collection.
 
   start:

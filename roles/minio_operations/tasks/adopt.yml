@@ -78,6 +78,12 @@
         label: "{{ __minio_adopt_file }}"
       no_log: "{{ __minio_adopt_file is search('vault') }}"
       diff: false
+      register: __minio_adopt_written
+
+    - name: adopt | Say that an existing manifest was kept
+      ansible.builtin.debug:
+        msg: "{{ minio_adopt_into }}/group_vars/all/manifest.yml was kept, and may be outdated. To renew it, delete it and run adopt.yml again."
+      when: __minio_adopt_written.results[-1] is not changed
 
     - name: adopt | Show the next steps
       ansible.builtin.debug:

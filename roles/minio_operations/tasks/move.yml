@@ -25,14 +25,50 @@
       {{ __minio_server_seen.facts.drives | selectattr('format_json')
       | rejectattr('format_json.deployment_id', 'eq', minio_move_from.deployment) | map(attribute='path') | list }}
 
+- name: move | Find the file minio_move_tasks
+  # A fact, because a later play runs the resume step.
+  ansible.builtin.set_fact:
+    __minio_move_tasks: "{{ __minio_move_task_places | select('file') | first | default('') }}"
+
+- name: move | Require the file minio_move_tasks
+  ansible.builtin.assert:
+    that: __minio_move_tasks is truthy or minio_move_tasks is falsy
+    quiet: true
+    fail_msg: >-
+      minio_move_tasks is {{ minio_move_tasks }}, but the controller has no file {{ __minio_move_task_places[0] }}. Give an absolute path,
+      or one relative to the current folder.
+
 - name: move | Check whether a copy is in progress
   ansible.builtin.stat:
     path: "{{ __minio_move_waiting }}"
   register: __minio_move_begun
 
+- name: move | Look for old servers
+  oracle1.minio.running_servers_info:
+  delegate_to: "{{ minio_move_from.host }}"
+  register: __minio_move_old
+  # After the cutover, the old host may be gone.
+  ignore_unreachable: "{{ not __minio_move_due }}"
+  no_log: true
+
+- name: move | Reject an old server that runs again after the cutover
+  ansible.builtin.assert:
+    that: __minio_move_due or __minio_move_written | length == 0
+    quiet: true
+    fail_msg: >-
+      {{ inventory_hostname }} was cut over before, but a server on {{ minio_move_from.host }} uses {{ __minio_move_written | join(', ') }} again.
+      Nothing was copied. If clients use the old cluster, run `touch {{ __minio_move_waiting }}` on each new host: the next run then replaces all
+      data on the new drives. If clients use the new cluster, stop the old servers.
+
+- name: move | Check the paths in the settings
+  ansible.builtin.include_tasks: takeover/check_paths.yml
+  when:
+    - __minio_move_due
+    - not ansible_check_mode
+
 - name: move | Copy the drives
   when:
-    - __minio_move_begun.stat.exists or __minio_server_seen.facts.drives | selectattr('format_json') | length == 0
+    - __minio_move_due
     - not ansible_check_mode
   block:
     - name: move | Prevent MinIO from starting with incomplete data
@@ -54,6 +90,18 @@
 
     - name: move | Copy the objects that were written during the first pass
       ansible.builtin.include_tasks: takeover/copy.yml
+
+    - name: move | Note whether the old server runs
+      ansible.builtin.set_fact:
+        __minio_move_serving: "{{ __minio_move_written | length > 0 }}"
+
+    - name: move | Check the manifest before clients are paused
+      # Once, and not if an interrupted cutover has already stopped all old servers.
+      ansible.builtin.include_tasks: takeover/check_manifest.yml
+      when:
+        - minio_move_switch | bool
+        - "'manifest' not in __minio_move_skipped"
+        - inventory_hostname == (ansible_play_hosts | map('extract', hostvars) | selectattr('__minio_move_serving')).0.inventory_hostname | default('')
 
     - name: move | Cut over to the new cluster
       ansible.builtin.include_tasks: takeover/switch.yml

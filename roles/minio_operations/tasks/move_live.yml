@@ -38,7 +38,7 @@
           - name: old
             endpoint: "{{ minio_move_old_endpoint }}"
           - name: new
-            endpoint: "{{ hostvars[__minio_balancers[0]] | oracle1.minio.peer_address(true) | oracle1.minio.url('http', __minio_move_port) }}"
+            endpoint: "{{ __minio_move_new_endpoint }}"
             access_key: "{{ minio_api_access_key }}"
             secret_key: "{{ minio_api_secret_key }}"
         replicate_ilm_expiry: true
@@ -47,6 +47,18 @@
       oracle1.minio.replication_resync:
         action: complete
         wait_timeout: "{{ __minio_operations_timeout }}"
+        targets:
+          - endpoint: "{{ __minio_move_new_endpoint }}"
+            connect_to: "{{ __minio_api.endpoint }}"
+            access_key: "{{ __minio_api.access_key }}"
+            secret_key: "{{ __minio_api.secret_key }}"
+            ca_content: "{{ __minio_api.ca_content }}"
+      ignore_errors: "{{ 'objects' in __minio_move_skipped }}"
+      register: __minio_move_resync
+
+- name: move_live | Compare the clusters
+  ansible.builtin.include_tasks: takeover/compare.yml
+  when: minio_move_unlink | bool or not ansible_check_mode
 
 - name: move_live | Remove site replication on both clusters
   # Retried, because MinIO does not remove site replication while it is healing the replication state.

@@ -2,6 +2,7 @@
 - name: resync | Replicate all objects again
   oracle1.minio.replication_resync:
     buckets: "{{ minio_resync_buckets | oracle1.minio.split_names }}"
+    targets: "{{ __minio_resync_targets }}"
     wait_timeout: "{{ __minio_operations_timeout }}"
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"

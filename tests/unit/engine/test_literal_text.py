@@ -112,6 +112,7 @@ def test_inventory_generated_from_an_existing_cluster_keeps_jinja_syntax_literal
         "__minio_adopt_hosts": hosts,
         "__minio_adopt_state": {"info": {"backend": {"standard_parity": 1}}},
         "minio_adopt_into": "adopted",
+        "minio_adopt_endpoint": "http://192.0.2.20:9000",
         "minio_adopt_ca_file": "",
         "minio_cluster_name": "oracle1",
     }

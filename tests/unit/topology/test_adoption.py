@@ -7,6 +7,8 @@ from collections import defaultdict
 
 import pytest
 
+from ansible_collections.oracle1.minio.plugins.module_utils._facts.drives import read_format
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import settings as checks
 from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.adoption import adoption
 
 HOSTS = ["192.0.2.11", "192.0.2.12", "192.0.2.13"]
@@ -84,6 +86,26 @@ def test_cluster_import_keeps_minio_settings_except_those_tied_to_the_old_deploy
     assert found["settings"] == {"MINIO_SITE_REGION": "eu"} and found["parity"] == 1
     assert found["secret_settings"] == {"MINIO_IDENTITY_LDAP_LOOKUP_BIND_PASSWORD": "hidden"}
     assert list(found["left_out"]) == ["MINIO_SERVER_URL"]
+
+
+def test_imported_settings_pass_preflight_unless_they_protect_data():
+    settings = dict.fromkeys([*checks.OWNED, *checks.REMOVED, "MINIO_CACHE_DRIVES"], "1")
+    settings["MINIO_NOTIFY_WEBHOOK_QUEUE_DIR_OCR"] = "/data/.events"
+    found = adoption({"old": [server(number, **settings) for number in (1, 2, 3)]}, HOSTS, VARS)
+    kept = {**found["settings"], **found["secret_settings"]}
+    [problem], warnings = checks.check(kept)
+    assert "MINIO_WORM" in problem and warnings == []
+    assert kept["MINIO_SITE_REGION"] == "1" and "MINIO_CACHE_DRIVES" in found["left_out"]
+    assert kept["MINIO_NOTIFY_WEBHOOK_QUEUE_DIR_OCR"] == "/var/lib/minio-queue/notify_webhook_ocr"
+
+
+def test_server_in_fs_mode_is_rejected_with_the_way_out(tmp_path):
+    (tmp_path / ".minio.sys").mkdir()
+    (tmp_path / ".minio.sys/format.json").write_text('{"format": "fs", "fs": {"version": "2"}}')
+    alone, (content, error) = server(1), read_format(str(tmp_path))
+    alone["drives"][0].update(format_json=content, format_error=error)
+    [problem] = adoption({"old": [alone]}, HOSTS, VARS)["problems"]
+    assert "FS mode" in problem and "mc mirror" in problem
 
 
 def cluster(change):

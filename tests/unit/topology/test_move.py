@@ -36,7 +36,7 @@ def test_data_migration_refuses_target_drives_that_belong_to_another_cluster(
         "ansible_python_interpreter": sys.executable,
         "minio_server_drives": [{"path": "/mnt/minio/drive1"}],
         "minio_move_from": {
-            "host": "old",
+            "host": "localhost",
             "deployment": "old",
             "kept_by": {},
             "drives": {"/mnt/minio/drive1": "/srv"},

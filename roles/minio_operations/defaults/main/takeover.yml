@@ -26,3 +26,7 @@ minio_move_tasks: ""
 minio_move_old_endpoint: ""
 # Whether move_live.yml ends the site replication between the two clusters.
 minio_move_unlink: false
+
+# Checks that a migration skips: `manifest` (it matches the old cluster), `objects` (move_live.yml has replicated all of them),
+# `nested_keys` (the old cluster has no key below another object's key).
+minio_move_skip_checks: []

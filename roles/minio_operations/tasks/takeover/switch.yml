@@ -1,6 +1,13 @@
 ---
+- name: takeover | switch | Say what to do if the cutover fails
+  ansible.builtin.debug:
+    msg: >-
+      The cutover begins. If this run fails before the new cluster serves, the old servers stay stopped and clients stay paused. Then remove
+      the cause and run the same command again, or follow "Return to the old cluster" in docs/migrate.md. The old drives do not change.
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
+
 - name: takeover | switch | Run the pause step of minio_move_tasks
-  ansible.builtin.include_tasks: "{{ minio_move_tasks }}"
+  ansible.builtin.include_tasks: "{{ __minio_move_tasks }}"
   vars:
     minio_move_step: pause
   when:
@@ -38,10 +45,6 @@
     fail_msg: >-
       A MinIO server on {{ minio_move_from.host }} still writes to {{ __minio_move_written | join(', ') }}. Stop and disable it, then run
       move.yml again.
-  vars:
-    __minio_move_written: >-
-      {{ __minio_move_old.servers | map(attribute='drives') | flatten | map(attribute='directory')
-      | select('in', minio_move_from.drives.values() | list) | list }}
 
 - name: takeover | switch | Copy the remaining changes
   ansible.builtin.command:
@@ -51,6 +54,27 @@
     loop_var: __minio_move_drive
     label: "{{ __minio_move_drive.key }}"
   changed_when: true
+
+- name: takeover | switch | Read the precision of the copied modification times
+  ansible.builtin.stat:
+    path: "{{ __minio_move_path }}/.minio.sys/format.json"
+  loop: "{{ minio_move_from.drives | list }}"
+  loop_control:
+    loop_var: __minio_move_path
+    label: "{{ __minio_move_path }}"
+  register: __minio_move_times
+
+- name: takeover | switch | Compare the object metadata by checksum
+  # Only where a file system or an old rsync has whole seconds, because this reads every xl.meta while clients wait.
+  ansible.builtin.command:
+    argv: "{{ __minio_move_rsync[:-2] + __minio_move_by_checksum + __minio_move_rsync[-2:] }}"
+  loop: "{{ minio_move_from.drives | dict2items }}"
+  loop_control:
+    loop_var: __minio_move_drive
+    index_var: __minio_move_index
+    label: "{{ __minio_move_drive.key }}"
+  changed_when: true
+  when: __minio_move_times.results[__minio_move_index].stat.mtime | default(0) % 1 == 0
 
 - name: takeover | switch | Allow the new server to start
   ansible.builtin.file:

@@ -33,6 +33,15 @@ __minio_awx_templates:
     survey:
       - {variable: minio_heal_scan, question: "Read all data and verify every checksum (deep)?", choices: [normal, deep], default: normal}
       - {variable: minio_heal_buckets, question: "Which buckets? Empty for all.", default: ""}
+  - name: Rewind a bucket
+    playbook: rewind
+    dry_run: true
+    about: Restore a versioned bucket to a point in time. Removes no version.
+    survey:
+      - {variable: minio_rewind_bucket, question: "Which bucket?"}
+      - {variable: minio_rewind_time, question: "Which time? For example 2026-01-31T13:55+01:00."}
+      - {variable: minio_rewind_prefix, question: "Which prefix? Empty for all keys.", default: ""}
+      - {variable: minio_rewind_delete_new, question: "Add delete markers to keys that did not exist then?", choices: *switch, default: "true"}
   - name: Rotate the CA
     playbook: rotate_ca
     about: Rotate the private CA without downtime.

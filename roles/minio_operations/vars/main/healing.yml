@@ -7,3 +7,16 @@ __minio_heal_buckets: "{{ minio_heal_buckets | oracle1.minio.split_names }}"
 
 __minio_heal_unpatched: "{{ ansible_play_hosts | oracle1.minio.unpatched_nodes(hostvars) }}"
 __minio_heal_found: "{{ __minio_heal_healed.results | oracle1.minio.heal_report(__minio_heal_buckets, __minio_heal_unpatched, hostvars) }}"
+
+# The manifest variables, as {name: value}. The old root user of a migration is left out: it is no user on the old cluster.
+__minio_operations_names: "{{ query('ansible.builtin.varnames', '^minio_configure_manifest(?!_file$|_old_root$)') }}"
+__minio_operations_parts: "{{ dict(__minio_operations_names | zip(query('ansible.builtin.vars', *__minio_operations_names))) }}"
+__minio_operations_manifest: "{{ __minio_operations_parts | combine(__minio_manifest_file) | oracle1.minio.manifest }}"
+
+# The accounts that the manifest has for replication targets and other sites.
+__minio_resync_rules: "{{ __minio_operations_manifest.buckets | default([]) | map(attribute='replication', default=[]) | flatten }}"
+__minio_resync_sites: "{{ __minio_operations_manifest.site_replication | default([]) | map(attribute='sites', default=[]) | flatten }}"
+__minio_resync_peers: "{{ (__minio_resync_rules | map(attribute='target', default={}) + __minio_resync_sites) | selectattr('secret_key', 'defined') }}"
+__minio_resync_targets: >-
+  {{ __minio_resync_peers | selectattr('access_key', 'defined') | map('dict2items')
+  | map('selectattr', 'key', 'in', ['endpoint', 'bucket', 'access_key', 'secret_key']) | map('list') | map('items2dict') }}

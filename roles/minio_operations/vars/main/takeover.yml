@@ -15,6 +15,8 @@ __minio_move_rsync:
   - --archive
   - --numeric-ids
   - --delete
+  # Compare nanoseconds: an overwrite within the same second can leave xl.meta the same size.
+  - --modify-window=-1
   - --no-group
   - --chown={{ minio_server_user }}
   - --exclude=/.minio.sys/tmp/
@@ -22,15 +24,36 @@ __minio_move_rsync:
     -o UserKnownHostsFile={{ __minio_move_folder }}/known_hosts -o HostKeyAlias=old
   - "{{ __minio_move_machine.stdout_lines[0] }}@{{ hostvars[minio_move_from.host] | oracle1.minio.peer_address(true) }}:{{ __minio_move_drive.value }}/"
   - "{{ __minio_move_drive.key }}/"
+__minio_move_by_checksum: [--checksum, --include=*/, --include=xl.meta, --exclude=*]
+__minio_move_due: "{{ __minio_move_begun.stat.exists or __minio_server_seen.facts.drives | selectattr('format_json') | length == 0 }}"
+# This node's source directories that a running server uses.
+__minio_move_written: >-
+  {{ __minio_move_old.servers | default([]) | map(attribute='drives') | flatten | map(attribute='directory')
+  | select('in', minio_move_from.drives.values() | list) | list }}
+__minio_move_task_places:
+  - "{{ minio_move_tasks | expanduser | realpath }}"
+  - "{{ (playbook_dir, minio_move_tasks) | path_join }}"
+  - "{{ (playbook_dir, 'tasks', minio_move_tasks) | path_join }}"
+# The settings from the environment and from the manifest that are absolute paths, as {key, value}.
+__minio_move_settings: "{{ [minio_server_settings | default({})] + __minio_operations_manifest.config | default([]) | map(attribute='settings', default={}) }}"
+__minio_move_paths: "{{ __minio_move_settings | map('dict2items') | flatten | selectattr('value', 'match', '/') }}"
+__minio_move_skipped: "{{ minio_move_skip_checks | oracle1.minio.split_names }}"
 __minio_move_again: "{{ __minio_move_copied.results | selectattr('rc', 'eq', 30) | length > 0 }}"
 # The port on which the existing cluster replicates to the new one in move_live.yml. The default SELinux policy allows nginx to bind to it.
 __minio_move_port: 8008
+__minio_move_new_endpoint: "{{ hostvars[__minio_balancers[0]] | oracle1.minio.peer_address(true) | oracle1.minio.url('http', __minio_move_port) }}"
+# Seconds that the comparison waits for writes that are being replicated.
+__minio_move_patience: 120
 __minio_move_config: /etc/nginx/minio_move.conf
 __minio_move_unit: minio-move.service
 __minio_move_old_root: "{{ (minio_configure_manifest_old_root.users | default([{}]))[0] }}"
+# For inventories that name no endpoint of the old cluster.
+__minio_move_old_url: >-
+  {{ hostvars[minio_move_from.host] | oracle1.minio.peer_address(true)
+  | oracle1.minio.url('https' if __minio_move_old.servers[0].tls else 'http', __minio_move_old.servers[0].port) }}
 __minio_move_old_api:
-  endpoint: "{{ minio_move_old_endpoint }}"
-  access_key: "{{ __minio_move_old_root.name }}"
-  secret_key: "{{ __minio_move_old_root.secret_key }}"
+  endpoint: "{{ minio_move_old_endpoint or minio_adopt_endpoint or __minio_move_old_url }}"
+  access_key: "{{ __minio_move_old_root.name | default(__minio_move_old.servers[0].root_user) }}"
+  secret_key: "{{ __minio_move_old_root.secret_key | default(__minio_move_old.servers[0].root_password) }}"
   ca_content: "{{ minio_tls_extra_authorities | default('') }}"
   proxy_command: "{{ minio_api_proxy_command }}"

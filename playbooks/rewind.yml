@@ -1,0 +1,15 @@
+---
+# Restore a versioned bucket to a point in time. Removes no version. With --check, it shows the plan.
+#   ansible-playbook playbooks/rewind.yml -i inventories/prod -e minio_rewind_bucket=oracle1-backups -e minio_rewind_time=2026-01-31T13:55+01:00
+# It uses only the S3 API, so it needs neither SSH nor the cluster's lock.
+- name: Restore a bucket to a point in time
+  hosts: minio_server
+  strategy: linear
+  gather_facts: false
+  become: false
+  any_errors_fatal: true
+  tasks:
+    - name: Restore the keys that differ
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_operations
+        tasks_from: rewind

@@ -1,0 +1,12 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs the bucket_rewind module and displays its progress."""
+
+from __future__ import annotations
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output.progress import Watched
+
+
+class ActionModule(Watched):
+    """Always displays progress, because a restore can take hours."""

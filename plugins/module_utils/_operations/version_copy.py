@@ -1,0 +1,103 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Copy an old version onto its own key, on the server, so that it becomes the current one."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator, Mapping
+from functools import partial
+from urllib.parse import quote, urlencode
+
+from .._api.errors import NotPossible, Problem, Rejected
+from .versions import Bucket, Version
+
+# Larger objects are copied in parts. 10,000 such parts exceed the largest object, 5 TiB.
+PART = 528 << 20
+# Prefixes of the headers that describe an object, and of those that select its encryption.
+METADATA = (
+    "x-amz-meta-",
+    "x-minio-meta-",
+    "cache-control",
+    "content-disposition",
+    "content-encoding",
+    "content-language",
+    "content-type",
+    "expires",
+)
+ENCRYPTION = "x-amz-server-side-encryption"
+LOCAL_CLASSES = ("STANDARD", "REDUCED_REDUNDANCY")
+
+
+def head(bucket: Bucket, version: Version) -> dict[str, str]:
+    """Return a version's headers, with names in lower case."""
+    try:
+        headers = bucket.read("HEAD", version).headers
+    except Rejected as error:
+        if error.status == 400:
+            raise NotPossible(
+                "not readable; with SSE-C, copy it with a client that has the key"
+            ) from None
+        raise
+    return {
+        name.lower(): value.encode("latin-1").decode("utf-8", "replace")
+        for name, value in headers.items()
+    }
+
+
+def only(headers: Mapping[str, str], *prefixes: str) -> dict[str, str]:
+    return {name: value for name, value in headers.items() if name.startswith(prefixes)}
+
+
+def promote(bucket: Bucket, version: Version) -> None:
+    """Add a version with the bytes, metadata, tags and encryption of this one."""
+    old = head(bucket, version)
+    path = quote(f"/{bucket.name}/{version.key}")
+    source = {"x-amz-copy-source": f"{path}?versionId={version.id}"}
+    local = old.get("x-amz-storage-class", "STANDARD") in LOCAL_CLASSES
+    headers = only(old, ENCRYPTION, "x-amz-storage-class") if local else only(old, ENCRYPTION)
+    # On an unpatched server, CopyObject shares the tier's data, which is lost with either version.
+    if local and version.size <= PART and "-" not in version.etag:
+        answer = bucket.client.object("PUT", bucket.name, version.key, None, {**headers, **source})
+        answer.xml("CopyObjectResult")
+        return
+    if tags := bucket.tags(version):
+        headers["x-amz-tagging"] = urlencode(tags, quote_via=quote)
+    _copy_in_parts(bucket, version, {**headers, **only(old, *METADATA)}, source)
+
+
+def _copy_in_parts(
+    bucket: Bucket, version: Version, headers: Mapping[str, str], source: Mapping[str, str]
+) -> None:
+    send = partial(bucket.client.object, bucket=bucket.name, key=version.key)
+    begun = send("POST", query={"uploads": ""}, headers=headers)
+    upload = {"uploadId": begun.xml("InitiateMultipartUploadResult").findtext("UploadId", "")}
+    try:
+        parts = ""
+        for number, span in enumerate(_ranges(bucket, version), 1):
+            query = {**upload, "partNumber": str(number)}
+            copied = send("PUT", query=query, headers={**source, **span}).xml("CopyPartResult")
+            etag = copied.findtext("ETag")
+            parts += f"<Part><PartNumber>{number}</PartNumber><ETag>{etag}</ETag></Part>"
+        body = f"<CompleteMultipartUpload>{parts}</CompleteMultipartUpload>".encode()
+        send("POST", query=upload, body=body).xml("CompleteMultipartUploadResult")
+    except Problem:
+        with contextlib.suppress(Problem):
+            send("DELETE", query=upload)
+        raise
+
+
+def _ranges(bucket: Bucket, version: Version) -> Iterator[dict[str, str]]:
+    """Yield each part's range header. Parts of the original size keep the ETag."""
+    step, count = PART, version.etag.partition("-")[2]
+    if count.isdigit() and int(count) > 1:
+        with contextlib.suppress(Rejected):
+            first = int(bucket.read("HEAD", version, {"partNumber": "1"}).headers["Content-Length"])
+            if first * (int(count) - 1) < version.size <= first * int(count):
+                step = first
+    if version.size <= step:
+        yield {}
+        return
+    for start in range(0, version.size, step):
+        yield {"x-amz-copy-source-range": f"bytes={start}-{min(start + step, version.size) - 1}"}

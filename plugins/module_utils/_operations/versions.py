@@ -1,0 +1,203 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read a bucket's object versions as a stream, and their tags, locks and bytes."""
+
+from __future__ import annotations
+
+import hashlib
+import itertools
+import re
+from collections import deque
+from collections.abc import Iterable, Iterator, Mapping
+from concurrent.futures import Future, ThreadPoolExecutor
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any, Callable, NamedTuple
+from urllib.parse import unquote_plus
+from xml.etree.ElementTree import Element
+
+from .._api.client import Answer, Client
+from .._api.errors import Rejected
+
+# Versions per listing request, bytes per read request, and concurrent requests.
+PAGE = 1000
+CHUNK = 2 << 20
+WORKERS = 8
+# Maximum number of objects that a result lists, and that a message names.
+LISTED = 1000
+SHOWN = 5
+
+
+class Version(NamedTuple):
+    """An object version or delete marker. `modified` is like 2026-01-31T13:55:00.000Z."""
+
+    key: str
+    id: str
+    marker: bool
+    size: int
+    etag: str
+    modified: str
+    replication: str = ""
+
+
+@dataclass
+class Bucket:
+    """A bucket on one server. No read is proxied to another site."""
+
+    client: Client
+    name: str
+
+    def histories(self, prefix: str = "", status: bool = False) -> Iterator[list[Version]]:
+        """Yield the versions of each key, newest first. Keys are in ascending order.
+
+        status: also read each version's replication status.
+        """
+        query = {
+            "prefix": prefix,
+            "max-keys": str(PAGE),
+            **({"metadata": "true"} if status else {}),
+        }
+        for _key, group in itertools.groupby(self._versions(query), lambda version: version.key):
+            yield list(group)
+
+    def history(self, key: str) -> list[Version]:
+        """Return the versions of one key, newest first."""
+        found: list[Version] = []
+        query = {"prefix": key, "max-keys": "100"}
+        while query:
+            page, query = self._page(query)
+            found += [version for version in page if version.key == key]
+            if page and page[-1].key > key:
+                break
+        return found
+
+    def _versions(self, query: dict[str, str]) -> Iterator[Version]:
+        # The server prepares the next page while the caller works on this one.
+        with ThreadPoolExecutor(1) as pool:
+            coming = pool.submit(self._page, query)
+            while query:
+                page, query = coming.result()
+                if query:
+                    coming = pool.submit(self._page, query)
+                yield from page
+
+    def _page(self, query: Mapping[str, str]) -> tuple[list[Version], dict[str, str]]:
+        """Return one page, and the query for the next, which is empty after the last."""
+        sent = {**query, "versions": "", "encoding-type": "url"}
+        attempt = f"list {self.name} on {self.client.connection.endpoint[0]}"
+        answer = self.client.object("GET", self.name, "", sent, attempt=attempt)
+        root = answer.xml("ListVersionsResult")
+        page = [_version(item) for item in root if item.tag in ("Version", "DeleteMarker")]
+        if root.findtext("IsTruncated") != "true":
+            return page, {}
+        return page, {
+            **query,
+            "key-marker": unquote_plus(root.findtext("NextKeyMarker", "")),
+            # MinIO omits the ID of a null version, and would then skip the key's older versions.
+            "version-id-marker": root.findtext("NextVersionIdMarker") or "null",
+        }
+
+    def read(
+        self, method: str, version: Version, query: Mapping[str, str] | None = None, **headers: str
+    ) -> Answer:
+        sent = {**(query or {}), "versionId": version.id}
+        return self.client.object(method, self.name, version.key, sent, headers)
+
+    def tags(self, version: Version) -> dict[str, str]:
+        root = self.read("GET", version, {"tagging": ""}).xml("Tagging")
+        return {tag.findtext("Key", ""): tag.findtext("Value", "") for tag in root.iter("Tag")}
+
+    def lock(self, version: Version) -> str:
+        """Describe the retention, in whole seconds, and the legal hold."""
+        if not self._has_object_lock:
+            return "no lock"
+        # Not by HEAD, which silently omits locks that the account may not read.
+        retention = self._lock_part(version, "retention", "Retention")
+        hold = self._lock_part(version, "legal-hold", "LegalHold")
+        mode = retention.findtext("Mode", "")
+        parts = [f"{mode} until {retention.findtext('RetainUntilDate', '')[:19]}"] if mode else []
+        if hold.findtext("Status") == "ON":
+            parts.append("legal hold")
+        return " and ".join(parts) or "no lock"
+
+    def _lock_part(self, version: Version, name: str, root: str) -> Element:
+        try:
+            return self.read("GET", version, {name: ""}).xml(root)
+        except Rejected as error:
+            if error.code != "NoSuchObjectLockConfiguration":
+                raise
+        return Element(root)
+
+    @cached_property
+    def _has_object_lock(self) -> bool:
+        return self.setting("object-lock") is not None
+
+    def setting(self, name: str) -> Answer | None:
+        """Read a bucket sub-resource. Return None if it or the bucket does not exist."""
+        try:
+            attempt = f"read the {name} of {self.name} on {self.client.connection.endpoint[0]}"
+            return self.client.s3("GET", self.name, {name: ""}, attempt=attempt)
+        except Rejected as error:
+            if error.status != 404:
+                raise
+        return None
+
+    @cached_property
+    def versioning(self) -> Element:
+        answer = self.client.s3("GET", self.name, {"versioning": ""}, attempt="read the versioning")
+        return answer.xml("VersioningConfiguration")
+
+    def excludes(self, key: str) -> bool:
+        """Whether the key is excluded from versioning, and therefore from replication."""
+        if key.endswith("/") and self.versioning.findtext("ExcludeFolders") == "true":
+            return True
+        patterns = (re.escape(prefix.text or "") for prefix in self.versioning.iter("Prefix"))
+        return any(
+            re.match(pattern.replace(r"\*", ".*").replace(r"\?", "."), key, re.DOTALL)
+            for pattern in patterns
+        )
+
+    def digests(self, version: Version) -> Iterator[bytes]:
+        """Download the version chunk by chunk, and yield each chunk's SHA-256."""
+        for first in range(0, version.size, CHUNK):
+            span = f"bytes={first}-{min(first + CHUNK, version.size) - 1}"
+            yield hashlib.sha256(self.read("GET", version, range=span).body).digest()
+
+
+def _version(item: Element) -> Version:
+    metadata = item.find("UserMetadata")
+    return Version(
+        unquote_plus(item.findtext("Key", "")),
+        item.findtext("VersionId") or "null",
+        item.tag == "DeleteMarker",
+        int(item.findtext("Size") or 0),
+        item.findtext("ETag", "").strip('"'),
+        item.findtext("LastModified", ""),
+        "" if metadata is None else metadata.findtext("X-Amz-Replication-Status", ""),
+    )
+
+
+def same(ours: Iterable[bytes], theirs: Iterable[bytes]) -> bool:
+    """Compare two streams of digests, up to the first difference."""
+    return all(one == other for one, other in itertools.zip_longest(ours, theirs))
+
+
+def concurrently(function: Callable[[Any], Any], items: Iterable[Any]) -> Iterator[Any]:
+    """Like map(), in threads. Unlike Executor.map(), it reads only a few items ahead."""
+    running: deque[Future[Any]] = deque()
+    pool = ThreadPoolExecutor(WORKERS)
+    try:
+        for item in items:
+            running.append(pool.submit(function, item))
+            if len(running) > 4 * WORKERS:
+                yield running.popleft().result()
+        while running:
+            yield running.popleft().result()
+    finally:
+        pool.shutdown(cancel_futures=True)
+
+
+def some(names: list[str], total: int) -> str:
+    """Join the first few of `total` names, for a message."""
+    return "; ".join(names[:SHOWN] + [f"and {total - SHOWN} more"] * (total > SHOWN))

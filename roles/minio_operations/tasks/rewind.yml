@@ -1,0 +1,40 @@
+---
+- name: rewind | Require a bucket and a time
+  ansible.builtin.assert:
+    that:
+      - minio_rewind_bucket is truthy
+      - minio_rewind_time is truthy
+    quiet: true
+    fail_msg: >-
+      minio_rewind_bucket is '{{ minio_rewind_bucket }}' and minio_rewind_time is '{{ minio_rewind_time }}'. Set both, for example with
+      -e minio_rewind_bucket=oracle1-backups -e minio_rewind_time=2026-01-31T13:55+01:00.
+  run_once: true
+
+- name: rewind | Restore the keys that differ
+  oracle1.minio.bucket_rewind:
+    bucket: "{{ minio_rewind_bucket }}"
+    prefix: "{{ minio_rewind_prefix }}"
+    time: "{{ minio_rewind_time }}"
+    delete_new: "{{ minio_rewind_delete_new | bool }}"
+  register: __minio_rewind
+  # The last task fails for single keys, after the result is shown.
+  failed_when: __minio_rewind.bucket_rewind is undefined
+  module_defaults:
+    group/oracle1.minio.minio: "{{ __minio_api }}"
+  delegate_to: localhost
+  run_once: true
+  vars:
+    ansible_become: false
+    ansible_python_interpreter: "{{ ansible_playbook_python }}"
+
+- name: rewind | Show the changes
+  ansible.builtin.debug:
+    msg: "{{ __minio_rewind.bucket_rewind }}"
+  run_once: true
+
+- name: rewind | Check that every key can be restored
+  ansible.builtin.assert:
+    that: __minio_rewind.bucket_rewind.counts.failed == 0
+    quiet: true
+    fail_msg: "{{ __minio_rewind.msg | default('') }}"
+  run_once: true

@@ -1,0 +1,69 @@
+---
+- name: takeover | compare | Check whether the clusters are still linked
+  oracle1.minio.manifest_info:
+    kinds: [site_replication]
+  module_defaults:
+    group/oracle1.minio.minio: "{{ __minio_api }}"
+  register: __minio_move_link
+  delegate_to: localhost
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
+  vars:
+    ansible_become: false
+    ansible_python_interpreter: "{{ ansible_playbook_python }}"
+
+# An unpatched server neither lists nor replicates a/b while the object a exists, so only its drives show such keys.
+- name: takeover | compare | Look for nested keys on the old drives
+  when:
+    - __minio_move_link.manifest.site_replication | length > 0
+    - minio_move_from is truthy
+    - __minio_move_skipped | intersect(['objects', 'nested_keys']) | length == 0
+  block:
+    - name: takeover | compare | Scan the old drives
+      oracle1.minio.pool_content_info:
+        drives: "{{ minio_move_from.drives.values() | list }}"
+        access_key: "{{ __minio_move_old_api.access_key }}"
+      delegate_to: "{{ minio_move_from.host | default(inventory_hostname) }}"
+      register: __minio_move_content
+
+    - name: takeover | compare | Reject nested keys
+      ansible.builtin.assert:
+        that: __minio_move_content.content.nested['count'] == 0
+        quiet: true
+        fail_msg: >-
+          Keep the old cluster: it may not have replicated keys below another object's key. Up to 200 of them:
+          {{ __minio_move_content.content.nested.names | unique | join(', ') }}. See "If the comparison fails" in docs/migrate.md.
+
+# After the unlink, the clusters are expected to differ.
+- name: takeover | compare | Compare the linked clusters
+  when:
+    - inventory_hostname == ansible_play_hosts[0]
+    - __minio_move_link.manifest.site_replication | length > 0
+  block:
+    - name: takeover | compare | Compare all versions with their tags and locks
+      oracle1.minio.bucket_compare:
+        target: "{{ __minio_api }}"
+        include: [tags, locks]
+        # Clients that have moved write to the new cluster first.
+        ignore: [extra, etag]
+        wait_timeout: "{{ __minio_move_patience }}"
+      module_defaults:
+        group/oracle1.minio.minio: "{{ __minio_move_old_api }}"
+      register: __minio_move_compared
+      # The next task fails instead, with the way out.
+      ignore_errors: true
+      delegate_to: localhost
+      vars:
+        ansible_become: false
+        ansible_python_interpreter: "{{ ansible_playbook_python }}"
+      when: "'objects' not in __minio_move_skipped"
+
+    - name: takeover | compare | Require every version on the new cluster
+      ansible.builtin.assert:
+        that: __minio_move_compared is skipped or __minio_move_compared.bucket_compare.equal | default(false)
+        quiet: true
+        fail_msg: >-
+          Keep the old cluster: {{ __minio_move_compared.msg | default('') }}. The clusters stay linked. See "If the comparison fails" in docs/migrate.md.
+
+    - name: takeover | compare | Check the manifest
+      ansible.builtin.include_tasks: takeover/check_manifest.yml
+      when: "'manifest' not in __minio_move_skipped"
