@@ -11,7 +11,9 @@
         name: oracle1.minio.minio_preflight
         tasks_from: leavers
         apply:
+          when: __minio_prepares
           tags: [always]
+      run_once: true # noqa: run-once[task] one inventory for all hosts
       when: __minio_run.leaving | default({}) | length > 0
       tags: [always]
 
@@ -28,8 +30,5 @@
         tasks_from: leave
         apply:
           tags: [always]
-      when:
-        - __minio_leaver is not defined
-        # Skip this task if --tags selects only preflight, release, configure or verify: those steps change no service and no firewall rule.
-        - ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0
+      when: __minio_leaver is not defined
       tags: [always]

@@ -9,15 +9,13 @@
   ansible.builtin.import_playbook: _leave.yml
 
 - name: Prepare the hosts, unless deploy.yml has done so
-  hosts: "{{ 'minio_monitoring:minio_server:minio_lb' if groups['minio_monitoring'] | default([]) else 'minio_monitoring' }}"
+  hosts: "{{ 'minio_monitoring:minio_server:minio_lb' if groups['minio_monitoring'] | default([]) and __minio_is_part is not defined else '!all' }}"
   strategy: linear
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
     - name: Prepare the host
-      # Skip this block if --tags selects only preflight, release, configure or verify: those steps need no open port and no certificate.
-      when: ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0
       # The tag `always` makes sure that ports are opened and certificates installed even with --skip-tags grafana.
       tags: [always]
       block:
@@ -26,12 +24,16 @@
         - name: Open the ports, and install certificates
           ansible.builtin.include_role:
             name: oracle1.minio.minio_tls
+            apply:
+              when: __minio_prepares
           when: __minio_host_state is not defined
           tags: [tls]
 
         - name: Gather host facts and open the ports
           ansible.builtin.include_role:
             name: oracle1.minio.minio_host
+            apply:
+              when: __minio_prepares
           when: __minio_host_state.facts is not defined
 
 - name: Install monitoring

@@ -9,11 +9,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars:
-    # Whether to update the firewall and the certificates. False if --tags selects only steps that
-    # need neither. Do not tag the two roles with each service instead: `--skip-tags lb` would then
-    # skip the certificates of all services.
-    __minio_prepares: "{{ ansible_run_tags | difference(['preflight', 'release', 'configure', 'verify']) | length > 0 }}"
+  # Do not tag the two roles with each service: `--skip-tags lb` would then skip the certificates of all services.
   roles:
     - role: oracle1.minio.minio_host
       when: __minio_prepares

@@ -116,7 +116,9 @@ class CallbackModule(Default):
         is_message = action == "debug" or (
             action == "assert" and "success_msg" in task.args and not task.args.get("quiet")
         )
-        if not self._brief or result.result.get("changed") or is_message:
+        # A slow task's banner is already there, and needs an outcome.
+        is_announced = self._last_task_banner == task._uuid
+        if not self._brief or result.result.get("changed") or is_message or is_announced:
             return True
         self._handle_warnings_and_exception(result)
         return False

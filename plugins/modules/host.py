@@ -282,6 +282,7 @@ stale:
   sample: [{unit: example.service, state: reloaded}]
 """
 
+import contextlib
 import os
 
 from ansible.module_utils.basic import AnsibleModule
@@ -295,6 +296,14 @@ from ansible_collections.oracle1.minio.plugins.module_utils._converge.converge i
 class Module(AnsibleModule):
     def _log_invocation(self) -> None:
         """Skip logging the arguments, which would put file contents in the host's log."""
+
+    @property
+    def tmpdir(self) -> str:
+        """Create remote_tmp first. With pipelining, a new host lacks it, and Ansible would warn."""
+        if self._remote_tmp:
+            with contextlib.suppress(OSError):
+                os.makedirs(os.path.expanduser(os.path.expandvars(self._remote_tmp)), mode=0o700)
+        return super().tmpdir
 
 
 def main() -> None:

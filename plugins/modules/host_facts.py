@@ -319,6 +319,12 @@ facts:
     release:
       description: The installed MinIO release, or null.
       type: str
+    binary:
+      description:
+        - Checksum and path of the installed server, as a line of C(sha256sum).
+        - Empty without O(drives), or if the binary does not match its stored checksum.
+      type: str
+      version_added: 1.3.0
     running_release:
       description: The release of the running server, or null if it is not running.
       type: str
@@ -395,6 +401,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._facts import (
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._node import lb_drain
 from ansible_collections.oracle1.minio.plugins.module_utils._node.process import (
+    intact_binary,
     release_of,
     running_release,
     show,
@@ -452,6 +459,7 @@ def main() -> None:
         ),
         "pools": system.pools(system.read_text(ENVIRONMENT), system.read_text(CONFIGURATION)),
         "release": release_of(BINARY),
+        "binary": intact_binary(BINARY) if module.params["drives"] else "",
         "running_release": (
             running_release(show("minio.service").pid) if os.path.islink(BINARY) else None
         ),

@@ -39,8 +39,17 @@ def test_grafana_loads_the_dashboards_and_can_query_prometheus():
 def test_timestamp_in_the_ansible_managed_variable_does_not_restart_grafana(tmp_path):
     dated = tmp_path / "dated.yml"
     dated.write_text("all: {vars: {ansible_managed: 'Written at {{ now() }}'}}")
+    # Grafana's role is skipped if nothing has touched its files.
+    ssh(MONITOR, "touch", "/etc/grafana")
     run = play("monitoring", *GRAFANA, "-i", str(dated))
     assert (run.status, run.changed()) == (0, []), run.text[-3000:]
+
+
+@pytest.mark.nightly
+def test_configuration_drift_in_grafana_ini_is_reverted():
+    ssh(MONITOR, "sh", "-c", "echo '; drift' >> /etc/grafana/grafana.ini")
+    assert play("monitoring", *GRAFANA).status == 0
+    assert "; drift" not in ssh(MONITOR, "cat", "/etc/grafana/grafana.ini").stdout
 
 
 @pytest.mark.nightly

@@ -171,11 +171,9 @@ class Part:
         self._note("units", {"not stopped": self._done["stopped"]}, {"not stopped": []})
 
     def _start(self, specs: Sequence[Mapping[str, Any]]) -> None:
-        # Run daemon-reload even if this run changed no unit file, because an interrupted earlier
-        # run may have changed one. systemd's NeedDaemonReload property is no reliable test: it
-        # misses a unit's first drop-in file.
+        # An interrupted earlier run may have changed a unit file without a daemon-reload.
         changed = any(path.startswith(UNIT_FILES) for path in self._done["paths"])
-        if (specs or changed) and not self._module.check_mode:
+        if not self._module.check_mode and (changed or (specs and units.needs_reload(self._run))):
             self._run(["systemctl", "daemon-reload"])
         if not specs:
             return

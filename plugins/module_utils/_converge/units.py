@@ -13,6 +13,7 @@ import pwd
 import re
 import time
 from collections.abc import Iterable, Mapping, Sequence
+from pathlib import Path
 from typing import Any, Callable
 
 PROPERTIES = (
@@ -34,6 +35,8 @@ ENDED = {"inactive", "failed"}
 # Seconds that a newly started service must keep running before its start counts as successful:
 # TRIAL normally, SECOND_TRIAL if systemd has already had to restart the service.
 TRIAL, SECOND_TRIAL = 2, 10
+# What a daemon-reload reads, and the roles or their packages write.
+SOURCES = ("/etc/systemd/system", "/lib/systemd/system", "/etc/fstab")
 
 State = Mapping[str, str]
 Run = Callable[[list[str]], str]
@@ -46,6 +49,25 @@ def show(run: Run, names: Sequence[str]) -> list[dict[str, str]]:
         dict(line.partition("=")[::2] for line in block.splitlines())
         for block in text.strip().split("\n\n")
     ]
+
+
+def needs_reload(run: Run, sources: Iterable[str] = SOURCES) -> bool:
+    """Return whether a unit file may have changed since the last daemon-reload, which is slow.
+
+    The property NeedDaemonReload is no reliable test: it misses a unit's first drop-in file.
+    """
+    # Old versions of systemd do not report the time of the last reload.
+    found = re.search(r"^UnitsLoadTimestampMonotonic=([1-9]\d*)$", run(["systemctl", "show"]), re.M)
+    if not found:
+        return True
+    # Allow for file systems that store whole seconds.
+    loaded = time.time() - time.monotonic() + int(found[1]) / 1e6 - 1
+    try:
+        roots = [Path(source) for source in sources if os.path.exists(source)]
+        paths = [*roots, *(path for root in roots if root.is_dir() for path in root.rglob("*"))]
+        return any(path.lstat().st_ctime > loaded for path in paths)
+    except OSError:
+        return True
 
 
 def due(units: Sequence[Mapping[str, Any]], found: Sequence[State]) -> dict[str, list[str]]:

@@ -201,6 +201,17 @@ def release_of(binary: str) -> str | None:
     return os.path.basename(os.path.dirname(target)) if os.path.isfile(target) else None
 
 
+def intact_binary(link: str) -> str:
+    """Return sha256sum's line for the symlink's target if the stored line is the same, else ""."""
+    try:
+        target = os.readlink(link)
+        with open(f"{target}.sha256", encoding="utf-8", errors="replace") as stream:
+            stored = stream.read().strip()
+        return stored if stored == f"{sha256(target)}  {target}" else ""
+    except OSError:
+        return ""
+
+
 def running_release(pid: int) -> str | None:
     """Return the release of a running process: the name of its executable's directory.
 

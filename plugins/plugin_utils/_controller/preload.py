@@ -27,6 +27,8 @@ LOOKUPS = (
     "ansible.builtin.file",
     "ansible.builtin.template",
     "oracle1.minio.authority",
+    "oracle1.minio.certificate_files",
+    "oracle1.minio.preflight_options",
     "oracle1.minio.secret",
     "oracle1.minio.template",
 )
@@ -42,6 +44,9 @@ CODE = (
     ".._server.node",
     ".._tls.issuing",
     ".._host.plan",
+    ".._host.quoting",
+    ".._topology.members",
+    ".._monitoring.grafana",
     ".._monitoring.plan",
 )
 

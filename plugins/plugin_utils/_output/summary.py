@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
@@ -102,6 +103,9 @@ def _objects(module: str, result: Mapping[str, Any], arguments: Mapping[str, Any
         return ["minio.service"]
     if module == "oracle1.minio.lb_drain":
         return ["the load balancer's drained nodes"]
+    if module.endswith(".debug"):
+        # In check mode, a message stands for a change to the files or devices that it names.
+        return re.findall(r"(?<!\S)/[^\s,]+", str(result.get("msg")))
     for value in (place.get(key) for key in NAMES for place in (result, arguments)):
         if value and isinstance(value, (str, list)) and "{{" not in str(value):
             return [value] if isinstance(value, str) else [str(one) for one in value]

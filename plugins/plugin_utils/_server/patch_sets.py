@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os.path
 from collections.abc import Iterable, Mapping, Sequence
+from functools import cache
 from pathlib import Path
 
 from ansible_collections.oracle1.minio.plugins.module_utils._release import corrections
@@ -19,10 +20,22 @@ _BY_NAME = "1.2.0"
 
 def series(folder: Path) -> tuple[str, list[Path]]:
     """Return the MinIO release that a set is for, and its patch files."""
-    lines = (folder / "series").read_text(encoding="utf-8").splitlines()
+    release, paths = _parsed(folder, (folder / "series").read_text(encoding="utf-8"))
+    return release, list(paths)
+
+
+@cache
+def _parsed(folder: Path, text: str) -> tuple[str, list[Path]]:
+    lines = text.splitlines()
     release, *files = (line for line in lines if line and not line.startswith("#"))
     paths = [Path(os.path.normpath(folder / name)) for name in files]
     return release.removeprefix("release: "), paths
+
+
+@cache
+def digest(*files: Path) -> str:
+    """Return the hash in the name of a patched build. Most tasks of a node need that name."""
+    return corrections.digest(map(corrections.read, files))
 
 
 def sets(release: str) -> dict[str, list[Path]]:

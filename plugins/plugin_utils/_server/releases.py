@@ -31,7 +31,7 @@ def _corrected(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any
     The build gets its own release name, and the issues that the patches fix are removed.
     """
     found = [corrections.read(path) for path in files]
-    mark = corrections.MARK + corrections.digest(found)
+    mark = corrections.MARK + patch_sets.digest(*files)
     closed = {name for one in found for name in one.closes}
     caused = {name for one in found for name in one.causes}
     return {

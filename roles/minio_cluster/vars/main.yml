@@ -7,6 +7,11 @@ ansible_interpreter_python_fallback: [/usr/bin/python3, python3]
 # their services on every run.
 __minio_managed: Ansible managed
 
+# The tags of this run, without those whose steps change neither a host nor the cluster.
+__minio_changing_tags: "{{ ansible_run_tags | difference(['preflight', 'release', 'verify']) }}"
+# Whether this run updates services, and therefore ports and certificates. The tag `configure` only calls the API.
+__minio_prepares: "{{ __minio_changing_tags not in [[], ['configure']] }}"
+
 # The hosts of each inventory group, sorted so that reordering the inventory changes no generated file.
 __minio_servers: "{{ groups['minio_server'] | default([]) | sort }}"
 __minio_balancers: "{{ groups['minio_lb'] | default([]) | sort }}"

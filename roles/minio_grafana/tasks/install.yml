@@ -11,12 +11,24 @@
       install_recommends: false
   when: __minio_grafana_state.download and ansible_facts.os_family == 'Debian'
 
+# Grafana's role calls 16 modules to find that nothing has changed. It is skipped while its inputs and its files are as it left them.
+- name: install | Compare the settings and files with the last run
+  # No module takes one checksum of a directory tree's metadata.
+  ansible.builtin.command:
+    argv: [sh, -c, '[ "$({{ __minio_grafana_fingerprint }})" = "$(cat "$0")" ]', "{{ __minio_grafana_stamp }}"]
+    stdin: "{{ __minio_grafana_inputs }}"
+  register: __minio_grafana_same
+  changed_when: false
+  failed_when: __minio_grafana_same.rc not in [0, 1]
+  when: __minio_grafana_is_standard and not ansible_check_mode
+
 - name: install | Install Grafana with the role grafana.grafana.grafana
   ansible.builtin.include_role:
     name: grafana.grafana.grafana
     tasks_from: "{{ 'main' if __minio_grafana_state.download else 'configure' }}"
     apply:
       environment: "{{ __minio_proxy }}"
+  when: __minio_grafana_state.download or __minio_grafana_same.rc | default(1) != 0
   vars:
     # The header line of grafana.ini. It must be constant: with a date in it, every run would restart Grafana.
     ansible_managed: "{{ __minio_managed }}"
@@ -31,3 +43,10 @@
 
 - name: install | Restart Grafana now if its configuration changed
   ansible.builtin.meta: flush_handlers
+
+- name: install | Remember the settings and files for the next run
+  ansible.builtin.command:
+    argv: [sh, -c, 'umask 077; {{ __minio_grafana_fingerprint }} >"$0"', "{{ __minio_grafana_stamp }}"]
+    stdin: "{{ __minio_grafana_inputs }}"
+  changed_when: false
+  when: __minio_grafana_same.rc | default(0) != 0

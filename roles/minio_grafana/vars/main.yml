@@ -21,6 +21,7 @@ __minio_grafana_places:
   - {path: /etc/yum.repos.d/grafana.repo, state: absent}
   - {path: /var/lib/grafana, state: absent}
   - {path: /var/log/grafana, state: absent}
+  - {path: "{{ __minio_grafana_stamp }}", state: absent}
   - {path: /etc/grafana, state: absent}
 
 __minio_grafana_weak_passwords: [admin, admin123, administrator, grafana, grafana123, password, password123, changeme, secret]
@@ -50,6 +51,18 @@ __minio_grafana_units:
     reads:
       - files: "{{ [__minio_grafana_sources, __minio_grafana_provider] + ([minio_tls_dir ~ '/public.crt'] if __minio_tls else [])
           + (['/etc/grafana/grafana.ini'] if minio_grafana_install | bool else []) }}"
+
+# Whether the fingerprint covers all that grafana.grafana.grafana reads and writes. Its own variables, and some settings, make it write other files.
+__minio_grafana_is_standard: >-
+  {{ minio_grafana_service == 'grafana-server' and not query('ansible.builtin.varnames', '^grafana_(?!apt_|yum_)')
+  and not minio_grafana_settings | select('match', 'paths|auth|server') | list }}
+__minio_grafana_inputs: >-
+  {{ [__minio_grafana_ini, minio_grafana_settings, lookup('community.general.collection_version', 'grafana.grafana')] | to_json | hash('sha256') }}
+# Prints one checksum of standard input, the change times of Grafana's configuration, and the permissions of its data directories.
+__minio_grafana_fingerprint: >-
+  { cat; find -L /etc/grafana -printf '%p %C@ '; stat -Lc '%U %G %a' /var/log/grafana /var/lib/grafana /var/lib/grafana/dashboards /var/lib/grafana/plugins; }
+  | sha256sum
+__minio_grafana_stamp: /run/oracle1-minio-grafana.sha256
 
 # URL of the Prometheus on this host. It is the default of minio_grafana_prometheus_url.
 __minio_grafana_own_prometheus: >-

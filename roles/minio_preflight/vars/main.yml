@@ -7,7 +7,7 @@ __minio_preflight_is_due: >-
   {{ __minio_run is not defined or (__minio_needs is defined and __minio_run.needs not in ['all', 'quorum', 'any', __minio_needs]) }}
 # Whether this run can change hosts, and so must lock the cluster against concurrent runs.
 __minio_preflight_changes: >-
-  {{ __minio_needs is defined and not ansible_check_mode and ansible_run_tags | difference(['preflight', 'release', 'verify']) | length > 0 }}
+  {{ __minio_needs is defined and not ansible_check_mode and __minio_changing_tags | length > 0 }}
 # The VIP, for the check that no other machine uses it. Empty (no check) while a load balancer is being removed, because that host might still hold the VIP.
 __minio_preflight_address: >-
   {{ '' if 'load_balancer' in __minio_run.leaving.values() | map(attribute='parts') | flatten else minio_lb_address }}

@@ -4,35 +4,8 @@
   vars:
     __minio_server_known: "{{ __minio_server_read | default({}) }}"
 
-- name: mount | Reject unusable drives
-  ansible.builtin.assert:
-    that: __minio_server_drive_plan.problems | length == 0
-    fail_msg: "{{ __minio_server_drive_plan.problems | join('; ') }}"
-    quiet: true
-
-- name: mount | Create file systems
-  ansible.builtin.include_tasks: format.yml
-  when: __minio_server_drive_plan.drives | selectattr('make') | length > 0
-
-- name: mount | Write-protect the mount points
-  ansible.builtin.include_tasks: mount_point.yml
-  loop: "{{ __minio_server_drive_plan.drives | rejectattr('mounted') }}"
-  loop_control:
-    loop_var: __minio_server_drive
-    label: "{{ __minio_server_drive.path }}"
-
-- name: mount | Mount the drives
-  ansible.posix.mount:
-    path: "{{ __minio_server_drive.path }}"
-    src: "{{ __minio_server_drive.src or 'UUID=unknown-before-it-is-made' }}"
-    fstype: xfs
-    opts: "{{ __minio_server_drive.options }}"
-    state: mounted
-  loop: "{{ __minio_server_drive_plan.drives | selectattr('due') }}"
-  loop_control:
-    loop_var: __minio_server_drive
-    label: "{{ __minio_server_drive.path }}"
-
-- name: mount | Check the mounted drives
-  ansible.builtin.include_tasks: facts.yml
-  when: __minio_server_drive_plan.drives | rejectattr('mounted') | length > 0
+- name: mount | Format and mount the drives that need it
+  ansible.builtin.include_tasks: mount_drives.yml
+  when: >-
+    __minio_server_drive_plan.problems | length > 0
+    or __minio_server_drive_plan.drives | selectattr('mounted') | rejectattr('make') | rejectattr('due') != __minio_server_drive_plan.drives

@@ -3,8 +3,9 @@
 - name: prepare | Mount the drives
   ansible.builtin.import_tasks: mount.yml
 
-- name: prepare | Copy the release to the node
-  ansible.builtin.import_tasks: stage.yml
+- name: prepare | Copy the release, unless all nodes have the same intact binary
+  ansible.builtin.include_tasks: stage.yml
+  when: __minio_server_binaries | length != 1 or not __minio_server_binaries[0].endswith('  ' ~ __minio_server_release_binary)
 
 - name: prepare | Configure the MinIO user, sysctls, files and systemd unit
   oracle1.minio.host:

@@ -17,7 +17,9 @@
   ansible.builtin.debug:
     msg: "Pending: {{ __minio_server_plan.deferred | join(', ') }} must restart MinIO. The restart is postponed until all nodes are back online."
   run_once: true # noqa: run-once[task] one plan for all nodes
-  when: __minio_is_frozen and __minio_server_plan.deferred | length > 0
+  when:
+    - __minio_is_frozen
+    - __minio_server_plan.deferred | length > 0
 
 - name: service | Start or restart nodes
   ansible.builtin.include_tasks: round.yml

@@ -33,6 +33,8 @@ __minio_server_artifact: "{{ (__minio_artifacts.server | default({}))[__minio_ar
 __minio_server_release_dir: "{{ __minio_server_install_dir }}/{{ __minio_server_artifact.release | default('', true) or __minio_release }}"
 __minio_server_release_binary: "{{ __minio_server_release_dir }}/minio"
 
+# The different binaries that the nodes have selected, as lines of sha256sum. '' stands for a damaged binary, or a node that this run has not read.
+__minio_server_binaries: "{{ __minio_nodes | map('extract', hostvars) | map(attribute='__minio_server_seen.facts.binary', default='') | unique }}"
 # The MinIO binary that most nodes have: its `checksum`, and those nodes as `holders`. Both are empty if no node has the release.
 __minio_server_majority: "{{ ansible_play_hosts | oracle1.minio.server_binary(hostvars) }}"
 # The expected checksum of the MinIO binary, as a line of sha256sum. It is taken from the binary that most nodes have, or else from the controller's binary.

@@ -357,10 +357,11 @@ def test_started_service_is_polled_until_it_is_stable_or_has_failed(monkeypatch,
 
 @pytest.fixture
 def systemd(tmp_path, monkeypatch):
-    """A fake systemctl that records the commands it receives."""
+    """A fake systemctl that records its commands for units, and does not know when it last reloaded."""
     log, here = tmp_path / "log", tmp_path / "bin"
     here.mkdir()
     (here / "systemctl").write_text(f"""#!/bin/sh
+[ "$*" = show ] && exit
 echo "$@" >> {log}
 state() {{ grep -q "^$1" {log} && echo "$2" || echo "$3"; }}
 case $1 in show)
@@ -389,6 +390,17 @@ def test_host_module_enables_and_starts_a_systemd_unit_idempotently(systemd, tmp
         "show",
         "show",
     ]
+
+
+def test_daemon_reload_is_needed_only_after_a_change_such_as_a_first_drop_in(tmp_path):
+    (tmp_path / "a.service.d").mkdir()
+    sources = [str(tmp_path), str(tmp_path / "absent")]
+    time.sleep(1.1)
+    shown = f"Version=252\nUnitsLoadTimestampMonotonic={int(time.monotonic() * 1e6)}\n"
+    assert not units.needs_reload(lambda command: shown, sources)
+    assert units.needs_reload(lambda command: "Version=249\n", sources)
+    (tmp_path / "a.service.d" / "first.conf").touch()
+    assert units.needs_reload(lambda command: shown, sources)
 
 
 def test_host_module_does_not_poll_a_systemd_unit_after_stopping_it(systemd):
