@@ -123,10 +123,8 @@ def table() -> None:
         ("try", f"curl --cacert {AUTHORITY.relative_to(ROOT)} https://localhost:9000/health"),
         ("remove", "make demo-down"),
     ]
-    rows += [
-        ("checked" if check["ok"] else "FAILED", f"{check['name']}: {check['detail']}")
-        for check in report["checks"]
-    ]
+    passed = sum(check["ok"] for check in report["checks"])
+    rows.append(("checked", f"{passed} of {len(report['checks'])} checks passed; see above"))
     rows.append(("took", f"{time.monotonic() - STARTED:.0f} s"))
     width = max(len(left) for left, _ in rows)
     line = "-" * (width + 3 + max(len(right) for _, right in rows))
