@@ -131,6 +131,10 @@ class Lab:
     def make_image(self, tag: str, tar: Path) -> None:
         suite, arch = self.definition.get("suite", "bookworm"), self.arch
         if not tar.exists():
+            if os.geteuid() != 0 or not shutil.which("mmdebstrap"):
+                raise LabError(
+                    "Building the host image needs root and mmdebstrap. Run once: sudo make lab && sudo python3 lab/lab.py image"
+                )
             part = tar.with_suffix(".part.tar")
             with step(
                 f"Build the {suite} {arch} host image from distribution packages (first run only; takes 40 s, or 3 min for an emulated CPU)"
@@ -148,8 +152,6 @@ class Lab:
                 str(tar),
                 tag,
             )
-        # The full tag contains a hash of the package list. Add a second tag without the hash, so that molecule/images can use a fixed name.
-        run("docker", "tag", tag, f"oracle1-lab:{suite}")
 
     def key(self) -> Path:
         """Return the private SSH key for this lab's hosts, and generate it if needed."""
@@ -399,13 +401,9 @@ class Lab:
         )
 
     def save_logs(self, directory: Path) -> None:
-        """Write each running container's systemd journal to the file CONTAINER.journal."""
-        directory.mkdir(parents=True, exist_ok=True)
-        for name in self.inspect('{{if eq .State.Status "running"}}{{slice .Name 1}}{{end}}'):
-            with open(directory / f"{name}.journal", "wb") as log:
-                # A broken host must not prevent the removal of the lab.
-                command = ["timeout", "30", "docker", "exec", name, "journalctl", "-oshort-precise"]
-                subprocess.run(command, stdout=log, stderr=log, check=False)
+        """Save the journals of the running containers."""
+        running = self.inspect('{{if eq .State.Status "running"}}{{slice .Name 1}}{{end}}')
+        save_journals(directory, running)
 
     def down(self) -> None:
         """Remove the lab's containers, network, loop devices and files."""
@@ -420,6 +418,16 @@ class Lab:
             if file.strip().startswith(f"{self.dir}/drives/"):
                 detach(device)
         shutil.rmtree(self.dir, ignore_errors=True)
+
+
+def save_journals(directory: Path, containers: list[str]) -> None:
+    """Write each container's systemd journal to the file CONTAINER.journal."""
+    directory.mkdir(parents=True, exist_ok=True)
+    for name in containers:
+        with open(directory / f"{name}.journal", "wb") as log:
+            # A broken host must not prevent its removal.
+            command = ["timeout", "30", "docker", "exec", name, "journalctl", "-oshort-precise"]
+            subprocess.run(command, stdout=log, stderr=log, check=False)
 
 
 def attach(image: Path) -> str:

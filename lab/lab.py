@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Create and remove test hosts on this machine: systemd containers with block devices, reached over SSH.
 
-`make demo` and every Molecule scenario get their hosts from this script. A lab is defined by a JSON file:
+`make demo` and all Molecule scenarios except `default` get their hosts from this script. A lab is defined by a JSON file:
 
     {"subnet": "198.18.1.0/24", "suite": "bookworm", "arch": "amd64", "patience": 1,
      "hosts": {"minio1": {"address": "198.18.1.11", "drives": ["2G"], "publish": {"9001": 9000}, "groups": []}}}
@@ -27,7 +27,7 @@ import os
 import sys
 from pathlib import Path
 
-from containers import STATE, Lab, LabError
+from containers import STATE, Lab, LabError, run, save_journals
 from machines import Machines
 
 
@@ -46,10 +46,13 @@ def main() -> int:
     down.add_argument(
         "--logs", type=Path, help="first save the containers' journals in this folder"
     )
-    commands.add_parser("image", help="only build the host image")
+    commands.add_parser("image", help="build the image of the default Molecule scenario")
+    logs = commands.add_parser("logs", help="save the journals of containers")
+    logs.add_argument("folder", type=Path)
+    logs.add_argument("containers", nargs="+")
     arguments = parser.parse_args()
     try:
-        if os.geteuid() != 0:
+        if arguments.command in ("up", "down") and os.geteuid() != 0:
             raise LabError(
                 "A lab needs root for containers and loop devices: run the command with sudo."
             )
@@ -58,7 +61,10 @@ def main() -> int:
             lab_class = Machines if definition.get("machines") else Lab
             lab_class(arguments.name, definition).up()
         elif arguments.command == "image":
-            Lab("").image()
+            # The image's own tag has the architecture and a hash of its packages, but molecule.yml needs a fixed name.
+            run("docker", "tag", Lab("").image(), "oracle1-lab:bookworm")
+        elif arguments.command == "logs":
+            save_journals(arguments.folder, arguments.containers)
         else:
             lab_class = Machines if (STATE / arguments.name / "machines").exists() else Lab
             lab = lab_class(arguments.name)

@@ -1,4 +1,4 @@
-"""Shared fixtures of the scenarios: SSH access to the lab hosts, and S3 clients that use the load balancer."""
+"""Shared fixtures of the scenarios: commands on the hosts, and S3 clients that use the load balancer."""
 
 from __future__ import annotations
 
@@ -25,6 +25,7 @@ import minio
 import pytest
 import testinfra
 import urllib3
+import yaml
 from botocore.config import Config
 from botocore.exceptions import ClientError
 
@@ -35,21 +36,26 @@ STATE = Path(
         "MOLECULE_EPHEMERAL_DIRECTORY", Path.home() / f".ansible/tmp/molecule.{SCENARIO}"
     )
 )
-INVENTORIES = (
-    ROOT / "molecule/inventory",
-    ROOT / "build/lab" / f"molecule-{SCENARIO}" / "hosts.json",
-)
-INVENTORY = json.loads(INVENTORIES[1].read_text())["all"]
-LAB, GROUPS = (
-    INVENTORY["hosts"],
-    {name: list(group["hosts"]) for name, group in INVENTORY["children"].items()},
-)
+# The default scenario gets its hosts from Molecule's Docker driver. All others get theirs from lab/lab.py, with SSH.
+DOCKER = SCENARIO == "default"
+if DOCKER:
+    INVENTORIES = (ROOT / "molecule/inventory", STATE / "inventory")
+    PLAN, LAB, GROUPS = {}, {}, {}
+    for entry in yaml.safe_load((ROOT / "molecule/default/molecule.yml").read_text())["platforms"]:
+        LAB[entry["name"]] = {"ansible_host": entry["networks"][0]["ipv4_address"]}
+        for name in entry["groups"]:
+            GROUPS.setdefault(name, []).append(entry["name"])
+else:
+    INVENTORIES = (ROOT / "molecule/inventory", ROOT / f"build/lab/molecule-{SCENARIO}/hosts.json")
+    PLAN = json.loads((ROOT / "molecule" / SCENARIO / "lab.json").read_text())
+    INVENTORY = json.loads(INVENTORIES[1].read_text())["all"]
+    LAB = INVENTORY["hosts"]
+    GROUPS = {name: list(group["hosts"]) for name, group in INVENTORY["children"].items()}
 # The host names of the first load balancer and of the monitoring host. Either can also be a MinIO node.
 BALANCER, MONITOR = (
     next(iter(GROUPS.get(name, [])), "") for name in ("minio_lb", "minio_monitoring")
 )
 RESULTS = ROOT / f"build/reports/molecule-{SCENARIO}.log"
-PLAN = json.loads((ROOT / "molecule" / SCENARIO / "lab.json").read_text())
 # Multiplier for the tests' timeouts. It is above 1 on slow, emulated hosts.
 PATIENCE = PLAN.get("patience", 1)
 NODES = GROUPS.get("minio_server", [])
@@ -91,7 +97,10 @@ from tests.credentials import MASTER as MASTER  # noqa: E402
 from tests.credentials import USER, authority_file, secret  # noqa: E402
 
 
-def pytest_sessionstart() -> None:
+def pytest_sessionstart(session: pytest.Session) -> None:
+    if DOCKER and not session.config.option.collectonly:
+        if ssh(NODES[0], "test", "-e", "/etc/default/minio").returncode:
+            pytest.exit(f"{NODES[0]} has no MinIO. Run `molecule converge` first.", 2)
     RESULTS.parent.mkdir(parents=True, exist_ok=True)
     RESULTS.write_text("")
 
@@ -162,25 +171,30 @@ class Cluster:
 
     def mc(self, *argv: str, ok: bool = True) -> subprocess.CompletedProcess[str]:
         """Run mc on the first node, where the role has configured the alias `oracle1`."""
-        done = ssh("minio1", "mc", "--json", *argv)
+        done = ssh(NODES[0], "mc", "--json", *argv)
         assert not ok or done.returncode == 0, done.stdout + done.stderr
         return done
 
 
-def ssh(host: str, *argv: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
-    """Run a command on a lab host and return the result, whatever the exit status."""
+def container(host: str) -> str:
+    """Return the name of a host's container."""
+    return host if DOCKER else f"molecule-{SCENARIO}-{host}"
+
+
+def shell(host: str) -> list[str]:
+    """Return the command that runs its next argument in a root shell on the host."""
+    if DOCKER:
+        return ["docker", "exec", "-i", container(host), "sh", "-c"]
     spec = LAB[host]
+    options = f"{spec['ansible_ssh_common_args']} {SHARED}".split()
+    key = spec["ansible_ssh_private_key_file"]
+    return ["ssh", "-i", key, *options, f"root@{spec['ansible_host']}", "--"]
+
+
+def ssh(host: str, *argv: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
+    """Run a command on a host and return the result, whatever the exit status."""
     return subprocess.run(
-        [
-            "ssh",
-            "-i",
-            spec["ansible_ssh_private_key_file"],
-            *spec["ansible_ssh_common_args"].split(),
-            *SHARED.split(),
-            f"root@{spec['ansible_host']}",
-            "--",
-            shlex.join(map(str, argv)),
-        ],
+        [*shell(host), shlex.join(map(str, argv))],
         text=True,
         capture_output=True,
         input=stdin,
@@ -413,6 +427,8 @@ def bucket(cluster, request):
 @pytest.fixture(scope="session")
 def hosts():
     """The scenario's hosts as testinfra objects, by host name."""
+    if DOCKER:
+        return {name: testinfra.get_host(f"docker://{container(name)}") for name in LAB}
     return {
         name: testinfra.get_host(
             f"ssh://root@{spec['ansible_host']}",

@@ -20,7 +20,6 @@ ansible:
         - --extra-vars=@${MOLECULE_SCENARIO_DIRECTORY}/vars.yml
   env:
     ANSIBLE_CONFIG: ${MOLECULE_PROJECT_DIRECTORY}/ansible.cfg
-    ANSIBLE_CALLBACKS_ENABLED: ansible.posix.profile_tasks
   playbooks:
     create: ../shared/create.yml
     prepare: ../shared/prepare.yml
@@ -28,8 +27,9 @@ ansible:
     verify: ../shared/verify.yml
     destroy: ../shared/destroy.yml
 scenario:
-  create_sequence: [create]
-  converge_sequence: [create, converge]
+  create_sequence: [create, prepare]
+  converge_sequence: [create, prepare, converge]
+  destroy_sequence: [destroy]
   test_sequence: [destroy, create, prepare, converge, idempotence, verify, destroy]
 verifier:
   name: ansible

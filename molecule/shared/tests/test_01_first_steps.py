@@ -52,9 +52,6 @@ FURTHER = {
     **SCENARIO_VARIABLES,
     **{key: value for key, value in LAB[NODES[0]].items() if key != "ansible_host"},
 }
-# Nightly runs install without patches, so that test_04_rules.py can test the exploit filter and test_05_resilience.py the upgrade.
-if "not nightly" not in os.environ.get("PYTEST_ADDOPTS", ""):
-    FURTHER["minio_release_corrections"] = []
 
 
 def published(to: Path) -> Path:
@@ -94,7 +91,7 @@ class Controller:
         self.home, self.folder = folder, folder
         self.inventory = folder / "oracle1.minio/inventories/prod"
 
-    def write_inventory(self) -> None:
+    def write_inventory(self, patched: bool) -> None:
         for name, replaced in WRITTEN.items():
             text = (self.inventory / name).read_text()
             for before, after in replaced.items():
@@ -112,6 +109,8 @@ class Controller:
                 "__molecule_state",
             )
         }
+        if not patched:
+            further["minio_release_corrections"] = []
         # Put the test's extra variables into place.yml. Ansible loads it after main.yml (alphabetical order), so its values win.
         (self.inventory / "group_vars/all/place.yml").write_text(yaml.safe_dump(further))
 
@@ -206,14 +205,16 @@ def changed(output: str) -> list[str]:
     return [line for line in recap.splitlines() if "changed=" in line and "changed=0 " not in line]
 
 
-def test_following_the_readme_steps_produces_a_working_cluster(first):
+def test_following_the_readme_steps_produces_a_working_cluster(first, request):
     clone, environment, install, *lock, preflight, site, verify = STEPS
     # Confirm that the nodes cannot resolve each other's names, to prove that the README's steps work without DNS.
     assert ssh(NODES[0], "getent", "hosts", NODES[1]).returncode == 2
     first.get_collection(clone)
     first.type(environment)
     first.type(install)
-    first.write_inventory()
+    # If the upgrade is tested later, start without patches. test_04_rules.py then tests the exploit filter on that build.
+    upgraded = any("test_upgrade_under_load" in test.name for test in request.session.items)
+    first.write_inventory(patched=not upgraded)
     for line in lock:
         first.type(line)
     assert (first.inventory / "group_vars/all/vault.yml").read_text().startswith("$ANSIBLE_VAULT;")

@@ -16,6 +16,8 @@ def test_minio_is_running_and_enabled_at_boot(hosts, node):
     assert process.user == "minio-user"
 
 
+# The drives of the default scenario are Docker volumes.
+@pytest.mark.nightly
 @pytest.mark.parametrize("node", NODES)
 def test_data_drive_is_mounted_so_that_its_failure_does_not_block_startup(hosts, node):
     mount = hosts[node].mount_point("/mnt/minio/drive1")

@@ -13,7 +13,7 @@ from urllib.parse import quote
 
 import pytest
 from botocore.exceptions import ClientError
-from conftest import DOMAIN, PATIENCE, node_url
+from conftest import DOMAIN, NODES, PATIENCE, node_url
 
 ODD_KEYS = [
     "with space",
@@ -65,7 +65,7 @@ def test_boto3_handles_keys_with_special_characters(s3, bucket, key):
 )
 def test_slashes_in_keys_reach_the_server_unchanged(cluster, s3, bucket, key, answer):
     """Keys with extra slashes must get the same response through nginx as directly from MinIO. Merging slashes would break the signature."""
-    for client in (s3, cluster.boto3(node_url("minio1"))):
+    for client in (s3, cluster.boto3(node_url(NODES[0]))):
         try:
             client.put_object(Bucket=bucket, Key=key, Body=b"odd")
             said = client.list_objects_v2(Bucket=bucket)["Contents"][0]["Key"]

@@ -1,44 +1,50 @@
-"""Tests of the hosts' firewall. The controller connects from an allowed IP address, and from a second address that acts as an untrusted client."""
+"""Tests of the hosts' firewall. The controller connects from an allowed IP address, and another container acts as an untrusted client."""
 
 from __future__ import annotations
 
-import contextlib
-import json
-import socket
 import subprocess
+import sys
 
 import pytest
-from conftest import API, BALANCER, LAB, NODES, PATIENCE, play, ssh, wait_until
+from conftest import API, BALANCER, LAB, NODES, PATIENCE, SCENARIO, container, play, ssh, wait_until
 
 SUBNET = LAB[NODES[0]]["ansible_host"].rpartition(".")[0]
 STRANGER = f"{SUBNET}.250"
+CLIENT = f"molecule-{SCENARIO}-untrusted"
+# Prints whether the port accepts a connection. The firewall must reject: a timeout is an error.
+CONNECT = f"""
+import socket, sys
+try:
+    socket.create_connection(tuple(sys.argv[1:]), timeout={10 * PATIENCE}).close()
+    print("open")
+except ConnectionRefusedError:
+    print("closed")
+"""
 
 
-def reaches(host: str, port: int, source: str = "") -> bool:
-    with contextlib.suppress(ConnectionRefusedError):
-        socket.create_connection(
-            (LAB[host]["ansible_host"], port), timeout=10 * PATIENCE, source_address=(source, 0)
-        ).close()
-        return True
-    return False
+def output(*argv: str) -> str:
+    return subprocess.check_output(argv, text=True).strip()
+
+
+def reaches(host: str, port: int, client: str = "") -> bool:
+    """Return whether the container `client`, or else the controller, can connect to the port."""
+    python = ["docker", "exec", client, "python3"] if client else [sys.executable]
+    return output(*python, "-c", CONNECT, LAB[host]["ansible_host"], str(port)) == "open"
 
 
 @pytest.fixture(scope="module")
 def stranger():
-    """An IP address in the hosts' subnet that the firewall does not allow to reach MinIO."""
-    links = json.loads(
-        subprocess.run(
-            ["ip", "-json", "address"], capture_output=True, text=True, check=True
-        ).stdout
-    )
-    bridge = next(
-        link["ifname"]
-        for link in links
-        if any(address["local"] == f"{SUBNET}.1" for address in link["addr_info"])
-    )
-    subprocess.run(["ip", "address", "add", f"{STRANGER}/32", "dev", bridge], check=True)
-    yield STRANGER
-    subprocess.run(["ip", "address", "delete", f"{STRANGER}/32", "dev", bridge], check=True)
+    """A container in the hosts' subnet that the firewall does not allow to reach MinIO."""
+    image = output("docker", "inspect", "--format", "{{.Image}}", container(NODES[0]))
+    options = [f"--name={CLIENT}", f"--network=oracle1-molecule-{SCENARIO}", f"--ip={STRANGER}"]
+    # `cat` ends with its input, so the container is removed even if pytest is killed.
+    with subprocess.Popen(
+        ["docker", "run", "--rm", "-i", *options, image, "sh", "-c", "echo started; cat"],
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+    ) as process:
+        assert process.stdout.readline() == b"started\n"
+        yield CLIENT
 
 
 def test_untrusted_client_reaches_the_load_balancer_but_no_node(stranger):
@@ -74,6 +80,6 @@ def test_firewall_in_log_only_mode_reports_untrusted_clients_without_blocking_th
     assert play("deploy", "--tags", "tls", "-e", "minio_firewall=record").status == 0
     assert reaches(NODES[0], API, stranger)
     said = play("preflight", "-e", "minio_firewall=record").text
-    assert f"{stranger} to port {API}" in said
+    assert f"{STRANGER} to port {API}" in said
     assert play("deploy", "--tags", "tls").status == 0
     assert not reaches(NODES[0], API, stranger)

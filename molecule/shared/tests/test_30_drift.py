@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 
 import pytest
-from conftest import play, ssh
+from conftest import NODES, play, ssh
 
 TASK = "Reconcile the manifest"
 FOREIGN_RULE = "ilm rule add --expire-days 3 --prefix theirs/ oracle1/oracle1-cache".split()
@@ -65,5 +65,5 @@ def test_manual_configuration_changes_are_shown_in_check_mode_and_reverted_by_a_
 
 
 def suspended() -> bool:
-    answer = ssh("minio1", "mc", "--json", "version", "info", "oracle1/oracle1-backups")
+    answer = ssh(NODES[0], "mc", "--json", "version", "info", "oracle1/oracle1-backups")
     return json.loads(answer.stdout)["versioning"]["status"] == "Suspended"

@@ -29,7 +29,7 @@ from conftest import (
     whole,
 )
 
-AWAY, SLOW, ARCHIVE = "minio2", "minio3", STATE / "diagnosis.tar.gz"
+AWAY, SLOW, ARCHIVE = NODES[1], NODES[2], STATE / "diagnosis.tar.gz"
 
 
 def balance(cluster) -> dict:

@@ -7,7 +7,7 @@ import subprocess
 import sys
 
 import pytest
-from conftest import ROOT, secret, ssh
+from conftest import NODES, ROOT, secret, ssh
 
 GUIDE = (ROOT / "docs/getting_started.md").read_text()
 PYTHON = re.findall(r"```python\n(.*?)```", GUIDE, re.S)
@@ -50,5 +50,5 @@ def test_curl_example_from_the_getting_started_guide_runs(cluster, number):
 
 def test_mc_examples_from_the_getting_started_guide_run():
     for line in MC:
-        done = ssh("minio1", *line.split())
+        done = ssh(NODES[0], *line.split())
         assert done.returncode == 0, (line, done.stderr)

@@ -2,6 +2,8 @@
 # Variables that all Molecule scenarios share. A scenario's own variables are in molecule/NAME/vars.yml, and its hosts and groups in
 # molecule/NAME/lab.json.
 __molecule_state: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}"
+# The controller has the address .1 of the test network.
+__molecule_controller: "{{ hostvars[groups['minio_server'][0]].ansible_host | regex_replace('\\.[0-9]+$', '.1') }}"
 
 minio_master_secret: a-master-secret-that-only-protects-hosts-of-tests-7Qx2vT9s
 minio_server_drives:
@@ -10,9 +12,8 @@ minio_server_drives:
     format: true
 minio_preflight_resources: warn
 
-# Let the controller (address .1 of the test network) reach MinIO's ports, because some tests bypass
-# the load balancer.
-minio_server_networks: ["{{ ansible_host | regex_replace('\\.[0-9]+$', '.1') }}"]
+# Let the controller reach MinIO's ports, because some tests bypass the load balancer.
+minio_server_networks: ["{{ __molecule_controller }}"]
 
 # The S3 domain, for tests of virtual-hosted-style requests (BUCKET.s3.oracle1.test).
 minio_domain: s3.oracle1.test
@@ -24,9 +25,9 @@ minio_prometheus_group_interval: 50
 minio_prometheus_receivers:
   - name: tests
     webhook:
-      url: "http://{{ hostvars[groups['minio_lb'][0]].ansible_host | regex_replace('\\.[0-9]+$', '.1') }}:19093/"
+      url: "http://{{ __molecule_controller }}:19093/"
       token: "{{ lookup('oracle1.minio.secret', 'webhook') }}"
 
-# Install a mock Grafana package from an apt repository that molecule/shared/prepare.yml serves on the monitoring host.
-grafana_apt_repo_uri: http://127.0.0.1:8099/
-grafana_apt_key: http://127.0.0.1:8099/gpg.key
+# Install a mock Grafana package from an apt repository that molecule/shared/grafana.yml serves on the monitoring host.
+grafana_apt_repo_uri: "{{ lookup('env', 'MOLECULE_GRAFANA_APT') or 'http://127.0.0.1:8099' }}/"
+grafana_apt_key: "{{ grafana_apt_repo_uri }}gpg.key"

@@ -1,0 +1,71 @@
+---
+# site.yml on three containers with systemd. Settings for all scenarios are in .config/molecule/config.yml.
+# The default image is Debian 12, built on this machine. To test another distribution:
+#   MOLECULE_IMAGE=geerlingguy/docker-rockylinux9-ansible molecule test
+dependency:
+  name: shell
+  enabled: true
+  command: sh -c 'test -n "$MOLECULE_IMAGE" || python3 "$MOLECULE_PROJECT_DIRECTORY/lab/lab.py" image'
+driver:
+  name: docker
+platforms:
+  # `molecule destroy` removes containers by name, and a plain minio1 could be one of yours. `molecule login -h minio1` still works.
+  - &host
+    name: minio1-molecule
+    groups: [minio_server, minio_lb]
+    image: ${MOLECULE_IMAGE:-oracle1-lab:bookworm}
+    pre_build_image: true
+    command: /lib/systemd/systemd
+    cgroupns_mode: host
+    capabilities: [SYS_ADMIN, NET_ADMIN, SYS_PTRACE]
+    security_opts: [seccomp=unconfined, apparmor=unconfined]
+    tmpfs: [/run, /run/lock, /tmp]
+    # A drive must be a separate file system, so use a Docker volume.
+    volumes: ["/sys/fs/cgroup:/sys/fs/cgroup:rw", /mnt/minio/drive1]
+    keep_volumes: false
+    docker_networks:
+      - name: oracle1-molecule-default
+        ipam_config: [{subnet: 198.18.20.0/24}]
+    networks: [{name: oracle1-molecule-default, ipv4_address: 198.18.20.11}]
+  - <<: *host
+    name: minio2-molecule
+    networks: [{name: oracle1-molecule-default, ipv4_address: 198.18.20.12}]
+  - <<: *host
+    name: minio3-molecule
+    groups: [minio_server, minio_lb, minio_monitoring]
+    networks: [{name: oracle1-molecule-default, ipv4_address: 198.18.20.13}]
+provisioner:
+  inventory:
+    # The controller is outside the Docker network, and cannot resolve the host names.
+    host_vars:
+      minio1-molecule: {minio_address: 198.18.20.11}
+      minio2-molecule: {minio_address: 198.18.20.12}
+      minio3-molecule: {minio_address: 198.18.20.13}
+    group_vars:
+      # Connect as root, because sudo fails in Red Hat containers if the Docker host is Ubuntu with AppArmor.
+      minio_server: {ansible_user: root, ansible_python_interpreter: /usr/bin/python3}
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/inventory
+        - --extra-vars=@${MOLECULE_SCENARIO_DIRECTORY}/vars.yml
+  playbooks:
+    # create.yml and destroy.yml deliberately do not exist, so the Docker driver uses its own playbooks.
+    create: create.yml
+    destroy: destroy.yml
+    prepare: prepare.yml
+    cleanup: cleanup.yml
+scenario:
+  create_sequence: [dependency, create, prepare]
+  converge_sequence: [dependency, create, prepare, converge]
+  check_sequence: [dependency, destroy, create, prepare, converge, check, destroy]
+  test_sequence: [dependency, destroy, create, prepare, converge, idempotence, verify, cleanup, destroy]
+verifier:
+  name: testinfra
+  # Each of these tests leaves the cluster converged, so that the commands work in any order.
+  additional_files_or_dirs: [../../shared/tests]
+  options:
+    m: not nightly
+    v: true
+    junitxml: ${MOLECULE_PROJECT_DIRECTORY}/build/reports/molecule-default.xml

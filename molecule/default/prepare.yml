@@ -1,0 +1,33 @@
+---
+- name: Prepare the containers
+  hosts: all
+  gather_facts: false
+  tasks:
+    - name: Wait until systemd has booted  # noqa: command-instead-of-module (no module reports the state of the system)
+      ansible.builtin.command: systemctl is-system-running --wait
+      register: __molecule_system
+      until: __molecule_system.stdout in ['running', 'degraded']
+      retries: 30
+      delay: 1
+      failed_when: __molecule_system.stdout not in ['running', 'degraded']
+      changed_when: false
+
+    - name: Install what the tests need and a public image may lack
+      when: lookup('ansible.builtin.env', 'MOLECULE_IMAGE') is truthy
+      block:
+        - name: Detect the distribution
+          ansible.builtin.setup:
+            gather_subset: [min]
+
+        - name: Install curl, ps and sshd
+          ansible.builtin.package:
+            name: "{{ ['openssh-server'] + (['curl', 'procps'] if ansible_facts.os_family == 'Debian' else ['procps-ng']) }}"
+            update_cache: true
+
+        - name: Start sshd, which the firewall must not block
+          ansible.builtin.systemd_service:
+            name: "{{ 'ssh' if ansible_facts.os_family == 'Debian' else 'sshd' }}"
+            state: started
+
+- name: Serve stand-in Grafana packages
+  ansible.builtin.import_playbook: ../shared/grafana.yml

@@ -1,0 +1,41 @@
+"""What site.yml installs by default, and a rolling restart under load. molecule.yml adds the short tests of molecule/shared/tests."""
+
+from __future__ import annotations
+
+import pytest
+import yaml
+from conftest import NODES, VARIABLES, Cluster, drained, play, ssh, wait_until, whole
+from testinfra.host import Host
+
+from tests.releases import installed
+from tests.resilience.load import Load
+
+
+@pytest.mark.parametrize("name", ["minio", "minio-watchdog", "nginx", "minio-lb-address"])
+def test_service_is_running_and_enabled(host: Host, name: str) -> None:
+    assert host.service(name).is_running
+    assert host.service(name).is_enabled
+
+
+def test_running_server_is_the_patched_build(host: Host) -> None:
+    pid = host.process.get(comm="minio").pid
+    assert host.file(f"/proc/{pid}/exe").linked_to == f"/opt/minio/{installed()}/minio"
+
+
+def invocations() -> set[str]:
+    """Return systemd's IDs of the running MinIO servers. Each start gets a new ID."""
+    return {ssh(node, "systemctl", "show", "minio", "-p", "InvocationID").stdout for node in NODES}
+
+
+def test_rolling_restart_under_load_causes_no_failed_requests(cluster: Cluster) -> None:
+    """The clients use the VIP, and do not retry."""
+    wait_until("the cluster is healthy", whole)
+    before = invocations()
+    endpoint = f"https://{yaml.safe_load(VARIABLES)['minio_lb_address']}:9000"
+    with Load(endpoint, cluster.access_key, cluster.secret_key, ca=cluster.ca, rate=15) as load:
+        run = play("restart")
+    assert run.status == 0, run.text[-3000:]
+    assert len(invocations() - before) == len(NODES)
+    assert load.report().problems() == []
+    assert not drained()
+    load.remove()
