@@ -1,7 +1,7 @@
 # Every target works from a fresh clone and installs its missing dependencies first (Debian 12/13, Ubuntu 24.04/26.04).
 PYTHON3 := $(shell command -v /usr/bin/python3 || command -v python3)
 RUN     := PATH="$(CURDIR)/.venv/bin:$$PATH" PYTHONPATH=collections
-SCENARIO ?= full
+SCENARIO ?= default
 # CI images often set this. .venv is installed without bytecode, so Ansible would recompile on every start.
 unexport PYTHONDONTWRITEBYTECODE
 
@@ -10,19 +10,19 @@ unexport PYTHONDONTWRITEBYTECODE
 help:  ## Show the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 16
 
-demo:  ## Deploy and verify three nodes, a load balancer and a monitoring host on this machine
+demo:  ## Deploy and verify a cluster of three hosts on this machine
 	@$(PYTHON3) lab/demo.py up
 
 demo-down:  ## Remove everything that `make demo` created
 	@$(PYTHON3) lab/demo.py down
 
 test: lab  ## Run the tests that every change must pass, as CI does: all except those marked `nightly`
-	@$(RUN) PYTEST_ADDOPTS='-m "not nightly" --no-cov' python tests/run.py unit+meta binaries \
-		integration clients checker+sanity-short molecule-full+lint+server-short
+	@$(RUN) PYTEST_ADDOPTS='-m "gate or not nightly" --no-cov' python tests/run.py unit+meta binaries \
+		integration clients checker+sanity-short molecule-default+lint+server-short
 
-test-nightly: tools  ## Run all tests, including the long scenarios (several hours)
-	@$(RUN) python tests/run.py lint+docs+sanity+unit+meta binaries server integration clients sso checker molecule-full molecule-ordinary upstream arm64 \
-		molecule-images molecule-debian13 molecule-tls molecule-operations molecule-topology molecule-adopt molecule-offline molecule-releases molecule-sites molecule-changes molecule-vm
+test-nightly: tools  ## Run all tests, including the long scenarios (many hours); resumes after an interruption
+	@$(RUN) python tests/run.py --resume lint+docs+sanity+unit+meta binaries molecule-default server integration clients sso checker molecule-full molecule-ordinary upstream arm64 \
+		molecule-debian13 molecule-tls molecule-operations molecule-topology molecule-adopt molecule-offline molecule-releases molecule-sites molecule-changes molecule-vm
 
 test-fast: venv  ## Run the lint, unit and meta tests (a few minutes)
 	@$(RUN) python tests/run.py lint+unit+meta
@@ -48,8 +48,9 @@ server-check: lab  ## Run gofmt, go vet and our Go tests with -race, on build/se
 server-race: lab  ## Build build/minio-race, the patched server with Go's race detector
 	@$(RUN) python -m patches.tools race
 
-molecule: $(if $(filter images,$(SCENARIO)),lab,tools)  ## Run one Molecule scenario: make molecule SCENARIO=default
-	@$(RUN) python tests/run.py molecule-$(SCENARIO)
+# `images` is an earlier name of the default scenario.
+molecule: $(if $(filter default images,$(SCENARIO)),lab,tools)  ## Run one Molecule scenario: make molecule SCENARIO=default
+	@$(RUN) python tests/run.py molecule-$(SCENARIO:images=default)
 
 resilience: lab  ## Measure the client impact of faults and maintenance for docs/resilience.md (hours; resumable)
 	@$(RUN) python lab/lab.py up resilience tests/resilience/lab.json
@@ -92,7 +93,7 @@ lock: venv  ## Regenerate .config/requirements.lock after changing requirements*
 venv:
 	@$(PYTHON3) lab/bootstrap.py venv
 
-lab: venv
+lab: venv  ## Install what Molecule needs: .venv, Docker and some packages
 	@$(PYTHON3) lab/bootstrap.py host gcc libc6-dev gpg gpg-agent patch
 
 # Only the nightly tests need these emulators and the browser.

@@ -3,15 +3,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run test suites and end with the line `N passed, N failed`.
 
-    python tests/run.py lint+unit integration
+    python tests/run.py [--resume] lint+unit integration
 
 Suites run in the given order. Suites joined by a plus run in parallel, and so do the commands of one suite. A
 pytest suite counts its tests, and any other command counts as one. A failure does not stop later suites. The
 summary lists the failed tests, including those of Molecule scenarios.
+
+Each whole suite adds its result and commit to build/suites.tsv. --resume skips the suites that passed on this commit.
 """
 
 from __future__ import annotations
 
+import hashlib
 import itertools
 import os
 import subprocess
@@ -23,6 +26,15 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 REPORTS = ROOT / "build" / "reports"
+RECORD = ROOT / "build" / "suites.tsv"
+# With one of these variables, a suite runs fewer tests or tests something else, so its result is not recorded.
+VARIANTS = (
+    "PYTEST_ADDOPTS",
+    "UPSTREAM_TESTS",
+    "MOLECULE_IMAGE",
+    "MINIO_BINARY",
+    "MINIO_UNPATCHED_BINARY",
+)
 PYTEST = ["pytest", "-q", "--durations=5", "-p", "no:cacheprovider", "--rootdir", str(ROOT)]
 # The pytest command for parallel runs. It distributes by file, so that the tests of one file share their fixtures.
 PARALLEL = [*PYTEST, "-n", "auto", "--dist", "loadfile"]
@@ -111,8 +123,7 @@ def failures(report: Path) -> list[str]:
 def run(suite: str, number: int, command: list[str]) -> tuple[int, int, list[str]]:
     """Run one command. Return the passed and failed counts, and a line for each failure."""
     counted = command[0] == "pytest"
-    # The JUnit report of a pytest command. A Molecule command instead gets two reports, from molecule/shared/prepare.yml and
-    # verify.yml.
+    # The JUnit report of a pytest command. A Molecule scenario writes one in its step verify, and may write one in prepare.
     report = REPORTS / f"{suite}-{number}.xml"
     reports = [report] if counted else [REPORTS / f"{suite}{part}.xml" for part in ("-bare", "")]
     for path in reports:
@@ -123,7 +134,7 @@ def run(suite: str, number: int, command: list[str]) -> tuple[int, int, list[str
     )
     lines = [line for path in reports for line in failures(path)]
     if not counted or not report.exists():
-        good = done.returncode == 0 and not counted
+        good = done.returncode == 0 and not counted and not lines
         return int(good), int(not good), lines
     totals = ET.parse(report).getroot().find("testsuite")
     tests, bad = int(totals.get("tests")), int(totals.get("failures")) + int(totals.get("errors"))
@@ -132,18 +143,58 @@ def run(suite: str, number: int, command: list[str]) -> tuple[int, int, list[str
     return tests - bad - skipped, max(bad + skipped, int(done.returncode != 0)), lines
 
 
-def run_suite(suite: str) -> tuple[int, int, list[str], str]:
+def git(*arguments: str) -> bytes:
+    return subprocess.run(["git", *arguments], cwd=ROOT, capture_output=True, check=False).stdout
+
+
+def revision() -> str:
+    """Return the commit under test, plus a hash of any uncommitted changes. Return "" if results must not be recorded."""
+    commit = git("rev-parse", "--verify", "HEAD").decode().strip()
+    if not commit or any(map(os.environ.get, VARIANTS)):
+        return ""
+    changes = git("diff", "--binary", "--no-ext-diff", "HEAD")
+    for name in git("ls-files", "-z", "--others", "--exclude-standard").split(b"\0"):
+        path = ROOT / os.fsdecode(name)
+        changes += name + (path.read_bytes() if path.is_file() else b"")
+    return f"{commit}+{hashlib.sha256(changes).hexdigest()[:12]}" if changes else commit
+
+
+def has_passed(suite: str, tested: str) -> bool:
+    """Return whether the suite's latest run on this revision passed."""
+    rows = [line.split("\t") for line in RECORD.read_text().splitlines()] if RECORD.exists() else []
+    results = [row[2:3] for row in rows if row[:2] == [tested, suite]]
+    return results[-1:] == [["passed"]]
+
+
+def record(suite: str, tested: str, result: str, seconds: float) -> None:
+    """Append a result, unless the files changed while the suite ran."""
+    if tested and tested == revision():
+        now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+        with RECORD.open("a") as file:
+            file.write(f"{tested}\t{suite}\t{result}\t{now}\t{seconds:.0f} s\n")
+
+
+def run_suite(suite: str, resume: bool) -> tuple[int, int, list[str], str]:
     """Run a suite. Return the passed and failed counts, a line for each failure, and its summary row."""
+    tested = revision()
+    # Never skip the builds: later suites need them, and the cache may have been emptied.
+    if resume and suite != "binaries" and has_passed(suite, tested):
+        row = f"{suite:<20} already passed on this commit ({RECORD.relative_to(ROOT)})"
+        print(row, flush=True)
+        return 0, 0, [], row
     start = time.monotonic()
     commands = SUITES[suite]
     with ThreadPoolExecutor(len(commands)) as pool:
         counts = list(pool.map(run, itertools.repeat(suite), itertools.count(), commands))
     good, bad = sum(count[0] for count in counts), sum(count[1] for count in counts)
-    row = f"{suite:<20} {good:>5} passed {bad:>4} failed {time.monotonic() - start:>7.0f} s"
+    seconds = time.monotonic() - start
+    record(suite, tested, "failed" if bad else "passed", seconds)
+    row = f"{suite:<20} {good:>5} passed {bad:>4} failed {seconds:>7.0f} s"
     return good, bad, [f"{suite}: {line}" for count in counts for line in count[2]], row
 
 
-def main(suites: list[str]) -> int:
+def main(arguments: list[str]) -> int:
+    suites = [word for word in arguments if word != "--resume"]
     groups = [words.split("+") for words in suites]
     unknown = [suite for group in groups for suite in group if suite not in SUITES]
     if unknown or not suites:
@@ -157,7 +208,7 @@ def main(suites: list[str]) -> int:
     for group in groups:
         print(f"\n=== {' and '.join(group)} ===", flush=True)
         with ThreadPoolExecutor(len(group)) as pool:
-            done += pool.map(run_suite, group)
+            done += pool.map(run_suite, group, itertools.repeat("--resume" in arguments))
     lines, rows = [line for entry in done for line in entry[2]], [entry[3] for entry in done]
     passed, failed = sum(entry[0] for entry in done), sum(entry[1] for entry in done)
     print("\n" + "\n".join([*lines, "", *rows]))
@@ -166,4 +217,8 @@ def main(suites: list[str]) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    try:
+        sys.exit(main(sys.argv[1:]))
+    except KeyboardInterrupt:
+        print("\nInterrupted. `make test-nightly` skips the suites that passed.", file=sys.stderr)
+        sys.exit(130)

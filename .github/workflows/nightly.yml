@@ -5,11 +5,14 @@ on:  # yamllint disable-line rule:truthy
   schedule:
     - cron: 17 1 * * *
   workflow_dispatch:
+permissions:
+  contents: read
 jobs:
   suite:
     strategy:
       fail-fast: false
       matrix:
+        machine: [ubuntu-24.04]
         target:
           - lint docs sanity unit meta
           - integration clients
@@ -19,7 +22,7 @@ jobs:
           - arm64
           - molecule SCENARIO=full
           - molecule SCENARIO=ordinary
-          - molecule SCENARIO=images
+          - molecule SCENARIO=default
           - molecule SCENARIO=debian13
           - molecule SCENARIO=tls
           - molecule SCENARIO=operations
@@ -30,14 +33,16 @@ jobs:
           - molecule SCENARIO=sites
           - molecule SCENARIO=changes
           - molecule SCENARIO=vm
-    runs-on: ubuntu-24.04
+        include:
+          - {machine: ubuntu-24.04-arm, target: molecule SCENARIO=full}
+    runs-on: ${{ matrix.machine }}
     timeout-minutes: 240
     steps:
       # Some tests check out earlier releases.
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 0
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v5
         with:
           path: |
             ~/.cache/oracle1.minio/artifacts
@@ -45,3 +50,6 @@ jobs:
             ~/go/pkg/mod
           key: binaries-${{ runner.arch }}-${{ hashFiles('roles/minio_cluster/files/releases.yml', 'patches/**') }}
       - run: sudo --preserve-env=HOME make --keep-going ${{ matrix.target }}
+      - name: Show which suites passed on this commit
+        if: always()
+        run: sed 's/^/    /' build/suites.tsv >> "$GITHUB_STEP_SUMMARY"

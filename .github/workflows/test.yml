@@ -5,6 +5,8 @@ on:  # yamllint disable-line rule:truthy
   push:
     branches: [main]
   pull_request:
+permissions:
+  contents: read
 jobs:
   gate:
     strategy:
@@ -14,9 +16,9 @@ jobs:
     runs-on: ${{ matrix.machine }}
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       # Cache the MinIO binaries, and the Go files for building tests/checker.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cache/oracle1.minio/artifacts
@@ -31,9 +33,19 @@ jobs:
       fail-fast: false
       matrix:
         machine: [ubuntu-24.04, ubuntu-24.04-arm]
-        image: [debian12, debian13, ubuntu2404, rockylinux9]
+        image: [debian12, debian13, ubuntu2404, rockylinux9, rockylinux10]
     runs-on: ${{ matrix.machine }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - run: sudo MOLECULE_IMAGE=docker.io/geerlingguy/docker-${{ matrix.image }}-ansible:latest make molecule SCENARIO=images
+      - uses: actions/checkout@v6
+      - uses: actions/cache/restore@v5
+        with:
+          path: |
+            ~/.cache/oracle1.minio/artifacts
+            ~/.cache/go-build
+            ~/go/pkg/mod
+          key: binaries-${{ runner.arch }}-${{ hashFiles('roles/minio_cluster/files/releases.yml', 'patches/**') }}
+      - run: sudo --preserve-env=HOME,MOLECULE_IMAGE,MOLECULE_GRAFANA_APT make molecule
+        env:
+          MOLECULE_IMAGE: docker.io/geerlingguy/docker-${{ matrix.image }}-ansible:latest
+          MOLECULE_GRAFANA_APT: https://apt.grafana.com

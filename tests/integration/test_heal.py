@@ -50,6 +50,7 @@ def counts(result):
     return {name: result["heal"][name] for name in NOTHING}
 
 
+@pytest.mark.gate
 def test_heal_restores_an_object_that_is_missing_on_one_drive(run, server, bucket):
     lost = on_drive(server, 1, bucket, "a/1")
     there = sorted(path.relative_to(lost) for path in lost.rglob("*"))

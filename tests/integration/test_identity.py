@@ -110,6 +110,7 @@ def test_openid_settings_reach_the_desired_state_from_any_initial_state(
     assert SECRET not in str(result)
 
 
+@pytest.mark.gate
 def test_ldap_module_reports_that_a_restart_is_needed_until_the_server_restarts(
     converge, run, server, directory
 ):
@@ -142,6 +143,7 @@ def test_ldap_module_reports_that_a_restart_is_needed_until_the_server_restarts(
     assert (result["changed"], result["restart_needed"]) == (False, False)
 
 
+@pytest.mark.gate
 def test_openid_module_reports_that_a_restart_is_needed_until_the_server_restarts(
     converge, run, server, provider
 ):

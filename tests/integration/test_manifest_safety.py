@@ -54,6 +54,7 @@ def test_error_for_an_invalid_option_value_names_the_manifest_entry(run):
     )
 
 
+@pytest.mark.gate
 def test_prune_keeps_listed_users_and_policies_whose_names_have_extra_slashes(
     run, converge, server
 ):
@@ -78,6 +79,7 @@ def test_manifest_that_names_one_policy_in_two_spellings_is_rejected(run, other)
     assert "listed 2 times" in run("apply", {"manifest": {"policies": policies}})["msg"]
 
 
+@pytest.mark.gate
 def test_prune_keeps_a_user_whose_name_has_a_trailing_space_in_the_manifest(run, server):
     run("user", {"name": "spaced", "user_secret_key": SECRET})
     manifest = {"users": [{"name": "spaced ", "secret_key": SECRET}]}

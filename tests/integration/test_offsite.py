@@ -92,6 +92,7 @@ def test_objects_written_during_an_outage_of_the_target_are_replicated_afterward
     assert eventually(lambda: keys(away, bucket) == keys(server, bucket), 90)
 
 
+@pytest.mark.gate
 def test_resync_restores_the_objects_that_the_target_has_lost(run, server, away):
     bucket, s3 = prepared(run, server, away), server.boto3()
     assert (

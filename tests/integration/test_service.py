@@ -52,6 +52,7 @@ def uptime(server):
     return server.mc("admin", "info", "s3")["info"]["servers"][0].get("uptime", 0)
 
 
+@pytest.mark.gate
 def test_restart_task_returns_only_when_the_new_minio_process_serves_requests(own):
     run = runner(own)
     before, began = uptime(own), time.monotonic()

@@ -93,6 +93,7 @@ def told(server):
     )
 
 
+@pytest.mark.gate
 def test_site_replication_module_adds_and_removes_sites(sites):
     converge = converger(runner(sites["berlin"]))
     sites["berlin"].boto3().create_bucket(Bucket="before")

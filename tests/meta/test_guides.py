@@ -44,7 +44,7 @@ ANSIBLE = {
 # The programs that shell examples in the documentation are allowed to call.
 PROGRAMS = {
     *ANSIBLE,
-    *"make python python3 pip mc systemctl journalctl systemd-analyze".split(),
+    *"make molecule python python3 pip mc systemctl journalctl systemd-analyze".split(),
     *". apt cd chown cp curl df docker echo eval export find git go grep mkdir mv nft openssl podman rm ssh ssh-add ssh-agent tail tar test printf read".split(),
     *"touch umask useradd xfs_growfs".split(),
 }

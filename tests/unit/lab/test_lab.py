@@ -19,6 +19,12 @@ import containers  # noqa: E402
 import demo  # noqa: E402
 
 
+@pytest.fixture(autouse=True)
+def _as_root(monkeypatch):
+    """Pass the lab's check for root, because `make test-fast` runs without it."""
+    monkeypatch.setattr("os.geteuid", lambda: 0)
+
+
 @pytest.fixture
 def machine(tmp_path, monkeypatch):
     """Return a container test cluster (Lab) without hosts, whose state files are in a temporary directory."""

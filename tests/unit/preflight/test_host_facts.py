@@ -33,14 +33,28 @@ MOUNTINFO = """\
 """
 
 
-@pytest.fixture(name="listener", params=["127.0.0.1", "::1"])
+def loopback_addresses() -> list[str]:
+    try:
+        socket.create_server(("::1", 0), family=socket.AF_INET6).close()
+    except OSError:
+        return ["127.0.0.1"]
+    return ["127.0.0.1", "::1"]
+
+
+def test_ipv6_listener_is_read_from_the_kernels_table(monkeypatch):
+    """Covers IPv6 on machines that have none."""
+    row = f"0: {'0' * 24}01000000:2328 {'0' * 32}:0000 0A 0:0 0:0 0 0 0 0"
+    tables = {"/proc/net/tcp6": f"header\n{row}\n"}
+    monkeypatch.setattr(system, "read_text", lambda path: tables.get(path, ""))
+    (found,) = system.listening([9000])
+    assert (found["address"], found["port"]) == ("::1", 9000)
+
+
+@pytest.fixture(name="listener", params=loopback_addresses())
 def fixture_listener(request):
     family = socket.AF_INET6 if ":" in request.param else socket.AF_INET
     with socket.socket(family, socket.SOCK_STREAM) as server:
-        try:
-            server.bind((request.param, 0))
-        except OSError:
-            pytest.skip("this machine has no IPv6")
+        server.bind((request.param, 0))
         server.listen()
         yield request.param, server.getsockname()[1]
 

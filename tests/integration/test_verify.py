@@ -1,0 +1,25 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module verify, called as in its example: without the results that the playbook collects from the hosts."""
+
+from __future__ import annotations
+
+from conftest import Run, Server
+
+from tests.releases import installed
+
+EXPECTED = {"nodes": ["127.0.0.1"], "drives": 4, "write_quorum": 3, "release": installed()}
+
+
+def test_healthy_server_passes_and_keeps_no_test_bucket(run: Run, server: Server) -> None:
+    result = run("verify", EXPECTED)
+    assert not result.get("failed"), result["msg"]
+    assert {"nodes", "drives", "S3 round trip"} <= {check["name"] for check in result["checks"]}
+    assert not server.minio().bucket_exists("oracle1-verify")
+
+
+def test_missing_drive_fails_only_its_own_check(run: Run) -> None:
+    result = run("verify", {**EXPECTED, "drives": 5})
+    assert result["failed"]
+    assert [check["name"] for check in result["checks"] if not check["ok"]] == ["drives"]
