@@ -45,7 +45,9 @@ options:
     type: int
     default: 14
   probes:
-    description: Results of M(oracle1.minio.endpoint_info) by host name.
+    description:
+      - Results of M(oracle1.minio.endpoint_info) by host name.
+      - If empty, each host's health and certificate expiry are not checked.
     type: dict
     default: {}
   redundancy:
@@ -129,6 +131,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify i
     check_probes,
     check_protection,
     check_redundancy,
+    check_write_quorum,
     failure,
     round_trip,
     table,
@@ -165,7 +168,7 @@ def main() -> None:
             for name in ("nodes", "drives", "write_quorum", "release", "certificate_days")
         }
     )
-    checks = check_probes(wanted, params["probes"])
+    checks = check_probes(wanted, params["probes"]) if params["probes"] else []
     # Before the first request, which fails if the server's configuration is lost.
     if params["redundancy"]:
         checks += check_damage(params["redundancy"])
@@ -173,6 +176,8 @@ def main() -> None:
         connection = client_module.Connection(**arguments(module))
         client = client_module.Client(connection)
         info = client.admin("GET", "info", attempt="read the cluster's state").json()
+        if not params["probes"]:
+            checks.append(check_write_quorum(wanted, info))
         checks += check_info(wanted, info)
         checks.append(check_accounts(client, wanted.release, runs=checks[-1]["ok"]))
         checks += check_protection(

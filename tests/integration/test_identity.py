@@ -80,6 +80,19 @@ def provider():
     running.shutdown()
 
 
+@pytest.mark.gate
+def test_ldap_settings_are_stored_and_removed(converge, run, directory):
+    assert converge("ldap", directory.wish)["ldap"]["server_addr"] == directory.wish["server_addr"]
+    assert run("ldap", {"state": "absent"})["changed"] is True
+
+
+@pytest.mark.gate
+def test_openid_provider_is_stored_and_removed(converge, run, provider):
+    wanted = {"name": "brief", "config_url": provider, "client_id": "id", "client_secret": SECRET}
+    assert converge("openid", wanted)["openid"]["config_url"] == provider
+    assert run("openid", {"name": "brief", "state": "absent"})["changed"] is True
+
+
 def transition(converge, run, module, base, states, first, second):
     run(module, {**base, **states[first]})
     result = converge(module, {**base, **states[second]})
@@ -110,7 +123,6 @@ def test_openid_settings_reach_the_desired_state_from_any_initial_state(
     assert SECRET not in str(result)
 
 
-@pytest.mark.gate
 def test_ldap_module_reports_that_a_restart_is_needed_until_the_server_restarts(
     converge, run, server, directory
 ):
@@ -143,7 +155,6 @@ def test_ldap_module_reports_that_a_restart_is_needed_until_the_server_restarts(
     assert (result["changed"], result["restart_needed"]) == (False, False)
 
 
-@pytest.mark.gate
 def test_openid_module_reports_that_a_restart_is_needed_until_the_server_restarts(
     converge, run, server, provider
 ):

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import pytest
 from conftest import Run, Server
 
 from tests.releases import installed
@@ -19,7 +20,8 @@ def test_healthy_server_passes_and_keeps_no_test_bucket(run: Run, server: Server
     assert not server.minio().bucket_exists("oracle1-verify")
 
 
-def test_missing_drive_fails_only_its_own_check(run: Run) -> None:
-    result = run("verify", {**EXPECTED, "drives": 5})
-    assert result["failed"]
-    assert [check["name"] for check in result["checks"] if not check["ok"]] == ["drives"]
+@pytest.mark.parametrize("option", ["drives", "write_quorum"])
+def test_unmet_expectation_fails_only_its_own_check(run: Run, option: str) -> None:
+    result = run("verify", {**EXPECTED, option: 5})
+    failed = [check["name"] for check in result["checks"] if not check["ok"]]
+    assert result["failed"] and failed == [option.replace("_", " ")]

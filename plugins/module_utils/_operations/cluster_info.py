@@ -22,7 +22,7 @@ def shape(info: Mapping[str, Any]) -> dict[str, Any]:
         for server in info.get("servers") or []
         for drive in server.get("drives") or []
     ]
-    sets = _sets(drives, backend)
+    sets = erasure_sets(drives, backend)
     servers = [_server(server) for server in info.get("servers") or []]
     return {
         "mode": info.get("mode", ""),
@@ -108,7 +108,8 @@ def _drive(server: Mapping[str, Any], drive: Mapping[str, Any]) -> dict[str, Any
     }
 
 
-def _sets(drives: list[dict[str, Any]], backend: Mapping[str, Any]) -> list[dict[str, Any]]:
+def erasure_sets(drives: list[dict[str, Any]], backend: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the size, quorums and online drives of each erasure set."""
     sizes = backend.get("totalDrivesPerSet") or []
     result = []
     for place, number in enumerate(backend.get("totalSets") or []):

@@ -26,6 +26,7 @@ from .._api.transport import pools
 from .._resources.iam import reaching_further
 from .._resources.strict import CLOSED, read_more_strictly
 from . import protection
+from .cluster_info import erasure_sets
 
 try:
     import minio
@@ -98,6 +99,18 @@ def check_probes(
             f"{min(lives.values())} days left or more" if lives else "TLS is off",
         ),
     ]
+
+
+def check_write_quorum(expected: Expected, info: Mapping[str, Any]) -> dict[str, Any]:
+    """Check the write quorum without probes. Like MinIO's health check, use the largest one."""
+    sets = erasure_sets([], info.get("backend") or {})
+    found = max((item["write_quorum"] for item in sets), default=0)
+    wrong = f"the cluster's write quorum is {found}, but write_quorum is {expected.write_quorum}"
+    return check(
+        "write quorum",
+        [] if found == expected.write_quorum else [wrong],
+        f"{found} drives per erasure set",
+    )
 
 
 def _damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> dict[str, Mapping[str, Any]]:
