@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: bucket_rewind
-short_description: Restore a versioned bucket to a point in time
+short_description: Restore a versioned bucket to an earlier time
 version_added: 1.3.0
 description:
   - Gives each key the content that it had at O(time). The server copies the old version, with its

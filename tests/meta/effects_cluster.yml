@@ -101,11 +101,13 @@ old_server:
   results:
     running_servers_info:
       servers:
-        - &old {pid: 1, port: 9000, console_port: 0, tls: false, user: minio, group: minio, root_user: admin, root_password: secret, environment: {},
-                kept_by: {kind: docker, name: old}, volumes: ["http://old{1...2}/data"],
-                drives: [&drive {path: /data, directory: /srv/a, mounted: false, format_error: "",
-                                 format_json: &format {deployment_id: d, backend: xl, this: a, sets: [[a, b]]}}]}
-        - {<<: *old, pid: 2, drives: [{<<: *drive, directory: /srv/b, format_json: {<<: *format, this: b}}]}
+        - <<: &old {port: 9000, console_port: 0, tls: false, user: minio, group: minio, root_user: admin, root_password: secret, environment: {},
+                    kept_by: {kind: docker, name: old}, volumes: ["http://old{1...2}/data"]}
+          pid: 1
+          drives: [{path: /data, directory: /srv/a, mounted: false, format_error: "", format_json: {deployment_id: d, backend: xl, this: a, sets: [[a, b]]}}]
+        - <<: *old
+          pid: 2
+          drives: [{path: /data, directory: /srv/b, mounted: false, format_error: "", format_json: {deployment_id: d, backend: xl, this: b, sets: [[a, b]]}}]
 moving:
   vars:
     minio_move_from: {host: minio3, deployment: d, drives: {/mnt/minio/drive1: /srv/data}, kept_by: {kind: systemd, name: old.service}}

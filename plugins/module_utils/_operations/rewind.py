@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Restore a versioned bucket to a point in time, by adding versions and delete markers."""
+"""Restore a versioned bucket to an earlier time, by adding versions and delete markers."""
 
 from __future__ import annotations
 

@@ -40,7 +40,7 @@ argument_specs:
         type: str
         default: ""
       minio_rewind_time:
-        description: The point in time to restore, with a time zone, such as V(2026-01-31T13:55+01:00).
+        description: The time to restore, with a time zone, such as V(2026-01-31T13:55+01:00).
         type: str
         default: ""
       minio_rewind_delete_new:
@@ -269,7 +269,7 @@ argument_specs:
     description: For the roles and playbooks of this collection.
 
   rewind:
-    short_description: Internal. Restore a versioned bucket to a point in time
+    short_description: Internal. Restore a versioned bucket to an earlier time
     description: For the roles and playbooks of this collection.
 
   start:

@@ -260,7 +260,7 @@ def sent(monkeypatch):
     monkeypatch.setattr(
         client_module,
         "_open",
-        lambda *arguments: (requests.append(arguments[3:]), open_(*arguments))[1],
+        lambda *arguments: (requests.append(arguments[3:5]), open_(*arguments))[1],
     )
     return requests
 

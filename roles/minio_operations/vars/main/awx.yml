@@ -36,7 +36,7 @@ __minio_awx_templates:
   - name: Rewind a bucket
     playbook: rewind
     dry_run: true
-    about: Restore a versioned bucket to a point in time. Removes no version.
+    about: Restore a versioned bucket to an earlier time. Removes no version.
     survey:
       - {variable: minio_rewind_bucket, question: "Which bucket?"}
       - {variable: minio_rewind_time, question: "Which time? For example 2026-01-31T13:55+01:00."}
