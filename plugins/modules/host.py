@@ -286,6 +286,7 @@ import contextlib
 import os
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible.module_utils.common.validation import check_type_path
 
 from ansible_collections.oracle1.minio.plugins.module_utils._converge.converge import (
     Part,
@@ -302,7 +303,7 @@ class Module(AnsibleModule):
         """Create remote_tmp first. With pipelining, a new host lacks it, and Ansible would warn."""
         if self._remote_tmp:
             with contextlib.suppress(OSError):
-                os.makedirs(os.path.expanduser(os.path.expandvars(self._remote_tmp)), mode=0o700)
+                os.makedirs(check_type_path(self._remote_tmp), mode=0o700)
         return super().tmpdir
 
 
