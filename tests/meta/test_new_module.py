@@ -55,7 +55,9 @@ def test_module_generator_creates_a_documented_module_that_passes_ruff(checkout)
     for check in (["check"], ["format", "--check"]):
         done = run(checkout, "ruff", *check, "--config", ".config/ruff.toml", "plugins")
         assert done.returncode == 0, done.stdout
-    assert "    - bucket_label\n    - bucket_rewind\n" in (checkout / "meta/runtime.yml").read_text()
+    assert (
+        "    - bucket_label\n    - bucket_rewind\n" in (checkout / "meta/runtime.yml").read_text()
+    )
 
 
 @pytest.mark.parametrize("name", ["", "Quota", "policy", "a-b"])
