@@ -27,13 +27,17 @@ platforms:
       - name: oracle1-molecule-default
         ipam_config: [{subnet: 198.18.20.0/24}]
     networks: [{name: oracle1-molecule-default, ipv4_address: 198.18.20.11}]
+    # A test flushes nftables, which also removes the rules of Docker's DNS.
+    etc_hosts: {minio2-molecule: 198.18.20.12, minio3-molecule: 198.18.20.13}
   - <<: *host
     name: minio2-molecule
     networks: [{name: oracle1-molecule-default, ipv4_address: 198.18.20.12}]
+    etc_hosts: {minio1-molecule: 198.18.20.11, minio3-molecule: 198.18.20.13}
   - <<: *host
     name: minio3-molecule
     groups: [minio_server, minio_lb, minio_monitoring]
     networks: [{name: oracle1-molecule-default, ipv4_address: 198.18.20.13}]
+    etc_hosts: {minio1-molecule: 198.18.20.11, minio2-molecule: 198.18.20.12}
 provisioner:
   inventory:
     # The controller is outside the Docker network, and cannot resolve the host names.
