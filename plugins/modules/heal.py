@@ -86,13 +86,6 @@ options:
       - Maximum seconds to wait. After a timeout, the server heals at most 1,000 more objects.
     type: int
     default: 3600
-  stall_timeout:
-    description:
-      - If nonzero, the wait has no time limit, and fails after this many seconds without progress.
-        O(wait_timeout) is then ignored.
-    type: int
-    default: 0
-    version_added: 1.3.0
   state_path:
     description:
       - File in which the patched server's position and the results so far are kept until the heal
@@ -126,7 +119,7 @@ attributes:
   diff_mode:
     support: none
     description: There is nothing to compare.
-extends_documentation_fragment: [oracle1.minio.connection]
+extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.stall]
 """
 
 EXAMPLES = r"""

@@ -46,13 +46,6 @@ options:
     description: Maximum seconds to wait. After a timeout, the operation continues on the servers.
     type: int
     default: 3600
-  stall_timeout:
-    description:
-      - If nonzero, the wait has no time limit, and fails after this many seconds without progress.
-        O(wait_timeout) is then ignored.
-    type: int
-    default: 0
-    version_added: 1.3.0
   progress_path:
     description:
       - >-
@@ -71,7 +64,7 @@ attributes:
   diff_mode:
     support: none
     description: There is nothing to compare.
-extends_documentation_fragment: [oracle1.minio.connection]
+extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.stall]
 """
 
 EXAMPLES = r"""
