@@ -9,3 +9,4 @@ bugfixes:
   - heal - only the objects that failed are retried, also for a new drive. ``recursive=false`` scans no objects on the default build.
   - minio-healer - the scrub continues where it was. On other builds an interrupted bucket no longer holds up the others.
   - server - the repair of many small missed versions of a key writes their data once.
+  - server - the heal of a new drive pauses while another node reboots, and continues where it was.

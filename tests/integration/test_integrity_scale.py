@@ -5,9 +5,12 @@
 
 from __future__ import annotations
 
+import glob
+import itertools
 import json
 import os
 import shutil
+import time
 from pathlib import Path
 from typing import Any
 
@@ -35,7 +38,8 @@ def test_maintenance_walks_no_bucket(tmp_path: Path, operation: str) -> None:
     assert not measure(tmp_path, operation, 100)[1]
 
 
-@pytest.mark.parametrize(("drive", "size"), [("returned", 8000), ("new", 8000), ("new", 40_000)])
+@pytest.mark.parametrize("size", [8000, 40_000])
+@pytest.mark.parametrize("drive", ["returned", "new"])
 @fixed_by("repair-journal", fails_on="1.2.0", environment=QUIET)
 def test_repair_of_many_versions_writes_little_more_than_their_shards(
     nodes: Nodes, size: int, drive: str
@@ -59,11 +63,37 @@ def test_repair_of_many_versions_writes_little_more_than_their_shards(
         nodes.start(1, 2, wait=False)
     nodes.start(3, wait=False)
     until("the repair", lambda: not differing(nodes, bucket), 180)
-    assert work(nodes, 3)["written_bytes"] < 100 * size + 3_000_000
+    # The shards have 100 * size. The node's start can discard some of them once.
+    assert work(nodes, 3)["written_bytes"] < 150 * size + 3_000_000
     nodes.settle()
     nodes.await_repairs()
     nodes.kill(1)
     assert {version: nodes.get(3, key, versionId=version).body for version in bodies} == bodies
+
+
+@fixed_by("repair-journal", fails_on="1.2.0", environment=QUIET)
+def test_repair_of_many_versions_is_retried_if_its_temporary_files_vanish(nodes: Nodes) -> None:
+    bucket, temporary = nodes.bucket(versioned=True), nodes.file(3, ".minio.sys/tmp")
+    nodes.await_repairs()
+    nodes.stop(3)
+    key, bodies = f"{bucket}/key", [os.urandom(40_000) for _ in range(300)]
+    versions = [must(nodes.put(1, key, body)).version for body in bodies]
+    nodes.start(3, wait=False)
+
+    def clear_as_a_start_does() -> bool:
+        parts = glob.glob(f"{temporary}/*/*/part.1")
+        if len(parts) > 1:
+            Path(parts[0]).parents[1].rename(nodes.directory / "cleared")
+        return len(parts) > 1 or not nodes.pending(1)
+
+    until("a part of the repair", clear_as_a_start_does, 180)
+    nodes.await_repairs(180)
+    # The shards have 6 MB. A rewrite of xl.meta for each version adds 15 MB.
+    assert work(nodes, 3)["written_bytes"] < 15_000_000
+    assert differing(nodes, bucket) == []
+    nodes.settle()
+    nodes.kill(1)
+    assert [nodes.get(3, key, versionId=version).body for version in versions] == bodies
 
 
 @fixed_by("repair-journal", passes_unpatched=True, environment=QUIET)
@@ -106,6 +136,28 @@ def test_heal_of_a_new_drive_retries_only_the_object_that_failed(nodes: Nodes) -
     nodes.start(3, wait=False)
     until("the end of the heal", lambda: "Healing of drive" in nodes.log(3), 180)
     assert "retried 0 times" in nodes.log(3) and "failed: 1)" in nodes.log(3)
+    assert differing(nodes, f"{bucket}/stored") == []
+
+
+@fixed_by("heals-continue", fails_on="1.2.0", environment=QUIET)
+def test_heal_of_a_new_drive_continues_after_the_outage_of_a_peer(nodes: Nodes) -> None:
+    bucket = stored_bucket(nodes)
+    must(nodes.put(1, f"{bucket}/a-first-one", os.urandom(2**20)))
+    nodes.stop(3)
+    shutil.rmtree(nodes.drive(3))
+    nodes.start(3, wait=False)
+    until("a part of the heal", nodes.file(3, f"{bucket}/stored/0/200").exists, 180)
+    nodes.kill(2)
+    # Only a second walk restores this file: the comparison after the heal reads no parts.
+    bait = next(nodes.file(3, f"{bucket}/a-first-one").glob("*/part.1"))
+    bait.unlink()
+    until("the outage", lambda: "pauses" in nodes.log(3) or "unable to heal" in nodes.log(3))
+    nodes.start(2, wait=False)
+    until("the end of the heal", lambda: "(healed: " in nodes.log(3), 300)
+    assert not bait.exists() and "unable to heal" not in nodes.log(3)
+    # The heal itself has counted every object, so it has left none to the comparison.
+    healed = int(nodes.log(3).partition("is finished (healed: ")[2].partition(",")[0])
+    assert STORED < healed < STORED + 100
     assert differing(nodes, f"{bucket}/stored") == []
 
 
@@ -185,6 +237,31 @@ def test_heal_does_not_pass_over_a_drive_that_goes_offline(nodes: Nodes, monkeyp
     Reader(monkeypatch, lambda: nodes.kill(3))
     result = execute("heal", {**account(nodes), "bucket": bucket[1:], "use_timeout": 3}, False)
     assert result["failed"] and f"{nodes.drive(3)} went offline" in result["msg"]
+
+
+@fixed_by("heals-continue", passes_unpatched=True, environment=QUIET)
+def test_stall_timeout_ends_only_a_heal_without_progress(nodes: Nodes, monkeypatch) -> None:
+    bucket, stall = stored_bucket(nodes), 6
+    params = {**account(nodes), "bucket": bucket[1:], "wait_timeout": 0, "stall_timeout": stall}
+    read, polls = heals.Heal.read, itertools.count()
+
+    def late(running: heals.Heal) -> Any:
+        """The server waits after 1,000 unread results, so the heal outlasts the timeout."""
+        if next(polls) == 1:
+            time.sleep(stall)
+        return read(running)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(heals.Heal, "read", late)
+        found = module(nodes, "heal", **params)["heal"]
+    assert found["scanned"] == STORED and found["seconds"] > stall
+
+    # A download that its client does not read holds the lock for which the heal waits.
+    must(nodes.put(1, f"{bucket}/a-locked-one", bytes(2**26)))
+    with nodes.send(1, "GET", f"{bucket}/a-locked-one"):
+        nodes.await_lock(f"{bucket}/a-locked-one")
+        result = execute("heal", params, False)
+    assert result["failed"] and f"no progress for {stall} seconds" in result["msg"]
 
 
 @pytest.mark.parametrize("restarted", [False, True], ids=["continues", "a node has restarted"])

@@ -5,9 +5,11 @@ package cmd
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/minio/madmin-go/v3"
@@ -84,7 +86,68 @@ const (
 	// With more failures, the heal of a new drive walks all objects again.
 	driveHealFailuresKept = 10_000
 	driveHealRetries      = 4
+	// After this pause for other drives, it continues with the objects that need fewer of them.
+	driveHealLongestPause = 10 * time.Minute
+	// The HTTP client for a drive that has returned reconnects within this time.
+	driveHealReconnect = 30 * time.Second
 )
+
+var errDriveHealPaused = errors.New("too few drives are online")
+
+// canRebuild says whether enough drives are online for an object with the default parity.
+func (er *erasureObjects) canRebuild() bool {
+	disks, _, healing := er.getOnlineDisksWithHealingAndInfo(true)
+	return len(disks)-healing >= er.setDriveCount-er.defaultParityCount
+}
+
+// driveHealOutage ends the walk for a new drive when an outage begins, in which objects only fail.
+type driveHealOutage struct {
+	set      *erasureObjects
+	watching bool // The set had enough drives when the walk began.
+	stop     context.CancelFunc
+
+	mu    sync.Mutex
+	first string // The first key that it has interrupted.
+}
+
+func (er *erasureObjects) watchOutage(ctx context.Context) (context.Context, *driveHealOutage) {
+	walk, stop := context.WithCancel(ctx)
+	return walk, &driveHealOutage{set: er, watching: er.canRebuild(), stop: stop}
+}
+
+// interrupts says whether an outage explains that this key has failed, and then ends the walk.
+func (o *driveHealOutage) interrupts(key string) bool {
+	if !o.watching || o.set.canRebuild() {
+		return false
+	}
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if o.first == "" || key < o.first {
+		o.first = key
+	}
+	o.stop()
+	return true
+}
+
+// healNewDrive walks the queued buckets. After an outage it continues at the tracker's position.
+func (er *erasureObjects) healNewDrive(ctx context.Context, h *healingTracker) error {
+	for {
+		err := er.healErasureSet(ctx, h.QueuedBuckets, h)
+		if err != errDriveHealPaused {
+			return err
+		}
+		h.paused = true
+		healingLogEvent(ctx, "The heal of '%s' pauses: %v.", h.disk, err)
+		for end := time.Now().Add(driveHealLongestPause); ctx.Err() == nil && time.Now().Before(end) && !er.canRebuild(); {
+			time.Sleep(time.Second)
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(driveHealReconnect):
+		}
+	}
+}
 
 type driveHealFailure struct {
 	bucket, object, version string

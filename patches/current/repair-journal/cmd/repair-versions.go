@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"maps"
 	"slices"
@@ -24,6 +25,10 @@ const (
 	repairBatchLargest = 8 << 20
 	// A batch holds the key's lock, and ends after this time.
 	repairBatchTime = 2 * time.Second
+	// A node that has returned answers over the websocket up to 30 seconds before the HTTP client,
+	// which sends files, reconnects. Its start also clears its temporary directory. So a batch is
+	// retried, after pauses of 31 seconds in all.
+	repairBatchRetries = 5
 )
 
 // versionBatch has each drive's xl.meta of one key, and adds versions to them in memory.
@@ -35,6 +40,7 @@ type versionBatch struct {
 	holds          []map[[16]byte]bool
 	shared         map[string]bool // Data directories of several versions.
 	rebuilt        [][]FileInfo    // For each drive. Their part files are below temporary.
+	writeErr       error           // Of a part file.
 }
 
 // addMissedVersions gives drives the versions that they lack entirely, and that a write quorum has
@@ -42,34 +48,43 @@ type versionBatch struct {
 // It returns the versions that need no heal any more.
 func (er *erasureObjects) addMissedVersions(ctx context.Context, bucket, object string) map[string]bool {
 	added, tried := map[string]bool{}, map[[16]byte]bool{}
-	for more := true; more; {
-		var versions []string
-		if versions, more = er.addVersionBatch(ctx, bucket, object, tried); len(versions) == 0 {
-			break
+	for retries := 0; ; {
+		before := maps.Clone(tried)
+		versions, more, err := er.addVersionBatch(ctx, bucket, object, tried)
+		if IsErr(err, errDiskNotFound, errFileNotFound) && retries < repairBatchRetries && ctx.Err() == nil {
+			time.Sleep(time.Second << retries)
+			tried, retries = before, retries+1
+			continue
+		}
+		if err != nil {
+			healingLogOnceIf(ctx, fmt.Errorf("the versions of %s/%s are repaired one by one: %w", bucket, decodeDirObject(object), err), "repair-batch")
 		}
 		for _, version := range versions {
 			added[version] = true
 		}
+		if !more || len(versions) == 0 {
+			return added
+		}
 	}
-	return added
 }
 
-func (er *erasureObjects) addVersionBatch(ctx context.Context, bucket, object string, tried map[[16]byte]bool) (added []string, more bool) {
+// addVersionBatch returns an error if a drive did not take a write.
+func (er *erasureObjects) addVersionBatch(ctx context.Context, bucket, object string, tried map[[16]byte]bool) (added []string, more bool, err error) {
 	lock := er.NewNSLock(bucket, object)
 	held, err := lock.GetLock(ctx, newDynamicTimeout(2*time.Second, 2*time.Second))
 	if err != nil {
-		return nil, false
+		return nil, false, nil
 	}
 	defer lock.Unlock(held)
 	ctx = held.Context()
 
 	batch := er.readVersionBatch(ctx, bucket, object)
 	if batch == nil {
-		return nil, false
+		return nil, false, nil
 	}
 	missed := batch.missed()
 	if len(missed) < repairBatchLeast {
-		return nil, false
+		return nil, false, nil
 	}
 	defer er.deleteAll(context.Background(), minioMetaTmpBucket, batch.temporary)
 	end := time.Now().Add(repairBatchTime)
@@ -83,6 +98,9 @@ func (er *erasureObjects) addVersionBatch(ctx context.Context, bucket, object st
 		tried[id] = true
 		version := uuid.UUID(id).String()
 		copies, ok := batch.rebuild(ctx, version)
+		if batch.writeErr != nil {
+			return nil, false, batch.writeErr
+		}
 		if !ok {
 			continue
 		}
@@ -92,11 +110,14 @@ func (er *erasureObjects) addVersionBatch(ctx context.Context, bucket, object st
 		added = append(added, version)
 	}
 	for i := range batch.disks {
-		if len(batch.rebuilt[i]) > 0 && batch.commit(ctx, i) != nil {
-			return nil, false
+		if len(batch.rebuilt[i]) == 0 {
+			continue
+		}
+		if err := batch.commit(ctx, i); err != nil {
+			return nil, false, err
 		}
 	}
-	return added, more
+	return added, more, nil
 }
 
 // readVersionBatch returns nil if a drive answers with a file that only a heal can judge.
@@ -245,7 +266,7 @@ func (b *versionBatch) rebuild(ctx context.Context, version string) (map[int]Fil
 		own.Erasure.Index, own.Erasure.Checksums = fi.Erasure.Distribution[i], nil
 		if fi.InlineData() {
 			own.Data = shards[i].Bytes()
-		} else if b.disks[i].CreateFile(ctx, b.bucket, minioMetaTmpBucket, pathJoin(b.temporary, fi.DataDir, name), int64(shards[i].Len()), &shards[i]) != nil {
+		} else if b.writeErr = b.disks[i].CreateFile(ctx, b.bucket, minioMetaTmpBucket, pathJoin(b.temporary, fi.DataDir, name), int64(shards[i].Len()), &shards[i]); b.writeErr != nil {
 			return nil, false
 		}
 		copies[i] = own
