@@ -181,6 +181,17 @@ def test_write_through_a_node_whose_clock_is_behind_still_becomes_the_latest_ver
     assert now.status == 404 if write == "delete" else now.body == b"second", now
 
 
+@fixed_by("SN-2026-020", fails_on="1.2.0")
+def test_bulk_delete_of_a_key_with_two_slashes_deletes_no_other_key(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    for key in ("a/b", "c"):
+        must(nodes.put(1, f"{bucket}/{key}", b"precious"))
+    body = b"<Delete><Object><Key>a//b</Key></Object><Object><Key>c</Key></Object></Delete>"
+    done = must(nodes.request(1, "POST", bucket, {"delete": ""}, body=body))
+    assert done.all("Code") == ["XMinioInvalidObjectName"]
+    assert [nodes.get(2, f"{bucket}/{key}").status for key in ("a/b", "c")] == [200, 404]
+
+
 @fixed_by("default-retention-with-hold")
 def test_upload_with_a_legal_hold_header_gets_the_default_retention(nodes: Nodes) -> None:
     bucket = nodes.bucket(locked=True)
