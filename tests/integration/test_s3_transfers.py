@@ -9,6 +9,7 @@ import json
 import os
 import select
 import time
+from pathlib import Path
 
 import pytest
 from drives import missed
@@ -98,6 +99,37 @@ def test_get_of_an_inline_object_waits_for_its_writer(nodes: Nodes) -> None:
     writer.sendall(b"econd")
     must(receive(writer))
     assert [receive(reader).body for reader in readers] == [b"second"] * 3
+
+
+class TwoSets(Nodes):
+    """Six nodes, of which 1 to 3 and 4 to 6 form an erasure set each."""
+
+    def __init__(self, directory: Path) -> None:
+        super().__init__(directory, count=6, environment={"MINIO_ERASURE_SET_DRIVE_COUNT": "3"})
+
+    def reaches_all(self, node: int) -> bool:
+        key = f"/probe/{os.urandom(8).hex()}"
+        return self.put(node, key, b"probe").status == 200 and all(
+            self.file(other, key).exists() for other in (4, 5, 6)
+        )
+
+
+def test_get_of_an_inline_object_waits_for_a_lock_on_other_nodes(tmp_path: Path) -> None:
+    """The nodes of the first erasure set hold the locks of all sets."""
+    with TwoSets(tmp_path) as nodes:
+        bucket = nodes.bucket()
+        etags = {
+            key: must(nodes.put(1, key, b"first")).etag
+            for key in (f"{bucket}/{number}" for number in range(30))
+        }
+        key = next(key for key in etags if nodes.file(5, key).exists())
+        writer = nodes.send(1, "PUT", key, None, {"If-Match": etags[key]}, b"second", only=1)
+        nodes.await_lock(key)
+        reader = nodes.send(5, "GET", key)
+        waits = select.select([reader], [], [], 2)[0] == []
+        writer.sendall(b"econd")
+        must(receive(writer))
+        assert (receive(reader).body, waits) == (b"second", True)
 
 
 @pytest.mark.parametrize("versioned", [False, True])

@@ -94,10 +94,25 @@ func versionHeaders(file []byte) (all []byte, newest xlMetaV2VersionHeader) {
 	return all, newest
 }
 
+// onAllLockNodes says whether the drives' nodes see every writer. The nodes of the first erasure
+// set hold the locks of all sets.
+func onAllLockNodes(disks []StorageAPI) bool {
+	pool := globalEndpoints[0]
+	for _, locker := range pool.Endpoints[:pool.DrivesPerSet] {
+		if !slices.ContainsFunc(disks, func(disk StorageAPI) bool { return disk.Endpoint().Host == locker.Host }) {
+			return false
+		}
+	}
+	return true
+}
+
 // settledCopies returns the xl.meta of each drive if they agree on an inline object.
 func settledCopies(ctx context.Context, disks []StorageAPI, bucket, object string) ([]RawFileInfo, xlMetaV2VersionHeader) {
 	var none xlMetaV2VersionHeader
 	if slices.ContainsFunc(disks, func(disk StorageAPI) bool { return disk == nil || !disk.IsOnline() }) {
+		return nil, none
+	}
+	if !onAllLockNodes(disks) {
 		return nil, none
 	}
 	// A local drive tells at little cost whether the object is inline.
