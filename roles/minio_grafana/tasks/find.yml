@@ -1,23 +1,17 @@
 ---
-- name: find | Check whether Grafana is installed
-  ansible.builtin.stat:
-    path: "{{ __minio_grafana_binary }}"
-    get_checksum: false
+- name: find | Look for Grafana, its admin password and the key of its repository
+  # The module stat would need a call for each file. Exit status 1 means that a file is missing.
+  ansible.builtin.command:
+    argv: "{{ ['sha256sum', __minio_grafana_binary, __minio_grafana_password_file] + __minio_grafana_key_files }}"
   register: __minio_grafana_found
-
-- name: find | Read the current admin password file
-  ansible.builtin.slurp:
-    src: "{{ __minio_grafana_password_file }}"
-  register: __minio_grafana_password
+  changed_when: false
+  failed_when: __minio_grafana_found.rc not in [0, 1]
+  check_mode: false
   no_log: true
-  failed_when:
-    - __minio_grafana_password is failed
-    - "'not found' not in __minio_grafana_password.msg"
-  when: __minio_grafana_found.stat.exists
 
 - name: find | Fail if Grafana was not installed by this role
   ansible.builtin.assert:
-    that: not __minio_grafana_found.stat.exists or __minio_grafana_password.content is defined
+    that: not __minio_grafana_is_installed or __minio_grafana_password_file in __minio_grafana_checksums
     fail_msg: >-
       {{ inventory_hostname }} has a Grafana that this role did not install. The role would overwrite its settings and admin password.
       To add only the data source and dashboards, set minio_grafana_install: false. To let the role manage this Grafana, create the
@@ -36,7 +30,7 @@
   # The next task decides whether an unreachable repository is an error.
   failed_when: __minio_grafana_repository.status is not defined
   # Probe the package repository only if Grafana is missing or grafana_version is set. Otherwise Grafana is upgraded by the host's normal package updates.
-  when: not __minio_grafana_found.stat.exists or grafana_version is defined
+  when: not __minio_grafana_is_installed or grafana_version is defined
 
 - name: find | Require Grafana or its packages
   ansible.builtin.assert:

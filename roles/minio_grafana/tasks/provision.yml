@@ -11,8 +11,8 @@
   changed_when: true
   when:
     - minio_grafana_install | bool
-    - __minio_grafana_found.stat.exists
-    - __minio_grafana_password.content | default('') | b64decode != minio_grafana_admin_password | string
+    - __minio_grafana_is_installed
+    - __minio_grafana_checksums.get(__minio_grafana_password_file) != minio_grafana_admin_password | string | hash('sha256')
 
 # Runs before the package is installed, so that Grafana finds these files at its first start.
 - name: provision | Create Grafana's user, data source and dashboards

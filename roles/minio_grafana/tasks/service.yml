@@ -4,6 +4,7 @@
   oracle1.minio.host:
     units: "{{ __minio_grafana_units }}"
   when: minio_grafana_service | length > 0
+  register: __minio_grafana_kept
   notify: minio_grafana restart
 
 - name: service | Restart Grafana now if necessary
@@ -18,4 +19,7 @@
   until: __minio_grafana_answer is success
   retries: 60
   delay: 1
-  when: minio_grafana_install | bool and not ansible_check_mode
+  when:
+    - minio_grafana_install | bool and not ansible_check_mode
+    # source.yml checks a Grafana that this run has not started.
+    - __minio_grafana_kept is changed or __minio_grafana_same.rc | default(1) != 0

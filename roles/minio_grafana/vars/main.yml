@@ -3,13 +3,17 @@
 __minio_grafana_repository_key:
   Debian: "{{ grafana_apt_key | default('https://apt.grafana.com/gpg.key') }}"
   RedHat: "{{ grafana_yum_key | default('https://rpm.grafana.com/gpg.key') }}"
-# Where the role grafana.grafana.grafana stores that key for APT. The second directory is for Ubuntu 22.04.
-__minio_grafana_keyrings: [/etc/apt/keyrings, /usr/share/keyrings]
+# Where the role grafana.grafana.grafana stores that key for APT. The second path is for Ubuntu 22.04.
+__minio_grafana_key_files: [/etc/apt/keyrings/grafana.asc, /usr/share/keyrings/grafana.asc]
 __minio_grafana_binary: /usr/sbin/grafana
+# The checksum of each file that find.yml has found, by path.
+__minio_grafana_checksums: "{{ dict(__minio_grafana_found.stdout_lines | default([]) | map('split') | map('reverse') | map('list')) }}"
+__minio_grafana_is_installed: "{{ __minio_grafana_binary in __minio_grafana_checksums }}"
+__minio_grafana_keys: "{{ __minio_grafana_key_files | select('in', __minio_grafana_checksums) }}"
 # Whether Grafana is installed or can be installed from its package repository. Later tasks are skipped if not (plugins/plugin_utils/_monitoring/grafana.py).
 __minio_grafana_state: >-
   {{ minio_grafana_install | bool
-  | oracle1.minio.grafana_state(__minio_grafana_found | default({}), __minio_grafana_repository | default({}), ansible_check_mode) }}
+  | oracle1.minio.grafana_state({'stat': {'exists': __minio_grafana_is_installed}}, __minio_grafana_repository | default({}), ansible_check_mode) }}
 
 # Grafana's files and directories to delete on uninstall. The APT source and key are listed twice,
 # because their paths differ on Ubuntu 22.04.

@@ -21,13 +21,16 @@ pytestmark = pytest.mark.nightly
 KEY = "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nnew\n-----END PGP PUBLIC KEY BLOCK-----\n"
 
 
-def play(folder: Path, entry: str, variables: dict[str, Any], *after: dict[str, Any]) -> str:
-    role = {
+def role(entry: str) -> dict[str, Any]:
+    return {
         "ansible.builtin.import_role": {"name": "oracle1.minio.minio_grafana", "tasks_from": entry}
     }
+
+
+def play(folder: Path, entry: str, variables: dict[str, Any], *after: dict[str, Any]) -> str:
     book = folder / "play.yml"
     book.write_text(
-        json.dumps([{"hosts": "localhost", "gather_facts": False, "tasks": [role, *after]}])
+        json.dumps([{"hosts": "localhost", "gather_facts": False, "tasks": [role(entry), *after]}])
     )
     done = subprocess.run(
         [Path(sys.executable).with_name("ansible-playbook"), book, "-e", json.dumps(variables)],
@@ -52,14 +55,16 @@ def test_signing_key_is_replaced_only_by_another_key(tmp_path: Path) -> None:
     with http.server.HTTPServer(("127.0.0.1", 0), handler) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         variables = {
-            "__minio_grafana_keyrings": [str(tmp_path)],
+            "__minio_grafana_key_files": [str(installed), str(tmp_path / "absent.asc")],
+            "__minio_grafana_binary": str(published),
+            "__minio_grafana_password_file": str(published),
             "grafana_apt_key": f"http://127.0.0.1:{server.server_port}/gpg.key",
         }
         for text, changed in (("<html>Log in to the proxy</html>", 0), (KEY, 1), (KEY, 0)):
             published.write_text(text)
-            assert f"changed={changed}" in play(tmp_path, "key", variables)
+            assert f"changed={changed}" in play(tmp_path, "find", variables, role("key"))
         server.shutdown()
-    assert "changed=0" in play(tmp_path, "key", variables)
+    assert "changed=0" in play(tmp_path, "find", variables, role("key"))
     assert installed.read_text() == KEY
 
 
@@ -70,7 +75,7 @@ def test_admin_password_is_reset_in_grafanas_home(tmp_path: Path) -> None:
         "minio_grafana_admin_password": "another-password",
         "minio_grafana_group": "root",
         "minio_tls_source": "none",
-        "__minio_grafana_found": {"stat": {"exists": True}},
+        "__minio_grafana_is_installed": True,
         "__minio_grafana_account": {"home": "/usr/share"},
         "__minio_grafana_files": [],
     }
