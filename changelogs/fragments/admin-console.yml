@@ -9,6 +9,7 @@ security_fixes:
   - MinIO patches - the console verifies the certificate of the OIDC provider (ORACLE1-2026-001), limits WebSocket
     messages (ORACLE1-2026-002), and rejects changes that pages of other origins request (ORACLE1-2026-003).
   - MinIO patches - a policy with many wildcards no longer takes exponential time (ORACLE1-2026-004).
+  - MinIO patches - a bulk delete of ``a//b`` no longer deletes ``a/b``, which also bypassed Deny statements (ORACLE1-2026-005).
 bugfixes:
   - MinIO patches - the console's share links name the S3 port, so they open outside the administrators' networks.
   - MinIO patches - a presigned POST may have the condition ``starts-with`` on ``$tagging``.

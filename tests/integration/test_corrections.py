@@ -539,6 +539,15 @@ def _(site: Site) -> bool:
     return site.read(other, "key") != bytes(2_000_000)
 
 
+@exploit("ORACLE1-2026-005 a bulk delete with two slashes passes a Deny")
+def _(site: Site) -> bool:
+    bucket = site.bucket()
+    site.root.put_object(Bucket=bucket, Key="a/kept/key", Body=b"1")
+    who = site.owner(bucket, may("DeleteObject", on=(f"{bucket}/a/kept/*",), effect="Deny"))
+    site.s3(who).delete_objects(Bucket=bucket, Delete={"Objects": [{"Key": "a//kept/key"}]})
+    return site.root.list_objects_v2(Bucket=bucket)["KeyCount"] == 0
+
+
 @legitimate("SN-2026-020 a bulk delete of keys that contain two dots")
 def _(site: Site) -> None:
     bucket = site.bucket()

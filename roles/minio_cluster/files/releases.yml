@@ -71,6 +71,7 @@ catalogue:
       - ORACLE1-2026-002
       - ORACLE1-2026-003
       - ORACLE1-2026-004
+      - ORACLE1-2026-005
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57]
 
@@ -133,6 +134,7 @@ catalogue:
       - ORACLE1-2026-002
       - ORACLE1-2026-003
       - ORACLE1-2026-004
+      - ORACLE1-2026-005
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57]
 
@@ -490,6 +492,12 @@ advisories:
     aliases: []
     severity: medium
     title: A policy with many wildcards can exhaust a node's CPU
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2026-005
+    aliases: []
+    severity: high
+    title: A bulk delete of a//b deletes a/b, even if a policy denies that
     fixed_in: []
     covered_by: []
   - id: CVE-2025-68470
