@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure what maintenance costs the servers for each number of stored objects, as a Markdown table.
 
-    PYTHONPATH=collections .venv/bin/python benchmarks/maintenance_cost.py
+    TMPDIR=/dev/shm PYTHONPATH=collections .venv/bin/python benchmarks/maintenance_cost.py
 
 Each cell is a new cluster on loopback, without the scanner. It goes through the steps and waits of the playbook, and
 a node that is down misses 30 writes. The figures are the read calls and the CPU time of all servers.
