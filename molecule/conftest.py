@@ -81,6 +81,7 @@ APPLIES = {
     "test_82_power.py": SCENARIO != "debian13",
     "test_70_monitoring.py": bool(MONITOR),
     "test_71_grafana.py": bool(MONITOR),
+    "test_72_console.py": bool(MONITOR),
 }
 # The test files that run on emulated hosts. Emulation is slow, so only the tests that the CPU architecture could affect are
 # listed.
