@@ -8,7 +8,6 @@ from __future__ import annotations
 import contextlib
 import json
 import re
-import shutil
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -420,11 +419,11 @@ def test_new_drive_receives_versions_whose_expiry_is_due(nodes: Nodes) -> None:
     for key in keys:
         must(nodes.put(1, key, PROBE, **LONG_AGO))
     must(nodes.put(1, f"{bucket}/new", PROBE))
-    nodes.stop(3)
-    shutil.rmtree(nodes.drive(3))
     with nodes.send(1, "GET", f"{bucket}/blocker") as download:
         download.recv(1)
         set_rule(nodes, bucket, EXPIRE)
-        nodes.start(3)
+        # Swap the drive of a running node. An unpatched node that starts may heal without the rule.
+        nodes.drive(3).rename(nodes.directory / "pool-removed-drive")
+        nodes.drive(3).mkdir()
         until("the heal of the drive", nodes.file(3, f"{bucket}/new/xl.meta").exists, 120)
         assert eventually(lambda: not any(differing(nodes, key) for key in keys), 5)
