@@ -72,19 +72,20 @@ def test_object_with_many_small_versions_stored_in_its_metadata_file_is_readable
     assert nodes.get(2, key).body == content
 
 
-def messages(nodes: Nodes) -> int:
-    """Return how many messages the nodes have sent to each other."""
-    found = must(nodes.get(1, "/minio/admin/v3/metrics", types="256", n="1")).body
-    return json.loads(found.splitlines()[0])["aggregated"]["rpc"]["outgoingMessages"]
+def writes(nodes: Nodes, node: int) -> int:
+    """Return a server's write calls. Its RPC metrics leave out the messages about locks."""
+    counters = Path(f"/proc/{nodes.processes[node].pid}/io").read_text()
+    return int(counters.partition("syscw:")[2].split()[0])
 
 
 @fixed_by("inline-read-one-call", fails_on="1.2.0", environment={"_MINIO_SCANNER": "off"})
 def test_get_of_an_inline_object_needs_one_call_to_each_peer(nodes: Nodes) -> None:
     key, count = f"{nodes.bucket()}/key", 200
     must(nodes.put(1, key, b"small"))
-    before = messages(nodes)
+    before = writes(nodes, 3)
     assert {nodes.get(2, key).body for _number in range(count)} == {b"small"}
-    assert 4 * count <= messages(nodes) - before < 5 * count
+    # With a lock and its release, a peer responds three times. Go's wake-ups add some writes.
+    assert count <= writes(nodes, 3) - before < 3 * count
 
 
 @fixed_by("inline-read-one-call", passes_unpatched=True)
