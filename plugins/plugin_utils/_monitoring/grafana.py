@@ -17,7 +17,7 @@ Data = Mapping[str, Any]
 def state(install: bool, binary: Data, repository: Data, check_mode: bool) -> dict[str, bool]:
     """Determine whether Grafana can be downloaded, and whether it will exist on this host.
 
-    `binary`, `repository`: shaped like the results of the modules stat and uri. Empty if the task did not run.
+    `binary`, `repository`: like the results of the modules stat and uri, or empty.
 
     download: the package repository is reachable.
     available: Grafana is installed, can be installed, or is managed by the operator.
