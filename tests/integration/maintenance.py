@@ -51,6 +51,7 @@ def _work(pid: int) -> Counter[str]:
     ticks = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:13]
     return Counter(
         reads=int(counters["syscr"]),
+        writes=int(counters["syscw"]),
         read_bytes=int(counters["rchar"]),
         written_bytes=int(counters["wchar"]),
         cpu_ms=sum(map(int, ticks)) * 1000 // os.sysconf("SC_CLK_TCK"),
@@ -58,7 +59,7 @@ def _work(pid: int) -> Counter[str]:
 
 
 def work(nodes: Nodes, *only: int) -> Counter[str]:
-    """Return the read calls, bytes and CPU time of the running servers since their start."""
+    """Return the read and write calls, bytes and CPU time of the running servers since their start."""
     return sum((_work(nodes.processes[node].pid) for node in only or nodes.processes), Counter())
 
 

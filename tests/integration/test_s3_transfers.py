@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 from drives import missed
 from integrity import fixed_by
+from maintenance import work
 from nodes import Nodes, must, receive, until
 
 pytestmark = pytest.mark.nightly
@@ -72,20 +73,15 @@ def test_object_with_many_small_versions_stored_in_its_metadata_file_is_readable
     assert nodes.get(2, key).body == content
 
 
-def writes(nodes: Nodes, node: int) -> int:
-    """Return a server's write calls. Its RPC metrics leave out the messages about locks."""
-    counters = Path(f"/proc/{nodes.processes[node].pid}/io").read_text()
-    return int(counters.partition("syscw:")[2].split()[0])
-
-
 @fixed_by("inline-read-one-call", fails_on="1.2.0", environment={"_MINIO_SCANNER": "off"})
 def test_get_of_an_inline_object_needs_one_call_to_each_peer(nodes: Nodes) -> None:
+    """Counts write calls, because the RPC metrics leave out the messages about locks."""
     key, count = f"{nodes.bucket()}/key", 200
     must(nodes.put(1, key, b"small"))
-    before = writes(nodes, 3)
+    before = work(nodes, 3)["writes"]
     assert {nodes.get(2, key).body for _number in range(count)} == {b"small"}
     # With a lock and its release, a peer responds three times. Go's wake-ups add some writes.
-    assert count <= writes(nodes, 3) - before < 3 * count
+    assert count <= work(nodes, 3)["writes"] - before < 3 * count
 
 
 @fixed_by("inline-read-one-call", passes_unpatched=True)
