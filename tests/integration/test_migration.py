@@ -159,6 +159,13 @@ class Migration:
 
 
 @pytest.fixture
+def other_server(tmp_path: Path) -> Iterator[Server]:
+    """Another deployment on the old host. If it starts first, the host lists it first."""
+    with running(tmp_path / "other", 1) as other:
+        yield other
+
+
+@pytest.fixture
 def migration(tmp_path: Path) -> Iterator[Migration]:
     with running(tmp_path / "old", 2) as old:
         yield Migration(tmp_path, old)
@@ -191,7 +198,9 @@ def test_cutover_keeps_an_overwrite_within_the_second_of_a_copy(
             assert new.boto3().get_object(Bucket="data", Key=key)["Body"].read() == b"2" * size
 
 
-def test_stale_manifest_stops_the_cutover_before_the_pause(migration: Migration) -> None:
+def test_stale_manifest_stops_the_cutover_before_the_pause(
+    other_server: Server, migration: Migration
+) -> None:
     migration.old.mc("admin", "user", "disable", "s3", "ocr")
     runner(migration.old)(
         "bucket", {"name": "data", "lifecycle": [{"id": "ttl", "expire_days": 365}]}

@@ -25,10 +25,11 @@ __minio_move_rsync:
   - "{{ __minio_move_drive.key }}/"
 __minio_move_by_checksum: [--checksum, --include=*/, --include=xl.meta, --exclude=*]
 __minio_move_due: "{{ __minio_move_begun.stat.exists or __minio_server_seen.facts.drives | selectattr('format_json') | length == 0 }}"
-# This node's source directories that a running server uses.
-__minio_move_written: >-
-  {{ __minio_move_old.servers | default([]) | map(attribute='drives') | flatten | map(attribute='directory')
-  | select('in', minio_move_from.drives.values() | list) | list }}
+# Pairs of a running server and its drive, for this node's source directories. The old host may run other MinIO servers, too.
+__minio_move_in_use: >-
+  {{ __minio_move_old.servers | default([]) | subelements('drives')
+  | selectattr('1.directory', 'in', (minio_move_from.drives | default({})).values() | list) | list }}
+__minio_move_written: "{{ __minio_move_in_use | map(attribute='1.directory') | list }}"
 __minio_move_tasks: "{{ __minio_move_task_places | select('file') | first | default('') }}"
 __minio_move_task_places:
   - "{{ minio_move_tasks | expanduser | realpath }}"
@@ -54,10 +55,10 @@ __minio_move_old_root: "{{ (minio_configure_manifest_old_root.users | default([{
 # For inventories that name no endpoint of the old cluster.
 __minio_move_old_url: >-
   {{ hostvars[minio_move_from.host] | oracle1.minio.peer_address(true)
-  | oracle1.minio.url('https' if __minio_move_old.servers[0].tls else 'http', __minio_move_old.servers[0].port) }}
+  | oracle1.minio.url('https' if __minio_move_in_use[0][0].tls else 'http', __minio_move_in_use[0][0].port) }}
 __minio_move_old_api:
   endpoint: "{{ minio_move_old_endpoint or minio_adopt_endpoint or __minio_move_old_url }}"
-  access_key: "{{ __minio_move_old_root.name | default(__minio_move_old.servers[0].root_user) }}"
-  secret_key: "{{ __minio_move_old_root.secret_key | default(__minio_move_old.servers[0].root_password) }}"
+  access_key: "{{ __minio_move_old_root.name | default(__minio_move_in_use[0][0].root_user) }}"
+  secret_key: "{{ __minio_move_old_root.secret_key | default(__minio_move_in_use[0][0].root_password) }}"
   ca_content: "{{ minio_tls_extra_authorities | default('') }}"
   proxy_command: "{{ minio_api_proxy_command }}"
