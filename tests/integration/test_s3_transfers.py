@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Regression tests of our MinIO patches for slow uploads, and for the number of drive operations that small objects need."""
+"""Regression tests of our MinIO patches for slow or stalled transfers, and for the number of drive operations that small objects need."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import json
 import os
 import select
 import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -28,6 +29,34 @@ def test_slow_but_steady_upload_does_not_hit_the_idle_timeout(nodes: Nodes) -> N
         time.sleep(0.25)
         connection.sendall(content[at : at + piece])
     assert receive(connection).status == 200 and nodes.get(2, key).body == content
+
+
+@fixed_by("lost-peer-ends-streams", own=True)
+def test_upload_goes_on_without_a_frozen_node_and_is_repaired(nodes: Nodes) -> None:
+    key, content = f"{nodes.bucket()}/key", os.urandom(3 << 20)
+    upload = nodes.send(1, "PUT", key, None, {"If-None-Match": "*"}, content, timeout=75, only=-1)
+    until("the shard", lambda: any(nodes.drive(3).glob(".minio.sys/tmp/*/*/part.1")))
+    nodes.freeze(3)
+    upload.sendall(content[-1:])
+    assert receive(upload).status == 200
+    nodes.thaw(3)
+    nodes.await_repairs()
+    nodes.kill(1)
+    assert nodes.get(3, key).body == content
+
+
+@fixed_by("lost-peer-ends-streams", own=True)
+def test_downloads_go_on_without_a_frozen_node(nodes: Nodes) -> None:
+    """A download uses two of the three drives. The keys have their parity on different nodes."""
+    bucket, content = nodes.bucket(), os.urandom(48 << 20)
+    keys = [f"{bucket}/{number}" for number in range(3)]
+    for key in keys:
+        must(nodes.put(1, key, content))
+    downloads = [nodes.send(node, "GET", key, timeout=75) for key in keys for node in (1, 2)]
+    until("the responses", lambda: select.select(downloads, [], [], 1)[0] == downloads)
+    nodes.freeze(3)
+    with ThreadPoolExecutor(len(downloads)) as pool:
+        assert all(pool.map(lambda download: receive(download).body == content, downloads))
 
 
 def drive_calls(nodes: Nodes, call: str) -> int:
