@@ -151,7 +151,11 @@ def test_rerunning_the_awx_playbook_does_not_overwrite_credentials_that_a_user_e
     assert set(awx.named("hosts")) == HOSTS
     assert credential(awx, "minio_master_secret") == only
     templates = awx.named("job_templates")
-    assert len(templates) == 21 and templates[f"{NAME} - Drift"]["job_type"] == "check"
+    guide = (ROOT / "docs/awx.md").read_text()
+    rows = re.findall(r"^\| (?:to|after) [^|]+\| (.+) \|$", guide, re.MULTILINE)
+    listed = re.findall(r"(?:^|[,;] )([A-Z][\w ]+)", ", ".join(rows))
+    assert set(templates) == {f"{NAME} - {name}" for name in listed}
+    assert templates[f"{NAME} - Drift"]["job_type"] == "check"
     upgrade = templates[f"{NAME} - Upgrade"]["survey"]["spec"][0]
     catalogue = yaml.safe_load((ROOT / "roles/minio_cluster/files/releases.yml").read_text())[
         "catalogue"
