@@ -14,6 +14,7 @@ description:
     policy and other settings. Without the integrity patches, a heal does not repair them.
   - Compares the copies on all drives. If they differ, the module rewrites one setting with the
     value that most nodes report. This makes MinIO save all settings of the bucket to all drives.
+  - It does the same if a node has started with default settings, because it reached too few drives.
   - All drives must be online. Runs on one node, as root.
 author: The oracle1.minio maintainers (@oracle1)
 options:

@@ -141,6 +141,30 @@ def test_writes_that_a_node_missed_are_healed_even_if_the_healing_services_were_
         assert nodes.get(node, versioned, tagging="").one("Value") == "ocr"
 
 
+@pytest.mark.parametrize("restarted", [(3,), (1, 2)])
+def test_nodes_that_started_with_default_bucket_settings_load_the_real_ones(nodes, restarted):
+    bucket = nodes.bucket(versioned=True)
+    must(nodes.set(1, bucket, "tagging", TAGS))
+    peers = [Node(url(nodes, node)) for node in nodes.all]
+    # The setup can leave the bucket "probe" incomplete.
+    bucket_settings.repair(peers, ROOT_USER)
+    copies = [nodes.file(node, f"/.minio.sys/buckets{bucket}/.metadata.bin") for node in nodes.all]
+    for copy in copies:
+        copy.rename(copy.with_name("hidden"))
+    for node in restarted:
+        nodes.kill(node)
+        nodes.start(node)
+        assert nodes.get(node, bucket, versioning="").one("Status") == ""
+    for copy in copies:
+        copy.with_name("hidden").rename(copy)
+
+    assert bucket_settings.repair(peers, ROOT_USER) == ([bucket[1:]], [])
+    for node in nodes.all:
+        assert nodes.get(node, bucket, versioning="").one("Status") == "Enabled"
+        assert nodes.get(node, bucket, tagging="").one("Value") == "ocr"
+    assert bucket_settings.repair(peers, ROOT_USER) == ([], [])
+
+
 def test_healing_rewrites_bucket_settings_only_if_a_drive_has_an_outdated_copy(nodes):
     changed, untouched = nodes.bucket(), nodes.bucket()
     old, other = (

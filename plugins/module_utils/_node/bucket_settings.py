@@ -7,7 +7,8 @@ This is needed for MinIO releases without our patches, whose heal skips bucket s
 
 MinIO stores all settings of a bucket in one object, and rewrites the whole object when one setting
 changes. So the repair writes one setting again with its current value. MinIO does not lock the
-object during that write, so only buckets whose copies differ are touched. Standard library only.
+object during that write, so only buckets whose copies differ are touched. The write also makes
+each node load the settings again. Standard library only.
 """
 
 from __future__ import annotations
@@ -15,6 +16,7 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
+from xml.etree import ElementTree
 
 from .._api.errors import Problem
 from . import xl_meta
@@ -50,6 +52,22 @@ def _written(content: bytes) -> int | None:
         return None
 
 
+def _without_settings(node: Node, account: tuple[str, str]) -> set[str]:
+    """Return the buckets that this node serves with default settings, and so without versioning.
+
+    A node that starts before it reaches all drives can find no quorum for a bucket's settings. It
+    keeps the defaults in memory, also after the drives agree. They have the year 1 as creation date.
+    """
+    answer = node.s3("GET", "", {}, account)
+    if answer.status != 200:
+        raise Problem(answer.text, attempt="compare the bucket settings")
+    return {
+        bucket.findtext("{*}Name", "")
+        for bucket in ElementTree.fromstring(answer.body).iterfind(".//{*}Bucket")
+        if bucket.findtext("{*}CreationDate", "").startswith("0001")
+    }
+
+
 def _repair(
     nodes: Sequence[Node], account: tuple[str, str], act: bool = True
 ) -> tuple[list[str], dict[str, str]]:
@@ -69,11 +87,14 @@ def _repair(
     if drives < sum(size * count for size, count in zip(sizes, sets)):
         raise Problem("a drive is offline", attempt="compare the bucket settings")
     repaired, failed = [], {}
-    for bucket in outdated(files, min(sizes)):
+    blank = [_without_settings(node, account) for node in serving]
+    on_some_nodes = set.union(*blank) - set.intersection(*blank)
+    for bucket in sorted({*outdated(files, min(sizes)), *on_some_nodes}):
         # Skip a deleted bucket whose settings are still on a drive.
         if serving[0].s3("HEAD", bucket, {}, account).status == 404:
             continue
-        reason = _save_again(serving, account, bucket) if act else ""
+        informed = [node for node, buckets in zip(serving, blank) if bucket not in buckets]
+        reason = _save_again(informed or serving, account, bucket) if act else ""
         if reason:
             failed[bucket] = reason
         else:
@@ -84,7 +105,7 @@ def _repair(
 def repair(
     nodes: Sequence[Node], account: tuple[str, str], act: bool = True
 ) -> tuple[list[str], list[str]]:
-    """Rewrite the settings of each bucket whose copies differ between the drives.
+    """Rewrite the settings of each bucket whose copies differ between drives or nodes.
 
     Returns the repaired buckets and the error messages. If `act` is false, nothing is written.
     """
