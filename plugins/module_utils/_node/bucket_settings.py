@@ -56,7 +56,7 @@ def _without_settings(node: Node, account: tuple[str, str]) -> set[str]:
     """Return the buckets that this node serves with default settings, and so without versioning.
 
     A node that starts before it reaches all drives can find no quorum for a bucket's settings. It
-    keeps the defaults in memory, also after the drives agree. They have the year 1 as creation date.
+    keeps the defaults in memory, also after the drives agree. Their creation date is year 1.
     """
     answer = node.s3("GET", "", {}, account)
     if answer.status != 200:
@@ -88,7 +88,7 @@ def _repair(
         raise Problem("a drive is offline", attempt="compare the bucket settings")
     repaired, failed = [], {}
     blank = [_without_settings(node, account) for node in serving]
-    on_some_nodes = set.union(*blank) - set.intersection(*blank)
+    on_some_nodes = {bucket for buckets in blank for bucket in buckets ^ blank[0]}
     for bucket in sorted({*outdated(files, min(sizes)), *on_some_nodes}):
         # Skip a deleted bucket whose settings are still on a drive.
         if serving[0].s3("HEAD", bucket, {}, account).status == 404:
