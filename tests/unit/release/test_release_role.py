@@ -198,7 +198,8 @@ def test_preflight_prints_each_unfixed_security_advisory_once(play, given):
     code, output, _facts = play(given, "minio_preflight")
     assert code == 0, output
     assert output.count("SN-2026-015  high      the load balancer") == 1
-    assert re.search("CVE-2026-1 +unrated +nothing +not described in the catalogue", output)
+    # Ansible wraps long lines.
+    assert "CVE-2026-1 unrated nothing not described in the catalogue" in " ".join(output.split())
     assert len(re.findall("DATA-1 +critical +nginx's proxy_ignore_client_abort", output)) == 1
 
 
