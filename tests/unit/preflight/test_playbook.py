@@ -106,7 +106,7 @@ def test_invalid_server_variables_fail_before_any_ssh_connection(preflight, tmp_
         "minio_server_parity: 1",
         "minio_server_root_password is a well-known default",
         "MINIO_CACHE_DRIVES",
-        "bucket reports: quoota",
+        "bucket reports: unknown key quoota: did you mean quota?",
     ):
         assert message in output
 
