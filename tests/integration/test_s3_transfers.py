@@ -47,7 +47,7 @@ def test_upload_goes_on_without_a_frozen_node_and_is_repaired(nodes: Nodes) -> N
 
 @fixed_by("lost-peer-ends-streams", own=True)
 def test_downloads_go_on_without_a_frozen_node(nodes: Nodes) -> None:
-    """A download uses two of the three drives. The keys have their parity on different nodes."""
+    """A download uses two of the three drives. Several keys and nodes make some use the third."""
     bucket, content = nodes.bucket(), os.urandom(48 << 20)
     keys = [f"{bucket}/{number}" for number in range(3)]
     for key in keys:
