@@ -39,10 +39,15 @@ def test_upload_goes_on_without_a_frozen_node_and_is_repaired(nodes: Nodes) -> N
     nodes.freeze(3)
     upload.sendall(content[-1:])
     assert receive(upload).status == 200
+    began = time.monotonic()
+    for number in range(6):
+        must(nodes.put(1, f"{key}-{number}", content[: 1 << 20]))
+    assert time.monotonic() - began < 12, "later uploads wait for the frozen node"
     nodes.thaw(3)
     nodes.await_repairs()
     nodes.kill(1)
     assert nodes.get(3, key).body == content
+    assert nodes.get(3, f"{key}-5").body == content[: 1 << 20]
 
 
 @fixed_by("lost-peer-ends-streams", own=True)

@@ -17,7 +17,7 @@ const lostAfterPolls = 5
 type peerWatch struct {
 	streams atomic.Pointer[context.Context]
 	end     context.CancelCauseFunc
-	misses  int
+	misses  atomic.Int64
 }
 
 // peerWatches is by grid connection. The process has one for each peer, as long as it runs.
@@ -30,12 +30,11 @@ func (w *peerWatch) renew() {
 }
 
 func (w *peerWatch) poll(connected bool) {
-	if w.misses++; connected {
-		w.misses = 0
-	} else if w.misses >= lostAfterPolls {
+	if connected {
+		w.misses.Store(0)
+	} else if w.misses.Add(1)%lostAfterPolls == 0 {
 		end := w.end
 		w.renew()
-		w.misses = 0
 		end(errDiskNotFound)
 	}
 }
@@ -57,5 +56,10 @@ func (client *storageRESTClient) untilPeerLost(ctx context.Context) context.Cont
 			}()
 		}
 	}
-	return *stored.(*peerWatch).streams.Load()
+	watch := stored.(*peerWatch)
+	if watch.misses.Load() >= lostAfterPolls && !client.IsOnlineWS() {
+		// Fail at once, as after a failed dial. The watch would end the stream before its dial fails.
+		client.restClient.MarkOffline(errDiskNotFound)
+	}
+	return *watch.streams.Load()
 }

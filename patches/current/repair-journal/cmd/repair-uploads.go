@@ -224,6 +224,9 @@ func (u uploadRepair) part(ctx context.Context, number int) error {
 	closeBitrotReaders(readers)
 	closed := closeBitrotWriters(slices.Clone(writers))
 	if errors.Is(err, errErasureReadQuorum) {
+		if _, _, err := u.read(ctx); err != nil { // A drive may have left during the read.
+			return err
+		}
 		return fmt.Errorf("upload %s, part %d: %w", u.version, number, errRepairLost)
 	} else if err != nil && !IsErr(err, errFileCorrupt, errFileNotFound) { // It did without a damaged shard.
 		return err
