@@ -51,7 +51,9 @@ options:
         description: Name of the copy, if it differs. O(buckets) must then have one entry.
         type: str
   buckets:
-    description: Buckets to compare. Defaults to all that the account can see on the source.
+    description:
+      - Buckets to compare. Defaults to all that the account can see on the source, except the test
+        bucket C(oracle1-verify).
     type: list
     elements: str
     default: []

@@ -129,6 +129,17 @@ def test_comparison_names_each_kind_of_difference(run: Run, server: Server, seco
 
 
 @pytest.mark.nightly
+def test_all_buckets_are_compared_except_that_of_verify(
+    run: Run, server: Server, second: Server
+) -> None:
+    name = on_both(server, second)
+    server.boto3().create_bucket(Bucket="oracle1-verify")
+    result = run("bucket_compare", {"target": account(second), "prefix": "none"}, check=True)
+    server.boto3().delete_bucket(Bucket="oracle1-verify")
+    compared = result["bucket_compare"]["buckets"]
+    assert name in compared and "oracle1-verify" not in compared
+
+
 def test_listing_continues_after_a_null_version_at_the_end_of_a_page(server: Server) -> None:
     name, s3 = server.new(), server.boto3()
     s3.create_bucket(Bucket=name)

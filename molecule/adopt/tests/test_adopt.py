@@ -171,7 +171,9 @@ class Existing:
         manifest = self.module("manifest_info", root)["manifest"]
         manifest["users"] = [user for user in manifest["users"] if user["name"] != self.root[0]]
         manifest["buckets"] = [
-            bucket for bucket in manifest["buckets"] if bucket["name"].startswith("oracle1-")
+            bucket
+            for bucket in manifest["buckets"]
+            if re.match("oracle1-(?!verify$)", bucket["name"])
         ]
         versions = {}
         for bucket in manifest["buckets"]:

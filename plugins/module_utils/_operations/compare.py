@@ -219,6 +219,8 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     if not names:
         root = client.s3("GET", attempt="list the buckets").xml("ListAllMyBucketsResult")
         names = [bucket.findtext("Name", "") for bucket in root.iter("Bucket")]
+        # `verify` creates and deletes it, and site replication can bring it back on one site.
+        names = [name for name in names if name != "oracle1-verify"]
     result = Comparison(Lines(params["progress_path"]), params["wait_timeout"])
     for name in names:
         source, target = Bucket(client, name), Bucket(other, renamed or name)
