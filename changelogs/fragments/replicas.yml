@@ -13,6 +13,7 @@ bugfixes:
   - >-
     server, site_replication, move_live.yml - linking sites keeps each bucket's default retention, and disabled access keys stay disabled (DATA-71).
     If you have linked sites, run ``configure.yml``, and check buckets and keys outside the manifest.
+  - server - site replication no longer destroys the objects of a bucket that was empty and deleted on another site (DATA-72).
   - server - a batch job that pulls keeps tags, and a change of the sites no longer deadlocks site replication.
   - verify - fails if a replication target, another site or a tier is unusable, or a notification target is not loaded. So do the playbooks that end with it.
   - apply and the IAM modules - fail after changing an account or policy while a replicated site is offline, because that site can undo the change.

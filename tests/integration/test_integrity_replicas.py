@@ -414,3 +414,30 @@ def test_module_restores_the_default_retention_that_an_unpatched_site_drops(tmp_
         must(nodes.set(1, bucket, "object-lock", DEFAULT_RETENTION))
         module(nodes, "site_replication", name="old", sites=new_site(nodes, site))
         assert default_retention(nodes, bucket) == default_retention(site, bucket) == "COMPLIANCE"
+
+
+@pytest.mark.nightly
+@fixed_by("site-keeps-full-bucket", fails_on="1.2.0", own=True)
+def test_missed_bucket_delete_keeps_what_only_the_other_site_has(nodes: Nodes) -> None:
+    with other_site(nodes) as site:
+        module(nodes, "site_replication", name="old", sites=new_site(nodes, site))
+        full, empty = nodes.bucket(locked=True), nodes.bucket()
+        must(nodes.set(1, full, "object-lock", DEFAULT_RETENTION))
+        until("the retention", lambda: default_retention(site, full) == "COMPLIANCE")
+        site.stop(1)
+        for bucket in (full, empty):
+            must(nodes.delete(1, bucket))
+        nodes.stop(*nodes.all)
+        site.start(1)
+        must(site.put(1, f"{full}/key", b"only here"))
+        nodes.start(*nodes.all)
+        until("the delete of the empty bucket", lambda: site.get(1, empty).status == 404, 180)
+        time.sleep(10)  # For the rest of that round of MinIO's comparison.
+        assert site.get(1, f"{full}/key").body == b"only here"
+        # The remedy of docs/replication.md.
+        assert eventually(
+            lambda: any(f"keeps the bucket {full[1:]}" in nodes.log(n) for n in nodes.all)
+        )
+        module(nodes, "bucket", name=full[1:], object_lock=True)
+        until("the replica", lambda: version_ids(nodes, full), 180)
+        assert nodes.get(1, f"{full}/key").headers["x-amz-object-lock-mode"] == "COMPLIANCE"

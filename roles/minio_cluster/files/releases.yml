@@ -870,3 +870,8 @@ integrity_faults:
     title: Linking sites removes the default retention of all buckets, and enables disabled access keys on the new site
     fixed_in: []
     covered_by: []
+  - id: DATA-72
+    severity: high
+    title: Site replication destroys a bucket's objects and locked versions if another site has deleted its own empty copy
+    fixed_in: []
+    covered_by: []
