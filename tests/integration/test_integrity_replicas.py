@@ -419,25 +419,36 @@ def test_module_restores_the_default_retention_that_an_unpatched_site_drops(tmp_
 @pytest.mark.nightly
 @fixed_by("site-keeps-full-bucket", fails_on="1.2.0", own=True)
 def test_missed_bucket_delete_keeps_what_only_the_other_site_has(nodes: Nodes) -> None:
+    """There are several buckets, because MinIO compares the sites' settings in random order."""
+
+    def settings(side: Nodes) -> list[tuple[str, int]]:
+        return [(default_retention(side, b), side.get(1, b, policy="").status) for b in full]
+
     with other_site(nodes) as site:
         module(nodes, "site_replication", name="old", sites=new_site(nodes, site))
-        full, empty = nodes.bucket(locked=True), nodes.bucket()
-        must(nodes.set(1, full, "object-lock", DEFAULT_RETENTION))
-        until("the retention", lambda: default_retention(site, full) == "COMPLIANCE")
+        full, empty = [nodes.bucket(locked=True) for _ in range(6)], nodes.bucket()
+        for bucket in full:
+            module(nodes, "bucket", name=bucket[1:], access="public-read")
+            must(nodes.set(1, bucket, "object-lock", DEFAULT_RETENTION))
+        wanted = [("COMPLIANCE", 200)] * len(full)
+        until("the settings", lambda: settings(site) == wanted)
         site.stop(1)
-        for bucket in (full, empty):
+        for bucket in (*full, empty):
             must(nodes.delete(1, bucket))
         nodes.stop(*nodes.all)
         site.start(1)
-        must(site.put(1, f"{full}/key", b"only here"))
+        for bucket in full:
+            must(site.put(1, f"{bucket}/key", b"only here"))
         nodes.start(*nodes.all)
         until("the delete of the empty bucket", lambda: site.get(1, empty).status == 404, 180)
-        time.sleep(10)  # For the rest of that round of MinIO's comparison.
-        assert site.get(1, f"{full}/key").body == b"only here"
-        # The remedy of docs/replication.md.
-        assert eventually(
-            lambda: any(f"keeps the bucket {full[1:]}" in nodes.log(n) for n in nodes.all)
-        )
-        module(nodes, "bucket", name=full[1:], object_lock=True)
-        until("the replica", lambda: version_ids(nodes, full), 180)
-        assert nodes.get(1, f"{full}/key").headers["x-amz-object-lock-mode"] == "COMPLIANCE"
+        time.sleep(10)  # For the rest of that round of the comparison.
+        assert {site.get(1, f"{bucket}/key").body for bucket in full} == {b"only here"}
+        assert any(f"keeps the bucket {full[0][1:]}" in nodes.log(node) for node in nodes.all)
+
+        # The remedy of docs/replication.md. The new buckets' settings are newer, but only defaults.
+        for bucket in full:
+            must(nodes.put(1, bucket, b"", x_amz_bucket_object_lock_enabled="true"))
+        until("the replicas", lambda: all(version_ids(nodes, bucket) for bucket in full), 180)
+        assert nodes.get(1, f"{full[0]}/key").headers["x-amz-object-lock-mode"] == "COMPLIANCE"
+        eventually(lambda: settings(nodes) == settings(site), 120)
+        assert settings(nodes) == settings(site) == wanted
