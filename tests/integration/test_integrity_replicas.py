@@ -15,7 +15,7 @@ import boto3
 import pytest
 import requests
 from background.driver import ENVIRONMENT, RETAIN_UNTIL, with_tier
-from conftest import ACCESS_KEY, SECRET_KEY, eventually, start
+from conftest import ACCESS_KEY, SECRET_KEY, binary, eventually, start
 from integrity import fixed_by, unpatched
 from nodes import DEFAULT_RETENTION, TAGS, Nodes, must, until
 from replicas import NO_SCANNER, account, backlog, module, other_site, replicate, version_ids
@@ -452,3 +452,27 @@ def test_missed_bucket_delete_keeps_what_only_the_other_site_has(nodes: Nodes) -
         assert nodes.get(1, f"{full[0]}/key").headers["x-amz-object-lock-mode"] == "COMPLIANCE"
         eventually(lambda: settings(nodes) == settings(site), 120)
         assert settings(nodes) == settings(site) == wanted
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("updated", ["deleting", "keeping"])
+def test_one_updated_site_is_enough_to_keep_a_full_bucket(tmp_path, updated: str) -> None:
+    def start_site(name: str) -> Nodes:
+        (tmp_path / name).mkdir()
+        patches = ["all" if name == updated else "1.2.0"]
+        return Nodes(tmp_path / name, 1, 2, executable=binary("", "minio", patches))
+
+    with start_site("deleting") as deleting, start_site("keeping") as keeping:
+        module(deleting, "site_replication", name="old", sites=new_site(deleting, keeping))
+        full, empty = deleting.bucket(), deleting.bucket()
+        until("the buckets", lambda: all(keeping.get(1, b).status == 200 for b in (full, empty)))
+        keeping.stop(1)
+        for bucket in (full, empty):
+            must(deleting.delete(1, bucket))
+        deleting.stop(1)
+        keeping.start(1)
+        must(keeping.put(1, f"{full}/key", b"only here"))
+        deleting.start(1)
+        until("the delete of the empty bucket", lambda: keeping.get(1, empty).status == 404, 180)
+        time.sleep(10)  # For the rest of that round of the comparison.
+        assert keeping.get(1, f"{full}/key").body == b"only here"
