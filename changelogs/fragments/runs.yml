@@ -7,3 +7,4 @@ minor_changes:
   - The demo builds MinIO while it creates the hosts.
 bugfixes:
   - backup.yml - works while a host is down. It needs a quorum of nodes, and ``minio_backup_host``.
+  - verify.yml and the modules - an upload over a slow link no longer fails after 10 seconds.

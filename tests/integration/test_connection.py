@@ -110,6 +110,18 @@ def test_modules_can_reach_the_server_through_a_proxy_command(secure):
     assert verify.round_trip(client, "through-a-command")["ok"]
 
 
+@pytest.mark.nightly
+def test_slow_upload_is_not_limited_by_the_connect_timeout(secure):
+    relay = f"{sys.executable} {Path(__file__).parents[1] / 'relay.py'} %h %p"
+    slow = f"sh -c '(stdbuf -o0 head -c 100000; sleep 12; cat) | {relay}'"
+    inside = secure[0].replace("127.0.0.1", "inside.example.com")
+    client = Client(
+        Connection([inside], ACCESS_KEY, SECRET_KEY, validate_certs=False, proxy_command=slow)
+    )
+    checked = verify.round_trip(client, "over-a-slow-link")
+    assert checked["ok"], checked["detail"]
+
+
 def test_server_region_is_detected_automatically(tmp_path):
     """MinIO names its region when it rejects a request that was signed for another. The modules must then use that region."""
     with running(tmp_path, MINIO_SITE_REGION="eu-central-1") as server:

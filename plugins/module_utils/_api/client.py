@@ -480,7 +480,7 @@ def _endpoint(written: str, connection: Connection, connections: int) -> Endpoin
         "block": True,
         "timeout": urllib3.Timeout(connect=min(connection.timeout, 10), read=connection.timeout),
     }
-    pool = pools(connection.proxy_command)[parts.scheme]
+    pool = pools(connection.proxy_command, connection.timeout)[parts.scheme]
     if parts.scheme == "http":
         return Endpoint(written, pool(name, port, **options), netloc)
     if not connection.validate_certs:

@@ -17,23 +17,29 @@ with contextlib.suppress(ImportError):
     import urllib3
 
 
-def pools(command: str | None) -> dict[str, Any]:
+def pools(command: str | None, send_timeout: float) -> dict[str, Any]:
     """Return the urllib3 connection pool class for each URL scheme.
 
     command: works like OpenSSH's ProxyCommand. Its stdin and stdout carry the connection to host %h
     and port %p.
+    send_timeout: seconds for sending a request. urllib3 would use the short connect timeout.
     """
-    direct: dict[str, Any] = {
-        "http": urllib3.HTTPConnectionPool,
-        "https": urllib3.HTTPSConnectionPool,
-    }
-    if not command:
-        return direct
+
+    def adapted(pool: Any) -> Any:
+        base = _through(pool.ConnectionCls, command) if command else pool.ConnectionCls
+
+        def send(self: Any, data: Any) -> None:
+            if self.sock is None:
+                self.connect()
+            self.sock.settimeout(send_timeout)
+            base.send(self, data)
+
+        connection = type(base.__name__, (base,), {"send": send})
+        return type(pool.__name__, (pool,), {"ConnectionCls": connection})
+
     return {
-        scheme: type(
-            pool.__name__, (pool,), {"ConnectionCls": _through(pool.ConnectionCls, command)}
-        )
-        for scheme, pool in direct.items()
+        "http": adapted(urllib3.HTTPConnectionPool),
+        "https": adapted(urllib3.HTTPSConnectionPool),
     }
 
 

@@ -328,9 +328,10 @@ def _minio(connection: Connection, endpoint: str, region: str) -> Any:
             trust[option] = connection.ca_path
     # Allow at least 120 s, because the test upload takes longer than the admin requests for which
     # the connection's timeout is meant.
-    timeout = urllib3.Timeout(connect=10, read=max(120, connection.timeout))
+    seconds = max(120, connection.timeout)
+    timeout = urllib3.Timeout(connect=10, read=seconds)
     pool = urllib3.PoolManager(timeout=timeout, retries=False, **trust)
-    pool.pool_classes_by_scheme = pools(connection.proxy_command)
+    pool.pool_classes_by_scheme = pools(connection.proxy_command, seconds)
     return minio.Minio(
         parts.netloc,
         connection.access_key,

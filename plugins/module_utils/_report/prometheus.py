@@ -42,7 +42,7 @@ class Prometheus:
         trust = (
             {"ca_certs": self.ca, "cert_reqs": "CERT_REQUIRED"} if parts.scheme == "https" else {}
         )
-        pool = pools(self.proxy_command)[parts.scheme](
+        pool = pools(self.proxy_command, send_timeout=30)[parts.scheme](
             parts.hostname, parts.port, timeout=30, **trust
         )
         account = base64.b64encode(f"{self.user}:{self.password}".encode()).decode()
