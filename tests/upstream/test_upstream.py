@@ -4,8 +4,8 @@
 """Run MinIO's own Go tests on the packages that we patch. Our patches must break none of them, except for a list of intended differences.
 
 Each Go test runs in its own process, because many change global state, and in a network namespace with only
-loopback. Tests that need more network fail in both builds. The regular expression UPSTREAM_TESTS selects Go
-tests, and pytest's -k selects packages.
+loopback. A test that also fails without the patches compares nothing, so it fails the suite unless it is listed.
+The regular expression UPSTREAM_TESTS selects Go tests, and pytest's -k selects packages.
 """
 
 from __future__ import annotations
@@ -41,11 +41,13 @@ ISOLATED = [
     "--map-root-user",
     "sh",
     "-c",
-    'ip link set lo up && exec "$@"',
+    # Some tests need a second address, and some need file permissions that root cannot override.
+    "ip link set lo up && ip address add 198.18.0.1/32 dev lo && "
+    'exec setpriv --bounding-set=-all --inh-caps=-all "$@"',
     "-",
 ]
 SECONDS_PER_TEST = 900
-# How often to retry a Go test that fails only with the patches, because some upstream tests are flaky.
+# How often to retry a Go test that fails with the patches, because some upstream tests are flaky.
 REPEATS = 1
 # The upstream Go tests that are expected to fail, each with the name of our patch that changes the tested behaviour on purpose.
 INTENDED = {
@@ -58,8 +60,28 @@ INTENDED = {
     "TestAPICopyObjectPartHandler": "SN-2026-011",
     "TestAPICopyObjectPartHandlerSanity": "SN-2026-011",
 }
-# Go tests that need a network, and so time out with and without the patches.
-NEED_NETWORK = {"TestCreateServerEndpoints", "TestGetLocalPeer", "TestGetRemotePeers"}
+# Go tests that cannot pass here, with or without the patches.
+LEFT_OUT = {
+    # They need DNS.
+    "TestCheckLocalServerAddr",
+    "TestCreateEndpoints",
+    "TestCreateServerEndpoints",
+    "TestGetLocalPeer",
+    "TestGetRemotePeers",
+    "TestNewEndpoint",
+    # They depend on older versions of Go: the type of an error, and a body after status 1xx.
+    "Test_shareObject",
+    "TestTrackingResponseWriter",
+}
+# Go tests that use the server's buffer pool, and rely on an earlier test to create it.
+NEED_BUFFERS = {
+    "TestAllBitrotAlgorithms",
+    "TestErasureDecode",
+    "TestErasureDecodeRandomOffsetLength",
+    "TestErasureEncode",
+    "TestErasureHeal",
+    "TestXLStorageVerifyFile",
+}
 
 
 def build_of(patches: Sequence[str]) -> catalogue.Build:
@@ -118,7 +140,7 @@ class Source:
         listed = self._run(f"-test.list={os.environ.get('UPSTREAM_TESTS', '.')}")
         assert listed.returncode == 0, listed.stdout
         names = listed.stdout.splitlines()
-        return [name for name in names if name.startswith("Test") and name not in NEED_NETWORK]
+        return [name for name in names if name.startswith("Test") and name not in LEFT_OUT]
 
     def _run(self, *flags: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
@@ -142,7 +164,8 @@ class Source:
 
     def run(self, test: str) -> tuple[bool, str]:
         """Run one Go test. Return whether it passed, and the end of its output."""
-        done = self._run(f"-test.run=^{test}$")
+        first = "TestAdminServerInfo|" if test in NEED_BUFFERS else ""
+        done = self._run(f"-test.run=^({first}{test})$")
         return done.returncode == 0, done.stdout[-1500:]
 
 
@@ -162,20 +185,20 @@ def test_our_patches_break_no_upstream_minio_test_except_those_listed_as_intende
     names, patched_names = (source.compile(package) for source in sources)
     assert set(names) <= set(patched_names)
 
-    def compare(name: str) -> tuple[bool, str]:
-        """Run a Go test on the patched source, and return (passed, output). The output is empty unless the failure is caused by our patches."""
+    def compare(name: str) -> str:
         for _attempt in range(1 + REPEATS):
             passes, output = sources[1].run(name)
-            if passes or not sources[0].run(name)[0]:
-                print(f"{name}: {'passes' if passes else 'fails in both builds'}", flush=True)
-                return passes, ""
-        print(f"{name}: fails only with the patches\n{output}", flush=True)
-        return False, output
+            if passes:
+                print(f"{name}: passes", flush=True)
+                return "passes"
+        result = (
+            "fails only with the patches" if sources[0].run(name)[0] else "fails in both builds"
+        )
+        print(f"{name}: {result}\n{output}", flush=True)
+        return result
 
     with ThreadPoolExecutor(os.cpu_count()) as threads:
         results = dict(zip(names, threads.map(compare, names)))
-    passed = sum(passes for passes, _output in results.values())
-    broken = {name for name, (_passes, output) in results.items() if output}
-    print(f"{package}: {len(names)} tests, {passed} pass, {len(broken)} fail only with the patches")
-    assert broken == INTENDED.keys() & results.keys()
-    assert passed or not names, "no test passes in either build, so the comparison proves nothing"
+    failed = {name: result for name, result in results.items() if result != "passes"}
+    print(f"{package}: {len(names)} tests, {len(failed)} fail")
+    assert failed == dict.fromkeys(INTENDED.keys() & results.keys(), "fails only with the patches")
