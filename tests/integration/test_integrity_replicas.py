@@ -455,7 +455,7 @@ def test_missed_bucket_delete_keeps_what_only_the_other_site_has(nodes: Nodes) -
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("updated", ["deleting", "keeping"])
+@pytest.mark.parametrize("updated", ["deleting", "keeping", "neither"])
 def test_one_updated_site_is_enough_to_keep_a_full_bucket(tmp_path, updated: str) -> None:
     def start_site(name: str) -> Nodes:
         (tmp_path / name).mkdir()
@@ -475,4 +475,5 @@ def test_one_updated_site_is_enough_to_keep_a_full_bucket(tmp_path, updated: str
         deleting.start(1)
         until("the delete of the empty bucket", lambda: keeping.get(1, empty).status == 404, 180)
         time.sleep(10)  # For the rest of that round of the comparison.
-        assert keeping.get(1, f"{full}/key").body == b"only here"
+        found = keeping.get(1, f"{full}/key")
+        assert found.status == 404 if updated == "neither" else found.body == b"only here"
