@@ -103,7 +103,9 @@ def test_rolling_update_between_old_and_current_minio_builds_loses_no_write(
 def test_checker_detects_the_known_write_loss_of_the_old_minio_build(
     check, server_1_1_0: Path, tmp_path: Path
 ) -> None:
-    output = check(server_1_1_0, "-duration=2m", f"-dir={tmp_path}", status=VIOLATIONS)
+    # Ordinary outages only. After old snapshots that build may not start, and then every read fails.
+    options = ("-faults=outages", "-duration=2m", "-seed=1", f"-dir={tmp_path}")
+    output = check(server_1_1_0, *options, status=VIOLATIONS)
     assert "an acknowledged write is lost (object)" in output
     assert "a read returned a wrong or stale answer (object)" in output
 
