@@ -3,9 +3,9 @@ ancestor: null
 releases:
   1.0.0:
     changes:
-      release_summary: The first stable release. Three servers become an S3 cluster with
-        load balancing, monitoring and alerts, which you can upgrade and repair while
-        your applications use it.
+      release_summary: The first stable release. Three servers become an S3 cluster
+        with load balancing, monitoring and alerts, which you can upgrade and repair
+        while your applications use it.
     fragments:
       - 1.0.0.yml
     modules:
@@ -188,8 +188,8 @@ releases:
           only a host has.
         - The playbook ``rotate_ca.yml`` finishes a run that was interrupted. Nodes
           could refuse each other after one.
-        - The playbook ``site.yml`` removes a virtual IP that is no longer in
-          the inventory, and opens a new port in the firewall also with ``--tags lb``.
+        - The playbook ``site.yml`` removes a virtual IP that is no longer in the
+          inventory, and opens a new port in the firewall also with ``--tags lb``.
         - The playbook ``verify.yml`` ended at a host that does not answer. It names
           this host, and says whether the others serve.
         - The playbooks ``heal.yml`` and ``restart.yml`` could take an old or interrupted
@@ -235,10 +235,10 @@ releases:
           of comparing every object of every bucket.
         - site_replication - links sites with certificates of ``minio_tls_extra_authorities``.
       major_changes:
-        - MinIO is built with patches for its known vulnerabilities, because nobody maintains
-          its source any more. ``site.yml`` and ``upgrade.yml`` bring a running cluster
-          to this build, one node at a time. ``minio_release_corrections`` chooses
-          the corrections.
+        - MinIO is built with patches for its known vulnerabilities, because nobody
+          maintains its source any more. ``site.yml`` and ``upgrade.yml`` bring a
+          running cluster to this build, one node at a time. ``minio_release_corrections``
+          chooses the corrections.
         - People sign on with the accounts of your company, from a directory (LDAP)
           or a provider of OpenID Connect, and have the policies of their groups.
           The playbook ``configure.yml`` restarts the nodes one after the other for
@@ -264,8 +264,8 @@ releases:
           ``export``, ``region``, ``minio_verify`` and ``--tags release``.
         - Preflight finds more mistakes before it touches a host, such as another
           cluster name, variables that are set for one group only, hosts that share
-          an address, firewalls that the playbooks do not know, and a virtual IP
-          that another machine has.
+          an address, firewalls that the playbooks do not know, and a virtual IP that
+          another machine has.
         - Scrapes of the hosts are much faster, because the node exporter no longer
           reads the state of all systemd units.
         - The alert ``MinioRequestsWaiting`` fires when a node has almost as many
@@ -273,8 +273,8 @@ releases:
           site refuses objects.
         - The command ``make demo`` continues after an interruption, and works on
           Ubuntu 22.04.
-        - The example inventory formats empty drives and uses a virtual IP, and
-          the commands of the README find the password of the vault by themselves.
+        - The example inventory formats empty drives and uses a virtual IP, and the
+          commands of the README find the password of the vault by themselves.
         - The example inventory keeps SSH connections to different clusters apart,
           whose hosts may have the same addresses.
         - The load balancers accept one sign-on with a password of LDAP a second.
@@ -331,10 +331,9 @@ releases:
           playbooks begin with it, also with ``--tags`` of one service.
         - roles - an account that is on a host already keeps its shell and its own
           group.
-      release_summary: MinIO is now built with patches for its known vulnerabilities. You
-        can stop and start a cluster for planned work, and clusters of all earlier
-        releases can be updated. ``docs/update.md``
-        says what changes for yours.
+      release_summary: MinIO is now built with patches for its known vulnerabilities.
+        You can stop and start a cluster for planned work, and clusters of all earlier
+        releases can be updated. ``docs/update.md`` says what changes for yours.
       security_fixes:
         - MinIO and ``mc`` are built with a newer Go and newer libraries, because
           those that their sources ask for have known vulnerabilities.
@@ -374,24 +373,22 @@ releases:
         - A client that needs more than 30 seconds to send a rejected PUT, or pauses
           in it, gets the error instead of a connection reset.
         - A drive that is not mounted is reported as that, not as empty.
-        - A module retries an idempotent request after HTTP 500, instead of failing
-          the play at once.
-        - An empty bucket name gets an error message instead of a Python traceback.
-        - Check mode of ``apply`` reports that an attached policy cannot be removed,
-          also if the same run changes its user or group in another way.
-        - The check of accounts in ``verify.yml`` no longer mistakes MinIO's hotfix
-          releases for our patched build.
         - A folder marker in a bucket with default retention can be written again,
           which pyarrow does for each file.
         - A former ``minio_backup_host`` stops making backups.
         - A full system disk no longer fails uploads while a node is drained.
+        - A module retries an idempotent request after HTTP 500, instead of failing
+          the play at once.
         - AWX jobs read the inventory files of their project. AWX's copy kept variables
           that were deleted from ``group_vars/all``, reordered hosts, and broke paths
           with ``inventory_dir``. Run ``awx.yml`` again. If you have your own ``ansible.cfg``,
           it names the line to add. Move inventory variables that you entered in AWX
           to Git, or to the extra variables of the templates.
+        - An empty bucket name gets an error message instead of a Python traceback.
         - Ansible Galaxy accepts the archive. It rejected the roles with former names,
           which had no README.
+        - Check mode of ``apply`` reports that an attached policy cannot be removed,
+          also if the same run changes its user or group in another way.
         - Graphs show negative values, all panels fit the grid, and the table of targets
           is coloured.
         - In front of servers without the patch for DATA-1, nginx lets a write finish
@@ -404,6 +401,8 @@ releases:
           Preflight rejects values that these files cannot hold.
         - The backup tries its own node first, and its settings file no longer changes
           between runs.
+        - The check of accounts in ``verify.yml`` no longer mistakes MinIO's hotfix
+          releases for our patched build.
         - The encryption guide says that the secret keys of existing users stay readable
           on the drives until you rotate them.
         - The load balancer no longer answers 413 to small uploads in tiny ``aws-chunked``
@@ -519,8 +518,10 @@ releases:
           in use. Older ones are deleted from ``/opt/minio``.
         - A patch can name others in its header ``needs``, and ``minio_release_corrections``
           pulls them in.
-        - Play names, task names, messages, panel titles and alert texts use the usual terms (CA, VIP, rolling restart). Adapt scripts that match their text, or that use ``--start-at-task``.
-          Variables, options, tags and the names of alerts and metrics are unchanged.
+        - Play names, task names, messages, panel titles and alert texts use the usual
+          terms (CA, VIP, rolling restart). Adapt scripts that match their text, or
+          that use ``--start-at-task``. Variables, options, tags and the names of
+          alerts and metrics are unchanged.
         - Preflight refuses an ansible-core older than 2.19, and warns about fapolicyd
           and about a device that is larger than its file system.
         - Small objects are faster. The patched server stores them inline unless ``minio_server_inline_objects``
@@ -652,3 +653,313 @@ releases:
           name: awx_project
           namespace: null
     release_date: '2026-12-27'
+  1.3.0:
+    changes:
+      bugfixes:
+        - A path relative to the working directory is found in ``minio_backup_restore_archive``,
+          ``minio_server_maintenance_tasks``, ``minio_packages``, ``minio_adopt_ca_file``
+          and ``minio_awx_ssh_key_file``.
+        - MinIO patches - RestoreObject keeps a version's size, ETag, checksum, tags,
+          locks and order, no longer undoes a concurrent overwrite or delete, and
+          works with several pools.
+        - MinIO patches - a copy no longer shares the tier object or the restore status
+          of its source. A copy onto the same key stays readable if it changes compression
+          or the SSE-C key.
+        - MinIO patches - a heal no longer deletes a shard that a tiered version shares
+          with its copy, and no longer skips versions on a busy host.
+        - MinIO patches - a presigned POST may have the condition ``starts-with``
+          on ``$tagging``.
+        - MinIO patches - batch key rotation keeps tags and the order of versions,
+          and applies the job's KMS context.
+        - MinIO patches - deleting an object's versions in the console no longer deletes
+          other objects whose keys begin with its name.
+        - MinIO patches - the console's share links name the S3 port, so they open
+          outside the administrators' networks.
+        - The default build deletes versions on full drives. It reserves 8 MiB on
+          each drive for that (DATA-57).
+        - The default build lists and deletes keys on which the drives disagree while
+          a node is down (DATA-55, DATA-56).
+        - The default build restores a settings file from one drive, instead of answering
+          503 for good (DATA-58).
+        - The demo and the tests no longer reject Ubuntu 26.04.
+        - The manual lists the checks to run after an update. It says that reads stop
+          with write quorum in most layouts, that a move to Silo drops the data integrity
+          patches, and that a new audit webhook needs ``restart.yml``.
+        - '``configure.yml``, ``heal.yml``, ``restore.yml`` and ``resync.yml`` work
+          with ``minio_lock: false``. They failed with an undefined variable.'
+        - '``rotate_credentials.yml`` no longer ignores ``minio_care_accounts``, the
+          former name of ``minio_accounts``.'
+        - '``stop.yml`` and ``start.yml`` keep a node drained if ``minio_lb_drained``
+          is set only for the load balancers.'
+        - '``stop.yml`` no longer fails with ``-e minio_stop_hours=48``.'
+        - adopt.yml - renames or leaves out settings that preflight rejects, moves
+          queue directories in environment variables to ``/var/lib/minio-queue``,
+          reads ports from ``MINIO_ADDRESS`` and ``MINIO_CONSOLE_ADDRESS``, and recognises
+          FS mode.
+        - adopt.yml, manifest_info - work with a root account whose password equals
+          its name, such as ``minioadmin``, and that has service accounts.
+        - apply - one mistake in a manifest gives one error, with the likely spelling
+          of a misspelt key or value.
+        - apply and the IAM modules - fail after changing an account or policy while
+          a replicated site is offline, because that site can undo the change.
+        - backup.yml - works while a host is down. It needs a quorum of nodes, and
+          ``minio_backup_host``.
+        - configure.yml - hosts that the controller cannot reach by SSH are no longer
+          reported as down, with changes pending.
+        - 'credentials.yml - the generated ``rclone.conf`` can upload with ``minio_server_encryption:
+          all``. Generate it again.'
+        - decommission.yml - fails on releases with DATA-38 if a lifecycle rule expires
+          current versions in a versioned bucket.
+        - drift.yml - needs no ``callbacks_enabled``, which newer releases of AWX
+          override.
+        - drift.yml - reports foreign systemd drop-ins, masked units, disabled timers
+          and a disabled firewall. Preflight warns of drop-ins and masks.
+        - expand.yml and restarts while a node or drive is away no longer heal all
+          objects on the default build.
+        - heal - a short stop of the healing node no longer ends the wait of ``replace_drive.yml``.
+        - heal - only the objects that failed are retried, also for a new drive. ``recursive=false``
+          scans no objects on the default build.
+        - minio-healer - the scrub continues where it was. On other builds an interrupted
+          bucket no longer holds up the others.
+        - minio-healer, heal.yml - on unpatched builds, also repair a node that has
+          started with default bucket settings, and so without versioning.
+        - minio_backup - ``minio_backup_paths`` in ``/home`` and ``/root`` are no
+          longer silently left out, and ``minio_backup_dir`` can be there.
+        - minio_grafana - Grafana no longer downloads plugins at each start. The new
+          settings restart it once.
+        - minio_grafana - changing the admin password works if Grafana's user cannot
+          enter the SSH user's home.
+        - minio_grafana - the signing key of the APT repository is refreshed, so that
+          Grafana keeps getting updates.
+        - minio_preflight - a missing manifest file, or an undefined variable in a
+          manifest, is named.
+        - minio_prometheus - alerts link to a runbook that Prometheus serves. The
+          former default of ``minio_prometheus_runbook_url`` did not exist.
+        - minio_prometheus - alerts, silences and the readiness check work with ``minio_prometheus_listen_address``,
+          and with a path in ``minio_prometheus_external_url`` or ``minio_prometheus_alertmanager_external_url``.
+          The report follows that path, too.
+        - minio_prometheus - links in notifications use the IP address in ``ansible_host``
+          if the inventory name has no domain, except with your own certificates.
+        - minio_prometheus - the metrics of repairs, requests and certificates are
+          collected with ``minio_server_listen_address``, too.
+        - minio_prometheus - your own certificates no longer need the address 127.0.0.1
+          for the readiness check and for the silences of ``stop.yml``.
+        - minio_report - a monitoring host without ``ansible_host`` is queried by
+          its name, not as localhost.
+        - monitoring - MinioTierUnreachable fires when a tier is down.
+        - monitoring - alerts are delivered when the certificates have expired.
+        - move.yml - ``minio_move_tasks`` may be relative to the current folder, and
+          is checked before the copy.
+        - move.yml - a failed cutover rolls back or resumes, and says which. Add the
+          step ``rollback`` to your ``minio_move_tasks``.
+        - move.yml - a second cutover fails while an old server runs, instead of copying
+          nothing.
+        - move.yml - checks queue directories, and key and certificate files such
+          as those for KES, before the copy.
+        - move.yml - no longer loses an overwrite that follows another write of the
+          key within one second.
+        - move.yml, move_live.yml - stop if the manifest would undo a change on the
+          old cluster. ``minio_move_skip_checks`` overrides this.
+        - move_live.yml - does not unlink the clusters while the new one lacks a version,
+          tag or lock.
+        - move_live.yml - names the keys below another object's key, which an unpatched
+          server does not replicate, and keeps the link.
+        - release - a patch file that lacks the dot between two edits is reported
+          with the line number.
+        - replication_resync, resync.yml - fail if objects have not arrived. With
+          the new option ``targets``, which the playbook takes from the manifest,
+          they compare both sides.
+        - report.yml - the capacity chart shows no forecast from less than an hour
+          of metrics. It contradicted the tile "Days until full".
+        - restore.yml - works if the cluster had a tier.
+        - server - ListMultipartUploads no longer reads the uploads of other buckets
+          and keys for each request.
+        - server - a DeleteObjects request that an offline drive missed is repaired
+          (DATA-60).
+        - server - a POST upload gets the bucket's default retention, and is replicated
+          (DATA-69).
+        - server - a POST upload no longer replaces a folder marker that is under
+          retention or legal hold (DATA-62).
+        - server - a batch job that pulls keeps tags, and a change of the sites no
+          longer deadlocks site replication.
+        - server - a bucket's content is removed only with a record of its deletion.
+          The patches of 1.2.0 erased a bucket that most drives lacked, for example
+          after hosts had started from old snapshots.
+        - server - a drive whose writes hang goes offline within 30 seconds, also
+          while it serves reads (DATA-59).
+        - server - a heal sets aside what it cannot explain, logs it, and keeps it
+          for seven days. The data is put back when the current disks return, and
+          deleted versions stay deleted.
+        - server - a listing no longer takes a drive whose walk has failed for an
+          empty drive.
+        - server - a multipart upload that a power loss has destroyed during its completion
+          gets ``NoSuchUpload`` or ``InvalidPart``. It answered 503 until it expired,
+          and counted as a failed repair (DATA-54).
+        - server - a new audit or log webhook gets the entries of every node without
+          a restart (DATA-70). A ``queue_dir`` that cannot be opened crashes no node.
+        - server - a node that stops during a service freeze or speed test answers
+          waiting requests with 503. It answered 200 without running them (DATA-63).
+        - server - a replica keeps its retention and legal hold, and replication undoes
+          no tag change (DATA-64, DATA-65). Update both sites, then run ``resync.yml``.
+        - server - a running upload that has lost a drive counts as a pending repair,
+          so a rolling restart waits up to ten minutes for it (DATA-61).
+        - server - a stray directory on a drive no longer fails ListBuckets while
+          another node is down.
+        - server - after a tiered version is deleted, the version below it is listed,
+          and does not expire as noncurrent (DATA-42).
+        - server - an object that a drive refuses to repair is reported with that
+          drive, and no longer blocks all maintenance.
+        - server - batch expiry respects retention and legal hold, and replicated
+          deletes respect COMPLIANCE retention (DATA-41).
+        - server - changes that a replica has missed are retried within a minute,
+          also after a restart (DATA-68). A hung target blocks no write.
+        - server - decommission, rebalance and the heal of a new drive include versions
+          whose expiry is due (DATA-38). A move no longer undoes deletes and overwrites,
+          or changes the ETag of an encrypted multipart object (DATA-43).
+        - server - in a replicated bucket, a second DELETE no longer brings the object
+          back, and a deleted version no longer hides the current one (DATA-67).
+        - server - lifecycle expiry keeps the tier's copy of a version below its delete
+          marker (DATA-37), and the end of a restore period no longer hides the object
+          (DATA-39). Each expiry is evaluated again under the key's lock, on all pools
+          (DATA-40).
+        - server - objects with a FULL_OBJECT checksum, a cleared retention or SSE-C
+          are replicated correctly. SSE-C objects are no longer compressed (DATA-66).
+        - server - requests keep their locks when two nodes reconnect. A request that
+          has lost its lock gets status 503 instead of 499.
+        - server - site replication no longer destroys the objects of a bucket that
+          was empty and deleted on another site (DATA-72).
+        - server - the heal of a new drive pauses while another node reboots, and
+          continues where it was.
+        - server - the repair of many small missed versions of a key writes their
+          data once.
+        - server - the scrub blocks no reader of an intact object, and pending repairs
+          are not read again and again during an outage.
+        - server - uploads and downloads go on without a node that is frozen or cut
+          off. They waited for it, and could keep their key locked.
+        - server, site_replication, move_live.yml - linking sites keeps each bucket's
+          default retention, and disabled access keys stay disabled (DATA-71). If
+          you have linked sites, run ``configure.yml``, and check buckets and keys
+          outside the manifest.
+        - verify - fails if a replication target, another site or a tier is unusable,
+          or a notification target is not loaded. So do the playbooks that end with
+          it.
+        - verify - the module no longer fails its write quorum check when it is called
+          without ``probes``, as in its example.
+        - verify.yml and the modules - an upload over a slow link no longer fails
+          after 10 seconds.
+      minor_changes:
+        - A patch name in ``minio_release_corrections`` selects that patch as 1.2.0
+          released it. ``all`` and ``1.3.0`` have later fixes.
+        - Molecule - ``converge``, ``idempotence``, ``verify``, ``login`` and ``destroy``
+          work in the default scenario, which takes an image from ``MOLECULE_IMAGE``
+          and replaces the scenario ``images``. The long scenario is now ``make molecule
+          SCENARIO=full``.
+        - The archive includes the manual. Its new page ``docs/known_issues.md`` lists
+          open faults with their workarounds.
+        - The default build has the admin console, with users, groups, policies, access
+          keys, bucket settings, events, logs and graphs from the cluster's Prometheus
+          (``docs/console.md``). With OIDC, the login form for other users is under
+          ``Other Authentication Methods``.
+        - The demo builds MinIO while it creates the hosts.
+        - The list of ``ansible-doc -l`` marks the plugins that only the roles use
+          as internal.
+        - The server's patches are in the folder ``patches``, as Go files with tests.
+          ``make server-tree``, ``make server-check`` and ``make server-patches``
+          edit, test and export them. The sets ``1.1.0`` and ``1.2.0`` are frozen.
+        - The tables of preflight and ``verify.yml`` are readable with Ansible's default
+          output, too.
+        - With ``minio_release_corrections`` set to ``all`` and a patch of your own
+          for the console, that patch must fit version 1.7.6 of ``github.com/minio/console``.
+          The sets ``1.1.0`` and ``1.2.0`` keep their console.
+        - adopt.yml - writes an inventory for ``move_live.yml`` from a single server,
+          several pools or another number of hosts. It lists the accounts that will
+          notice.
+        - brief callback - the summary names buckets, accounts, packages, files and
+          units. Plays without output are hidden.
+        - bucket_compare - this new module compares the versions of buckets on two
+          servers, and on request their tags, locks and bytes.
+        - bucket_rewind, rewind.yml - restore a versioned bucket or prefix to a point
+          in time. Run ``awx.yml`` again for the job template.
+        - failover.yml, rebuild.yml, failback.yml - recover from a lost site, with
+          bucket replication or site replication. See ``docs/replication.md``.
+        - heal - shows the time left. On the patched server it continues after a reboot,
+          and with ``state_path`` after an interrupted run.
+        - heal, pool - ``stall_timeout`` waits as long as there is progress. Heals,
+          decommissions and rebalances no longer fail for their duration.
+        - heal.yml resets lost settings files with ``minio_heal_reset_settings=true``.
+        - make test - runs a rolling restart under load, and every public module.
+        - make test-nightly - resumes after an interruption, and records each suite's
+          result and commit in ``build/suites.tsv``.
+        - minio_prometheus - the alert ``MinioDataSetAside`` and the metrics ``oracle1_minio_set_aside``
+          and ``oracle1_minio_leftovers`` report data that a node keeps, although
+          the other drives lack it.
+        - minio_server - each node logs who wrote and deleted objects, in ``/var/log/minio-changes``.
+          ``minio_server_change_log_mib`` limits the size.
+        - minio_server_heal_timeout, minio_verify_repair_timeout - the wait for the
+          patched server's repairs counts from their last progress.
+        - minio_tls - hosts renew their certificates for five years without a playbook
+          run. They hold certificates that are signed in advance; ``minio_tls_renew_years=0``
+          turns this off.
+        - monitoring - the alert MinioEventsUndelivered reports bucket notifications
+          that fail or wait.
+        - monitoring - the alert MinioReplicationLate, two panels and ``status.yml``
+          show the number and age of versions that are not replicated.
+        - monitoring - the alert ``MinioScrubOverdue``.
+        - move.yml, move_live.yml - check the room on the new drives first. ``move.yml``
+          compares the drives before it starts the new cluster.
+        - preflight - warns of a bucket that is tiered but not replicated.
+        - release - a run shows the progress of a build or download.
+        - server - reads of small objects, uploads of new ones, and bulk deletes of
+          versions are faster.
+        - site.yml - a run without changes is faster.
+        - verify.yml names lost settings files, stray directories, set-aside data,
+          and each object that cannot be repaired with its drive.
+      release_summary: '**Update soon: the server of 1.2.0 and earlier can destroy
+        data, and report success.** Lifecycle expiry, tiers, RestoreObject, a decommission,
+        key rotation, replication and deletes in the console can lose versions or
+        drop their locks. Hosts that start from old snapshots can erase a bucket.
+        ``move.yml``, ``move_live.yml`` and ``resync.yml`` could miss objects, and
+        linking two sites removed each bucket''s default retention. This release patches
+        those faults, but it cannot bring back lost versions. After ``site.yml``,
+        run ``heal.yml`` and ``configure.yml --check --diff``, and compare important
+        buckets with a backup or a second site. If you replicate, update both sites
+        and run ``resync.yml``. ``docs/update.md`` has the steps, and ``docs/patches.md``
+        lists each fault.'
+      security_fixes:
+        - MinIO patches - a bulk delete of ``a//b`` no longer deletes ``a/b``, which
+          also bypassed Deny statements (ORACLE1-2026-005).
+        - MinIO patches - a policy with many wildcards no longer takes exponential
+          time (ORACLE1-2026-004).
+        - MinIO patches - the console verifies the certificate of the OIDC provider
+          (ORACLE1-2026-001), limits WebSocket messages (ORACLE1-2026-002), and rejects
+          changes that pages of other origins request (ORACLE1-2026-003).
+    fragments:
+      - admin-console.yml
+      - age.yml
+      - form-uploads-and-freeze.yml
+      - hung-drives.yml
+      - interrupted-completion.yml
+      - lifecycle-and-moves.yml
+      - manual.yml
+      - messages.yml
+      - molecule.yml
+      - moving-in.yml
+      - patches-folder.yml
+      - proven-copies.yml
+      - replicas.yml
+      - restore-copy-rotation.yml
+      - runs.yml
+      - scale.yml
+      - set-aside.yml
+      - summary.yml
+      - variables.yml
+      - ways-out-of-503.yml
+      - who-and-drift.yml
+    modules:
+      - description: Compare buckets with their copies on another server.
+        name: bucket_compare
+        namespace: ''
+      - description: Restore a versioned bucket to an earlier time.
+        name: bucket_rewind
+        namespace: ''
+    release_date: '2026-12-30'

@@ -17,6 +17,7 @@ from conftest import ROOT
 CHECKSUMS = {
     "1.1.0": "444e2c79e345f6567d3b54aa62f9ad01189baf4d1c8495c95ff771b856a534c8",
     "1.2.0": "129163ffb27954feee2fa25b4ac69c93739b063e6b09277b22f8be1042f9777d",
+    "1.3.0": "bc3f8b2db158dadaa91eba431b5a91dde8edac81b4e672024e0e85967a5ff50e",
 }
 
 

@@ -269,7 +269,9 @@ def test_missing_patch_dependency_is_reported(role, tmp_path, correction):
     assert chosen(role, mine, correction) == ["SN-1", "mine"]
 
 
-@pytest.mark.parametrize(("version", "digest"), [("1.1.0", "d74f2a11"), ("1.2.0", "bacb0965")])
+@pytest.mark.parametrize(
+    ("version", "digest"), [("1.1.0", "d74f2a11"), ("1.2.0", "bacb0965"), ("1.3.0", "70d6e46b")]
+)
 def test_patches_of_a_collection_release_keep_producing_the_same_build_name(role, version, digest):
     """Users pin and roll back to these builds. So a released set never changes: a fix goes into patches/current."""
     catalogue, name = role["releases"]["catalogue"], f"{DEFAULT}.oracle1.{digest}"

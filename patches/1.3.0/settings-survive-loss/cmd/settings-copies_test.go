@@ -1,0 +1,82 @@
+// Copyright (c) 2026 the oracle1.minio maintainers
+// SPDX-License-Identifier: AGPL-3.0-or-later
+
+package cmd
+
+import (
+	"bytes"
+	"io"
+	"strings"
+	"testing"
+	"time"
+)
+
+func settingsCopy(content string, written int64) FileInfo {
+	fi := FileInfo{Size: int64(len(content)), ModTime: time.Unix(written, 0), Metadata: map[string]string{}}
+	stored, record := erasureObjects{setDriveCount: 3}.withWholeCopy(minioMetaBucket, serverConfigPath, fi.Size, strings.NewReader(content))
+	io.Copy(io.Discard, stored)
+	record(fi.Metadata)
+	return fi
+}
+
+// o and n are the old and the new content. l is the latest, written by a build without whole copies.
+var settingsCopies = map[rune]FileInfo{'o': settingsCopy("old", 1), 'n': settingsCopy("new", 2), 'l': {Size: 3, ModTime: time.Unix(3, 0)}}
+
+func TestJudgeSettings(t *testing.T) {
+	for state, want := range map[string][2]settingsVerdict{ // Permanent, deletable.
+		"no-":  {settingsRestorable, settingsRestorable},
+		"no?":  {settingsRestorable, settingsRestorable},
+		"nxx":  {settingsRestorable, settingsRestorable},
+		"n--":  {settingsRestorable, settingsAsRead},
+		"nx-":  {settingsRestorable, settingsLost},
+		"n-?":  {settingsUsable, settingsUndecided},
+		"nx?":  {settingsUsable, settingsUsable},
+		"n??":  {settingsOffline, settingsOffline},
+		"--?":  {settingsAsRead, settingsAsRead},
+		"xxx":  {settingsLost, settingsLost},
+		"lo-":  {settingsLost, settingsLost},
+		"lo?":  {settingsUndecided, settingsUndecided},
+		"l--":  {settingsAsRead, settingsAsRead},
+		"no??": {settingsOffline, settingsOffline},
+		"no-?": {settingsRestorable, settingsRestorable},
+	} {
+		copies := copiesOfState(state, settingsCopies)
+		if got := [2]settingsVerdict{copies.judgeSettings(true), copies.judgeSettings(false)}; got != want {
+			t.Errorf("%s: got %v, want %v", state, got, want)
+		}
+	}
+}
+
+func TestJudgeSettingsUndoesNoAcknowledgedChange(t *testing.T) {
+	for state := range driveStatesOf("onl-x?", 5) {
+		copies := copiesOfState(state, settingsCopies)
+		most := func(letters string) bool { return 2*drivesIn(state, letters) > len(state) }
+		for _, permanent := range []bool{true, false} {
+			verdict := copies.judgeSettings(permanent)
+			used := verdict == settingsRestorable || verdict == settingsUsable
+			switch {
+			case used && (drivesIn(state, "l") > 0 || drivesIn(state, "n") > 0 && !bytes.Equal(wholeCopy(copies.newest()), []byte("new"))):
+				t.Errorf("%s: uses an outdated copy", state)
+			case used && !permanent && copies.absent > 0 && most("-x?"):
+				t.Errorf("%s: may undo a deletion", state)
+			case verdict == settingsRestorable && copies.silent > 0 && most("-x?"):
+				t.Errorf("%s: may outvote a silent drive", state)
+			case verdict == settingsLost && copies.silent > 0:
+				t.Errorf("%s: gives up while a drive is silent", state)
+			case copies.silent == 0 && !used && verdict != settingsLost && verdict != settingsAsRead:
+				t.Errorf("%s: has no way out", state)
+			}
+		}
+	}
+}
+
+func TestHealOfANewDriveTakesNoSettingsForTemporary(t *testing.T) {
+	for folder, name := range map[string]string{minioConfigPrefix: tierConfigFile, bucketMetaPrefix: "photos/" + bucketMetadataFile} {
+		if bucket, name := canonicalName(pathJoin(minioMetaBucket, folder), name); disposable(bucket, name) || !isSettingsFile(bucket, name) {
+			t.Errorf("%s in %s is no settings file", name, bucket)
+		}
+	}
+	if bucket, name := canonicalName(minioMetaMultipartBucket, "upload"); bucket != minioMetaMultipartBucket || name != "upload" {
+		t.Errorf("an upload became %s in %s", name, bucket)
+	}
+}
