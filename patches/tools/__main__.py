@@ -16,7 +16,7 @@ from pathlib import Path
 
 import yaml
 
-from plugins.module_utils._release import catalogue, corrections
+from plugins.module_utils._release import catalogue, patches
 from plugins.module_utils._release import go as golang
 from plugins.module_utils._release.binary import controller_architecture
 from plugins.plugin_utils._server import patch_sets, releases
@@ -53,7 +53,7 @@ class Server:
         )
         assert self.entry.build
         self.build, self.folder = self.entry.build, folder
-        self.versions = corrections.modules(map(corrections.read, self.files))
+        self.versions = patches.modules(map(patches.read, self.files))
         self.tree = Tree(folder, CURRENT, self.versions)
         self.go = golang.find(None, self.build.go, CACHE, print)
         self.environment = golang.build_environment(

@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from itertools import groupby
 from pathlib import Path
 
-from plugins.module_utils._release.corrections import indented
+from plugins.module_utils._release.patches import indented
 
 _HUNK = re.compile(r"^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@", re.MULTILINE)
 # Text with fewer characters, such as `if err != nil { return err }`, is Go's idiom and no copy.

@@ -25,7 +25,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 from tests import releases
 
 # isort: split
-from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue, corrections
+from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue, patches
 from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
 from ansible_collections.oracle1.minio.plugins.module_utils._release.binary import (
     controller_architecture,
@@ -84,16 +84,16 @@ NEED_BUFFERS = {
 }
 
 
-def build_of(patches: Sequence[str]) -> catalogue.Build:
-    found = releases.builds(corrections=patches)
+def build_of(wanted: Sequence[str]) -> catalogue.Build:
+    found = releases.builds(corrections=wanted)
     return catalogue.resolve(catalogue.parse(found["entries"]), "server", found["release"]).build
 
 
 def patched_packages() -> list[str]:
     places = (
         place.split("@")
-        for path in build_of(["all"]).corrections
-        for place, _checksum in corrections.read(Path(path)).edits
+        for path in build_of(["all"]).patches
+        for place, _checksum in patches.read(Path(path)).edits
         if place.endswith(".go")
     )
     return sorted(
@@ -104,8 +104,8 @@ def patched_packages() -> list[str]:
 class Source:
     """The source tree of the default release with the given patches, ready to build."""
 
-    def __init__(self, work: Path, patches: Sequence[str]) -> None:
-        build = build_of(patches)
+    def __init__(self, work: Path, wanted: Sequence[str]) -> None:
+        build = build_of(wanted)
         self.work, self.go = work, golang.find(None, build.go, CACHE, print)
         self.environment = golang.build_environment(
             self.go, controller_architecture(), CACHE, work / "gopath", True

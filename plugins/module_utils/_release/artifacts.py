@@ -18,8 +18,8 @@ from . import go as golang
 from .binary import controller_architecture, verify
 from .cache import Slot, no_space
 from .catalogue import Entry, ReleaseError, architecture, parse, resolve
-from .corrections import digest, read
 from .download import DownloadError, fetch
+from .patches import digest, read
 
 LOG = "build.log"
 # Path of a read-only binary cache that an Ansible execution environment can ship. It has the layout
@@ -97,10 +97,8 @@ def origins(entry: Entry, arch: str, options: Options) -> list[dict[str, Any]]:
             "stamp": entry.version,
             "commit": entry.commit,
         }
-        if entry.build.corrections:
-            ways["build"]["corrections"] = digest(
-                read(Path(path)) for path in entry.build.corrections
-            )
+        if entry.build.patches:
+            ways["build"]["corrections"] = digest(read(Path(path)) for path in entry.build.patches)
     if options.source != "auto":
         ways = {name: way for name, way in ways.items() if name == options.source}
     elif given:
@@ -162,7 +160,7 @@ def _make(
         options.checksum_database,
         options.log,
     )
-    names = [Path(path).stem for path in entry.build.corrections]
+    names = [Path(path).stem for path in entry.build.patches]
     return binary, {"go_version": go.version, **({"corrections": names} if names else {})}
 
 

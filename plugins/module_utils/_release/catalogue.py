@@ -40,14 +40,14 @@ class Build:
     """How to build a release. The Go version is pinned so that builds are reproducible.
 
     libraries: the Go dependencies to upgrade, each with its new version.
-    corrections: the paths of our patch files.
+    patches: the paths of our patch files.
     """
 
     module: str
     version: str
     go: str
     libraries: Mapping[str, str] = field(default_factory=dict)
-    corrections: tuple[str, ...] = ()
+    patches: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -145,8 +145,8 @@ def _build(raw: Mapping[str, Any], where: str) -> Build:
         where,
         f"go '{go}' is not a full Go version such as {GO_VERSION}",
     )
-    corrections = tuple(raw.get("corrections") or ())
-    return Build(module, version, go, libraries, corrections)
+    patches = tuple(raw.get("corrections") or ())
+    return Build(module, version, go, libraries, patches)
 
 
 def parse_entry(raw: Mapping[str, Any]) -> Entry:

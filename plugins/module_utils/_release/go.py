@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Callable
 
-from . import corrections
+from . import patches
 from .cache import no_space, remove
 from .catalogue import Build, Entry, ReleaseError
 
@@ -397,15 +397,15 @@ def _apply_patches(
     Fails if the build would use another version of a module than the patches were written for,
     unless that is an intended downgrade.
     """
-    found = [corrections.read(Path(path)) for path in build.corrections]
-    wanted = corrections.modules(found)
+    found = [patches.read(Path(path)) for path in build.patches]
+    wanted = patches.modules(found)
     asked = ["list", "-mod=mod", "-m", "-f", "{{.Path}} {{.Version}}", *wanted]
     listed = _ask(go, asked, work, environment)
     if listed.returncode != 0:
         raise _failure(f"go list {' '.join(wanted)}", listed.stderr, environment, cache)
     for line in listed.stdout.splitlines():
         module, _space, version = line.partition(" ")
-        if wanted[module] not in (version, corrections.DOWNGRADES.get(module)):
+        if wanted[module] not in (version, patches.DOWNGRADES.get(module)):
             raise ReleaseError(
                 f"the patches are for {module} {wanted[module]}, but the build would use "
                 f"{version}. Remove the module from the release's libraries, adapt the patches, or "
@@ -415,7 +415,7 @@ def _apply_patches(
         module: Path(download(go, f"{module}@{version}", work, environment, cache)["Dir"])
         for module, version in wanted.items()
     }
-    replaced = corrections.apply(found, sources, work)
+    replaced = patches.apply(found, sources, work)
     with open(work / "go.mod", "a", encoding="utf-8") as stream:
         stream.write("\n".join(["", *replaced, ""]))
 
@@ -424,7 +424,7 @@ def prepare(go: Go, build: Build, work: Path, environment: dict[str, str], cache
     """Write the go.mod in `work` from which the release is built, and apply our patches."""
     (work / "go.mod").write_text(go_mod(build))
     _reject_replacements(go, build, work, environment, cache)
-    if build.corrections:
+    if build.patches:
         _apply_patches(go, build, work, environment, cache)
 
 

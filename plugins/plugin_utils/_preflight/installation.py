@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
-from ansible_collections.oracle1.minio.plugins.module_utils._release.corrections import upstream
+from ansible_collections.oracle1.minio.plugins.module_utils._release.patches import upstream
 
 from .model import Check, Cluster, Findings
 

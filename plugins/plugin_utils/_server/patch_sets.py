@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 
-from ansible_collections.oracle1.minio.plugins.module_utils._release import corrections
+from ansible_collections.oracle1.minio.plugins.module_utils._release import patches
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import ReleaseError
 
 PATCHES = Path(__file__).parents[3] / "patches"
@@ -35,7 +35,7 @@ def _parsed(folder: Path, text: str) -> tuple[str, list[Path]]:
 @cache
 def digest(*files: Path) -> str:
     """Return the hash in the name of a patched build. Most tasks of a node need that name."""
-    return corrections.digest(map(corrections.read, files))
+    return patches.digest(map(patches.read, files))
 
 
 def sets(release: str) -> dict[str, list[Path]]:
@@ -54,7 +54,7 @@ def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> list[Path]:
     unread = list(found)
     while unread:
         path = unread.pop(0)
-        for name in corrections.read(path).needs:
+        for name in patches.read(path).needs:
             if any(other.stem == name for other in found):
                 continue
             if name not in own:

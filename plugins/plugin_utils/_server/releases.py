@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.oracle1.minio.plugins.module_utils._release import corrections
+from ansible_collections.oracle1.minio.plugins.module_utils._release import patches
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import (
     FAULT,
     Entry,
@@ -25,13 +25,13 @@ from ansible_collections.oracle1.minio.plugins.module_utils._resources.strict im
 from . import patch_sets
 
 
-def _corrected(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any]:
+def _patched(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any]:
     """Describe the patched build of a MinIO release, in the format of releases.yml.
 
     The build gets its own release name, and the issues that the patches fix are removed.
     """
-    found = [corrections.read(path) for path in files]
-    mark = corrections.MARK + patch_sets.digest(*files)
+    found = [patches.read(path) for path in files]
+    mark = patches.MARK + patch_sets.digest(*files)
     closed = {name for one in found for name in one.closes}
     caused = {name for one in found for name in one.causes}
     return {
@@ -77,7 +77,7 @@ def builds(
         shipped = patch_sets.sets(name).values()
         here = patch_sets.chosen(name, wanted) if name == release else []
         for paths in filter(None, (*shipped, here)):
-            built = _corrected({"advisories": [], **entry}, paths)
+            built = _patched({"advisories": [], **entry}, paths)
             made[built["release"]] = built
             downloaded = source == "auto" and entry.get("downloads") and list(wanted) == ["all"]
             if paths == here and source in ("auto", "build") and not downloaded:
@@ -221,9 +221,7 @@ def upgrade(
     for name in others:
         # Look up the running release. A patched build that is not among the known releases counts
         # as the unpatched release that it was built from.
-        before = entries.get(("server", name)) or entries.get(
-            ("server", corrections.upstream(name))
-        )
+        before = entries.get(("server", name)) or entries.get(("server", patches.upstream(name)))
         if before is None:
             if not allow_unknown:
                 problems.append(

@@ -17,7 +17,7 @@ sys.path.insert(0, str(ROOT))
 from patches.tools import __main__ as commands
 from patches.tools.edits import PatchedFile
 from patches.tools.tree import Tree
-from plugins.module_utils._release import corrections
+from plugins.module_utils._release import patches
 from plugins.plugin_utils._server.patch_sets import series
 
 MODULE = "example.com/server"
@@ -42,8 +42,8 @@ def commit(tree, message, **files):
 
 def exported(tree):
     tree.export("RELEASE")
-    files = (path for path in tree.patches.rglob("*") if path.is_file())
-    return {str(path.relative_to(tree.patches)): path.read_text() for path in files}
+    files = (path for path in tree.current.rglob("*") if path.is_file())
+    return {str(path.relative_to(tree.current)): path.read_text() for path in files}
 
 
 @pytest.fixture
@@ -64,8 +64,8 @@ def test_export_holds_our_go_files_and_no_upstream_code(tree):
 
 def test_build_gets_the_source_of_the_tree_without_the_go_tests(tree, tmp_path):
     exported(tree)
-    patches = map(corrections.read, series(tree.patches)[1])
-    corrections.apply(patches, {MODULE: tmp_path / "source"}, tmp_path / "work")
+    found = list(map(patches.read, series(tree.current)[1]))
+    patches.apply(found, {MODULE: tmp_path / "source"}, tmp_path / "work")
     built = {path.name: path.read_text() for path in tmp_path.glob("work/*/*")}
     assert built == {"run.go": GUARDED, "ask.go": "package cmd\n"}
 
@@ -76,7 +76,7 @@ def test_fixup_is_folded_into_its_patch_and_survives_a_round_trip(tree, tmp_path
     commit(tree, "fixup! ask\n\njudged: Costs a call.", run=logged.replace("asked", "allowed"))
     files = exported(tree)
     assert "remedy: It asks.\njudged: Costs a call.\n" in files["ask/ask.txt"]
-    again = create(tmp_path, "again", series(tree.patches)[1])
+    again = create(tmp_path, "again", series(tree.current)[1])
     assert again.git("log", "--format=%s").split() == ["log", "ask", "upstream"]
     assert again.git("rev-parse", "HEAD^{tree}") == tree.git("rev-parse", "HEAD^{tree}")
     assert exported(again) == files
@@ -102,12 +102,12 @@ def test_failed_export_leaves_the_patches_unchanged(tree, message, text, error):
     commit(tree, message, more=text)
     with pytest.raises(SystemExit, match=error):
         exported(tree)
-    assert {name: (tree.patches / name).read_text() for name in files} == files
+    assert {name: (tree.current / name).read_text() for name in files} == files
 
 
 def test_export_does_not_overwrite_newer_patches(tree):
     exported(tree)
-    (tree.patches / "ask/ask.go").write_text("package pulled\n")
+    (tree.current / "ask/ask.go").write_text("package pulled\n")
     with pytest.raises(SystemExit, match="has changes that .* lacks"):
         exported(tree)
 
@@ -125,8 +125,8 @@ def test_edits_of_any_history_give_its_last_content(tmp_path_factory, source, hi
     for lines in file.squashed("pqr").edits().values():
         path = tmp_path_factory.mktemp("edits") / "patch.txt"
         path.write_text("\n".join(["file: m@v/f", *lines]))
-        edits += itertools.chain(*corrections.read(path).edits.values())
-    assert corrections.corrected(source, edits) == history[-1][1]
+        edits += itertools.chain(*patches.read(path).edits.values())
+    assert patches.patched(source, edits) == history[-1][1]
 
 
 def test_index_lists_the_current_patches():

@@ -50,7 +50,7 @@ class Edit:
 
 
 @dataclass(frozen=True)
-class Correction:
+class Patch:
     """One parsed patch file: its edits to MinIO's source, and the ids of the bugs that it fixes.
 
     `edits` is keyed by (source file, checksum). `closes` leaves out bugs that are only partly
@@ -92,7 +92,7 @@ def _new_text(path: Path, rest: Iterator[tuple[int, str]]) -> Iterator[str]:
 
 
 @cache
-def read(path: Path) -> Correction:
+def read(path: Path) -> Patch:
     said: dict[str, str] = {}
     edits: dict[tuple[str, str], list[Edit]] = defaultdict(list)
     tests: dict[str, Path] = {}
@@ -127,15 +127,15 @@ def read(path: Path) -> Correction:
         )
     closes = tuple(name for name in _items(said.get("closes", "")) if " " not in name)
     needs, causes = _items(said.get("needs", "")), _items(said.get("causes", ""))
-    return Correction(path.stem, closes, edits, needs, causes, tests)
+    return Patch(path.stem, closes, edits, needs, causes, tests)
 
 
-def digest(corrections: Iterable[Correction]) -> str:
+def digest(patches: Iterable[Patch]) -> str:
     """Return a short hash of the patches' edits. Descriptions and patch order do not affect it."""
     edits = sorted(
         [place, checksum, edit.first, edit.last, edit.text, *([edit.rank] if edit.rank else [])]
-        for correction in corrections
-        for (place, checksum), found in correction.edits.items()
+        for patch in patches
+        for (place, checksum), found in patch.edits.items()
         for edit in found
     )
     return hashlib.sha256(json.dumps(edits).encode()).hexdigest()[:8]
@@ -151,7 +151,7 @@ def indented(line: str, tabs: int) -> str:
     return line and "\t" * tabs + line.removeprefix("\t" * -tabs)
 
 
-def corrected(source: Sequence[str], edits: Iterable[Edit]) -> list[str]:
+def patched(source: Sequence[str], edits: Iterable[Edit]) -> list[str]:
     """Apply a patch's edits to source lines. Work bottom-up, so that line numbers stay valid."""
     made, before = list(source), len(source) + 1
     for edit in sorted(edits, key=attrgetter("first", "last", "rank", "text"), reverse=True):
@@ -172,9 +172,9 @@ def corrected(source: Sequence[str], edits: Iterable[Edit]) -> list[str]:
     return made
 
 
-def modules(corrections: Iterable[Correction]) -> dict[str, str]:
+def modules(patches: Iterable[Patch]) -> dict[str, str]:
     """Return the Go modules that the patches change, with their versions. A downgrade wins."""
-    places = (_PLACE.fullmatch(place) for one in corrections for place, _checksum in one.edits)
+    places = (_PLACE.fullmatch(place) for one in patches for place, _checksum in one.edits)
     named = [(place["module"], place["version"]) for place in places if place]
     return {**dict(named), **dict(pair for pair in DOWNGRADES.items() if pair in named)}
 
@@ -188,17 +188,16 @@ def copy_module(module: str, source: Path, work: Path) -> Path:
     return copy
 
 
-def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: Path) -> list[str]:
+def apply(patches: Sequence[Patch], sources: Mapping[str, Path], work: Path) -> list[str]:
     """Copy the Go modules into `work` and patch them. Return `replace` lines for go.mod.
 
     `sources` maps each module to its directory. The replace paths are relative, because Go embeds
     them in the binary. All changes are also written to `work` as a unified diff.
     """
     edits: dict[tuple[str, str], list[Edit]] = defaultdict(list)
-    patches = list(corrections)
     versions = modules(patches)
-    for correction in patches:
-        for (place, checksum), found in correction.edits.items():
+    for patch in patches:
+        for (place, checksum), found in patch.edits.items():
             # A patch for the version before a downgrade still applies to the files that are equal.
             named: Any = _PLACE.fullmatch(place)
             module = named["module"]
@@ -218,7 +217,7 @@ def apply(corrections: Iterable[Correction], sources: Mapping[str, Path], work: 
                 f"{found[0].origin}: the source file {place} does not have the sha256 that the "
                 "patch expects. Remove the patch from minio_release_corrections, or adapt it"
             )
-        text = "\n".join(corrected(source.decode().split("\n"), found))
+        text = "\n".join(patched(source.decode().split("\n"), found))
         changes.append(diff.unified(place, source.decode() if target.is_file() else None, text))
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_text(text, encoding="utf-8")

@@ -13,20 +13,20 @@ from pathlib import Path
 import pytest
 from release_support import LIBRARY, NATIVE, ROOT
 
-from ansible_collections.oracle1.minio.plugins.module_utils._release import corrections
+from ansible_collections.oracle1.minio.plugins.module_utils._release import patches
 from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts import ensure
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import ReleaseError
 from ansible_collections.oracle1.minio.plugins.plugin_utils._server import patch_sets, releases
 
 SOURCE = 'package library\n\nconst Version = "v1.1.0"\n'
-CORRECTION = f"""closes: SN-1, part of SN-2
+PATCH = f"""closes: SN-1, part of SN-2
 cause: The library says which version it is.
-remedy: It says that it is corrected.
+remedy: It says that it is patched.
 
 file: {LIBRARY}@v1.1.0/library.go
 sha256: {hashlib.sha256(SOURCE.encode()).hexdigest()}
 replace 3
-const Version = "corrected"
+const Version = "patched"
 .
 """
 DEFAULT = "RELEASE.2026-02-12T20-18-48Z"
@@ -34,14 +34,14 @@ CAUSED_BY_1_2_0 = {"DATA-33", "DATA-55", "DATA-57"}
 
 
 @pytest.fixture
-def correction(tmp_path):
+def patch(tmp_path):
     path = tmp_path / "SN-1.txt"
-    path.write_text(CORRECTION)
+    path.write_text(PATCH)
     return path
 
 
-def with_corrections(tiny, *paths, **build):
-    wanted = dataclasses.replace(tiny.build, corrections=tuple(map(str, paths)), **build)
+def with_patches(tiny, *paths, **build):
+    wanted = dataclasses.replace(tiny.build, patches=tuple(map(str, paths)), **build)
     return dataclasses.replace(tiny, build=wanted)
 
 
@@ -49,64 +49,62 @@ def says(artifact):
     return subprocess.run([artifact["path"]], capture_output=True, text=True, check=True).stderr
 
 
-def test_binary_is_built_from_the_patched_source_code(tiny, options, correction):
-    artifact, changed, _notes = ensure(with_corrections(tiny, correction), NATIVE, options)
-    assert changed and says(artifact).endswith(" corrected\n")
-    assert ensure(with_corrections(tiny, correction), NATIVE, options)[1] is False
+def test_binary_is_built_from_the_patched_source_code(tiny, options, patch):
+    artifact, changed, _notes = ensure(with_patches(tiny, patch), NATIVE, options)
+    assert changed and says(artifact).endswith(" patched\n")
+    assert ensure(with_patches(tiny, patch), NATIVE, options)[1] is False
     artifact, changed, _notes = ensure(tiny, NATIVE, options)
     assert changed and says(artifact).endswith(" v1.1.0\n")
 
 
-def test_patch_with_a_wrong_source_checksum_fails_the_build(tiny, options, correction):
-    correction.write_text(CORRECTION.replace("sha256: ", "sha256: 0"))
+def test_patch_with_a_wrong_source_checksum_fails_the_build(tiny, options, patch):
+    patch.write_text(PATCH.replace("sha256: ", "sha256: 0"))
     with pytest.raises(ReleaseError, match="SN-1.txt: .*library.go does not have the sha256"):
-        ensure(with_corrections(tiny, correction), NATIVE, options)
+        ensure(with_patches(tiny, patch), NATIVE, options)
 
 
-def test_patch_for_another_library_version_fails_the_build(tiny, options, correction):
-    newer = with_corrections(tiny, correction, libraries={LIBRARY: "v1.2.0"})
+def test_patch_for_another_library_version_fails_the_build(tiny, options, patch):
+    newer = with_patches(tiny, patch, libraries={LIBRARY: "v1.2.0"})
     with pytest.raises(ReleaseError, match="are for example.com/library v1.1.0.* use v1.2.0"):
         ensure(newer, NATIVE, options)
 
 
-def test_downgrade_wins_and_takes_patches_of_equal_files_along(
-    tiny, options, correction, monkeypatch
-):
-    monkeypatch.setitem(corrections.DOWNGRADES, LIBRARY, "v1.1.0")
-    own = correction.with_name("own.txt")
+def test_downgrade_wins_and_takes_patches_of_equal_files_along(tiny, options, patch, monkeypatch):
+    monkeypatch.setitem(patches.DOWNGRADES, LIBRARY, "v1.1.0")
+    own = patch.with_name("own.txt")
     own.write_text(
-        CORRECTION.replace("@v1.1.0", "@v1.2.0").replace("replace 3\nconst", "after 2\n// const")
+        PATCH.replace("@v1.1.0", "@v1.2.0").replace("replace 3\nconst", "after 2\n// const")
     )
-    newer = with_corrections(tiny, correction, own, libraries={LIBRARY: "v1.2.0"})
-    assert says(ensure(newer, NATIVE, options)[0]).endswith(" corrected\n")
-    changed = correction.with_name("changed.txt")
+    newer = with_patches(tiny, patch, own, libraries={LIBRARY: "v1.2.0"})
+    assert says(ensure(newer, NATIVE, options)[0]).endswith(" patched\n")
+    changed = patch.with_name("changed.txt")
     changed.write_text(own.read_text().replace("sha256: ", "sha256: 0"))
     with pytest.raises(ReleaseError, match="changed.txt: .*@v1.1.0/library.go does not have"):
-        ensure(with_corrections(tiny, correction, changed), NATIVE, options)
+        ensure(with_patches(tiny, patch, changed), NATIVE, options)
 
 
-def test_syntax_error_in_a_patch_is_reported_with_its_line_number(correction):
-    correction.write_text(f"{CORRECTION}stray\n")
-    with pytest.raises(ReleaseError, match=f"line {len(CORRECTION.splitlines()) + 1}: .*'stray'"):
-        corrections.read(correction)
+def test_syntax_error_in_a_patch_is_reported_with_its_line_number(patch):
+    patch.write_text(f"{PATCH}stray\n")
+    with pytest.raises(ReleaseError, match=f"line {len(PATCH.splitlines()) + 1}: .*'stray'"):
+        patches.read(patch)
 
 
 def test_patch_edits_refer_to_line_numbers_of_the_unpatched_file():
-    edit = corrections.Edit
+    edit = patches.Edit
     edits = [edit(2, 1, ("x", "=3"), "a"), edit(2, 3, ("y",), "b"), edit(5, 4, ("z",), "c")]
-    assert corrections.corrected(list("1234"), edits) == ["1", "x", "3", "y", "4", "z"]
+    assert patches.patched(list("1234"), edits) == ["1", "x", "3", "y", "4", "z"]
     with pytest.raises(ReleaseError, match="a: lines 2-3 overlap"):
-        corrections.corrected(list("1234"), [edit(2, 3, (), "a"), edit(3, 4, (), "b")])
+        patches.patched(list("1234"), [edit(2, 3, (), "a"), edit(3, 4, (), "b")])
 
 
-def test_patch_checksum_changes_with_the_code_edits_but_not_with_the_description(correction):
-    before = corrections.digest([corrections.read(correction)])
-    other = correction.with_name("other.txt")
-    other.write_text(CORRECTION.replace("cause: The", "cause: This"))
-    assert corrections.digest([corrections.read(other)]) == before
-    other = correction.with_name("another.txt")
-    other.write_text(CORRECTION.replace('"corrected"', '"again"'))
-    assert corrections.digest([corrections.read(other)]) != before
+def test_patch_checksum_changes_with_the_code_edits_but_not_with_the_description(patch):
+    before = patches.digest([patches.read(patch)])
+    other = patch.with_name("other.txt")
+    other.write_text(PATCH.replace("cause: The", "cause: This"))
+    assert patches.digest([patches.read(other)]) == before
+    other = patch.with_name("another.txt")
+    other.write_text(PATCH.replace('"patched"', '"again"'))
+    assert patches.digest([patches.read(other)]) != before
 
 
 def test_every_shipped_patch_has_the_required_headers():
@@ -114,7 +112,7 @@ def test_every_shipped_patch_has_the_required_headers():
     assert files
     for path in files:
         text = path.read_text()
-        assert corrections.read(path).edits
+        assert patches.read(path).edits
         # A patch file that is named after a security advisory (CVE-* or SN-*) must list the advisories that it fixes in the header `closes`.
         closes = ["closes"] if path.name.startswith(("CVE-", "SN-")) else []
         for word in (*closes, "cause", "remedy", "judged"):
@@ -141,22 +139,22 @@ def test_default_minio_build_has_a_release_name_suffix_that_marks_it_as_patched(
     assert upstream["release"] == DEFAULT and len(open_in(role, upstream)) == 36
 
 
-def test_patches_apply_only_to_releases_built_from_source(role, correction):
+def test_patches_apply_only_to_releases_built_from_source(role, patch):
     catalogue = role["releases"]["catalogue"]
     file = {"server": {"amd64": {"path": "/srv/minio"}}}
     assert releases.builds(catalogue, DEFAULT, ["all"], "file", file)["release"] == DEFAULT
     assert releases.builds(catalogue, DEFAULT, ["all"], "auto", file)["release"] == DEFAULT
     published = "RELEASE.2025-09-07T16-13-09Z"
     assert releases.builds(catalogue, published)["release"] == published
-    own = releases.builds(catalogue, published, [str(correction)])
+    own = releases.builds(catalogue, published, [str(patch)])
     assert own["release"].startswith(f"{published}.oracle1.")
 
 
-def test_user_can_select_bundled_patches_and_add_custom_ones(role, correction):
+def test_user_can_select_bundled_patches_and_add_custom_ones(role, patch):
     catalogue = role["releases"]["catalogue"]
     one = releases.builds(catalogue, DEFAULT, ["SN-2026-020"])
     assert "SN-2026-020" not in open_in(role, one) and len(open_in(role, one)) == 35
-    more = releases.builds(catalogue, DEFAULT, ["all", str(correction.parent)])
+    more = releases.builds(catalogue, DEFAULT, ["all", str(patch.parent)])
     assert more["release"] != releases.builds(catalogue, DEFAULT)["release"]
     with pytest.raises(ReleaseError, match="'SN-9' is neither a file nor a patch of RELEASE"):
         releases.builds(catalogue, DEFAULT, ["SN-9"])
@@ -247,7 +245,7 @@ def chosen(role, *wanted):
 
 def needing(folder, name, needs):
     path = folder / f"{name}.txt"
-    path.write_text(f"needs: {needs}\n{CORRECTION}")
+    path.write_text(f"needs: {needs}\n{PATCH}")
     return path
 
 
@@ -262,11 +260,11 @@ def test_selecting_a_patch_also_selects_the_patches_it_depends_on(role, tmp_path
     assert chosen(role, needing(tmp_path, "mine", "b")) == ["b", "d", "mine"]
 
 
-def test_missing_patch_dependency_is_reported(role, tmp_path, correction):
+def test_missing_patch_dependency_is_reported(role, tmp_path, patch):
     mine = needing(tmp_path, "mine", "SN-1")
     with pytest.raises(ReleaseError, match="mine.txt needs the patch 'SN-1'"):
         chosen(role, mine)
-    assert chosen(role, mine, correction) == ["SN-1", "mine"]
+    assert chosen(role, mine, patch) == ["SN-1", "mine"]
 
 
 @pytest.mark.parametrize(
@@ -287,23 +285,23 @@ def test_released_patch_names_select_the_released_code_unless_all_is_selected(ro
     assert name("repair-journal", "1.1.0", "all") == name("all")
 
 
-def test_edit_without_its_final_dot_is_reported(correction):
-    correction.write_text(CORRECTION.removesuffix(".\n") + "after 1\n// more\n.\n")
+def test_edit_without_its_final_dot_is_reported(patch):
+    patch.write_text(PATCH.removesuffix(".\n") + "after 1\n// more\n.\n")
     with pytest.raises(ReleaseError, match="line 9: 'after 1' is inside the previous edit"):
-        corrections.read(correction)
+        patches.read(patch)
 
 
-def test_fault_that_a_patch_causes_is_open_in_builds_with_that_patch(role, correction):
-    correction.write_text(f"causes: DATA-1\n{CORRECTION}")
-    built = releases.builds(role["releases"]["catalogue"], DEFAULT, ["all", str(correction)])
+def test_fault_that_a_patch_causes_is_open_in_builds_with_that_patch(role, patch):
+    patch.write_text(f"causes: DATA-1\n{PATCH}")
+    built = releases.builds(role["releases"]["catalogue"], DEFAULT, ["all", str(patch)])
     faults = role["releases"]["integrity_faults"]
     found = releases.integrity_faults(built["entries"], built["release"], faults)
     assert [item["id"] for item in found["open"]] == ["DATA-1"]
 
 
-def test_one_patch_can_fix_both_data_loss_bugs_and_vulnerabilities(role, correction):
-    correction.write_text(CORRECTION.replace("SN-1,", "SN-2026-020, DATA-1, part of DATA-2,"))
-    built = releases.builds(role["releases"]["catalogue"], DEFAULT, [str(correction)])
+def test_one_patch_can_fix_both_data_loss_bugs_and_vulnerabilities(role, patch):
+    patch.write_text(PATCH.replace("SN-1,", "SN-2026-020, DATA-1, part of DATA-2,"))
+    built = releases.builds(role["releases"]["catalogue"], DEFAULT, [str(patch)])
     faults = role["releases"]["integrity_faults"]
     found = releases.integrity_faults(built["entries"], built["release"], faults, ["DATA-3"])
     assert [item["id"] for item in found["open"]][:2] == ["DATA-2", "DATA-4"]
@@ -341,8 +339,8 @@ def test_patches_refer_only_to_documented_data_loss_bugs(role):
         assert set(entry.get("fixed_faults", ())) <= described
 
 
-def test_source_diff_is_stored_next_to_patched_binaries_only(tiny, options, correction):
-    artifact, _changed, _notes = ensure(with_corrections(tiny, correction), NATIVE, options)
+def test_source_diff_is_stored_next_to_patched_binaries_only(tiny, options, patch):
+    artifact, _changed, _notes = ensure(with_patches(tiny, patch), NATIVE, options)
     beside = Path(artifact["path"]).with_name("patches.diff")
     assert f"+++ b/{LIBRARY}@v1.1.0/library.go\n" in beside.read_text()
     ensure(tiny, NATIVE, options)
@@ -368,15 +366,15 @@ def test_applying_the_stored_diff_file_reproduces_the_patched_source_code(tmp_pa
             for name, text in files.items()
         )
     )
-    corrections.apply([corrections.read(patch)], {LIBRARY: source}, work)
+    patches.apply([patches.read(patch)], {LIBRARY: source}, work)
     subprocess.run(["patch", "-p1", "-F0", "-i", work / "patches.diff"], cwd=tmp_path, check=True)
     subprocess.run(["diff", "-r", source, work / LIBRARY.replace("/", "_")], check=True)
     assert (source / "cmd/new.go").read_text() == "package added\n"
 
 
 def test_release_guide_lists_each_data_loss_bug_with_the_patch_that_fixes_it(role):
-    patches = map(corrections.read, patch_sets.sets(DEFAULT)["all"])
-    closed_by = {name: patch.name for patch in patches for name in patch.closes}
+    found = map(patches.read, patch_sets.sets(DEFAULT)["all"])
+    closed_by = {name: patch.name for patch in found for name in patch.closes}
     manual = (ROOT / "docs/patches.md").read_text()
     for fault in role["releases"]["integrity_faults"]:
         assert f"| {fault['id']} | {fault['title']} | `{closed_by[fault['id']]}` |" in manual
