@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Build the Grafana dashboards from plugins/module_utils/_report/panels.py, and check their queries.
 
-    .venv/bin/python docs/dashboards.py http://127.0.0.1:9090
+    PYTHONPATH=collections .venv/bin/python docs/dashboards.py http://127.0.0.1:9090
 
 runs every query at that Prometheus. It fails if a query does not parse, returns no data, or uses an unknown
 metric. docs/generate.py writes the dashboards to roles/minio_grafana/files/dashboards.
@@ -31,10 +31,11 @@ from grafana_foundation_sdk.cog.encoder import JSONEncoder
 from grafana_foundation_sdk.models import common as kinds
 from grafana_foundation_sdk.models import dashboard as models
 
-ROOT = Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(ROOT / "plugins"))
-from module_utils._report import panels  # noqa: E402
-from module_utils._report.prometheus import Prometheus, PrometheusError  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.module_utils._report import panels
+from ansible_collections.oracle1.minio.plugins.module_utils._report.prometheus import (
+    Prometheus,
+    PrometheusError,
+)
 
 FOLDER = Path("roles/minio_grafana/files/dashboards")
 TAG, GRID = "oracle1.minio", 24

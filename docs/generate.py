@@ -1,7 +1,6 @@
 """Generate docs/reference from the plugins' documentation, roles/*/README.md from the argument specs, the dashboards and the runbook.
 
-.venv/bin/python docs/generate.py            write the files that have changed
-.venv/bin/python docs/generate.py --check    write nothing, and fail with a list of the outdated files
+`make reference` writes the files that have changed. `make lint` passes --check, which only lists them, and fails.
 """
 
 from __future__ import annotations
@@ -446,9 +445,7 @@ def main() -> int:
         elif not check:
             (ROOT / path).unlink()
     if check and differing:
-        print(
-            "The reference is out of date: run .venv/bin/python docs/generate.py and commit what it writes."
-        )
+        print("The reference is out of date: run `make reference` and commit what it writes.")
     return 1 if check and differing else 0
 
 

@@ -16,7 +16,8 @@ from typing import Any
 
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
-from repository import ROOT
+
+from tests.meta.repository import ROOT
 
 Data = Mapping[str, Any]
 LOADER = DataLoader()

@@ -16,7 +16,8 @@ from ansible import constants
 from ansible.playbook.block import Block
 from ansible.playbook.handler import Handler
 from jinja2 import Environment, nodes
-from repository import COLLECTION, Task
+
+from tests.meta.repository import COLLECTION, Task
 
 # Ansible's task keywords. Any other key of a task is the name of its module.
 KEYWORDS = {*Handler.fattributes, *Block.fattributes, "local_action"}

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from pathlib import PurePosixPath
 
-import repository
-import rules
 import yaml
-from repository import agree
+
+from tests.meta import repository, rules
+from tests.meta.repository import agree
 
 ROWS = [row for group in repository.load("docs/coverage.yml") for row in group["rows"]]
 # Modules that docs/coverage.yml need not list, because they do not correspond to a MinIO API.

@@ -4,19 +4,17 @@ from __future__ import annotations
 
 import json
 import re
-import sys
 from typing import Any
 
 import pytest
-import repository
 from grafana_foundation_sdk.cog.encoder import JSONEncoder
 from grafana_foundation_sdk.cog.plugins import register_default_plugins
 from grafana_foundation_sdk.models.dashboard import Dashboard
-from repository import ROOT, agree
 
-sys.path.insert(0, str(ROOT / "docs"))
-import dashboards  # noqa: E402
-from dashboards import panels  # noqa: E402
+from docs import dashboards
+from docs.dashboards import panels
+from tests.meta import repository
+from tests.meta.repository import agree
 
 FILES = repository.under(f"{dashboards.FOLDER}/")
 PANELS = [(board, panel) for board in panels.BOARDS for panel in board.panels]

@@ -6,29 +6,23 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 from functools import cache
-from importlib import import_module
 from itertools import tee
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 from unittest import mock
 
-import dry_run
 import pytest
-import repository
 import yaml
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible.plugins.loader import (
-    action_loader,
-    filter_loader,
-    init_plugin_loader,
-    lookup_loader,
-    test_loader,
-)
+from ansible.plugins.loader import action_loader, filter_loader, lookup_loader, test_loader
 from ansible.template import Templar
 from ansible.utils.vars import merge_hash
-from dry_run import Data, Task, evaluate, holds, render
 from jinja2 import Environment
-from repository import ROOT
+
+from tests.meta import dry_run, repository
+from tests.meta.dry_run import Data, Task, evaluate, holds, render
+from tests.meta.repository import ROOT
+from tests.unit.preflight.cluster import facts
 
 SAMPLE = repository.load("tests/meta/effects_cluster.yml")
 TABLE = yaml.load(
@@ -56,7 +50,6 @@ ROWS = [Row(*section.split(), *row) for section, rows in TABLE.items() for row i
 
 @pytest.fixture(scope="module", autouse=True)
 def _ansible() -> Iterator[None]:
-    init_plugin_loader([str(ROOT / "collections")])
     compile_anew, compiled = Environment.compile, {}
 
     def compile_once(environment: Environment, *args: Any) -> Any:
@@ -88,7 +81,6 @@ def cluster(situation: str, variables: Data) -> dry_run.Run:
         sample = merge_hash(sample, SAMPLE[name])
     if not any(name.startswith("minio_release") for name in {**sample["vars"], **variables}):
         variables = {"__minio_release_builds": default_builds(), **variables}
-    facts = import_module("tests.unit.preflight.cluster").facts
     hosts, results = {}, {}
     for host, own in sample["hosts"].items():
         names = {"inventory_hostname": host, "inventory_hostname_short": host}

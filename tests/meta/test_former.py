@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import repository
 from ansible.parsing.dataloader import DataLoader
-from ansible.plugins.loader import init_plugin_loader
 from ansible.template import Templar, trust_as_template
+
+from tests.meta import repository
 
 TABLE = repository.load("roles/minio_cluster/files/former.yml")
 LIMITS = [name for name, new in TABLE["renamed"].items() if new == "minio_prometheus_limits"]
@@ -21,11 +21,6 @@ DEFAULTS = {
     for role in repository.roles()
     for name, value in repository.variables(role, "defaults").items()
 }
-
-
-@pytest.fixture(scope="module", autouse=True)
-def _collections() -> None:
-    init_plugin_loader([str(repository.ROOT / "collections")])
 
 
 def template(text: str, **variables: Any) -> Any:

@@ -13,7 +13,7 @@ import subprocess
 import sys
 from pathlib import PurePosixPath
 
-import repository
+from tests.meta import repository
 
 # The functions of tests/integration/conftest.py that run the module named in their first argument.
 RUNNERS = {"run", "converge", "execute"}

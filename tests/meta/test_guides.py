@@ -15,13 +15,14 @@ from functools import cache
 from pathlib import Path, PurePosixPath
 
 import pytest
-import repository
 from ansible.cli.adhoc import AdHocCLI
 from ansible.cli.galaxy import GalaxyCLI
 from ansible.cli.playbook import PlaybookCLI
 from ansible.cli.vault import VaultCLI
 from ansible.parsing.splitter import parse_kv
-from repository import COLLECTION, agree, faults
+
+from tests.meta import repository
+from tests.meta.repository import COLLECTION, agree, faults
 
 GUIDES = [
     path

@@ -8,7 +8,8 @@ import sys
 from pathlib import Path
 
 import pytest
-import repository
+
+from tests.meta import repository
 
 COMPAT = repository.ROOT / "tests" / "compat"
 # Interface changes that compare.py reports but that are allowed, each with the reason. A key is a

@@ -8,8 +8,9 @@ import sys
 from pathlib import Path
 
 import pytest
-import repository
-from repository import ROOT
+
+from tests.meta import repository
+from tests.meta.repository import ROOT
 
 
 @pytest.fixture(name="checkout")

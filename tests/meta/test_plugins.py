@@ -7,10 +7,10 @@ import re
 from pathlib import PurePosixPath
 
 import pytest
-import repository
-import rules
 import yaml
-from repository import agree
+
+from tests.meta import repository, rules
+from tests.meta.repository import agree
 
 ENGINE = ("plugins/module_utils/_engine/run.py", "plugins/module_utils/_engine/action.py")
 

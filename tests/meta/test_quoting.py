@@ -10,22 +10,22 @@ import json
 import re
 import shlex
 import subprocess
-import sys
 from collections.abc import Callable, Iterator, Mapping
 from functools import cache
-from importlib import import_module
 from pathlib import Path
 from typing import Any
 
 import pytest
-import repository
 import yaml
 from ansible.parsing.dataloader import DataLoader
-from ansible.plugins.loader import init_plugin_loader
 from ansible.template import Templar, trust_as_template
 
-sys.path.insert(0, str(repository.ROOT / "tests"))
-from packages import program  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.module_utils._common import envfile
+from ansible_collections.oracle1.minio.plugins.plugin_utils._host import quoting
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import variables as preflight
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.options import collect
+from tests.meta import repository
+from tests.packages import program
 
 MARK = "zqz"
 ODD = [*" \t\n\r\x00\x7f\x85;#\"'`\\${}%&|<>()!é😀", "\\n", "%i", "${a}", "{{", "%e; x", ": "]
@@ -80,16 +80,6 @@ DEFINED = {
 }
 
 
-@pytest.fixture(scope="module", autouse=True)
-def _collections() -> None:
-    init_plugin_loader([str(repository.ROOT / "collections")])
-
-
-def ours(name: str) -> Any:
-    """Import one of the collection's Python modules late. An import before Ansible's collection loader starts would hide the plugins from Ansible."""
-    return import_module(f"ansible_collections.oracle1.minio.plugins.{name}")
-
-
 def nginx(text: str) -> list[Any]:
     """Split an nginx configuration into tokens, following nginx's own parser (ngx_conf_read_token)."""
     word = r"""\#.*|[;{}]|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|(?:\\.|\$\{|[^\s;{\\])+|\S"""
@@ -126,7 +116,7 @@ def systemd(text: str) -> list[Any]:
 
 
 def environment(text: str) -> Any:
-    found = ours("module_utils._common.envfile").parse_systemd(text)
+    found = envfile.parse_systemd(text)
     return {**found, "MINIO_OPTS": shlex.split(found["MINIO_OPTS"])}
 
 
@@ -203,7 +193,7 @@ def read_as_usual(template: str) -> Any:
 
 @cache
 def preflight_defaults() -> dict[str, Any]:
-    names = ours("plugin_utils._preflight.variables").VARIABLES.values()
+    names = preflight.VARIABLES.values()
     return {name: evaluate(name, {}) for name in names if name in DEFINED}
 
 
@@ -214,10 +204,8 @@ def problems(given: Mapping[str, Any]) -> list[str]:
     if "minio_prometheus_heal_hours" in given:
         del values["minio_prometheus_limits"]
     host = {"host": "minio1", "drives": values["minio_server_drives"]}
-    secrets = {"host": "minio1", "options": ours("plugin_utils._preflight.options").collect(values)}
-    return ours("plugin_utils._preflight.variables").check_all([host], [secrets], GROUPS)[
-        "problems"
-    ]
+    secrets = {"host": "minio1", "options": collect(values)}
+    return preflight.check_all([host], [secrets], GROUPS)["problems"]
 
 
 def changed(value: Any, tail: str) -> Iterator[Any]:
@@ -344,7 +332,7 @@ def test_keepalived_unit_omits_no_new_privileges_under_selinux(status: str, line
 
 
 def quoted(word: object, syntax: str) -> str:
-    return ours("plugin_utils._host.quoting").quoted(word, syntax)
+    return quoting.quoted(word, syntax)
 
 
 WORDS = ["a b", "a;#{b}", "a\"b'c", "a\\n\\b\\", "a%ib%", "é"]

@@ -12,8 +12,8 @@ from importlib import metadata
 from pathlib import Path, PurePosixPath
 
 import pytest
-import repository
-import rules
+
+from tests.meta import repository, rules
 
 TOOLS = Path(sys.prefix) / "bin"
 

@@ -9,9 +9,9 @@ from pathlib import PurePosixPath
 from typing import Callable
 
 import pytest
-import repository
-import rules
-from repository import Task, agree, faults
+
+from tests.meta import repository, rules
+from tests.meta.repository import Task, agree, faults
 
 GALAXY = repository.load("galaxy.yml")
 

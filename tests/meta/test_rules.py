@@ -6,8 +6,9 @@ from functools import partial
 from typing import Any, Callable
 
 import pytest
-import rules
-from repository import Task
+
+from tests.meta import rules
+from tests.meta.repository import Task
 
 
 def task(path: str = "roles/minio_lb/tasks/configure.yml", **data: Any) -> Task:

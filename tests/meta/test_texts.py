@@ -7,11 +7,11 @@ import re
 import subprocess
 from functools import partial
 
-import repository
-import rules
 import yaml
 from packaging.requirements import Requirement
-from repository import agree, faults
+
+from tests.meta import repository, rules
+from tests.meta.repository import agree, faults
 
 READ = (".md", ".yml", ".yaml", ".py", ".j2", ".txt", ".json", ".toml", ".cfg", ".sh", ".go")
 # The files whose text is checked. tests/meta is exempt, because its tests use the forbidden words as examples.

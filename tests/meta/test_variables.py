@@ -8,14 +8,13 @@ from functools import cache
 from typing import Any
 
 import pytest
-import repository
-import rules
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.parsing.dataloader import DataLoader
-from ansible.plugins.loader import init_plugin_loader
 from ansible.template import Templar, trust_as_template
 from jinja2 import Environment, nodes
-from repository import agree
+
+from tests.meta import repository, rules
+from tests.meta.repository import agree
 
 # Dictionary variables whose keys the argument specs need not describe: they are free-form, or they hold the manifest, which has
 # its own validation.
@@ -128,11 +127,6 @@ def render(variable: str, variables: dict[str, Any], host: str) -> Any:
     return Templar(loader=DataLoader(), variables=context).template(
         trust_as_template("{{ " + variable + " }}")
     )
-
-
-@pytest.fixture(scope="module", autouse=True)
-def _collections() -> None:
-    init_plugin_loader([str(repository.ROOT / "collections")])
 
 
 @pytest.mark.parametrize("role", repository.roles())

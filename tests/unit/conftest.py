@@ -5,12 +5,9 @@
 
 from __future__ import annotations
 
-import os
-
 from hypothesis import HealthCheck, settings
 
-# Disable SSH: the tests' inventories have sample addresses, and no playbook must ever connect to them.
-os.environ.setdefault("ANSIBLE_SSH_EXECUTABLE", "false")
+from tests import in_process  # noqa: F401
 
 # Disable Hypothesis' time limits, so that property tests do not fail on a slow machine.
 settings.register_profile("patient", deadline=None, suppress_health_check=[HealthCheck.too_slow])

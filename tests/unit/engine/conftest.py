@@ -13,9 +13,9 @@ from collections.abc import Iterator
 from typing import Any, Callable
 
 import pytest
-from things import Memory
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api import client as client_module
+from tests.unit.engine.things import Memory
 
 
 @pytest.fixture

@@ -5,8 +5,6 @@
 
 from __future__ import annotations
 
-import sys
-from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
@@ -18,9 +16,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible_collections.oracle1.minio.plugins.action.apply import ActionModule
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import parts as filters
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[3]))
-from tests.manifests import OBJECTS, PYTHON, SETTINGS, TODAY, cases, manifests  # noqa: E402
+from tests.manifests import OBJECTS, PYTHON, SETTINGS, TODAY, cases, manifests
 
 
 def controller(manifest: Any, as_file: bool) -> Any:

@@ -8,7 +8,6 @@ from __future__ import annotations
 import itertools
 
 import pytest
-from things import NOWHERE, SECRET, unreadable, wish
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Client, Connection
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Rejected
@@ -25,6 +24,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.apply impo
     report,
     survey,
 )
+from tests.unit.engine.things import NOWHERE, SECRET, unreadable, wish
 
 CLIENT = Client(Connection(**NOWHERE))
 THERE = {"size": 1, "colour": "red"}

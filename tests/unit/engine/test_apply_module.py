@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import pytest
 from ansible.module_utils.basic import AnsibleModule
-from things import NOWHERE, execute
 
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest import apply as apply_module
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest import (
@@ -17,6 +16,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest import (
     manifest_info as export_module,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest import prune as prune_module
+from tests.unit.engine.things import NOWHERE, execute
 
 THERE = {"size": 1, "colour": "red"}
 

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import pytest
-from things import FIELDS, OWNER, SECRET, Memory, wish
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import NotPossible, Problem
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.model import (
@@ -19,6 +18,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.model import
     unmarked,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.plan import plan, want
+from tests.unit.engine.things import FIELDS, OWNER, SECRET, Memory, wish
 
 THING = Memory().kind()
 THERE = Observed({"size": 1, "colour": "red", "labels": ["x"], "shape": "round", "box": None})

@@ -11,7 +11,6 @@ import threading
 from types import SimpleNamespace
 
 import pytest
-from things import execute
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api import client as client_module
 from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Client, Connection
@@ -26,6 +25,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
     verify as verify_module,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._resources import site_replication
+from tests.unit.engine.things import execute
 
 NOBODY = "http://127.0.0.1:1"
 

@@ -10,7 +10,6 @@ import sys
 
 import pytest
 from ansible.module_utils.basic import AnsibleModule
-from things import SECRET, execute
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api import client as client_module
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import (
@@ -26,6 +25,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.action impor
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.model import SENT
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest_info import describe
+from tests.unit.engine.things import SECRET, execute
 
 THERE = {"size": 1, "colour": "red", "labels": ["x"]}
 

@@ -8,9 +8,7 @@ from __future__ import annotations
 import contextlib
 import io
 import json
-import sys
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -24,9 +22,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest i
     arguments,
 )
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import problems
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[3]))
-from tests.manifests import OBJECTS, PYTHON, SECRET, SETTINGS, VALUES  # noqa: E402
+from tests.manifests import OBJECTS, PYTHON, SECRET, SETTINGS, VALUES
 
 # A path from the top of VALID: manifest, section, entry, and the keys inside the entry.
 Place = tuple[Any, ...]

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import pytest
-from things import SECRET, unreadable, wish
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import (
     NotKept,
@@ -27,6 +26,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.write import
     wait_until_shown,
     write,
 )
+from tests.unit.engine.things import SECRET, unreadable, wish
 
 CLIENT, SNAPSHOT = object(), object()
 THERE = {"size": 1, "colour": "red", "labels": ["x"]}

@@ -9,9 +9,9 @@ import json
 import subprocess
 
 import pytest
-from test_surroundings import play
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import client_files
+from tests.unit.host.test_surroundings import play
 
 SECRET = """a$(b)'c" d{{ e }}"""
 ARGUMENTS = {

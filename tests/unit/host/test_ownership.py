@@ -10,9 +10,9 @@ import stat
 from pathlib import Path
 
 import pytest
-from test_converge import run
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import ownership
+from tests.unit.host.test_converge import run
 
 OURS = """[Unit]
 Description=MinIO object storage server of oracle1

@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 import hashlib
-import sys
 import tarfile
 from pathlib import Path
 
 import pytest
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[3]))
-
-from tests import archives  # noqa: E402
+from tests import archives
 
 
 def test_rebuilt_stand_ins_keep_their_checksums_and_have_local_urls(

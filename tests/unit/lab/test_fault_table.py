@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import sys
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[3]
-sys.path.insert(0, str(ROOT))
+from tests.resilience.results import read, table
 
-from tests.resilience.results import read, table  # noqa: E402
+ROOT = Path(__file__).resolve().parents[3]
 
 
 def run(

@@ -11,10 +11,9 @@ from pathlib import Path
 
 import pytest
 
-PROGRAM = Path(__file__).parents[3] / "roles/minio_lb/files/minio_lb_clients.py"
-sys.path.insert(0, str(PROGRAM.parent))
+from roles.minio_lb.files import minio_lb_clients as clients
 
-import minio_lb_clients as clients  # noqa: E402
+PROGRAM = Path(__file__).parents[3] / "roles/minio_lb/files/minio_lb_clients.py"
 
 SERVER = """import socket, sys, time
 server = socket.create_server((sys.argv[1], 9000), family=socket.AF_INET6 if ":" in sys.argv[1] else socket.AF_INET)

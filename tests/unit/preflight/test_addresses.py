@@ -11,8 +11,7 @@ import pytest
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._network.addresses import entry_address
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import addresses
-
-from .cluster import check_variables, mentions
+from tests.unit.preflight.cluster import check_variables, mentions
 
 
 def hosts(*reached, **shared):

@@ -13,8 +13,7 @@ import pytest
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _preflight
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import hosts, options
-
-from .cluster import TASKS, Cluster, mentions
+from tests.unit.preflight.cluster import TASKS, Cluster, mentions
 
 NOTHING = {"problems": [], "warnings": [], "table": []}
 

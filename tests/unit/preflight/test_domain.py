@@ -8,8 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import options, variables
-
-from .cluster import mentions
+from tests.unit.preflight.cluster import mentions
 
 DOMAIN = "s3.example.com"
 

@@ -13,8 +13,7 @@ import yaml
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import encryption as on_node
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import encryption
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
-
-from .cluster import MASTER, NODES, TASKS, check_hosts
+from tests.unit.preflight.cluster import MASTER, NODES, TASKS, check_hosts
 
 DEFAULTS = TASKS.parents[2] / "minio_cluster/defaults/main.yml"
 FILE = "/etc/minio/encryption.key"

@@ -10,8 +10,7 @@ import pytest
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
     hosts as preflight_hosts,
 )
-
-from .cluster import NODES, Cluster, check_hosts, mentions, spec, unmount
+from tests.unit.preflight.cluster import NODES, Cluster, check_hosts, mentions, spec, unmount
 
 GIB = 1024**3
 

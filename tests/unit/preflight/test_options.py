@@ -14,8 +14,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import p
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
     options as preflight_options,
 )
-
-from .cluster import mentions
+from tests.unit.preflight.cluster import mentions
 
 GROUPS = {
     "minio_server": ["minio1", "minio2", "minio3"],

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 
-from .cluster import MASTER, PASSWORD
+from tests.unit.preflight.cluster import MASTER, PASSWORD
 
 ROOT = Path(__file__).parents[3]
 PLAYBOOK = Path(sys.executable).parent / "ansible-playbook"

@@ -12,8 +12,7 @@ import pytest
 import yaml
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import options, shared
-
-from .cluster import mentions
+from tests.unit.preflight.cluster import mentions
 
 ROLES = Path(__file__).parents[3] / "roles"
 GROUPS = {"minio_server": ["minio1", "minio2"], "minio_lb": ["lb1"], "minio_monitoring": ["mon1"]}

@@ -16,8 +16,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
     settings as preflight_settings,
 )
-
-from .cluster import MASTER, NODES, PASSWORD, check_variables, mentions, spec
+from tests.unit.preflight.cluster import MASTER, NODES, PASSWORD, check_variables, mentions, spec
 
 
 def everywhere(**values):

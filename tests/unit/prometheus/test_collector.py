@@ -16,10 +16,11 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
-import rendered
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
+
+from tests.unit.prometheus import rendered
 
 SPEC = importlib.util.spec_from_file_location("collect", rendered.ROLE / "files" / "collect.py")
 collect = importlib.util.module_from_spec(SPEC)

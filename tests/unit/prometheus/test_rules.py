@@ -16,8 +16,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
-import rendered
 import yaml
+
+from tests.unit.prometheus import rendered
 
 RULES = rendered.rules()
 DOCUMENT = yaml.safe_load(rendered.text())

@@ -15,7 +15,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import rendered
+
+from tests.unit.prometheus import rendered
 
 TILES = {
     f"{path.stem}: {panel['title']}": panel

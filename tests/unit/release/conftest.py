@@ -7,12 +7,19 @@ from pathlib import Path
 
 import pytest
 import yaml
-from release_support import ROOT, TINY_MODULE, TINY_VERSION, Server, entry, tiny_proxy
 
 from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
 from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts import Options
 from ansible_collections.oracle1.minio.plugins.module_utils._release.cache import remove
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import GO_VERSION
+from tests.unit.release.release_support import (
+    ROOT,
+    TINY_MODULE,
+    TINY_VERSION,
+    Server,
+    entry,
+    tiny_proxy,
+)
 
 
 @pytest.fixture

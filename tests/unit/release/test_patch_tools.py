@@ -6,14 +6,11 @@
 from __future__ import annotations
 
 import itertools
-import sys
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from release_support import ROOT
 
-sys.path.insert(0, str(ROOT))
 from patches.tools import __main__ as commands
 from patches.tools.edits import PatchedFile
 from patches.tools.tree import Tree

@@ -11,7 +11,14 @@ import zipfile
 from pathlib import Path
 
 import pytest
-from release_support import (
+
+from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
+from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts import ensure
+from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import (
+    ReleaseError,
+    parse_entry,
+)
+from tests.unit.release.release_support import (
     FOREIGN,
     LIBRARY,
     NATIVE,
@@ -21,13 +28,6 @@ from release_support import (
     VERSION,
     entry,
     publish,
-)
-
-from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
-from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts import ensure
-from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import (
-    ReleaseError,
-    parse_entry,
 )
 
 

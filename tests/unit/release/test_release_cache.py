@@ -9,7 +9,6 @@ import os
 from pathlib import Path
 
 import pytest
-from release_support import FOREIGN, NATIVE, RELEASE, VERSION, entry, executable
 
 from ansible_collections.oracle1.minio.plugins.module_utils._release import artifacts, binary, cache
 from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts import (
@@ -17,6 +16,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts i
     ensure_all,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import ReleaseError
+from tests.unit.release.release_support import FOREIGN, NATIVE, RELEASE, VERSION, entry, executable
 
 BODY = executable()
 SHA256 = hashlib.sha256(BODY).hexdigest()

@@ -7,7 +7,6 @@ import re
 
 import pytest
 import yaml
-from release_support import RELEASE, ROOT, VERSION
 
 from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue
 from ansible_collections.oracle1.minio.plugins.module_utils._release.argspec import ARGUMENT_SPEC
@@ -15,6 +14,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._server.releases imp
     advisories,
     builds,
 )
+from tests.unit.release.release_support import RELEASE, ROOT, VERSION
 
 
 def shipped():

@@ -13,13 +13,22 @@ import threading
 import time
 
 import pytest
-from release_support import FOREIGN, NATIVE, RELEASE, ROOT, VERSION, archive, entry, executable
 
 from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts import (
     ensure,
     ensure_all,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import ReleaseError
+from tests.unit.release.release_support import (
+    FOREIGN,
+    NATIVE,
+    RELEASE,
+    ROOT,
+    VERSION,
+    archive,
+    entry,
+    executable,
+)
 
 BODY = executable()
 

@@ -11,12 +11,12 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from release_support import LIBRARY, NATIVE, ROOT
 
 from ansible_collections.oracle1.minio.plugins.module_utils._release import patches
 from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts import ensure
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import ReleaseError
 from ansible_collections.oracle1.minio.plugins.plugin_utils._server import patch_sets, releases
+from tests.unit.release.release_support import LIBRARY, NATIVE, ROOT
 
 SOURCE = 'package library\n\nconst Version = "v1.1.0"\n'
 PATCH = f"""closes: SN-1, part of SN-2

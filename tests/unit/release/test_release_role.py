@@ -15,7 +15,16 @@ from pathlib import Path
 
 import pytest
 import yaml
-from release_support import FOREIGN, NATIVE, RELEASE, ROOT, VERSION, archive, executable
+
+from tests.unit.release.release_support import (
+    FOREIGN,
+    NATIVE,
+    RELEASE,
+    ROOT,
+    VERSION,
+    archive,
+    executable,
+)
 
 BODY = executable()
 SHA256 = hashlib.sha256(BODY).hexdigest()

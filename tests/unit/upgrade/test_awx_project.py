@@ -13,9 +13,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.awx import JOB, write_script
+
 ROOT = Path(__file__).resolve().parents[3]
-sys.path.insert(0, str(ROOT))
-from tests.awx import JOB, write_script  # noqa: E402
 
 FILES = {
     "prod/hosts.yml": """

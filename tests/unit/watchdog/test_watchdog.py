@@ -13,13 +13,10 @@ import threading
 import time
 from concurrent.futures import Future, ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, HTTPServer
-from pathlib import Path
 
 import pytest
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "roles/minio_watchdog/files"))
-
-import minio_watchdog as watchdog  # noqa: E402
+from roles.minio_watchdog.files import minio_watchdog as watchdog
 
 SETTINGS = {
     "own": "minio1",
