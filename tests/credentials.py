@@ -14,7 +14,7 @@ ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT / "collections"))
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority as _authority  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca  # noqa: E402
 
 MASTER = yaml.safe_load((ROOT / "molecule/inventory/group_vars/all/main.yml").read_text())[
     "minio_master_secret"
@@ -29,7 +29,7 @@ def secret(name: str, generation: int = 1) -> str:
 
 def authority(generation: int = 1) -> str:
     """The certificate of the private CA."""
-    return _authority.authority(MASTER, CLUSTER, generation).certificate
+    return private_ca.derived(MASTER, CLUSTER, generation).certificate
 
 
 def authority_file() -> str:
@@ -43,4 +43,4 @@ def authority_file() -> str:
 
 def recipient_key() -> str:
     """Return the private key that decrypts the test clusters' backup archives."""
-    return _authority.key_pair(MASTER, CLUSTER, "backup", f"{CLUSTER} MinIO backups", 1).key
+    return private_ca.key_pair(MASTER, CLUSTER, "backup", f"{CLUSTER} MinIO backups", 1).key

@@ -101,7 +101,7 @@ class LookupModule(LookupBase):
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
     ) -> list[dict[str, Any]]:
         # Import lazily, because cryptography is slow to load and most tasks do not need it.
-        from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority
+        from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
 
         self.set_options(var_options=variables, direct=kwargs)
         variables = variables or {}
@@ -109,7 +109,7 @@ class LookupModule(LookupBase):
             secrets = derive.from_variables(variables, self._templar, self._loader)
             former = Files(variables, self._templar, self._loader)
             if "backup" in (terms or []):
-                found = authority.recipient(
+                found = private_ca.recipient(
                     secrets.master,
                     secrets.cluster,
                     secrets.generation("backup"),
@@ -118,7 +118,9 @@ class LookupModule(LookupBase):
                 return [dataclasses.asdict(found)]
             generation = int(self._templar.template(variables.get("minio_tls_ca_generation", 1)))
             hosts, phase = self.get_option("hosts"), self.get_option("phase")
-            kept = authority.kept(*former.authority())
-            return [authority.plan(secrets.master, secrets.cluster, generation, hosts, phase, kept)]
+            kept = private_ca.kept(*former.ca())
+            return [
+                private_ca.plan(secrets.master, secrets.cluster, generation, hosts, phase, kept)
+            ]
         except ValueError as error:
             raise AnsibleError(str(error)) from None

@@ -141,12 +141,12 @@ SPEC = {
 def main() -> None:
     module = AnsibleModule(SPEC, supports_check_mode=True)
     params = module.params
-    authorities = in_file(module, params["prometheus_ca"]) if params["prometheus_ca"] else None
+    ca_file = in_file(module, params["prometheus_ca"]) if params["prometheus_ca"] else None
     prometheus = Prometheus(
         params["prometheus_url"],
         params["prometheus_user"],
         params["prometheus_password"],
-        authorities,
+        ca_file,
         params["proxy_command"],
     )
     measured = report.Measured(prometheus, params["cluster"], params["hours"], time.time())

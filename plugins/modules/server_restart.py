@@ -230,8 +230,7 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import process, readiness
-from ansible_collections.oracle1.minio.plugins.module_utils._node import restart as server
+from ansible_collections.oracle1.minio.plugins.module_utils._node import control, process, restart
 
 
 def arguments() -> dict:
@@ -269,36 +268,36 @@ def main() -> None:
     module = AnsibleModule(argument_spec=arguments(), supports_check_mode=True)
     try:
         module.exit_json(**run(module, module.params))
-    except (server.RestartRefused, OSError) as error:
+    except (control.RestartRefused, OSError) as error:
         module.fail_json(msg=f"{error}.")
 
 
 def run(module: AnsibleModule, params: dict) -> dict:
     """Start, restart or wait for MinIO on this node, as `state` requires. Return the result."""
-    names = set(params) & set(server.Order.__dataclass_fields__)
-    order = server.Order(
+    names = set(params) & set(control.Order.__dataclass_fields__)
+    order = control.Order(
         joined=params["wait_for"] == "joined", **{name: params[name] for name in names}
     )
     start = time.monotonic()
     reached, warning, action, disabled = None, "", None, False
     try:
         unit = process.show(order.unit)
-        action = readiness.action(params["state"], unit.running)
+        action = restart.action(params["state"], unit.running)
         # Whether MinIO's systemd unit is running but disabled. The unit must then be enabled, so
         # that MinIO starts after a reboot.
         disabled = params["state"] == "serving" and unit.running and not unit.enabled
         if disabled and not module.check_mode:
-            server.enable(unit)
+            control.enable(unit)
         if not module.check_mode:
-            reached, warning = readiness.reach(order, action, unit, params)
-    except (server.NotServing, OSError, ValueError) as error:
-        text = server.with_log(f"{error}.", order, params["log_lines"])
-        if not (params["allow_down"] and isinstance(error, server.NotServing)):
+            reached, warning = restart.reach(order, action, unit, params)
+    except (control.NotServing, OSError, ValueError) as error:
+        text = control.with_log(f"{error}.", order, params["log_lines"])
+        if not (params["allow_down"] and isinstance(error, control.NotServing)):
             module.fail_json(msg=text)
         reached, warning = "down", text
     if warning:
         module.warn(warning)
-    found = server.state(order)
+    found = control.state(order)
     return {
         "changed": action is not None or disabled,
         **(

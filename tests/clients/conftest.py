@@ -32,7 +32,7 @@ from test_balancer import rendered  # noqa: E402
 from ansible_collections.oracle1.minio.plugins.action.apply import with_secrets  # noqa: E402
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import merged  # noqa: E402
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority as _authority  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca  # noqa: E402
 
 MASTER = "a master secret of the client tests alone"
 # The cluster's region. No client defaults to it, so each must get it from its generated config or
@@ -70,7 +70,7 @@ MANIFEST = {
 
 def issue_certificate(folder: Path) -> None:
     """Fill MinIO's --certs-dir with one certificate for all nodes and nginx, signed by the cluster's CA."""
-    authority = _authority.authority(MASTER, "oracle1", CA_GENERATION)
+    authority = private_ca.derived(MASTER, "oracle1", CA_GENERATION)
     issuer = x509.load_pem_x509_certificate(authority.certificate.encode())
     key, now = ec.generate_private_key(ec.SECP256R1()), dt.datetime.now(dt.timezone.utc)
     names = [x509.DNSName("localhost"), x509.DNSName("oracle1.minio.internal")]

@@ -21,7 +21,7 @@ from conftest import ACCESS_KEY, SECRET_KEY, execute
 from nodes import Nodes, must, until
 from replicas import account, module
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import readiness, restart
+from ansible_collections.oracle1.minio.plugins.module_utils._node import control, readiness
 
 # Stored objects for each key prefix. Keep this below the file system's limit of links per file.
 FOLDER = 1000
@@ -87,11 +87,11 @@ class Cluster(Nodes):
     def work(self) -> Counter[str]:
         return self._ended + work(self)
 
-    def order(self, node: int, **more: Any) -> restart.Order:
+    def order(self, node: int, **more: Any) -> control.Order:
         peers = [other for pool in self.pools for other in pool if other != node]
         own, *others = (f"http://{self.address(number)}" for number in (node, *peers))
         keys = {"access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
-        return restart.Order("", own, None, "", "", None, 60, 60, others, **keys, **more)
+        return control.Order("", own, None, "", "", None, 60, 60, others, **keys, **more)
 
     def step(self, node: int, writer: int, serves: bool = True, **more: Any) -> None:
         """Restart a node. With `writer`, a client creates a bucket and objects through that node meanwhile."""
@@ -150,7 +150,7 @@ def expansion(cluster: Cluster) -> None:
     until("node 1", lambda: cluster.order(1).node.cluster().status == 200)
     module(cluster, "heal", recursive=False)
     cluster.step(3, writer=0, pools_differ=True)
-    until("the new pool", lambda: restart.all_serve(cluster.order(1)), 120)
+    until("the new pool", lambda: control.all_serve(cluster.order(1)), 120)
     cluster.await_repairs()
 
 

@@ -17,7 +17,7 @@ import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import NotPossible
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import restore
-from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests"))
@@ -97,7 +97,7 @@ def recipient(request: pytest.FixtureRequest, tmp_path: Path) -> Path:
     """The default recipient's certificate, or an RSA one. The private key is beside it."""
     if request.param == "rsa":
         return RELEASED / ".backup/recipient.crt"
-    pair = authority.recipient("a master secret of this test", "oracle1", 1)
+    pair = private_ca.recipient("a master secret of this test", "oracle1", 1)
     (tmp_path / "recipient.key").write_text(pair.key)
     (tmp_path / "recipient.crt").write_text(pair.certificate)
     return tmp_path / "recipient.crt"

@@ -25,7 +25,7 @@ from replicas import account
 from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Client, Connection
 from ansible_collections.oracle1.minio.plugins.module_utils._api.heals import Heal, Interrupted
 from ansible_collections.oracle1.minio.plugins.module_utils._node import readiness
-from ansible_collections.oracle1.minio.plugins.module_utils._node.restart import Order
+from ansible_collections.oracle1.minio.plugins.module_utils._node.control import Order
 
 pytestmark = pytest.mark.nightly
 

@@ -16,17 +16,17 @@ import yaml
 from conftest import ACCESS_KEY, ROOT, SECRET_KEY, binary, execute, running
 from nodes import VERSIONING, Nodes, must, until
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import readiness, restart
+from ansible_collections.oracle1.minio.plugins.module_utils._node import control, readiness
 
 pytestmark = pytest.mark.nightly
 
 BODY = b"written while a node was away"
 
 
-def order(nodes: Nodes, node: int, waiting: tuple[str, ...] = ()) -> restart.Order:
+def order(nodes: Nodes, node: int, waiting: tuple[str, ...] = ()) -> control.Order:
     own, *peers = (f"http://{nodes.address(n)}" for n in (node, *set(nodes.all) - {node}))
     keys = {"access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
-    return restart.Order("", own, None, "", "", None, 60, 30, peers, list(waiting), **keys)
+    return control.Order("", own, None, "", "", None, 60, 30, peers, list(waiting), **keys)
 
 
 def miss(nodes: Nodes, node: int, bucket: str) -> list[str]:
@@ -50,13 +50,13 @@ def test_rolling_restart_waits_for_minios_own_repairs_instead_of_starting_a_full
         bucket = nodes.bucket()
         readiness.await_repairs(order(nodes, 1), 120)
         for node in nodes.all:
-            restart.guard(order(nodes, node), None)
+            control.guard(order(nodes, node), None)
             paths = miss(nodes, node, bucket)
             writer = {"endpoint": f"http://{nodes.address(max(nodes.processes))}"}
             found = execute("redundancy_info", writer, False)["redundancy"]
             assert found["source"] == "server" and found["pending"] >= 30 and found["since"]
             nodes.start(node, wait=False)
-            until("the node to serve", lambda: restart.all_serve(order(nodes, 1)))
+            until("the node to serve", lambda: control.all_serve(order(nodes, 1)))
             assert readiness.wait_until_healthy(order(nodes, node), "serving", "all", 17, 120) == ""
             assert on_drive(nodes, node, paths)
 
@@ -70,7 +70,7 @@ def test_rolling_update_to_the_patched_server_heals_the_writes_that_each_node_mi
         assert readiness.restore_redundancy(order(nodes, 1), 120) == ""
         nodes.executable = binary("MINIO_BINARY", "minio")
         for node in nodes.all:
-            restart.guard(order(nodes, node, ("127.0.0.1",) * (node > 1)), None)
+            control.guard(order(nodes, node, ("127.0.0.1",) * (node > 1)), None)
             paths += miss(nodes, node, bucket) if node != 2 else nodes.stop(node) or []
             nodes.start(node, wait=False)
             asked = order(nodes, node)

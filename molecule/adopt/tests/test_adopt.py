@@ -27,7 +27,7 @@ from botocore.exceptions import BotoCoreError, ClientError
 from conftest import LAB, NODES, ROOT, STATE, Run, environment, interrupt, play, ssh
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
-from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
 from tests.credentials import CLUSTER, USER
 from tests.resilience.load import Load
 
@@ -58,7 +58,7 @@ class Existing:
     def with_tls(self, host: str) -> Existing:
         """Return a copy of this cluster's connection details that uses HTTPS to reach the given node or load balancer."""
         ca = self.folder / "ca.crt"
-        ca.write_text(authority.authority(self.master, CLUSTER, 1).certificate)
+        ca.write_text(private_ca.derived(self.master, CLUSTER, 1).certificate)
         port = self.endpoint.rpartition(":")[2]
         return replace(self, endpoint=f"https://{LAB[host]['ansible_host']}:{port}", ca=str(ca))
 

@@ -18,7 +18,7 @@ import requests
 from botocore.exceptions import BotoCoreError, ClientError
 from conftest import API, BALANCER, LAB, MONITOR, NODES, PATIENCE, play, ssh, wait_until
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority, schedule
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca, schedule
 from tests.credentials import CLUSTER, MASTER, secret
 from tests.resilience.load import Load
 
@@ -113,7 +113,7 @@ def test_certificates_are_renewed_without_a_restart(cluster):
 
 def renew_from_the_schedule(start: float, end: float) -> None:
     """Stand in for the passing time: give each host a successor with these dates, and run the timer's service."""
-    ca = authority.authority(MASTER, CLUSTER, 1)
+    ca = private_ca.derived(MASTER, CLUSTER, 1)
     settings = {"years": 5, "days": 1, "renew_before": 0}
     for host in LAB:
         current = ssh(host, "cat", "/etc/minio/certs/node.crt").stdout

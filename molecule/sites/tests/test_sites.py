@@ -18,7 +18,7 @@ from conftest import LAB, MASTER, ROOT, Run, play, ssh, wait_until
 
 sys.path.insert(0, str(ROOT))
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca  # noqa: E402
 from tests.resilience.load import Load  # noqa: E402
 
 GUIDE = (ROOT / "docs/replication.md").read_text()
@@ -59,7 +59,7 @@ class Site:
         self.name, self.host, self.inventory = name, f"{name}1", folder / f"{name}.json"
         self.endpoint, self.secret_key = f"https://{ADDRESSES[name]}:9000", root(name)
         self.ca = str(folder / f"{name}.crt")
-        Path(self.ca).write_text(authority.authority(MASTER, name, 1).certificate)
+        Path(self.ca).write_text(private_ca.derived(MASTER, name, 1).certificate)
         self.variables = {
             "minio_master_secret": MASTER,
             "minio_cluster_name": name,

@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Restart a node, then wait until all drives are connected and all objects are healed.
-
-This is the entry point of the server_restart module. Standard library only.
-"""
+"""Wait until all drives are connected and all objects are healed. Standard library only."""
 
 from __future__ import annotations
 
@@ -14,8 +11,8 @@ from typing import Any
 
 from .._api.errors import Problem
 from .._api.heals import Heal, Interrupted, retries
-from . import bucket_settings, process, redundancy, restart
-from .restart import GUARD_INTERVAL, POLL_INTERVAL, NotServing, Order, is_whole, unsettled
+from . import bucket_settings, control, process, redundancy
+from .control import GUARD_INTERVAL, POLL_INTERVAL, NotServing, Order, is_whole, unsettled
 
 FORBIDDEN = (401, 403, 404)
 # Number of heal attempts before an object is reported as failed.
@@ -28,63 +25,6 @@ CONNECTED = 2
 # Seconds without progress after which a build without repair-outlook gets a full heal, if a node or
 # drive is unavailable. Its pending repairs cannot finish until the node or drive is back.
 BRIEFLY = 20
-
-
-def action(state: str, running: bool) -> str | None:
-    """Return what to do with MinIO for the module's `state`: "started", "restarted" or None."""
-    if state not in ("started", "restarted"):
-        return None
-    if not running:
-        return "started"
-    return "restarted" if state == "restarted" else None
-
-
-def reach(
-    order: Order, action: str | None, unit: process.Unit, params: Mapping[str, Any]
-) -> tuple[str, str]:
-    """Start or restart MinIO as `action` says, then wait as the module's `state` requires.
-
-    Returns the node's state ("serving", "joined" if it still waits for its peers, or "") and a
-    warning or "".
-
-    `params` are the options of the server_restart module.
-    """
-    state, settle, log_lines = params["state"], params["settle"], params["log_lines"]
-    if state == "spared":
-        try:
-            waits = params["heal_timeout"] and unit.running and not order.pools_differ
-            if waits and journaled(order) and is_whole(order):
-                # Wait for MinIO's pending repairs here, with `heal_timeout`. prepare_for() also
-                # waits for them, but a long backlog would exceed its `guard_timeout`.
-                await_repairs(order, params["heal_timeout"])
-            restart.prepare_for(order, unit, params["guard"], log_lines)
-            if not unit.running:
-                return "", ""
-            return "", wait_until_healthy(order, "", "others", settle, params["heal_timeout"])
-        except NotServing as error:
-            raise restart.RestartRefused(f"{error}. Nothing was restarted") from error
-    # Before the restart, note whether the running MinIO lacks our patches. Such a release does not
-    # record the writes that drives missed, so a full heal must follow the restart.
-    unpatched = action == "restarted" and not redundancy.of_server(order.node.live())
-    if action:
-        guarded = action == "restarted" and params["guard"]
-        restart.prepare_for(order, unit, guarded, log_lines)
-        restart.act(order, "restart" if action == "restarted" else "start", unit)
-    reached = restart.wait(order, unit.invocation if action == "restarted" else None)
-    if state != "serving":
-        # Wait even if this run started nothing: systemd may have just started MinIO after a reboot.
-        return reached, wait_until_healthy(
-            order, reached, "all", settle, params["heal_timeout"], unpatched
-        )
-    wait_until_healthy(order, reached, "own", settle, 0)
-    warning = "" if params["allow_down"] else restart.check_cluster(order)
-    left = restart.state(order)["reasons"]
-    if left:
-        raise NotServing(
-            f"{order.node.host} is serving, but still needs a restart for these changes: "
-            f"{', '.join(left)}"
-        )
-    return reached, warning
 
 
 def wait_until_healthy(
@@ -144,7 +84,7 @@ def repair_online_drives(order: Order, timeout: float) -> str:
     """
     began, patience = time.monotonic(), redundancy.Patience(timeout)
     while True:
-        waited, found = int(time.monotonic() - began), restart.repairing(order)
+        waited, found = int(time.monotonic() - began), control.repairing(order)
         failed = sum(backlog.failed for _node, backlog in found)
         busy = [node for node, backlog in found if backlog.pending]
         if not busy:
@@ -200,7 +140,7 @@ def await_repairs(order: Order, timeout: float) -> int:
     """
     patience = redundancy.Patience(timeout)
     while True:
-        found = restart.repairing(order)
+        found = control.repairing(order)
         pending = [f"{node.host}: {backlog.text}" for node, backlog in found if backlog.pending]
         if not pending:
             return sum(backlog.failed for _node, backlog in found)

@@ -35,7 +35,7 @@ LOOKUPS = (
 CODE = (
     ".._topology.drive_plan",
     ".._network.addresses",
-    ".._tls.authority",
+    ".._tls.private_ca",
     ".._network.lb_layout",
     ".._preflight.variables",
     ".._monitoring.prometheus",

@@ -37,7 +37,7 @@ class Files:
         old = f"{kind}-{quote(account, safe=' @+=,')}" if colon else NAMES.get(name, "")
         return self._text("minio_configure_secrets_dir", ".secrets", old).strip() if old else ""
 
-    def authority(self) -> tuple[str, str, str]:
+    def ca(self) -> tuple[str, str, str]:
         """Certificate, private key and passphrase of the private CA."""
         certificate, key = (
             self._text("minio_tls_ca_dir", ".pki", name) for name in ("ca.crt", "ca.key")

@@ -18,14 +18,14 @@ from urllib.parse import urlsplit
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
 from .._network.addresses import entry_address, peer_address
-from .authority import MISSING
+from .private_ca import MISSING
 
 if not MISSING:
     from cryptography import x509
     from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
     from cryptography.hazmat.primitives import serialization
 
-CERTIFICATE, KEY, AUTHORITIES = "minio_tls_cert_file", "minio_tls_key_file", "minio_tls_ca_file"
+CERTIFICATE, KEY, CA_BUNDLE = "minio_tls_cert_file", "minio_tls_key_file", "minio_tls_ca_file"
 SOON = dt.timedelta(days=30)
 _BLOCK = re.compile(
     rb"^-----BEGIN ([A-Z0-9 ]+)-----.*?^-----END \1-----[ \t]*\r?(?:\n|\Z)", re.M | re.S
@@ -53,7 +53,7 @@ def validate(
         return [MISSING], []
     problems: list[str] = []
     read: dict[str, Any] = {}
-    for variable, reader in ((CERTIFICATE, _chain), (KEY, _key), (AUTHORITIES, _authorities)):
+    for variable, reader in ((CERTIFICATE, _chain), (KEY, _key), (CA_BUNDLE, _ca_bundle)):
         path, content = files[variable]
         try:
             read[variable] = reader(_text(variable, path, content))
@@ -67,7 +67,7 @@ def validate(
     if problems:
         return problems, []
     own = f"{CERTIFICATE}: {paths[CERTIFICATE]}"
-    signers, warnings = _check_chain(paths, chain, read[AUTHORITIES], problems)
+    signers, warnings = _check_chain(paths, chain, read[CA_BUNDLE], problems)
     problems += _check_dates(own, [chain[0], *signers], now)
     problems += _check_usage(own, chain[0])
     covered = _names(chain[0])
@@ -220,7 +220,7 @@ def _key(content: bytes) -> Any:
         ) from None
 
 
-def _authorities(content: bytes) -> list[Any]:
+def _ca_bundle(content: bytes) -> list[Any]:
     try:
         content.decode()
     except UnicodeDecodeError:
@@ -276,8 +276,8 @@ def _check_chain(
         )
         if signer is None or signer == last:
             problems.append(
-                f"{CERTIFICATE}: {paths[CERTIFICATE]} does not chain to {paths[AUTHORITIES]} "
-                f"({AUTHORITIES}): {_name(last)} was signed by {_name(last, 'issuer')}; add that "
+                f"{CERTIFICATE}: {paths[CERTIFICATE]} does not chain to {paths[CA_BUNDLE]} "
+                f"({CA_BUNDLE}): {_name(last)} was signed by {_name(last, 'issuer')}; add that "
                 "issuer's certificate to the certificate file if it is an intermediate CA, or to "
                 "the CA file if it is a root CA"
             )

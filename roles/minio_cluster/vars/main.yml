@@ -44,12 +44,12 @@ __minio_scheme: "{{ 'https' if __minio_tls else 'http' }}"
 __minio_ca_file: "{{ minio_tls_dir }}/CAs/ca.crt"
 # The PEM text of the cluster's CA bundle, for the hosts and the controller. Empty means the system trust store.
 __minio_ca: >-
-  {{ __minio_tls_authority.bundle if minio_tls_source == 'private_ca'
+  {{ __minio_tls_ca.bundle if minio_tls_source == 'private_ca'
   else lookup('ansible.builtin.file', minio_tls_ca_file | expanduser | realpath, rstrip=false) if __minio_tls and minio_tls_ca_file else '' }}
 # The TLS certificates that this run has read from each host. During a CA rotation, they show which CAs a host trusts and which CA signed its certificate.
 __minio_tls_hosts: "{{ __minio_hosts | oracle1.minio.host_certificates(hostvars) }}"
 # The private CA: its key, its certificate and the bundle to trust. During a CA rotation, rotate_ca.yml sets __minio_tls_phase to the current step.
-__minio_tls_authority: "{{ lookup('oracle1.minio.authority', hosts=__minio_tls_hosts, phase=__minio_tls_phase | default('keep')) }}"
+__minio_tls_ca: "{{ lookup('oracle1.minio.authority', hosts=__minio_tls_hosts, phase=__minio_tls_phase | default('keep')) }}"
 
 # Connection options for all modules that call the S3 or admin API.
 __minio_api:

@@ -1,10 +1,10 @@
 ---
 - name: install | Check that the hosts trust the CA of this inventory
   ansible.builtin.assert:
-    that: __minio_tls_authority.problems | length == 0
+    that: __minio_tls_ca.problems | length == 0
     quiet: true
     success_msg: The CA on the hosts does not conflict with the CA of this inventory
-    fail_msg: "Nothing was changed. {{ __minio_tls_authority.problems | join('. ') }}. See docs/tls.md."
+    fail_msg: "Nothing was changed. {{ __minio_tls_ca.problems | join('. ') }}. See docs/tls.md."
   when: minio_tls_source == 'private_ca'
 
 - name: install | Prepare the host

@@ -32,8 +32,8 @@
     provider: ownca
     content: "{{ __minio_tls_current.certificate if __minio_tls_status.lasts else omit }}"
     csr_content: "{{ __minio_tls_csr.csr }}"
-    ownca_content: "{{ __minio_tls_authority.certificate }}"
-    ownca_privatekey_content: "{{ __minio_tls_authority.key }}"
+    ownca_content: "{{ __minio_tls_ca.certificate }}"
+    ownca_privatekey_content: "{{ __minio_tls_ca.key }}"
     ownca_not_before: -1h
     ownca_not_after: "+{{ minio_tls_validity_days }}d"
   delegate_to: localhost

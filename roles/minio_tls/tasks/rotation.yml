@@ -24,7 +24,7 @@
 
 - name: rotation | Record which phases are still to do
   ansible.builtin.set_fact:
-    __minio_tls_due: "{{ __minio_tls_authority.due }}"
+    __minio_tls_due: "{{ __minio_tls_ca.due }}"
 
 - name: rotation | Show the progress
   ansible.builtin.debug:

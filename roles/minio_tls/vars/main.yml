@@ -15,7 +15,7 @@ __minio_tls_current: "{{ __minio_host_state.facts.certificates }}"
 __minio_tls_status: >-
   {{ __minio_tls_current | oracle1.minio.tls_status(__minio_tls_current.certificate | community.crypto.x509_certificate_info
   if __minio_tls_current.certificate else {},
-  host=inventory_hostname, needed=__minio_tls_needed, ca=__minio_tls_authority, extra_cas=minio_tls_extra_authorities,
+  host=inventory_hostname, needed=__minio_tls_needed, ca=__minio_tls_ca, extra_cas=minio_tls_extra_authorities,
   group=__minio_tls_group, renew_before_days=minio_tls_renew_before_days | int,
   validity_days=minio_tls_validity_days | int, years=minio_tls_renew_years | int) }}
 __minio_tls_renews: "{{ minio_tls_source == 'private_ca' and minio_tls_renew_years | int > 0 }}"

@@ -173,7 +173,7 @@ def test_health_check_fails_if_no_endpoint_responds():
 def certificate(tmp_path_factory):
     """Create a directory with a self-signed certificate for 127.0.0.1, its key, and a CA folder in OpenSSL's hashed format."""
     where = tmp_path_factory.mktemp("tls")
-    (where / "authorities").mkdir()
+    (where / "cas").mkdir()
     subprocess.run(
         [
             "openssl",
@@ -204,7 +204,7 @@ def certificate(tmp_path_factory):
         capture_output=True,
         text=True,
     ).stdout.strip()
-    (where / "authorities" / f"{hashed}.0").write_bytes((where / "cert").read_bytes())
+    (where / "cas" / f"{hashed}.0").write_bytes((where / "cert").read_bytes())
     return where
 
 
@@ -215,13 +215,13 @@ def secured(serve, certificate):
     return serve(lambda line: (200, b""), context)
 
 
-@pytest.mark.parametrize("authority", ["cert", "authorities"])
-def test_ca_path_can_be_a_file_or_a_directory(secured, certificate, authority):
+@pytest.mark.parametrize("name", ["cert", "cas"])
+def test_ca_path_can_be_a_file_or_a_directory(secured, certificate, name):
     url, seen = secured
-    client(url, ca_path=str(certificate / authority)).s3("GET", "b")
+    client(url, ca_path=str(certificate / name)).s3("GET", "b")
     # Check ca_path with the module `verify` too, because it connects through the minio library instead of our own HTTP client.
     assert verify_module._minio(
-        Connection([url], "access", "the-secret-key", ca_path=str(certificate / authority)),
+        Connection([url], "access", "the-secret-key", ca_path=str(certificate / name)),
         url,
         "us-east-1",
     ).bucket_exists("bucket")

@@ -15,7 +15,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import N
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import restore
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.former import Files
-from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
 
 RELEASED = Path(__file__).parent / "released"
 MASTER = "a master secret of the tests, long enough"
@@ -47,14 +47,14 @@ def plan(
     **overrides: Any,
 ) -> dict[str, Any]:
     """Run the lookup oracle1.minio.authority, which returns the cluster's CA, as if the inventory were in the given folder."""
-    kept = authority.kept(*Files(*inventory(folder, overrides)).authority())
-    return authority.plan(MASTER, "oracle1", generation, hosts, phase, kept)
+    kept = private_ca.kept(*Files(*inventory(folder, overrides)).ca())
+    return private_ca.plan(MASTER, "oracle1", generation, hosts, phase, kept)
 
 
-def recipient(folder: Path) -> authority.KeyPair:
+def recipient(folder: Path) -> private_ca.KeyPair:
     """Return the key pair that encrypts backups, as if the inventory were in the given folder."""
     former = Files(*inventory(folder, {})).recipient()
-    return authority.recipient(MASTER, "oracle1", 1, former)
+    return private_ca.recipient(MASTER, "oracle1", 1, former)
 
 
 @pytest.mark.parametrize(
@@ -100,7 +100,7 @@ def test_password_is_derived_from_the_master_secret_if_no_old_password_file_exis
         assert secret(name) == derive.secret(MASTER, "oracle1", name)
     assert secret("user:ocr", tmp_path) == derive.secret(MASTER, "oracle1", "user:ocr")
     own = recipient(tmp_path)
-    assert own.certificate == authority.recipient(MASTER, "oracle1", 1).certificate
+    assert own.certificate == private_ca.recipient(MASTER, "oracle1", 1).certificate
 
 
 def test_ca_created_by_release_0_1_0_keeps_signing_certificates() -> None:
@@ -108,9 +108,11 @@ def test_ca_created_by_release_0_1_0_keeps_signing_certificates() -> None:
     assert (found["trusted"], found["signs"], found["problems"]) == ([0], 0, [])
     # The CA certificate must be byte-identical to the one that version 0.1.0 of this collection installed, or every host's copy would be rewritten.
     assert found["bundle"] == found["certificate"] == HOST["ca"]
-    assert found["identifier"] == authority._signer(authority._certificates(HOST["certificate"])[0])
+    assert found["identifier"] == private_ca._signer(
+        private_ca._certificates(HOST["certificate"])[0]
+    )
     key = serialization.load_pem_private_key(found["key"].encode(), None)
-    assert key.public_key() == authority._certificates(HOST["ca"])[0].public_key()
+    assert key.public_key() == private_ca._certificates(HOST["ca"])[0].public_key()
 
 
 def test_ca_created_by_release_0_1_0_can_be_rotated_to_a_new_ca() -> None:
@@ -130,7 +132,7 @@ def test_client_ca_bundle_keeps_the_ca_from_release_0_1_0_until_the_second_rotat
 
 
 def test_cluster_with_a_new_ca_does_not_revert_to_the_ca_from_release_0_1_0() -> None:
-    own = {"ca": authority.authority(MASTER, "oracle1", 1).certificate, "certificate": ""}
+    own = {"ca": private_ca.derived(MASTER, "oracle1", 1).certificate, "certificate": ""}
     found = plan({"a": own})
     assert (found["trusted"], found["signs"], found["problems"]) == ([1], 1, [])
 
@@ -143,7 +145,7 @@ def test_invalid_ca_files_from_release_0_1_0_are_rejected(
     (folder / "ca.crt").write_text(HOST["ca"])
     with pytest.raises(ValueError, match=r"ca\.key .* cannot be read"):
         plan(folder=tmp_path)
-    (folder / "ca.key").write_text(authority.authority(MASTER, "oracle1", 1).key)
+    (folder / "ca.key").write_text(private_ca.derived(MASTER, "oracle1", 1).key)
     with pytest.raises(ValueError, match="do not belong together"):
         plan(folder=tmp_path)
     (folder / "ca.crt").write_text(HOST["ca"] * 2)

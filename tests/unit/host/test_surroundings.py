@@ -68,10 +68,10 @@ def test_relative_credentials_file_path_is_resolved_against_the_working_director
     chosen = ("-e", "minio_credentials=ca", "-e", "minio_credentials_file=oracle1-ca.crt")
     done = play(tmp_path, "credentials.yml", *chosen)
     assert done.returncode == 0, done.stdout + done.stderr
-    authority = tmp_path / "oracle1-ca.crt"
-    assert authority.read_text().startswith("-----BEGIN CERTIFICATE-----")
+    ca_file = tmp_path / "oracle1-ca.crt"
+    assert ca_file.read_text().startswith("-----BEGIN CERTIFICATE-----")
     # The CA certificate must be world-readable, because applications run as other users.
-    assert authority.stat().st_mode & 0o777 == 0o644
+    assert ca_file.stat().st_mode & 0o777 == 0o644
 
 
 def test_credentials_playbook_prints_the_keys_of_a_user_defined_in_the_manifest_file(tmp_path):

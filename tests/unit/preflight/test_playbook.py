@@ -243,7 +243,7 @@ PLACES = {
     "diagnosis": "{{ minio_diagnose_path }}",
     "backup": "{{ __minio_backup_fetched }}",
     "password": "{{ minio_server_root_password }}",
-    "authority": "{{ __minio_ca }}",
+    "ca": "{{ __minio_ca }}",
 }
 
 

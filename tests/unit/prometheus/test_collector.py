@@ -124,7 +124,7 @@ def test_expiry_of_a_servers_certificate_is_read_even_if_it_is_untrusted(listene
         ("/good", "another", True, 0),
         ("/good", "localhost", False, 0),
     ],
-    ids=["healthy", "unhealthy", "another name", "another authority"],
+    ids=["healthy", "unhealthy", "another name", "another CA"],
 )
 def test_node_is_reported_up_only_if_its_health_check_passes_over_verified_tls(
     listener, path, name, trusted, up

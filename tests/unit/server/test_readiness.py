@@ -11,9 +11,14 @@ import zipfile
 import pytest
 from Crypto.Cipher import AES
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import inspection, readiness
+from ansible_collections.oracle1.minio.plugins.module_utils._node import (
+    control,
+    inspection,
+    readiness,
+    restart,
+)
+from ansible_collections.oracle1.minio.plugins.module_utils._node.control import Order
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Answer, Node
-from ansible_collections.oracle1.minio.plugins.module_utils._node.restart import Order
 
 
 def answer(drives: list[str], other: bytes = b"x") -> bytes:
@@ -148,12 +153,12 @@ def test_s3_object_is_reported_as_unhealed_only_if_every_heal_attempt_fails(
 
 def test_healing_runs_after_a_reboot_even_though_systemd_has_already_started_minio(monkeypatch):
     healed = []
-    monkeypatch.setattr(readiness.restart, "wait", lambda *_order: "serving")
+    monkeypatch.setattr(control, "wait", lambda *_order: "serving")
     monkeypatch.setattr(
         readiness, "restore_redundancy", lambda _order, timeout, _full: healed.append(timeout) or ""
     )
     wanted = {"state": "started", "settle": 0, "heal_timeout": 9, "log_lines": 0}
-    assert readiness.reach(None, None, None, wanted) == ("serving", "")
+    assert restart.reach(None, None, None, wanted) == ("serving", "")
     assert healed == [9]
 
 

@@ -8,6 +8,7 @@ import time
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._node import (
+    control,
     process,
     readiness,
     redundancy,
@@ -42,12 +43,12 @@ def cluster(monkeypatch):
 
     monkeypatch.setattr(time, "monotonic", lambda: clock[0])
     monkeypatch.setattr(time, "sleep", lambda seconds: clock.__setitem__(0, clock[0] + seconds))
-    monkeypatch.setattr(restart.Order, "account", ("name", "secret"))
+    monkeypatch.setattr(control.Order, "account", ("name", "secret"))
     monkeypatch.setattr(readiness, "heal_once", heal_once)
     monkeypatch.setattr(readiness.bucket_settings, "repair", lambda *_: ([], []))
     monkeypatch.setattr(redundancy, "record_heal", lambda _began: None)
 
-    def make(*live: Answer, faulty: str = "", **options) -> restart.Order:
+    def make(*live: Answer, faulty: str = "", **options) -> control.Order:
         answers = dict(zip(HOSTS, live))
         states = {
             host: "offline"
@@ -78,7 +79,7 @@ def cluster(monkeypatch):
         monkeypatch.setattr(Node, "s3", lambda *_: Answer(200))
         monkeypatch.setattr(Node, "info", lambda *_: ({"servers": servers}, ""))
         own, *peers = (f"http://{host}:9000" for host in HOSTS)
-        return restart.Order("", own, None, "", "", None, 60, 60, peers, **options)
+        return control.Order("", own, None, "", "", None, 60, 60, peers, **options)
 
     # By default the nodes run a build without repair-outlook.
     make.heals, make.healed, make.outlook = [], [], lambda: Answer(426)
@@ -134,7 +135,7 @@ def test_restart_while_a_node_is_away_heals_only_what_the_journal_cannot_name(
 def test_restart_while_a_node_is_away_fails_if_an_online_drive_may_lack_writes(cluster, answer):
     order = cluster(new(), new(5), DOWN)
     cluster.outlook = lambda: answer
-    with pytest.raises(restart.NotServing, match="100 s without progress"):
+    with pytest.raises(control.NotServing, match="100 s without progress"):
         readiness.restore_redundancy(order, 100)
 
 
@@ -156,12 +157,12 @@ def test_wait_for_repairs_outlasts_its_timeout_while_they_make_progress(
 def test_repairs_that_come_as_fast_as_they_finish_are_no_progress(cluster, monkeypatch):
     order = cluster(new(), new(), new())
     monkeypatch.setattr(Node, "live", lambda _node: new(5 + int(time.monotonic()) % 3))
-    with pytest.raises(restart.NotServing, match="without progress"):
+    with pytest.raises(control.NotServing, match="without progress"):
         readiness.restore_redundancy(order, 10)
 
 
 def test_rolling_restart_fails_if_the_number_of_pending_repairs_does_not_fall(cluster):
-    with pytest.raises(restart.NotServing, match=r"minio2: 5 repairs are pending \(since 2027-01"):
+    with pytest.raises(control.NotServing, match=r"minio2: 5 repairs are pending \(since 2027-01"):
         readiness.restore_redundancy(cluster(new(), new(5), new()), 100)
 
 
@@ -174,10 +175,10 @@ def test_upgrade_from_unpatched_to_patched_minio_ends_with_a_heal(
     cluster, monkeypatch, before, heals
 ):
     order = cluster(before, new(), new())
-    monkeypatch.setattr(restart, "act", lambda *_: cluster(new(), new(), new()))
-    monkeypatch.setattr(restart, "wait", lambda *_: "serving")
+    monkeypatch.setattr(control, "act", lambda *_: cluster(new(), new(), new()))
+    monkeypatch.setattr(control, "wait", lambda *_: "serving")
     params = {"state": "restarted", "guard": False, "settle": 0, "heal_timeout": 9, "log_lines": 0}
-    readiness.reach(order, "restarted", type("Unit", (), {"invocation": ""}), params)
+    restart.reach(order, "restarted", type("Unit", (), {"invocation": ""}), params)
     assert cluster.heals == heals
 
 
@@ -211,10 +212,10 @@ def test_node_restart_is_refused_while_object_repairs_are_pending_and_can_still_
 ):
     order = cluster(*live, **options)
     if refusal:
-        with pytest.raises(restart.RestartRefused, match=refusal):
-            restart.guard(order, None)
+        with pytest.raises(control.RestartRefused, match=refusal):
+            control.guard(order, None)
     else:
-        restart.guard(order, None)
+        control.guard(order, None)
 
 
 @pytest.mark.parametrize(
@@ -242,6 +243,6 @@ def test_verify_playbook_fails_while_s3_objects_lack_full_redundancy(
 
 def test_stopped_server_is_safe_to_reboot_only_while_its_peers_have_quorum(cluster):
     stopped = process.Unit("minio.service")
-    restart.prepare_for(cluster(DOWN, new(), new()), stopped, True, 0)
-    with pytest.raises(restart.RestartRefused, match="quorum"):
-        restart.prepare_for(cluster(DOWN, DOWN, DOWN), stopped, True, 0)
+    control.prepare_for(cluster(DOWN, new(), new()), stopped, True, 0)
+    with pytest.raises(control.RestartRefused, match="quorum"):
+        control.prepare_for(cluster(DOWN, DOWN, DOWN), stopped, True, 0)

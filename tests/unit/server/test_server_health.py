@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import health, process, restart
+from ansible_collections.oracle1.minio.plugins.module_utils._node import control, health, process
 
 
 def server(
@@ -77,13 +77,13 @@ def listener(status: int, headers: dict[str, str]) -> Iterator[tuple[str, list[s
         listening.shutdown()
 
 
-def order(endpoint: str, **other: Any) -> restart.Order:
-    return restart.Order("minio.service", endpoint, None, "/absent", "/absent", None, 1, 0, **other)
+def order(endpoint: str, **other: Any) -> control.Order:
+    return control.Order("minio.service", endpoint, None, "/absent", "/absent", None, 1, 0, **other)
 
 
 def test_node_restart_is_allowed_if_the_minio_maintenance_health_check_passes() -> None:
     with listener(200, {}) as (endpoint, asked):
-        restart.guard(order(endpoint), process.Unit("minio.service"))
+        control.guard(order(endpoint), process.Unit("minio.service"))
     assert asked == ["/minio/health/cluster?maintenance=true"]
 
 
@@ -102,25 +102,25 @@ def test_node_restart_is_refused_if_it_would_lose_quorum_or_drives_are_healing(
 ) -> None:
     with (
         listener(412, headers) as (endpoint, _asked),
-        pytest.raises(restart.RestartRefused, match=reason),
+        pytest.raises(control.RestartRefused, match=reason),
     ):
-        restart.guard(order(endpoint), process.Unit("minio.service"))
+        control.guard(order(endpoint), process.Unit("minio.service"))
 
 
 @pytest.mark.parametrize("known, account", [(True, ("alice", "hers")), (False, ("root", "its"))])
 def test_root_credentials_are_used_only_if_the_admin_keys_are_rejected(
     known: bool, account: tuple[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(restart.Node, "knows", lambda *_arguments: known)
-    monkeypatch.setattr(restart.process, "account", lambda _unit: ("root", "its"))
+    monkeypatch.setattr(control.Node, "knows", lambda *_arguments: known)
+    monkeypatch.setattr(control.process, "account", lambda _unit: ("root", "its"))
     asked = order("http://127.0.0.1:1", access_key="alice", secret_key="hers")
     assert asked.account == account
 
 
 def test_node_restart_is_refused_if_no_node_responds(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(restart.Order, "account", ("root", "its"))
-    with pytest.raises(restart.RestartRefused, match="ConnectionRefusedError"):
-        restart.guard(order("http://127.0.0.1:1", waiting=["a"]), process.Unit("minio.service"))
+    monkeypatch.setattr(control.Order, "account", ("root", "its"))
+    with pytest.raises(control.RestartRefused, match="ConnectionRefusedError"):
+        control.guard(order("http://127.0.0.1:1", waiting=["a"]), process.Unit("minio.service"))
 
 
 def test_health_check_message_includes_the_minio_server_status_header() -> None:
@@ -135,14 +135,14 @@ def test_health_check_ignores_http_proxy(monkeypatch: pytest.MonkeyPatch) -> Non
 
 
 def test_restart_with_https_is_refused_if_the_certificate_files_are_missing(tmp_path: Any) -> None:
-    wanted = restart.Order(
+    wanted = control.Order(
         "minio.service", "https://minio1:9000", None, "/absent", "/absent", str(tmp_path), 1, 0
     )
-    with pytest.raises(restart.RestartRefused, match="minio_tls"):
-        restart.check_certificates(wanted)
+    with pytest.raises(control.RestartRefused, match="minio_tls"):
+        control.check_certificates(wanted)
     for name in ("public.crt", "private.key"):
         (tmp_path / name).write_text("")
-    restart.check_certificates(wanted)
+    control.check_certificates(wanted)
 
 
 ENDED = [
@@ -168,5 +168,5 @@ ENDED = [
 def test_wait_for_minio_startup_ends_early_if_its_systemd_unit_has_failed(
     unit: process.Unit, restarts: int, expected: str
 ) -> None:
-    fault = restart.ended(unit, restarts)
+    fault = control.ended(unit, restarts)
     assert fault == "" if not expected else expected in fault

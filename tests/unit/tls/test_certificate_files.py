@@ -27,7 +27,7 @@ ROOT = Path(__file__).parents[3]
 PLAYBOOK = Path(sys.executable).parent / "ansible-playbook"
 NOW = dt.datetime(2026, 6, 1, tzinfo=dt.timezone.utc)
 PEM = serialization.Encoding.PEM
-CERT, KEY, CA = certificates.CERTIFICATE, certificates.KEY, certificates.AUTHORITIES
+CERT, KEY, CA = certificates.CERTIFICATE, certificates.KEY, certificates.CA_BUNDLE
 
 
 class Signed:
@@ -65,12 +65,12 @@ class Signed:
         return self.key.private_bytes(PEM, serialization.PrivateFormat.PKCS8, protection)
 
 
-AUTHORITY = Signed("root", signs=True)
-BETWEEN = Signed("between", AUTHORITY, signs=True)
-HOST = Signed("minio1", BETWEEN, ["minio1", "*.example.com"])
-OTHER = Signed("minio2", BETWEEN, ["minio2"])
-CHAIN = HOST.pem + BETWEEN.pem
-GOOD = {CERT: CHAIN, KEY: HOST.secret(), CA: AUTHORITY.pem}
+ROOT_CA = Signed("root", signs=True)
+INTERMEDIATE = Signed("between", ROOT_CA, signs=True)
+HOST = Signed("minio1", INTERMEDIATE, ["minio1", "*.example.com"])
+OTHER = Signed("minio2", INTERMEDIATE, ["minio2"])
+CHAIN = HOST.pem + INTERMEDIATE.pem
+GOOD = {CERT: CHAIN, KEY: HOST.secret(), CA: ROOT_CA.pem}
 
 
 def validate(now=NOW, names=("minio1",), other_names=(), **changed):
@@ -83,7 +83,7 @@ def validate(now=NOW, names=("minio1",), other_names=(), **changed):
     )
 
 
-def issued(by=BETWEEN, **options):
+def issued(by=INTERMEDIATE, **options):
     made = Signed("minio1", by, **{"names": ["minio1"], **options})
     return {CERT: made.pem + by.pem, KEY: made.secret()}
 
@@ -142,7 +142,7 @@ def issued(by=BETWEEN, **options):
             f"{KEY}: {KEY}.pem: the file is not in PEM format; convert it with `openssl pkey -inform DER",
         ),
         (
-            {CERT: BETWEEN.pem + HOST.pem},
+            {CERT: INTERMEDIATE.pem + HOST.pem},
             f"{CERT}: {CERT}.pem begins with the certificate of CN=between; put the host's own certificate first",
         ),
         (
@@ -155,7 +155,7 @@ def issued(by=BETWEEN, **options):
         ),
         # A CA file with only the intermediate certificate is rejected, because Python and OpenSSL need the root CA.
         (
-            {CA: BETWEEN.pem},
+            {CA: INTERMEDIATE.pem},
             f"{CERT}: {CERT}.pem does not chain to {CA}.pem ({CA}): CN=between was signed by CN=root",
         ),
         (
@@ -163,11 +163,11 @@ def issued(by=BETWEEN, **options):
             f"{CERT}: {CERT}.pem: the PEM file begins with a byte order mark",
         ),
         (
-            {CA: b"\xef\xbb\xbf" + AUTHORITY.pem},
+            {CA: b"\xef\xbb\xbf" + ROOT_CA.pem},
             f"{CA}: {CA}.pem: the PEM file begins with a byte order mark",
         ),
         (
-            {CA: b"for Zo\xeb\n" + AUTHORITY.pem},
+            {CA: b"for Zo\xeb\n" + ROOT_CA.pem},
             f"{CA}: {CA}.pem: the CA file has comments that are not in UTF-8",
         ),
         (
@@ -213,9 +213,9 @@ def test_error_for_an_unusable_certificate_or_key_file_names_its_variable_and_pa
     [
         {},
         {name: content.replace(b"\n", b"\r\n") for name, content in GOOD.items()},
-        {CERT: b"subject=minio1\n" + CHAIN + AUTHORITY.pem + b"\n"},
-        {CA: OTHER.pem + AUTHORITY.pem},
-        {CERT: AUTHORITY.pem, KEY: AUTHORITY.secret(), "names": ()},
+        {CERT: b"subject=minio1\n" + CHAIN + ROOT_CA.pem + b"\n"},
+        {CA: OTHER.pem + ROOT_CA.pem},
+        {CERT: ROOT_CA.pem, KEY: ROOT_CA.secret(), "names": ()},
     ],
     ids=[
         "unchanged",
@@ -237,7 +237,7 @@ def test_minor_certificate_problems_such_as_near_expiry_are_only_warnings():
     assert validate(other_names=["192.0.2.11"])[1] == [
         f"the certificate in {CERT}: {CERT}.pem does not cover 192.0.2.11, where others ask (it covers *.example.com, minio1)"
     ]
-    problems, (warning,) = validate(**{CERT: HOST.pem, CA: AUTHORITY.pem + BETWEEN.pem})
+    problems, (warning,) = validate(**{CERT: HOST.pem, CA: ROOT_CA.pem + INTERMEDIATE.pem})
     assert problems == [] and warning.endswith(
         "which some clients reject; append CN=between, in this order"
     )
@@ -313,11 +313,11 @@ def test_load_balancer_certificate_must_cover_minio_domain_and_its_wildcard(cove
 @pytest.mark.parametrize("playbook", ["preflight", "role"])
 def test_expired_certificate_is_rejected_before_anything_is_installed(playbook, tmp_path):
     """Both preflight and the role minio_tls on its own reject an expired certificate, without connecting to the hosts."""
-    made = Signed("minio1", AUTHORITY, ["minio1"], (-200, -100))
+    made = Signed("minio1", ROOT_CA, ["minio1"], (-200, -100))
     for name, content in {
         "host.crt": made.pem,
         "host.key": made.secret(),
-        "ca.crt": AUTHORITY.pem,
+        "ca.crt": ROOT_CA.pem,
     }.items():
         (tmp_path / name).write_bytes(content)
     variables = {
@@ -369,7 +369,7 @@ def test_expired_certificate_is_rejected_before_anything_is_installed(playbook, 
 def test_health_check_on_localhost_verifies_the_ca_but_not_the_host_name(tmp_path):
     for name, content in {
         "host.pem": CHAIN + HOST.secret(),
-        "ca.crt": AUTHORITY.pem,
+        "ca.crt": ROOT_CA.pem,
         "other.crt": OTHER.pem,
     }.items():
         (tmp_path / name).write_bytes(content)

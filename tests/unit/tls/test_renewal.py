@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority, schedule
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca, schedule
 
 RENEW = runpy.run_path(str(Path(__file__).parents[3] / "roles/minio_tls/files/minio_renew.py"))[
     "renew"
@@ -22,7 +22,7 @@ SETTINGS = {"years": 5, "days": 365, "renew_before": 60}
 
 
 def ca(generation: int = 1) -> dict[str, str]:
-    made = authority.authority("a master secret of these tests alone", "oracle1", generation)
+    made = private_ca.derived("a master secret of these tests alone", "oracle1", generation)
     return {"certificate": made.certificate, "key": made.key}
 
 

@@ -38,7 +38,6 @@ P384_ORDER = int(
 # The validity period of the CA certificate. The dates are fixed, so that every controller derives a
 # byte-identical certificate at any time.
 SINCE, UNTIL = dt.datetime(2026, 1, 1), dt.datetime(2049, 12, 31)
-PHASES = ("keep", "trust", "issue", "drop")
 
 
 @dataclass(frozen=True)
@@ -82,7 +81,7 @@ def key_pair(master: str, cluster: str, purpose: str, name: str, generation: int
     return KeyPair(_pem(certificate), _plain(key), identifier.digest.hex(":"))
 
 
-def authority(master: str, cluster: str, generation: int) -> KeyPair:
+def derived(master: str, cluster: str, generation: int) -> KeyPair:
     """Derive the cluster's CA. `generation` is the CA's version, which each rotation increases.
 
     Each generation has its own subject, because some clients confuse two CAs with the same name.
@@ -195,7 +194,7 @@ def plan(
     """
 
     def make(number: int) -> KeyPair:
-        return former if former and number == 0 else authority(master, cluster, number)
+        return former if former and number == 0 else derived(master, cluster, number)
 
     seen = {name: _host(files, make, generation) for name, files in (hosts or {}).items()}
     # The CA versions to trust: those that the hosts trust now, or else the configured version. A

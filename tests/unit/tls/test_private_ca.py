@@ -12,18 +12,18 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.kdf.hkdf import HKDF
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
-from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import authority
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
 
 MASTER, CLUSTER = "a master secret of the tests, long enough", "oracle1"
 
 
 def ca(generation: int) -> str:
-    return authority.authority(MASTER, CLUSTER, generation).certificate
+    return private_ca.derived(MASTER, CLUSTER, generation).certificate
 
 
 def certificate(generation: int) -> str:
     """Return a host certificate that is signed by the given version (`generation`) of the CA."""
-    signer = authority.authority(MASTER, CLUSTER, generation)
+    signer = private_ca.derived(MASTER, CLUSTER, generation)
     key, issuer = (
         ec.generate_private_key(ec.SECP256R1()),
         x509.load_pem_x509_certificate(signer.certificate.encode()),
@@ -54,7 +54,7 @@ def host(trusted: tuple[int, ...], issuer: int | None = None) -> dict[str, str]:
 
 
 def plan(generation: int, hosts: dict[str, Any], phase: str = "keep") -> dict[str, Any]:
-    return authority.plan(MASTER, CLUSTER, generation, hosts, phase)
+    return private_ca.plan(MASTER, CLUSTER, generation, hosts, phase)
 
 
 def test_same_master_secret_always_derives_the_same_passwords_and_ca() -> None:
@@ -140,7 +140,7 @@ def test_client_ca_bundle_contains_the_current_and_the_previous_ca() -> None:
 
 
 def test_host_that_trusts_only_a_ca_from_another_master_secret_is_reported() -> None:
-    foreign = authority.authority(
+    foreign = private_ca.derived(
         "another master secret, as long as the first", CLUSTER, 1
     ).certificate
     (problem,) = plan(1, {"a": {"ca": foreign, "certificate": ""}, "b": host(())})["problems"]
@@ -167,7 +167,7 @@ def test_installed_ca_certificates_are_taken_from_each_hosts_most_recent_facts()
         "minio3": {"__minio_preflight_host": {"unreachable": True}},
         "minio4": {},
     }
-    assert authority.host_certificates(hostvars, hostvars) == {
+    assert private_ca.host_certificates(hostvars, hostvars) == {
         "minio1": {"ca": ca(2)},
         "minio2": {"ca": ca(1)},
     }
