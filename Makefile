@@ -18,10 +18,10 @@ demo-down:  ## Remove everything that `make demo` created
 
 test: lab  ## Run the tests that every change must pass, as CI does: all except those marked `nightly`
 	@$(RUN) PYTEST_ADDOPTS='-m "gate or not nightly" --no-cov' python tests/run.py unit+meta binaries \
-		integration clients checker+sanity-short molecule-default+lint+server-short
+		regression modules clients checker+sanity-short molecule-default+lint+server-short
 
 test-nightly: tools  ## Run all tests, including the long scenarios (many hours); resumes after an interruption
-	@$(RUN) python tests/run.py --resume lint+docs+sanity+unit+meta binaries molecule-default server integration clients sso checker molecule-full molecule-ordinary upstream arm64 \
+	@$(RUN) python tests/run.py --resume lint+docs+sanity+unit+meta binaries molecule-default server regression modules clients sso checker molecule-full molecule-ordinary upstream arm64 \
 		molecule-debian13 molecule-tls molecule-operations molecule-topology molecule-adopt molecule-offline molecule-releases molecule-sites molecule-changes molecule-vm \
 		molecule-rocky9 molecule-ubuntu2404 molecule-rocky10 molecule-ubuntu2204 molecule-ubuntu2604 molecule-arm64
 
@@ -31,7 +31,10 @@ test-fast: venv  ## Run the lint, unit and meta tests (a few minutes)
 lint sanity unit meta: venv  ## Run a single suite
 	@$(RUN) python tests/run.py $@
 
-integration clients sso upstream arm64: tools
+integration: tools
+	@$(RUN) python tests/run.py binaries regression modules
+
+clients sso upstream arm64: tools
 	@$(RUN) python tests/run.py binaries $@
 
 checker: lab  ## Check linearizability and availability under random faults (2 minutes, plus hours of nightly tests)

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure the module bucket_compare and `mc diff` on two equal buckets, as a Markdown table.
 
-    TMPDIR=/dev/shm .venv/bin/python benchmarks/compare.py [OBJECTS..]
+    TMPDIR=/dev/shm PYTHONPATH=collections .venv/bin/python -m benchmarks.compare [OBJECTS..]
 
 Two servers with one drive each run on loopback. The objects are hard links to one small object, in 100 directories.
 """
@@ -18,9 +18,9 @@ import tempfile
 import time
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests/integration"))
-
-from conftest import ACCESS_KEY, ROOT, SECRET_KEY, Server, binary, running
+from tests.support import ROOT
+from tests.support.builds import binary
+from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, running
 
 MODULE = "ansible_collections.oracle1.minio.plugins.modules.bucket_compare"
 

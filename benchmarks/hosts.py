@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure how long `site.yml` takes, as a Markdown table.
 
-    .venv/bin/python -m benchmarks.hosts 3 --against 7be67a1
+    PYTHONPATH=collections .venv/bin/python -m benchmarks.hosts 3 --against 7be67a1
 
 Installs a cluster on empty containers on this machine. Times the first run, and later runs that change
 nothing. Three nodes are also load balancers with a virtual IP, and the third runs the monitoring.

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure what the patches add to a listing of 10,000 keys, as a Markdown table.
 
-    .venv/bin/python benchmarks/listing.py
+    PYTHONPATH=collections .venv/bin/python -m benchmarks.listing
 
 A patched and an unpatched three-node cluster run on loopback and are listed in turns, so that noise affects both
 equally. The figure is the median CPU time of all three servers for all pages, with a warm page cache. The ratio
@@ -23,10 +23,8 @@ import tempfile
 import time
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests/integration"))
-
-from integrity import unpatched
-from nodes import PROBE, Nodes, must
+from tests.support.builds import unpatched
+from tests.support.nodes import PROBE, Nodes, must
 
 # The benchmark cases. Each has a naming pattern for the object keys, and the delimiter of the list request.
 CASES = {

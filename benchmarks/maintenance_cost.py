@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure what maintenance costs the servers for each number of stored objects, as a Markdown table.
 
-    TMPDIR=/dev/shm PYTHONPATH=collections .venv/bin/python benchmarks/maintenance_cost.py
+    TMPDIR=/dev/shm PYTHONPATH=collections .venv/bin/python -m benchmarks.maintenance_cost
 
 Each cell is a new cluster on loopback, without the scanner. It goes through the steps and waits of the playbook, and
 a node that is down misses 30 writes. The figures are the read calls and the CPU time of all servers.
@@ -19,9 +19,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests/integration"))
-
-from maintenance import OPERATIONS, measure  # noqa: E402
+from tests.support.collection.maintenance import OPERATIONS, measure
 
 MOST = 1.5
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure the cost of a Prometheus scrape by number of buckets, as Markdown tables.
 
-    .venv/bin/python benchmarks/monitoring.py [N ...]
+    PYTHONPATH=collections .venv/bin/python -m benchmarks.monitoring [N ...]
 
 For each N (default: 5, 100, 1000), starts one server with four drives and N buckets, each written and read once.
 Then scrapes every endpoint that the role minio_prometheus uses. A three-node cluster has each node endpoint three
@@ -31,14 +31,10 @@ import time
 import urllib.request
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent
-sys.path[:0] = [str(ROOT / "tests/integration"), str(ROOT / "collections")]
-import conftest  # noqa: E402
-
-from ansible_collections.oracle1.minio.plugins.module_utils._node import (  # noqa: E402
-    prometheus_token as token_of,
-)  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import prometheus  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.module_utils._api import prometheus_token as token_of
+from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import prometheus
+from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, start
+from tests.support.wire import Wire
 
 ENDPOINTS = {
     "minio-cluster": ("/minio/v2/metrics/cluster", prometheus.NODE_SCOPE),
@@ -64,7 +60,7 @@ def scrape(url: str, token: str) -> tuple[float, list[str]]:
     ]
 
 
-def fill(there: conftest.Server, number: int, token: str) -> None:
+def fill(there: Server, number: int, token: str) -> None:
     """Create `number` buckets, write and read one object in each, and wait until MinIO's usage metrics list all buckets."""
     client = there.boto3()
 
@@ -87,7 +83,7 @@ def fill(there: conftest.Server, number: int, token: str) -> None:
         time.sleep(2)
 
 
-def meet(there: conftest.Server, token: str, seconds: float = 90) -> str:
+def meet(there: Server, token: str, seconds: float = 90) -> str:
     """Run S3 requests while the metrics are scraped. Return the request latencies during and outside scrapes, as table cells."""
     client, requests, scrapes = there.boto3(), [], []
     over = threading.Event()
@@ -136,12 +132,10 @@ def meet(there: conftest.Server, token: str, seconds: float = 90) -> str:
 def table(number: int) -> tuple[list[str], str]:
     """Measure Prometheus scrapes of a server with `number` buckets. Return one table row per metrics endpoint, and one row of S3 latencies."""
     with tempfile.TemporaryDirectory(prefix="oracle1-bench-") as directory:
-        process, port = conftest.start(Path(directory), 4)
+        process, port = start(Path(directory), 4)
         try:
-            there = conftest.Server(port, conftest.Wire(port), Path(directory))
-            token = token_of.make(
-                conftest.ACCESS_KEY, conftest.SECRET_KEY, int(time.time()) + 86400
-            )
+            there = Server(port, Wire(port), Path(directory))
+            token = token_of.make(ACCESS_KEY, SECRET_KEY, int(time.time()) + 86400)
             there.mc("admin", "config", "set", "s3", "scanner", "speed=fastest", "cycle=5s")
             fill(there, number, token)
             there.mc("admin", "config", "reset", "s3", "scanner")

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compare requests per second with another MinIO binary, as a Markdown table.
 
-    .venv/bin/python benchmarks/objects.py OTHER_BINARY
+    PYTHONPATH=collections .venv/bin/python -m benchmarks.objects OTHER_BINARY
 
 Two three-node clusters run on loopback: our default build, and the other binary with its defaults. Nine clients
 load them in turns, so that noise affects both equally. Each figure is a median, and the ratio also has its
@@ -29,12 +29,12 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
-HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent / "tests/integration"))
+from minio import Minio
 
-from listing import cpu_seconds  # noqa: E402
-from minio import Minio  # noqa: E402
-from nodes import ROOT_USER, Nodes, Response, must  # noqa: E402
+from benchmarks.listing import cpu_seconds
+from tests.support.nodes import ROOT_USER, Nodes, Response, must
+
+HERE = Path(__file__).resolve().parent
 
 WORKERS, BULK = 9, 500
 SIZES = {"4 KiB": 4 << 10, "64 KiB": 64 << 10, "4 MiB": 4 << 20}

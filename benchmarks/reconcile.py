@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure how long a manifest with many buckets takes to apply, compared with other tools, as Markdown tables.
 
-    .venv/bin/python benchmarks/reconcile.py [N ...]
+    PYTHONPATH=collections .venv/bin/python -m benchmarks.reconcile [N ...]
 
     --loops N  also time N buckets (such as 100) in loops of mc, our bucket module, and amazon.aws + community.aws
 
@@ -37,9 +37,10 @@ from typing import Any
 
 import yaml
 
-ROOT = Path(__file__).resolve().parent.parent
-sys.path[:0] = [str(ROOT / "tests/integration"), str(ROOT / "collections")]
-import conftest  # noqa: E402
+from tests.support import ROOT
+from tests.support.builds import binary
+from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, start
+from tests.support.wire import Wire
 
 PROGRAMS = Path(sys.executable).parent
 INSIDE = """
@@ -102,26 +103,26 @@ def manifest(number: int) -> dict[str, Any]:
 
 
 @contextlib.contextmanager
-def server() -> Iterator[conftest.Server]:
+def server() -> Iterator[Server]:
     """Start a new server with four drives in the temporary directory."""
     with tempfile.TemporaryDirectory(prefix="oracle1-bench-") as directory:
-        process, port = conftest.start(Path(directory), 4)
+        process, port = start(Path(directory), 4)
         try:
-            yield conftest.Server(port, conftest.Wire(port), Path(directory))
+            yield Server(port, Wire(port), Path(directory))
         finally:
             process.kill()
             process.wait()
 
 
-def connection(there: conftest.Server) -> dict[str, Any]:
+def connection(there: Server) -> dict[str, Any]:
     return {
         "endpoint": there.direct,
-        "access_key": conftest.ACCESS_KEY,
-        "secret_key": conftest.SECRET_KEY,
+        "access_key": ACCESS_KEY,
+        "secret_key": SECRET_KEY,
     }
 
 
-def inside(there: conftest.Server, wanted: dict[str, Any]) -> dict[str, Any]:
+def inside(there: Server, wanted: dict[str, Any]) -> dict[str, Any]:
     """Run the apply module in its own process, without ansible-playbook."""
     arguments = there.directory / "arguments.json"
     arguments.write_text(json.dumps({**connection(there), "manifest": wanted}))
@@ -137,7 +138,7 @@ def inside(there: conftest.Server, wanted: dict[str, Any]) -> dict[str, Any]:
     return json.loads(done.stdout)
 
 
-def play(there: conftest.Server, tasks: list[dict[str, Any]], **variables: Any) -> dict[str, float]:
+def play(there: Server, tasks: list[dict[str, Any]], **variables: Any) -> dict[str, float]:
     """Run ansible-playbook, and return the seconds of its longest task and of the whole process."""
     book, data = there.directory / "play.json", there.directory / "variables.json"
     data.write_text(json.dumps({**variables, "ansible_python_interpreter": sys.executable}))
@@ -162,7 +163,7 @@ def play(there: conftest.Server, tasks: list[dict[str, Any]], **variables: Any) 
     return {"task": float(spent[0]), "process": wall}
 
 
-def apply_task(there: conftest.Server, **manifest: str) -> list[dict[str, Any]]:
+def apply_task(there: Server, **manifest: str) -> list[dict[str, Any]]:
     return [{"oracle1.minio.apply": {**connection(there), **manifest}}]
 
 
@@ -195,7 +196,7 @@ def ours(number: int) -> list[str]:
     return rows
 
 
-def mc_loop(there: conftest.Server, number: int) -> float:
+def mc_loop(there: Server, number: int) -> float:
     """Time a typical shell loop of mc commands. It sends the same commands whether or not the buckets already exist."""
     wanted = manifest(number)
     (there.directory / "life.json").write_text(
@@ -238,11 +239,9 @@ def mc_loop(there: conftest.Server, number: int) -> float:
     environment = {
         "PATH": os.environ["PATH"],
         "HOME": str(there.directory),
-        "MC": conftest.binary("MC_BINARY", "mc") + " --quiet",
+        "MC": binary("MC_BINARY", "mc") + " --quiet",
         "MC_CONFIG_DIR": str(there.directory / "mc"),
-        "MC_HOST_s3": there.direct.replace(
-            "://", f"://{conftest.ACCESS_KEY}:{conftest.SECRET_KEY}@"
-        ),
+        "MC_HOST_s3": there.direct.replace("://", f"://{ACCESS_KEY}:{SECRET_KEY}@"),
     }
     start = time.perf_counter()
     done = subprocess.run(
@@ -258,7 +257,7 @@ def mc_loop(there: conftest.Server, number: int) -> float:
     return time.perf_counter() - start
 
 
-def bucket_loop(there: conftest.Server, number: int) -> float:
+def bucket_loop(there: Server, number: int) -> float:
     task = {
         "oracle1.minio.bucket": {
             **connection(there),
@@ -274,12 +273,12 @@ def bucket_loop(there: conftest.Server, number: int) -> float:
     return play(there, [task], buckets=manifest(number)["buckets"])["process"]
 
 
-def amazon_loop(there: conftest.Server, number: int) -> float:
+def amazon_loop(there: Server, number: int) -> float:
     """Time loops of the amazon.aws and community.aws modules. They manage only the buckets, because they do not support MinIO's policies and users."""
     common = {
         "endpoint_url": there.direct,
-        "access_key": conftest.ACCESS_KEY,
-        "secret_key": conftest.SECRET_KEY,
+        "access_key": ACCESS_KEY,
+        "secret_key": SECRET_KEY,
         "region": "us-east-1",
     }
     tasks = [

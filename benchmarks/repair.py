@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure how long a node takes to catch up after an outage, as a Markdown table.
 
-    .venv/bin/python benchmarks/repair.py
+    PYTHONPATH=collections .venv/bin/python -m benchmarks.repair
 
 Three nodes with one drive each run on loopback. For each number of stored objects, node 1 is killed and misses
 300 changes (100 new keys, 100 overwrites, 100 deletes). Timing starts when its process restarts. No client reads
@@ -26,12 +26,10 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests/integration"))
-
-from drives import differing  # noqa: E402
-from maintenance import fill  # noqa: E402
-from nodes import Nodes, must  # noqa: E402
-from test_integrity_repair import miss_changes  # noqa: E402
+from tests.server.regression.test_integrity_repair import miss_changes
+from tests.support.collection.maintenance import fill
+from tests.support.drives import differing
+from tests.support.nodes import Nodes, must
 
 PATIENCE = 1800
 

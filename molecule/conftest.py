@@ -94,8 +94,8 @@ collect_ignore = [
 ]
 
 sys.path.insert(0, str(ROOT))
-from tests.credentials import MASTER as MASTER  # noqa: E402
-from tests.credentials import USER, authority_file, secret  # noqa: E402
+from tests.support.collection.credentials import MASTER as MASTER  # noqa: E402
+from tests.support.collection.credentials import USER, authority_file, secret  # noqa: E402
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:

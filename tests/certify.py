@@ -39,7 +39,7 @@ WORK = ROOT / "build/certify"
 LAB = "certify"
 # pytest arguments that skip the test files which start no MinIO server, because they say nothing about the MinIO release under
 # test.
-OTHERS = [f"--ignore=tests/integration/test_{name}.py" for name in ("awx", "dashboards")]
+OTHERS = [f"--ignore=tests/modules/test_{name}.py" for name in ("awx", "dashboards")]
 
 
 def tested(release: str, *tests: str) -> dict[str, bool]:
@@ -70,7 +70,16 @@ def passed(report: Path) -> dict[str, bool]:
 
 def modules(release: str) -> str:
     """Count the passed and failed module tests. Failed tests are retried serially, in case they were starved of CPU."""
-    found = tested(release, "-n", "auto", "--dist", "loadfile", "tests/integration", *OTHERS)
+    found = tested(
+        release,
+        "-n",
+        "auto",
+        "--dist",
+        "loadfile",
+        "tests/server/regression",
+        "tests/modules",
+        *OTHERS,
+    )
     late = [name for name, good in found.items() if not good]
     found |= tested(release, *late) if late else {}
     good = sum(found.values())

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run test suites and end with the line `N passed, N failed`.
 
-    python tests/run.py [--resume] lint+unit integration
+    python tests/run.py [--resume] lint+unit modules
 
 Suites run in the given order. Suites joined by a plus run in parallel, and so do the commands of one suite. A
 pytest suite counts its tests, and any other command counts as one. A failure does not stop later suites. The
@@ -99,12 +99,13 @@ SUITES: dict[str, list[list[str]]] = {
     "binaries": [["sh", "-c", " && ".join(BUILD % patches for patches in PATCH_SETS)]],
     "server": [["python", "-m", "patches.tools", "check"]],
     "server-short": [["python", "-m", "patches.tools", "check-without-race"]],
-    "integration": [[*PARALLEL, "tests/integration"]],
+    "regression": [[*PARALLEL, "tests/server/regression"]],
+    "modules": [[*PARALLEL, "tests/modules"]],
     "clients": [[*PYTEST, "tests/clients"]],
     "sso": [[*PYTEST, "tests/sso"]],
-    "upstream": [[*PYTEST, "-rP", "tests/upstream"]],
-    "checker": [[*PYTEST, "tests/checker"]],
-    "arm64": [[*PYTEST, "tests/arm64"]],
+    "upstream": [[*PYTEST, "-rP", "tests/server/upstream"]],
+    "checker": [[*PYTEST, "tests/server/checker"]],
+    "arm64": [[*PYTEST, "tests/server/arm64"]],
     **{
         f"molecule-{scenario.parent.name}": [["molecule", "test", "-s", scenario.parent.name]]
         for scenario in sorted(ROOT.glob("molecule/*/molecule.yml"))

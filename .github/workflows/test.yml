@@ -17,7 +17,7 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
-      # Cache the MinIO binaries, and the Go files for building tests/checker.
+      # Cache the MinIO binaries, and the Go files for building tests/server/checker.
       - uses: actions/cache@v5
         with:
           path: |

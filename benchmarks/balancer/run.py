@@ -29,13 +29,11 @@ import time
 from pathlib import Path
 from typing import Any, Callable
 
-HERE = Path(__file__).resolve().parent
-ROOT = HERE.parent.parent
-sys.path.insert(0, str(ROOT))
-
-from tests.credentials import MASTER, authority_file  # noqa: E402
+from tests.support import ROOT
+from tests.support.collection.credentials import MASTER, authority_file
 
 LAB = "balancer-bench"
+HERE = Path(__file__).resolve().parent
 STATE = ROOT / "build" / "benchmarks" / "balancer"
 DEFINITION = json.loads((HERE / "lab.json").read_text())
 NODES = {name: spec["address"] for name, spec in DEFINITION["hosts"].items() if name != "lb1"}

@@ -116,7 +116,7 @@ if __name__ == "__main__":
 NEXT = """
 1. Fill in the options and the methods in plugins/module_utils/_resources/{kind}.py.
 2. Describe the options in plugins/modules/{kind}.py.
-3. Add a test to tests/integration/test_others.py. It should create a {kind} on a real server.
+3. Add a test to tests/modules/test_other_clients.py. It should create a {kind} on a real server.
 4. Add a line to docs/coverage.yml, then run: make reference test-fast"""
 
 

@@ -10,8 +10,10 @@
       ansible.builtin.command:
         argv:
           - "{{ ansible_playbook_python }}"
-          - "{{ playbook_dir }}/../../tests/archives.py"
+          - -m
+          - tests.support.collection.archives
           - "{{ __molecule_cache if __molecule_needs_archives else '--upstream' }}"
+        chdir: "{{ playbook_dir }}/../.."
       register: __molecule_archives
       changed_when: true
 

@@ -24,15 +24,16 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "integration"))
-
-import conftest as integration  # noqa: E402
-from test_balancer import rendered  # noqa: E402
-
-from ansible_collections.oracle1.minio.plugins.action.apply import with_secrets  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import merged  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.action.apply import with_secrets
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import merged
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
+from tests.releases import installed
+from tests.support import ROOT
+from tests.support.collection.modules import execute
+from tests.support.collection.nginx import nginx, rendered
+from tests.support.network import free_port
+from tests.support.server import ACCESS_KEY, SECRET_KEY, cluster
 
 MASTER = "a master secret of the client tests alone"
 # The cluster's region. No client defaults to it, so each must get it from its generated config or
@@ -41,7 +42,7 @@ REGION = "eu-central-1"
 # The version of the cluster's CA. Version 2 imitates a cluster after a CA rotation: clients trust
 # both CAs, and the newer CA signs the server certificate.
 CA_GENERATION = 2
-GUIDE = (integration.ROOT / "docs/applications.md").read_text()
+GUIDE = (ROOT / "docs/applications.md").read_text()
 
 
 def example(heading: str, language: str) -> str:
@@ -113,8 +114,8 @@ class Site:
         self.root = boto3.client(
             "s3",
             endpoint_url=self.endpoint,
-            aws_access_key_id=integration.ACCESS_KEY,
-            aws_secret_access_key=integration.SECRET_KEY,
+            aws_access_key_id=ACCESS_KEY,
+            aws_secret_access_key=SECRET_KEY,
             region_name=REGION,
             verify=str(self.ca),
         )
@@ -122,11 +123,11 @@ class Site:
     def module(self, name: str, **params: Any) -> dict[str, Any]:
         connection = {
             "endpoint": self.endpoint,
-            "access_key": integration.ACCESS_KEY,
-            "secret_key": integration.SECRET_KEY,
+            "access_key": ACCESS_KEY,
+            "secret_key": SECRET_KEY,
             "ca_path": str(self.ca),
         }
-        result = integration.execute(name, {**connection, **params}, check=False)
+        result = execute(name, {**connection, **params}, check=False)
         assert not result.get("failed"), result["msg"]
         return result
 
@@ -151,7 +152,7 @@ class Site:
         )
         chosen = {"minio_credentials": f"user:{account}", "minio_credentials_dir": str(folder)}
         playbook = [Path(sys.executable).with_name("ansible-playbook"), "playbooks/credentials.yml"]
-        output([*playbook, "-i", inventory, "-e", json.dumps(chosen | variables)], integration.ROOT)
+        output([*playbook, "-i", inventory, "-e", json.dumps(chosen | variables)], ROOT)
         return folder
 
     def folder(self, account: str) -> Path:
@@ -211,15 +212,15 @@ class Shell:
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     certs, nodes, balancer = map(tmp_path_factory.mktemp, ("certs", "nodes", "balancer"))
     issue_certificate(certs)
-    with integration.cluster(nodes, certs=certs, MINIO_SITE_REGION=REGION) as addresses:
-        port = integration.free_port()
+    with cluster(nodes, certs=certs, MINIO_SITE_REGION=REGION) as addresses:
+        port = free_port()
         tls = {
             "minio_tls_source": "private_ca",
             "minio_tls_dir": str(certs),
             "minio_master_secret": MASTER,
         }
-        text = rendered(balancer, addresses, port, integration.installed(), **tls)
-        with integration.nginx(balancer, text, port):
+        text = rendered(balancer, addresses, port, installed(), **tls)
+        with nginx(balancer, text, port):
             started = Site(tmp_path_factory.mktemp("controller"), port, certs / "CAs/ca.crt")
             started.apply(MANIFEST)
             yield started

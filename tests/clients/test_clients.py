@@ -26,11 +26,15 @@ from pathlib import Path
 
 import pytest
 import yaml
-from conftest import ROOT, Receiver, binary, eventually, free_port
-from packages import CACHE, program
 
-from tests.checker.conftest import go  # noqa: F401
 from tests.clients.conftest import Shell, example, output
+from tests.server.checker.conftest import go  # noqa: F401
+from tests.support import ROOT
+from tests.support.builds import binary
+from tests.support.network import free_port
+from tests.support.packages import CACHE, program
+from tests.support.waiting import eventually
+from tests.support.webhook import Receiver
 
 HERE = Path(__file__).resolve().parent
 REPORT = "app/files/report.pdf"

@@ -15,7 +15,7 @@ from pathlib import PurePosixPath
 
 from tests.meta import repository
 
-# The functions of tests/integration/conftest.py that run the module named in their first argument.
+# The functions of tests/modules that run the module named in their first argument.
 RUNNERS = {"run", "converge", "execute"}
 
 
@@ -36,7 +36,7 @@ def selected(folder: str) -> set[tuple[str, str]]:
 
 
 def test_gate_calls_every_public_module_on_a_real_server() -> None:
-    tests = selected("tests/integration")
+    tests = selected("tests/modules")
     called = {
         call.args[0].value
         for path in {path for path, _name in tests}
@@ -47,7 +47,7 @@ def test_gate_calls_every_public_module_on_a_real_server() -> None:
         if call.args and isinstance(call.args[0], ast.Constant)
     }
     public = {PurePosixPath(path).stem for path in repository.under("docs/reference/modules/")}
-    assert "bucket" in public and "integration" in re.split(r"[\s+]", recipe("test"))
+    assert "bucket" in public and "modules" in re.split(r"[\s+]", recipe("test"))
     assert public - called == set(), "mark a test of each of these modules with @pytest.mark.gate"
 
 

@@ -16,7 +16,8 @@ def named(proving: bool) -> set[str]:
     """Return the MinIO patches that integration tests name in @fixed_by. If `proving` is true, count only tests that fail without their patch."""
     return {
         ast.literal_eval(call.args[0])
-        for path in ROOT.glob("tests/integration/test_*.py")
+        for folder in ("server/regression", "modules")
+        for path in ROOT.glob(f"tests/{folder}/test_*.py")
         for call in ast.walk(ast.parse(path.read_text(encoding="utf-8")))
         if isinstance(call, ast.Call) and ast.unparse(call.func) == "fixed_by"
         if not (proving and "passes_unpatched" in {keyword.arg for keyword in call.keywords})
@@ -24,8 +25,8 @@ def named(proving: bool) -> set[str]:
 
 
 def test_every_minio_data_integrity_patch_has_a_regression_test() -> None:
-    # The patches whose tests do not use @fixed_by: test_corrections.py covers the security patches (CVE-*, SN-*), and
-    # test_sign_on.py covers the patch "console-sign-on".
+    # The patches whose tests do not use @fixed_by: test_exploits.py covers the security patches (CVE-*, SN-*), and
+    # test_sso.py covers the patch "console-sign-on".
     others = {name for name in PATCHES if name.startswith(("CVE-", "SN-"))} | {"console-sign-on"}
     # These fix races that only a Go test can provoke reliably, or a single function.
     for name in (

@@ -25,7 +25,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._host import quoting
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import variables as preflight
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.options import collect
 from tests.meta import repository
-from tests.packages import program
+from tests.support.packages import program
 
 MARK = "zqz"
 ODD = [*" \t\n\r\x00\x7f\x85;#\"'`\\${}%&|<>()!é😀", "\\n", "%i", "${a}", "{{", "%e; x", ": "]

@@ -23,8 +23,8 @@ from pathlib import Path
 
 import yaml
 
-from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue
+from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
 from tests.releases import ROOT, builds
 
 # The path of the file on a test host that holds MinIO's clock offset in seconds, which can be negative. The test build reads it

@@ -20,12 +20,12 @@ from typing import Any, Callable
 
 import yaml
 
-from tests.credentials import USER, authority_file, secret
 from tests.resilience import clock
-from tests.resilience.load import Load
 from tests.resilience.settings import Settings
+from tests.support import ROOT
+from tests.support.collection.credentials import USER, authority_file, secret
+from tests.support.load import Load
 
-ROOT = Path(__file__).resolve().parents[2]
 DRIVE = "/mnt/minio/drive1"
 # Seconds that a node needs after it reports ready until it serves all requests: 17 for unpatched MinIO, and 2 with our patches.
 SETTLE, PATCHED_SETTLE = 17, 2

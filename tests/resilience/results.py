@@ -14,8 +14,8 @@ from collections import Counter
 from pathlib import Path
 from typing import Any
 
-from tests.resilience.load import Load, Report
 from tests.resilience.rows import NEW, ROWS, Row
+from tests.support.load import Load, Report
 
 # Matches the generated part of a documentation page, which lies between two HTML comments.
 WRITTEN = re.compile(

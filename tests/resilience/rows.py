@@ -24,7 +24,7 @@ from typing import Callable
 from tests.releases import DEFAULT, installed
 from tests.resilience.clock import MOVED
 from tests.resilience.cluster import DRIVE, ROOT, Cluster, wait_until
-from tests.resilience.load import Load
+from tests.support.load import Load
 
 Act = Callable[[Cluster, Load], Iterator[None]]
 # The node on which faults are injected. It is not the first node, because the tests run mc there.

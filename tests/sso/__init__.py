@@ -1,7 +1,4 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""SSO tests with a real Samba and Keycloak.
-
-This is a package so that `import conftest` still finds tests/integration's.
-"""
+"""SSO tests with a real Samba and Keycloak."""

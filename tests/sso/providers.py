@@ -21,10 +21,10 @@ from typing import Any
 
 import requests
 
-from tests.integration.directory import certificates
-from tests.packages import CACHE, program
+from tests.support import ROOT
+from tests.support.ldap import certificates
+from tests.support.packages import CACHE, program
 
-ROOT = Path(__file__).resolve().parents[2]
 PASSWORD, CLIENT_SECRET = "One-password-nobody-may-see-1", "one-client-secret-nobody-may-see"
 
 

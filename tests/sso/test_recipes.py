@@ -9,7 +9,6 @@ import contextlib
 import html
 import re
 import shutil
-import sys
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -19,15 +18,14 @@ import pytest
 import requests
 import yaml
 
+from ansible_collections.oracle1.minio.plugins.module_utils._api import client
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import parts as _manifest
+from tests.modules.test_sso import APPLICATION, applied, assumed, fill, reads_reports_alone
+from tests.support.collection.modules import runner
+from tests.support.network import free_port
+from tests.support.server import Server, running
+
 from .providers import CLIENT_SECRET, PASSWORD, ROOT, Keycloak, Samba, dn
-
-sys.path.insert(0, str(ROOT / "tests/integration"))
-
-from conftest import Server, free_port, runner, running  # noqa: E402
-from test_sign_on import APPLICATION, applied, assumed, fill, reads_reports_alone  # noqa: E402
-
-from ansible_collections.oracle1.minio.plugins.module_utils._api import client  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import parts as _manifest  # noqa: E402
 
 pytestmark = pytest.mark.nightly
 GUIDE = (ROOT / "docs/sign_on.md").read_text()

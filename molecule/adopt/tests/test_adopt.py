@@ -28,8 +28,8 @@ from conftest import LAB, NODES, ROOT, STATE, Run, environment, interrupt, play,
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
-from tests.credentials import CLUSTER, USER
-from tests.resilience.load import Load
+from tests.support.collection.credentials import CLUSTER, USER
+from tests.support.load import Load
 
 OCR = ("ocr", "a-secret-of-the-application")
 

@@ -10,7 +10,7 @@ from conftest import NODES, VARIABLES, Cluster, drained, play, ssh, wait_until, 
 from testinfra.host import Host
 
 from tests.releases import installed
-from tests.resilience.load import Load
+from tests.support.load import Load
 
 
 @pytest.mark.parametrize("name", ["minio", "minio-watchdog", "nginx", "minio-lb-address"])

@@ -24,10 +24,8 @@ from conftest import (
     wait_until,
 )
 
-sys.path.insert(0, str(ROOT / "tests/resilience"))
-from load import Load  # noqa: E402
-
-from tests.releases import installed  # noqa: E402
+from tests.releases import installed
+from tests.support.load import Load
 
 LOG = "/var/log/nginx/minio_access.log"
 OLD, NEW = "RELEASE.2025-09-07T16-13-09Z", installed()

@@ -21,7 +21,7 @@ from conftest import (
     wait_until,
 )
 
-from tests.credentials import recipient_key
+from tests.support.collection.credentials import recipient_key
 
 METRICS = "/var/lib/prometheus/node-exporter"
 

@@ -11,7 +11,7 @@ import pytest
 import requests
 from conftest import NODES, play, secret
 
-from tests.integration.directory import GROUPS, Directory
+from tests.support.ldap import GROUPS, Directory
 
 
 @pytest.fixture

@@ -24,7 +24,7 @@ sys.path.insert(0, str(ROOT))
 from tests.releases import check_out, installed  # noqa: E402
 from tests.resilience import rows  # noqa: E402
 from tests.resilience.cluster import Cluster as Machines  # noqa: E402
-from tests.resilience.load import Load  # noqa: E402
+from tests.support.load import Load  # noqa: E402
 
 # The earlier collection releases to upgrade from, with their Git commit or tag. Add a line for each new release.
 RELEASES = {

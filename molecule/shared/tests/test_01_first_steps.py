@@ -16,10 +16,8 @@ import pytest
 import yaml
 from conftest import LAB, NODES, ROOT, SCENARIO, secret, ssh
 
-sys.path.insert(0, str(ROOT / "tests/resilience"))
-from load import Load  # noqa: E402
-
-from tests.credentials import MASTER  # noqa: E402
+from tests.support.collection.credentials import MASTER
+from tests.support.load import Load
 
 GUIDE = (
     (ROOT / "README.md").read_text().partition("## Set up your cluster")[2].partition("\n## ")[0]

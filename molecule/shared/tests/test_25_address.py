@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-import sys
 import time
 
 import pytest
 import yaml
 from conftest import GROUPS, ROOT, SCENARIO, play, ssh, wait_until
-
-sys.path.insert(0, str(ROOT / "tests/resilience"))
-from load import Load  # noqa: E402
 from test_05_resilience import LAB, ROWS, run  # noqa: E402
+
+from tests.support.load import Load
 
 ADDRESS = (yaml.safe_load((ROOT / "molecule" / SCENARIO / "vars.yml").read_text()) or {}).get(
     "minio_lb_address", ""

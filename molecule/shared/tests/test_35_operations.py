@@ -19,8 +19,8 @@ from botocore.exceptions import BotoCoreError, ClientError
 from conftest import API, BALANCER, LAB, MONITOR, NODES, PATIENCE, play, ssh, wait_until
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca, schedule
-from tests.credentials import CLUSTER, MASTER, secret
-from tests.resilience.load import Load
+from tests.support.collection.credentials import CLUSTER, MASTER, secret
+from tests.support.load import Load
 
 
 def process(node: str) -> str:
@@ -248,7 +248,7 @@ def test_invalid_server_setting_fails_the_run_before_any_node_restarts(s3, bucke
     reader = Reader(s3, bucket)
     reader.start()
     try:
-        # Deploy an invalid setting for which MinIO logs an error but still starts. tests/integration/test_trial.py covers
+        # Deploy an invalid setting for which MinIO logs an error but still starts. tests/modules/test_trial.py covers
         # settings that make it exit.
         run = play(
             "deploy",

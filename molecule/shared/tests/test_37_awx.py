@@ -18,7 +18,7 @@ import yaml
 from conftest import LAB, MASTER, NODES, ROOT, SCENARIO, command, environment, ssh
 from test_01_first_steps import published
 
-from tests.awx import JOB, write_script
+from tests.support.collection.awx import JOB, write_script
 
 TEMPLATES = {
     template["name"]: template

@@ -26,7 +26,7 @@ TARGETS = {
     "alertmanager": 1,
 }
 # Matches the metrics that may be missing, because they appear only after an event such as an error, or with a replica, tier or
-# notification target (tests/integration/test_remote_alerts.py has these). All other metrics in the alert rules must exist.
+# notification target (tests/modules/test_remote_alerts.py has these). All other metrics in the alert rules must exist.
 ONLY_WHEN_IT_HAPPENS = re.compile(
     r"minio_(s3_requests_5xx_errors_total|(bucket|cluster)_replication_last_minute_failed_count|node_replication_link_online"
     r"|node_tier_requests_failure)|oracle1_minio_(backup|drift)_|minio:cluster:days_until_full|minio-bucket-requests"

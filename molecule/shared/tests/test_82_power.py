@@ -12,7 +12,7 @@ import urllib3
 from changes import MACHINES, switched_off
 from conftest import GROUPS, LAB, MONITOR, NODES, drained, play, ssh, wait_until
 
-from tests.credentials import secret
+from tests.support.collection.credentials import secret
 
 pytestmark = pytest.mark.nightly
 

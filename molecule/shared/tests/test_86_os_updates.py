@@ -14,7 +14,7 @@ import yaml
 from conftest import IMAGE, NODES, VARIABLES, drift, play, ssh, wait_until
 from downloads import long_download
 
-from tests.resilience.load import Load
+from tests.support.load import Load
 
 VIP = yaml.safe_load(VARIABLES)["minio_lb_address"]
 KEEPALIVED = "minio-lb-address"

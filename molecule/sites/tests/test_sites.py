@@ -19,7 +19,7 @@ from conftest import LAB, MASTER, ROOT, Run, play, ssh, wait_until
 sys.path.insert(0, str(ROOT))
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive  # noqa: E402
 from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca  # noqa: E402
-from tests.resilience.load import Load  # noqa: E402
+from tests.support.load import Load  # noqa: E402
 
 GUIDE = (ROOT / "docs/replication.md").read_text()
 REPLICA, OFFSITE, _COMPARISON, TRUST, LINK, STANDBY = re.findall(

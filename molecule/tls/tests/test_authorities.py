@@ -8,7 +8,6 @@ import signal
 import socket
 import ssl
 import subprocess
-import sys
 import time
 from pathlib import Path
 
@@ -28,10 +27,8 @@ from conftest import (
     wait_until,
 )
 
-sys.path.insert(0, str(ROOT / "tests/resilience"))
-from load import Load  # noqa: E402
-
-from tests.credentials import authority  # noqa: E402
+from tests.support.collection.credentials import authority
+from tests.support.load import Load
 
 SERVICES = [*((node, API) for node in NODES), (BALANCER, 9000), (MONITOR, 9090), (MONITOR, 9093)]
 OLD, NEW, NEWEST = (authority(generation) for generation in (1, 2, 3))

@@ -22,8 +22,8 @@ from conftest import ROOT, SCENARIO, STATE, Run, play, ssh
 sys.path.insert(0, str(ROOT))
 from tests.resilience import results  # noqa: E402
 from tests.resilience.cluster import Cluster  # noqa: E402
-from tests.resilience.load import READING, Load  # noqa: E402
 from tests.resilience.rows import ROWS  # noqa: E402
+from tests.support.load import READING, Load  # noqa: E402
 
 HERE = Path(__file__).parent / "inventories"
 EXPANDED, SHRUNK, REPLACED = (

@@ -25,8 +25,8 @@ from conftest import (
 sys.path[:0] = [str(ROOT), str(ROOT / "lab")]
 from machines import Machines  # noqa: E402
 
-from tests.resilience.load import Load  # noqa: E402
 from tests.resilience.settings import Settings  # noqa: E402
+from tests.support.load import Load  # noqa: E402
 
 MACHINES = Machines(f"molecule-{SCENARIO}", PLAN)
 VICTIM = "minio3"

@@ -16,7 +16,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible_collections.oracle1.minio.plugins.action.apply import ActionModule
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import parts as filters
-from tests.manifests import OBJECTS, PYTHON, SETTINGS, TODAY, cases, manifests
+from tests.support.collection.manifests import OBJECTS, PYTHON, SETTINGS, TODAY, cases, manifests
 
 
 def controller(manifest: Any, as_file: bool) -> Any:

@@ -22,7 +22,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest i
     arguments,
 )
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import problems
-from tests.manifests import OBJECTS, PYTHON, SECRET, SETTINGS, VALUES
+from tests.support.collection.manifests import OBJECTS, PYTHON, SECRET, SETTINGS, VALUES
 
 # A path from the top of VALID: manifest, section, entry, and the keys inside the entry.
 Place = tuple[Any, ...]

@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Client, Connection
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Unreachable
 
-RELAY = f"{sys.executable} {Path(__file__).parents[2] / 'relay.py'} %h %p"
+RELAY = f"{sys.executable} {Path(__file__).parents[2] / 'support/collection/relay.py'} %h %p"
 
 
 def through(command: str, url: str, **options: object) -> Client:

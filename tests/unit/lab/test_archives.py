@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests import archives
+from tests.support.collection import archives
 
 
 def test_rebuilt_stand_ins_keep_their_checksums_and_have_local_urls(

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.awx import JOB, write_script
+from tests.support.collection.awx import JOB, write_script
 
 ROOT = Path(__file__).resolve().parents[3]
 

@@ -4,7 +4,7 @@
 __molecule_state: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}"
 # The controller has the address .1 of the test network.
 __molecule_controller: "{{ hostvars[groups['minio_server'][0]].ansible_host | regex_replace('\\.[0-9]+$', '.1') }}"
-# The controller's cache, which the roles and tests/packages.py share.
+# The controller's cache, which the roles and tests/support/packages.py share.
 __molecule_cache: ~/.cache/oracle1.minio
 # The default scenario's image is one of lab/lab.py, perhaps a look-alike (lab/lookalikes/README.md), or a public one.
 __molecule_image: "{{ lookup('env', 'MOLECULE_IMAGE') or 'oracle1-lab:bookworm' }}"

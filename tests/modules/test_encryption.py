@@ -1,0 +1,109 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Encryption at rest with the role's variables, checked against the files on a server's drives."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from tests.support.collection.deployment import role_variables
+from tests.support.collection.modules import execute
+from tests.support.collection.playbooks import MASTER, play
+from tests.support.server import Server, start
+from tests.support.wire import Wire
+
+pytestmark = pytest.mark.nightly
+
+TEXT = b"what nobody may read on a drive. "
+
+
+def told(directory: Path, encryption: str, master: str = MASTER) -> dict[str, str]:
+    """Write the encryption key file as the role minio_server does, and return the MINIO_KMS_* environment variables for MinIO."""
+    tasks = [
+        {
+            "oracle1.minio.host": {
+                "files": "{{ __minio_server_key_files if __minio_server_has_key else [] }}"
+            }
+        },
+        {
+            "ansible.builtin.copy": {
+                "content": "{{ __minio_server_own | to_json }}",
+                "dest": str(directory / "told.json"),
+            }
+        },
+    ]
+    play(
+        directory,
+        tasks,
+        None,
+        environment={},
+        **{
+            **role_variables(),
+            "minio_master_secret": master,
+            "minio_server_encryption": encryption,
+            "minio_server_hosts": ["localhost"],
+            "minio_server_drives": [{"path": "/mnt/minio/drive1"}],
+            "minio_server_user": "root",
+            "minio_server_group": "root",
+            "minio_tls_source": "none",
+            "__minio_server_key_file": str(directory / "encryption.key"),
+            "__minio_server_trusted": [],
+        },
+    )
+    found = json.loads((directory / "told.json").read_text(encoding="utf-8"))
+    return {name: value for name, value in found.items() if name.startswith("MINIO_KMS_") and value}
+
+
+def readable(directory: Path, bucket: str) -> bool:
+    """Return whether the test object's plaintext is on any drive."""
+    files = [path for path in directory.glob(f"drive*/{bucket}/object/**/*") if path.is_file()]
+    assert files
+    return any(TEXT in path.read_bytes() for path in files)
+
+
+def serve(directory: Path, **variables: str) -> Iterator[Server]:
+    """Start MinIO on the drives in `directory` and yield it once. Callers use a `for` loop, after which the server is stopped."""
+    process, port = start(directory, 4, **variables)
+    yield Server(port, Wire(port), directory)
+    process.kill()
+    process.wait()
+
+
+def write(server: Server, bucket: str) -> None:
+    server.boto3().put_object(Bucket=bucket, Key="object", Body=TEXT * 10_000)
+
+
+def read(server: Server, bucket: str) -> bytes:
+    return server.boto3().get_object(Bucket=bucket, Key="object")["Body"].read()
+
+
+def test_encryption_at_rest_key_can_be_recovered_from_the_master_secret(tmp_path):
+    assert told(tmp_path, "none") == {}
+    for server in serve(tmp_path):
+        for bucket in ("before", "all", "wanted", "others"):
+            server.boto3().create_bucket(Bucket=bucket)
+        write(server, "before")
+    assert readable(tmp_path, "before")
+
+    variables = told(tmp_path, "all")
+    key = tmp_path / "encryption.key"
+    assert key.stat().st_mode & 0o777 == 0o400
+    for server in serve(tmp_path, **variables):
+        assert read(server, "before") == TEXT * 10_000
+        write(server, "all")
+    assert not readable(tmp_path, "all")
+
+    # Simulate a reinstalled host by deleting its key file. The key that is derived again must still decrypt the old objects.
+    key.unlink()
+    for server in serve(tmp_path, **told(tmp_path, "buckets")):
+        assert read(server, "before") == read(server, "all") == TEXT * 10_000
+        wish = {"name": "wanted", "encryption": {"algorithm": "sse-s3"}}
+        assert execute("bucket", {**server.connection, **wish}, False)["changed"]
+        write(server, "wanted")
+        write(server, "others")
+    assert (readable(tmp_path, "wanted"), readable(tmp_path, "others")) == (False, True)

@@ -1,0 +1,220 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A lost site: the module behind failover.yml, rebuild.yml and failback.yml. The scenario `sites` runs the playbooks."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tests.releases import installed
+from tests.support.collection.modules import account, execute, module
+from tests.support.nodes import Nodes, must
+from tests.support.replicas import other_site, version_ids
+from tests.support.server import ACCESS_KEY, SECRET_KEY, Server
+from tests.support.waiting import eventually, until
+
+APP = ("app", "the-secret-of-the-app")
+KEY = ("APPKEY", "the-secret-of-its-key")
+LOCK = {"x_amz_object_lock_legal_hold": "ON", "x_amz_tagging": "tag=kept"}
+
+
+class Drill:
+    """Berlin encrypts and tiers a locked bucket. Paris has another encryption key."""
+
+    def __init__(self, berlin: Nodes, paris: Nodes, cold: Server) -> None:
+        self.berlin, self.paris, tier = berlin, paris, cold.new("cold")
+        cold.mc("mb", f"s3/{tier}")
+        login = {"endpoint": cold.direct, "access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
+        rule = {
+            "id": "old",
+            "prefix": "cold/",
+            "transition_days": 0,
+            "transition_tier": "COLD",
+            "expire_days": 365,
+        }
+        self.manifest: dict[str, Any] = {
+            "tiers": [{"name": "COLD", "type": "minio", "bucket": tier, **login}],
+            "users": [{"name": APP[0], "secret_key": APP[1], "buckets": {"data": "read-write"}}],
+            "service_accounts": [{"access_key": KEY[0], "secret_key": KEY[1], "user": APP[0]}],
+            "buckets": [
+                {"name": "data", "object_lock": True, "versioning": "enabled", "lifecycle": [rule]},
+                {"name": "cache"},
+            ],
+        }
+
+    def link(self, kind: str) -> None:
+        if kind == "site":
+            module(self.paris, "bucket", name="probe", state="absent", force=True)
+            sites = [
+                {"name": "berlin", "endpoint": account(self.berlin)["endpoint"]},
+                {"name": "paris", **account(self.paris)},
+            ]
+            self.manifest["site_replication"] = [{"name": "berlin", "sites": sites}]
+        else:
+            module(self.paris, "bucket", name="data", object_lock=True)
+            target = {**account(self.paris), "bucket": "data", "proxy": False}
+            self.manifest["buckets"][0]["replication"] = [
+                {"id": "offsite", "deletes": False, "target": target}
+            ]
+        module(self.berlin, "apply", manifest=self.manifest)
+
+    def step(self, action: str) -> dict[str, Any]:
+        given = {
+            "action": action,
+            "cluster": "berlin",
+            "manifest": json.dumps(self.manifest),
+            "standby": account(self.paris),
+        }
+        return execute("standby", {**account(self.berlin), **given}, False)
+
+    def done(self, action: str) -> dict[str, Any]:
+        result = self.step(action)
+        assert not result.get("failed"), result["msg"]
+        return result["standby"]
+
+    def replace_berlin(self) -> None:
+        for drive in self.berlin.directory.glob("pool*-drive*"):
+            shutil.rmtree(drive)
+        self.berlin.start(1, wait=False)
+        until("an empty bucket", lambda: self.berlin.put(1, "/cache", b"").status == 200)
+
+
+@pytest.fixture
+def drill(tmp_path: Path, second: Server) -> Iterator[Drill]:
+    settings = {"MINIO_KMS_SECRET_KEY": f"berlin:{'A' * 43}=", "MINIO_KMS_AUTO_ENCRYPTION": "on"}
+    with (
+        Nodes(tmp_path, 1, 2, environment=settings) as berlin,
+        other_site(berlin, MINIO_KMS_SECRET_KEY=f"paris:{'B' * 42}A=") as paris,
+    ):
+        yield Drill(berlin, paris, second)
+
+
+def tiered(site: Nodes) -> bool:
+    return site.get(1, "/data/cold/old").headers.get("x-amz-storage-class") == "COLD"
+
+
+@pytest.mark.parametrize("kind", ["bucket", pytest.param("site", marks=pytest.mark.nightly)])
+def test_lost_site_comes_back_with_versions_accounts_tiers_and_encryption(
+    drill: Drill, kind: str
+) -> None:
+    berlin, paris, written = drill.berlin, drill.paris, {}
+    drill.link(kind)
+    for key in ("twice", "twice", "cold/old", "deleted"):
+        written[must(berlin.put(1, f"/data/{key}", key.encode(), **LOCK)).version] = key
+    marker = must(berlin.delete(1, "/data/deleted")).version
+    until(
+        "the replica and the tier", lambda: len(version_ids(paris, "/data")) == 5 and tiered(berlin)
+    )
+    berlin.kill(1)
+
+    assert drill.done("failover")["missing"] == (["cache"] if kind == "bucket" else [])
+    assert drill.done("failover")["changes"] == []
+    written[must(paris.request(1, "PUT", "/data/during", body=b"during", keys=APP)).version] = (
+        "during"
+    )
+    drill.replace_berlin()
+    assert drill.done("rebuild")["versions"] >= 6
+    assert b"<Expiration>" not in must(berlin.get(1, "/data", lifecycle="")).body
+    written[must(paris.request(1, "PUT", "/data/late", body=b"late", keys=KEY)).version] = "late"
+    drill.done("failback")
+
+    assert set(version_ids(berlin, "/data")) == {*written, marker}
+    for login in (APP, KEY):
+        assert paris.request(1, "GET", "/data/late", keys=login).status == (
+            403 if kind == "bucket" else 200
+        )
+    assert drill.done("failback")["changes"] == []
+    module(berlin, "apply", manifest=drill.manifest)
+    after = must(berlin.request(1, "PUT", "/data/after", body=b"x", keys=KEY)).version
+    assert eventually(lambda: after in version_ids(paris, "/data") and tiered(berlin))
+    paris.kill(1)
+    for version, key in written.items():
+        got = berlin.request(1, "GET", f"/data/{key}", {"versionId": version}, keys=APP)
+        assert (got.body, got.headers["x-amz-server-side-encryption"]) == (key.encode(), "aws:kms")
+        assert ("x-amz-object-lock-legal-hold" in got.headers) == (key not in ("during", "late"))
+
+
+@pytest.mark.nightly
+def test_failback_without_a_rebuild_leaves_the_applications_on_the_standby(
+    drill: Drill, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(
+        "ansible_collections.oracle1.minio.plugins.module_utils._recovery.sites.PATIENCE", 10
+    )
+    drill.link("bucket")
+    for key in ("first", "second"):
+        drill.done("failover")
+        must(drill.paris.request(1, "PUT", f"/data/{key}", body=b"x", keys=APP))
+        assert f"data/{key} (missing" in drill.step("failback")["msg"]
+        assert drill.paris.request(1, "GET", f"/data/{key}", keys=KEY).status == 200
+        for action in ("rebuild", "rebuild", "failback"):
+            drill.done(action)
+        assert drill.berlin.get(1, f"/data/{key}").body == b"x"
+
+
+@pytest.mark.nightly
+def test_failover_keeps_an_account_of_the_standby_with_the_same_name(drill: Drill) -> None:
+    drill.link("bucket")
+    module(
+        drill.paris,
+        "apply",
+        manifest={
+            "users": [{"name": "app", "secret_key": "its-own-secret", "policies": ["readwrite"]}]
+        },
+    )
+    assert "the standby has its own user app" in drill.step("failover")["msg"]
+    assert drill.paris.request(1, "GET", "/data", keys=("app", "its-own-secret")).status == 200
+
+
+@pytest.mark.nightly
+def test_rebuild_keeps_objects_that_were_written_to_the_new_site(drill: Drill) -> None:
+    drill.link("site")
+    drill.berlin.kill(1)
+    drill.replace_berlin()
+    must(drill.berlin.put(1, "/cache/new", b"x"))
+    assert "has objects in cache" in drill.step("rebuild")["msg"]
+    assert drill.berlin.get(1, "/cache/new").body == b"x"
+
+
+@pytest.mark.nightly
+def test_revocation_fails_loudly_while_a_site_is_down_and_holds_when_repeated(drill: Drill) -> None:
+    berlin, paris = drill.berlin, drill.paris
+    drill.link("site")
+    expected = {
+        **account(berlin),
+        "nodes": ["berlin"],
+        "drives": 2,
+        "write_quorum": 2,
+        "release": installed(),
+    }
+    module(berlin, "verify", **expected)
+    paris.kill(1)
+    disabled = execute("user", {**account(berlin), "name": "app", "status": "disabled"}, False)
+    assert "user app: changed here, but" in disabled["msg"]
+    revoked = {"users": [{"name": "app", "state": "absent"}]}
+    assert (
+        "revoke them again"
+        in execute("apply", {**account(berlin), "manifest": revoked}, False)["msg"]
+    )
+    assert berlin.request(1, "GET", "/data", keys=APP).status == 403
+    assert "the site paris is offline" in execute("verify", expected, False)["msg"]
+
+    paris.start(1)
+    until(
+        "the user's return", lambda: berlin.request(1, "GET", "/data", keys=APP).status == 200, 180
+    )
+    module(berlin, "apply", manifest=revoked)
+    logins = [(site, keys) for site in (berlin, paris) for keys in (APP, KEY)]
+    assert not eventually(
+        lambda: any(
+            site.request(1, "GET", "/data", keys=keys).status != 403 for site, keys in logins
+        ),
+        70,
+    )

@@ -1,0 +1,130 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Fixtures that build and run the consistency checker, and build the servers under test."""
+
+from __future__ import annotations
+
+import os
+import platform
+import re
+import subprocess
+import sys
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+import yaml
+
+from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue
+from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
+from tests import releases
+from tests.support import ROOT
+
+HERE = Path(__file__).resolve().parent
+
+REPORTS = ROOT / "build/reports"
+COMMIT_1_1_0 = "1d08348"
+ARCH = catalogue.architecture(platform.machine())
+CACHE = Path(
+    yaml.safe_load((ROOT / "roles/minio_server/defaults/main.yml").read_text(encoding="utf-8"))[
+        "minio_release_cache_dir"
+    ]
+).expanduser()
+
+
+def cached_server(name: str) -> Path:
+    return CACHE / "artifacts/server" / name / ARCH / "minio"
+
+
+@pytest.fixture(scope="session")
+def go(tmp_path_factory: pytest.TempPathFactory) -> Callable[..., None]:
+    """Return a function that runs Go in the checker's module, with the Go version of the default release."""
+    entries = catalogue.parse(releases.builds()["entries"])
+    version = catalogue.resolve(entries, "server", releases.installed()).build.go
+    toolchain = golang.find(None, version, CACHE, print)
+    # Go's checksum database is not needed for this build, because go.sum pins every module.
+    environment = golang.build_environment(
+        toolchain, ARCH, CACHE, tmp_path_factory.mktemp("gopath"), checksum_database=False
+    )
+
+    def run(*words: str) -> None:
+        subprocess.run([toolchain.executable, *words], cwd=HERE, env=environment, check=True)
+
+    return run
+
+
+@pytest.fixture(scope="session")
+def checker(go: Callable[..., None]) -> Path:
+    path = ROOT / "build/checker"
+    go("build", "-trimpath", "-buildvcs=false", "-o", str(path), ".")
+    return path
+
+
+@pytest.fixture
+def check(checker: Path, request: pytest.FixtureRequest) -> Callable[..., str]:
+    """Run the checker, assert its exit status and return its output. The log is kept in build/reports."""
+    log = REPORTS / f"checker-{re.sub(r'[^a-z0-9]+', '-', request.node.name).strip('-')}.log"
+
+    def run(binary: Path, *options: str, status: int = 0) -> str:
+        REPORTS.mkdir(parents=True, exist_ok=True)
+        with log.open("w") as stream:
+            done = subprocess.run(
+                [checker, "-binary", binary, *options],
+                stdout=stream,
+                stderr=subprocess.STDOUT,
+                timeout=3600,
+                check=False,
+            )
+        output = log.read_text()
+        print(output)
+        assert done.returncode == status, f"see {log}: {output[-500:]}"
+        # Require real traffic, because a cluster that rejects every request also has no violations.
+        assert int(re.search(r"(\d+) acknowledged writes", output)[1]) > 200
+        return output
+
+    return run
+
+
+@pytest.fixture(scope="session")
+def server() -> Path:
+    path = Path(os.environ.get("MINIO_BINARY") or cached_server(releases.installed()))
+    if not os.access(path, os.X_OK):
+        pytest.exit("minio is missing: run tests/binaries.py, or set MINIO_BINARY", 2)
+    return path
+
+
+@pytest.fixture(scope="session")
+def server_1_1_0(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The MinIO binary that version 1.1.0 of this collection installed, built from a checkout of that version."""
+    folder = tmp_path_factory.mktemp("1.1.0")
+    releases.check_out(COMMIT_1_1_0, folder)
+    environment = {**os.environ, "PYTHONPATH": str(folder / "collections")}
+    name = subprocess.check_output(
+        [sys.executable, "-c", "from tests.releases import installed; print(installed())"],
+        cwd=folder,
+        env=environment,
+        text=True,
+    )
+    path = cached_server(name.strip())
+    if not path.exists():
+        subprocess.run(
+            [sys.executable, "tests/binaries.py"], cwd=folder, env=environment, check=True
+        )
+    return path
+
+
+@pytest.fixture(scope="session")
+def server_1_2_0() -> Path:
+    """The server with the frozen patch set 1.2.0."""
+    path = cached_server(releases.installed(corrections=["1.2.0"]))
+    if not path.exists():
+        patches = '{"minio_release_corrections": ["1.2.0"]}'
+        subprocess.run([sys.executable, "tests/binaries.py", patches], cwd=ROOT, check=True)
+    return path
+
+
+@pytest.fixture(scope="session")
+def server_with_race_detector() -> Path:
+    subprocess.run(["make", "server-race"], cwd=ROOT, check=True)
+    return ROOT / "build/minio-race"

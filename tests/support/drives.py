@@ -1,0 +1,84 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read and modify the files on the drives of a loopback cluster directly, bypassing MinIO.
+
+Supports only clusters with one drive per node.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+import shutil
+import tempfile
+import uuid
+from collections.abc import Iterator
+from pathlib import Path
+
+from tests.support.nodes import Nodes
+
+# Maps the type byte of each MessagePack binary format to the size of its length field, in bytes.
+WIDTHS = {0xC4: 1, 0xC5: 2, 0xC6: 4}
+
+
+def versions(meta: bytes) -> list[bytes]:
+    """Parse an xl.meta (MinIO's metadata file of an object), and return each version's header: its ID, time and metadata checksum.
+
+    The headers are equal on all drives.
+    """
+    # A MessagePack integer above 127 has a type byte and then its value.
+    width = {0xCC: 1, 0xCD: 2, 0xD1: 2}.get(meta[15], 0)
+    at, found = 16 + width, []
+    for _item in range(2 * int.from_bytes(meta[16:at] or meta[15:16], "big")):
+        start = at + 1 + WIDTHS[meta[at]]
+        at = start + int.from_bytes(meta[at + 1 : start], "big")
+        found.append(meta[start:at])
+    # Headers and bodies alternate. Return only the headers, because the bodies differ between drives even for a healthy object.
+    return found[::2]
+
+
+def _content(top: Path) -> dict[str, list[bytes] | int]:
+    """Summarize a drive's files for comparison: the version headers of each xl.meta (object metadata), and the size of each other file."""
+    found: dict[str, list[bytes] | int] = {}
+    for folder, _folders, names in os.walk(top):
+        for path in (Path(folder, name) for name in names):
+            with contextlib.suppress(FileNotFoundError):
+                found[str(path.relative_to(top))] = (
+                    versions(path.read_bytes()) if path.name == "xl.meta" else path.stat().st_size
+                )
+    return found
+
+
+def differing(nodes: Nodes, path: str) -> list[str]:
+    """Return the files under a bucket, prefix or object that differ between drives."""
+    first, *others = (_content(nodes.file(node, path)) for node in nodes.all)
+    return sorted(
+        name
+        for name in set(first).union(*others)
+        if any(first.get(name) != other.get(name) for other in others)
+    )
+
+
+@contextlib.contextmanager
+def missed(nodes: Nodes, path: str, *absent: int) -> Iterator[None]:
+    """Simulate that the `absent` nodes missed the writes to `path`, by restoring their old files afterwards.
+
+    Unlike a real outage, this queues no repair that could hide the bug under test.
+    """
+    with tempfile.TemporaryDirectory(dir=nodes.directory) as saved:
+        for node in absent:
+            if nodes.file(node, path).exists():
+                shutil.copytree(nodes.file(node, path), Path(saved, str(node)))
+        yield
+        for node in absent:
+            shutil.rmtree(nodes.file(node, path), ignore_errors=True)
+            if Path(saved, str(node)).exists():
+                Path(saved, str(node)).rename(nodes.file(node, path))
+
+
+def data_directories(folder: Path) -> list[Path]:
+    """Return the data directory of each version of an object. For a small object, stored inside its xl.meta, that directory does not exist."""
+    names = re.findall(rb"(?s)DDir\xc4\x10(.{16})", (folder / "xl.meta").read_bytes())
+    return [folder / str(uuid.UUID(bytes=name)) for name in names]

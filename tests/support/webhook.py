@@ -1,0 +1,47 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A receiver of the server's events."""
+
+from __future__ import annotations
+
+import base64
+import http.server
+import json
+import threading
+from typing import Any
+
+# The name of the only key in the test server's KMS, and the ARN of the server's only notification target.
+KMS_KEY, NOTIFICATION_TARGET = "the-only-key", "arn:minio:sqs::PRIMARY:webhook"
+
+
+class Receiver:
+    """A webhook endpoint that stores the JSON events it receives.
+
+    `equipment` has the environment variables that give a server a KMS key and this webhook target.
+    """
+
+    def __init__(self) -> None:
+        self.events: list[dict[str, Any]] = []
+        receiver = self
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_POST(self) -> None:
+                body = self.rfile.read(int(self.headers["Content-Length"]))
+                if body:
+                    receiver.events.append(json.loads(body))
+                self.send_response(200)
+                self.send_header("Content-Length", "0")
+                self.end_headers()
+
+            def log_message(self, *_arguments: Any) -> None:
+                """Suppress the request log."""
+
+        listener = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+        self.url = f"http://127.0.0.1:{listener.server_address[1]}/events"
+        threading.Thread(target=listener.serve_forever, daemon=True).start()
+        self.equipment = {
+            "MINIO_KMS_SECRET_KEY": f"{KMS_KEY}:{base64.b64encode(bytes(range(32))).decode()}",
+            "MINIO_NOTIFY_WEBHOOK_ENABLE_PRIMARY": "on",
+            "MINIO_NOTIFY_WEBHOOK_ENDPOINT_PRIMARY": self.url,
+        }
