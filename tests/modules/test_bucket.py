@@ -482,7 +482,7 @@ def test_invalid_bucket_name_fails_with_the_servers_error(run, server):
     assert "InvalidBucketName" in result["msg"]
 
 
-# A few invalid options that the module must reject. tests/unit/engine/test_refusals.py has the full set.
+# A few invalid options that the module must reject. tests/unit/engine/test_rejected_input.py has the full set.
 REFUSED = [
     (
         {"lifecycle": [{"id": "a", "abort_incomplete_multipart_days": 3}]},

@@ -72,9 +72,9 @@ def needs_reload(run: Run, sources: Iterable[str] = SOURCES) -> bool:
 
 def due(units: Sequence[Mapping[str, Any]], found: Sequence[State]) -> dict[str, list[str]]:
     """Return the unit names to pass to `systemctl enable`, `start`, `stop` and `disable`."""
-    wish = [(unit["name"], unit["state"], state) for unit, state in zip(units, found)]
-    run = [(name, state) for name, wanted, state in wish if wanted == "started"]
-    rest = [(name, state) for name, wanted, state in wish if wanted == "stopped"]
+    desired = [(unit["name"], unit["state"], state) for unit, state in zip(units, found)]
+    run = [(name, state) for name, wanted, state in desired if wanted == "started"]
+    rest = [(name, state) for name, wanted, state in desired if wanted == "stopped"]
     return {
         "enable": [name for name, state in run if state["UnitFileState"] not in ENABLED],
         "start": [name for name, state in run if not _runs(state)],

@@ -80,9 +80,9 @@ def connect(module: AnsibleModule, connections: int = 8) -> Client:
     return Client(Connection(**arguments(module)), module.check_mode, connections)
 
 
-def warn_of_numbers(module: AnsibleModule, wishes: Iterable[Wanted]) -> None:
+def warn_of_numbers(module: AnsibleModule, desired: Iterable[Wanted]) -> None:
     """Warn about unquoted numbers in string options, because YAML may have changed their digits."""
-    found = [f"{wanted.subject}: {place}" for wanted in wishes for place in digits(wanted.values)]
+    found = [f"{wanted.subject}: {place}" for wanted in desired for place in digits(wanted.values)]
     if found:
         more = f" and {len(found) - 5} more" if len(found) > 5 else ""
         module.warn(

@@ -121,12 +121,12 @@ def _send(client: Client, wanted: Wanted, observed: Observed | None, planned: Pl
     wanted.resource.remove(client, wanted, observed)
 
 
-def settle(wishes: Iterable[Wanted]) -> None:
+def settle(desired: Iterable[Wanted]) -> None:
     """Pause before verifying writes, if MinIO updates any of these resources without locking.
 
     The pause lets concurrent writers finish, so that an overwritten change is detected.
     """
-    if any(wanted.resource.unlocked for wanted in wishes):
+    if any(wanted.resource.unlocked for wanted in desired):
         time.sleep(MOMENT)
 
 

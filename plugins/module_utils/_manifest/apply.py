@@ -30,7 +30,7 @@ from .._engine.write import blocked_removal, missing_reference, observe, settle,
 from .._resources import revocations
 from .._resources.iam import IDENTITIES
 from .directory import guard_switch, postpone, translate
-from .manifest import MANIFEST, arguments, levels, read, validated, wishes_of
+from .manifest import MANIFEST, arguments, desired_state, levels, read, validated
 from .prune import PRUNABLE, Pruning
 from .restart import hold_back
 from .snapshot import Snapshot
@@ -42,7 +42,7 @@ MANY = 3
 
 
 def survey(
-    client: Client, wishes: Sequence[Wanted], how: str, pruned: Sequence[str] = ()
+    client: Client, desired: Sequence[Wanted], how: str, pruned: Sequence[str] = ()
 ) -> Snapshot:
     """Return a reader for MinIO's current state. It downloads bulk exports if that is faster.
 
@@ -50,8 +50,8 @@ def survey(
     pruned: manifest keys to prune, for which all objects must be read anyway.
     """
     snapshot = Snapshot(client)
-    least = {"auto": MANY, "bulk": 1, "single": len(wishes) + 1}[how]
-    kinds = [wanted.resource.kind for wanted in wishes]
+    least = {"auto": MANY, "bulk": 1, "single": len(desired) + 1}[how]
+    kinds = [wanted.resource.kind for wanted in desired]
     everything = set() if how == "single" else set(pruned)
     if kinds.count("bucket") >= least or everything & {"buckets", "tiers"}:
         snapshot.take_buckets()
@@ -62,7 +62,7 @@ def survey(
 
 def reconcile(
     client: Client,
-    wishes: Sequence[Wanted],
+    desired: Sequence[Wanted],
     how: str,
     check_mode: bool,
     concurrency: int,
@@ -82,8 +82,8 @@ def reconcile(
             # list() waits for all threads to finish.
             list(threads.map(function, some))
 
-        source = survey(client, wishes, how, pruning.kinds if pruning else ())
-        outcomes = [Outcome(wanted, NOTHING) for wanted in wishes]
+        source = survey(client, desired, how, pruning.kinds if pruning else ())
+        outcomes = [Outcome(wanted, NOTHING) for wanted in desired]
         translate(source, outcomes)
         progress.begin("read", len(outcomes))
         each(progress.counted(partial(_plan, source)), outcomes)
@@ -127,9 +127,9 @@ def _postpone(outcomes: Sequence[Outcome], waiting: Sequence[Outcome]) -> None:
         outcome.notes = {**outcome.notes, "restart_needed": True}
 
 
-def assume_empty(wishes: Sequence[Wanted]) -> list[Outcome]:
+def assume_empty(desired: Sequence[Wanted]) -> list[Outcome]:
     """Plan the manifest as if the server were empty, for check mode before the first install."""
-    outcomes = [Outcome(wanted, NOTHING) for wanted in wishes]
+    outcomes = [Outcome(wanted, NOTHING) for wanted in desired]
     for outcome in outcomes:
         _plan(None, outcome)
     return outcomes
@@ -311,23 +311,23 @@ def run() -> None:
     source: Snapshot | None = None
     unreachable: Unreachable | None = None
     try:
-        wishes = _wishes(params)
-        warn_of_numbers(module, wishes)
-        pruning.check(wishes, params["session_token"])
+        desired = _desired(params)
+        warn_of_numbers(module, desired)
+        pruning.check(desired, params["session_token"])
         try:
             client = connect(module, connections=16)
-            if wishes or pruning.kinds:
+            if desired or pruning.kinds:
                 client.probe()
         except Unreachable as problem:
             if not (module.check_mode and params["assume_empty_if_unreachable"]):
                 raise
             unreachable = problem
         if client is None or unreachable:
-            outcomes = assume_empty(wishes)
+            outcomes = assume_empty(desired)
         else:
             outcomes, source = reconcile(
                 client,
-                wishes,
+                desired,
                 params["observe"],
                 module.check_mode,
                 params["concurrency"],
@@ -365,14 +365,14 @@ def run() -> None:
     module.exit_json(**result)
 
 
-def _wishes(params: dict[str, Any]) -> list[Wanted]:
+def _desired(params: dict[str, Any]) -> list[Wanted]:
     if not 1 <= params["concurrency"] <= 16:
         raise NotPossible(f"concurrency must be from 1 to 16, not {params['concurrency']}")
     if params["manifest"] is None:
         # If manifest_file was given, the action plugin has loaded it into the manifest option. So
         # an unset manifest means that neither option was given.
         raise NotPossible("either manifest or manifest_file is required")
-    return wishes_of(params["manifest"])
+    return desired_state(params["manifest"])
 
 
 def _narrow_secrets(module: AnsibleModule, shown: Any) -> None:

@@ -60,18 +60,18 @@ def _purges(openid: Mapping[str, Any]) -> bool:
     )
 
 
-def contradictions(wishes: Sequence[Wanted]) -> list[str]:
+def contradictions(desired: Sequence[Wanted]) -> list[str]:
     """Return an error for each manifest entry that conflicts with the manifest's LDAP or OpenID.
 
     Sends no requests.
     """
-    present = [wanted for wanted in wishes if wanted.present]
+    present = [wanted for wanted in desired if wanted.present]
     users = {wanted.name for wanted in present if wanted.resource is USER}
-    problems = _spelt_twice(wishes) + _harmed_by_lookup(present, users)
-    ldap = next(filter(_enables, wishes), None)
+    problems = _spelt_twice(desired) + _harmed_by_lookup(present, users)
+    ldap = next(filter(_enables, desired), None)
     if ldap is None:
         return problems
-    policies = _policies(wishes)
+    policies = _policies(desired)
     for wanted in present:
         remedy = None
         if wanted.resource is USER:
@@ -122,14 +122,14 @@ def _harmed_by_lookup(present: Sequence[Wanted], users: Collection[str]) -> list
     return problems
 
 
-def _spelt_twice(wishes: Sequence[Wanted]) -> list[str]:
+def _spelt_twice(desired: Sequence[Wanted]) -> list[str]:
     """Return errors for policy attachments that spell the same LDAP DN in two ways.
 
     Only pairs in which one entry would detach the other's policies are errors.
     """
     problems = []
     seen: dict[str, Wanted] = {}
-    for wanted in (wanted for wanted in wishes if wanted.resource is POLICY_ATTACHMENT):
+    for wanted in (wanted for wanted in desired if wanted.resource is POLICY_ATTACHMENT):
         first = seen.setdefault(dn.comparable(wanted.name), wanted)
         detaches = any(not one.present or one.options["authoritative"] for one in (first, wanted))
         if first.name != wanted.name and detaches:
@@ -190,14 +190,14 @@ def _has_directory(source: Source) -> bool:
     return True
 
 
-def _policies(wishes: Iterable[Wanted]) -> dict[str, Statements]:
+def _policies(desired: Iterable[Wanted]) -> dict[str, Statements]:
     """Map each policy in the manifest to its statements.
 
     They include the Deny statements that this collection adds against known vulnerabilities.
     """
     return {
         wanted.name: guarded({"guard": True, **wanted.values})["Statement"]
-        for wanted in wishes
+        for wanted in desired
         if wanted.resource is POLICY and wanted.present and wanted.values.get("policy")
     }
 

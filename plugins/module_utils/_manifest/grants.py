@@ -164,7 +164,7 @@ def expand(
     return attached, {"name": name, "state": entry.get("state"), "policy": policy}
 
 
-def unprotected(entry: Mapping[str, Any], wishes: Sequence[Wanted]) -> list[str]:
+def unprotected(entry: Mapping[str, Any], desired: Sequence[Wanted]) -> list[str]:
     """Return an error for each bucket with append-only access that is not fully versioned.
 
     Without versioning, a client could destroy an object by overwriting it.
@@ -175,7 +175,7 @@ def unprotected(entry: Mapping[str, Any], wishes: Sequence[Wanted]) -> list[str]
         grant.bucket for grant in parse(entry.get(OPTION) or {}) if grant.level == "append-only"
     }
     if appended:
-        appended -= {wanted.name for wanted in wishes if _keeps_versions(wanted)}
+        appended -= {wanted.name for wanted in desired if _keeps_versions(wanted)}
     return [
         f"{OPTION}: append-only on {bucket} needs versioning, because otherwise an overwrite would "
         f"destroy an object: add {{name: {bucket}, versioning: enabled}} to the manifest's "

@@ -85,40 +85,42 @@ def _subject(key: str, entry: Mapping[str, Any]) -> str:
     return f"{MANIFEST[key].kind} {entry.get(MANIFEST[key].key) or 'without a name'}"
 
 
-def wishes_of(manifest: Mapping[str, Any]) -> list[Wanted]:
+def desired_state(manifest: Mapping[str, Any]) -> list[Wanted]:
     """Convert each manifest entry to the desired state of a resource.
 
     Raises one NotPossible that lists all invalid entries.
     """
-    wishes, problems = _wishes(manifest)
+    desired, problems = _desired_and_problems(manifest)
     if problems:
         raise NotPossible("; ".join(problems))
-    return wishes
+    return desired
 
 
-def _wishes(manifest: Mapping[str, Any], buckets: int = 0) -> tuple[list[Wanted], list[str]]:
+def _desired_and_problems(
+    manifest: Mapping[str, Any], buckets: int = 0
+) -> tuple[list[Wanted], list[str]]:
     """buckets: the number of buckets before invalid entries were dropped from the manifest."""
     expanded, problems = _expanded(manifest)
-    wishes = []
+    desired = []
     for key, resource in MANIFEST.items():
         for entry in expanded[key]:
             try:
-                wishes.append(want(resource, entry))
+                desired.append(want(resource, entry))
             except Problem as problem:
                 problems.append(str(problem))
     # An invalid bucket has its own error, and would look unversioned here.
     listed = buckets or len(manifest.get("buckets") or ())
-    if sum(wanted.resource is BUCKET for wanted in wishes) == listed:
+    if sum(wanted.resource is BUCKET for wanted in desired) == listed:
         problems += [
             f"{_subject(key, entry)}: {problem}"
             for key in grants.KEYS
             for entry in expanded.get(key, [])
-            for problem in grants.unprotected(entry, wishes)
+            for problem in grants.unprotected(entry, desired)
         ]
-    for subject, number in Counter(wanted.subject for wanted in wishes).items():
+    for subject, number in Counter(wanted.subject for wanted in desired).items():
         if number > 1:
             problems.append(f"{subject}: listed {number} times in the manifest: merge the entries")
-    return wishes, problems + _contradictions(wishes) + contradictions(wishes)
+    return desired, problems + _contradictions(desired) + contradictions(desired)
 
 
 def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, Any]]], list[str]]:
@@ -151,13 +153,13 @@ def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, 
     return expanded, problems
 
 
-def _contradictions(wishes: Sequence[Wanted]) -> list[str]:
+def _contradictions(desired: Sequence[Wanted]) -> list[str]:
     """Return an error for each entry that needs a resource which the manifest sets to absent."""
     removed = {
-        (wanted.resource.kind, wanted.name): wanted for wanted in wishes if not wanted.present
+        (wanted.resource.kind, wanted.name): wanted for wanted in desired if not wanted.present
     }
     problems = []
-    for wanted in wishes:
+    for wanted in desired:
         references = _references(wanted) if wanted.present else []
         problems += [
             f"{wanted.subject}: it refers to {removed[reference].subject}, which the manifest "
@@ -296,7 +298,7 @@ def problems_of(parts: Mapping[str, Any]) -> list[str]:
         return problems
     readable, problems = read(manifest)
     sound, invalid = validated(readable)
-    return problems + invalid + _wishes(sound, len(manifest.get("buckets", ())))[1]
+    return problems + invalid + _desired_and_problems(sound, len(manifest.get("buckets", ())))[1]
 
 
 def validated(manifest: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:

@@ -69,7 +69,7 @@ class Pruning:
     keep: Sequence[str] = ()
     kept: list[dict[str, str]] = field(default_factory=list)
 
-    def check(self, wishes: Iterable[Wanted], session_token: str | None) -> None:
+    def check(self, desired: Iterable[Wanted], session_token: str | None) -> None:
         """Raise NotPossible if pruning could lock out the caller, or remove a whole resource type.
 
         Removing all resources of a type must be confirmed with prune_empty.
@@ -81,7 +81,7 @@ class Pruning:
                 "secret key",
                 subject="prune",
             )
-        held = {wanted.resource.kind for wanted in wishes if wanted.present}
+        held = {wanted.resource.kind for wanted in desired if wanted.present}
         bare = [
             key for key in self.kinds if MANIFEST[key].kind not in held and key not in self.empty
         ]

@@ -374,13 +374,13 @@ def _statuses(client: Client, identities: Mapping[str, Any]) -> list[str]:
 
     This only compares the archive with the server, so a second run completes an interrupted one.
     """
-    wishes = []
+    desired = []
     for file, resource in (("users", USER), ("groups", GROUP), ("svcaccts", SERVICE_ACCOUNT)):
         for name, entry in identities.get(f"{file}.json", {}).items():
             status = "enabled" if entry["status"] in ("enabled", "on") else "disabled"
-            wishes.append(want(resource, {resource.key: name, "status": status}))
+            desired.append(want(resource, {resource.key: name, "status": status}))
     outcomes, _source = reconcile(
-        client, wishes, "auto", check_mode=False, concurrency=8, progress=Progress(None)
+        client, desired, "auto", check_mode=False, concurrency=8, progress=Progress(None)
     )
     return [str(outcome.error) for outcome in outcomes if outcome.error]
 

@@ -14,7 +14,7 @@ from .._engine.action import until
 from .._operations.versions import Bucket, some
 from .._resources.bucket.resource import BUCKET
 from .._resources.site_replication import membership
-from .sites import PATIENCE, Sites, deployment, present, wishes
+from .sites import PATIENCE, Sites, deployment, desired, present
 
 
 def other_site(link: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -59,7 +59,7 @@ class Peer:
         if self._is_linked():
             return
         self._empty_primary()
-        unlinked = wishes({"site_replication": [{"name": standby["name"], "state": "absent"}]})
+        unlinked = desired({"site_replication": [{"name": standby["name"], "state": "absent"}]})
         # The first try ends the replication, and fails because the lost site does not confirm it.
         with contextlib.suppress(Problem):
             sites.apply(sites.standby, unlinked)
@@ -70,7 +70,7 @@ class Peer:
         def obstacle() -> str:
             """The standby takes the address for offline until its next health check."""
             try:
-                sites.apply(sites.standby, wishes({"site_replication": [link]}))
+                sites.apply(sites.standby, desired({"site_replication": [link]}))
             except Problem as problem:
                 if "is offline" not in problem.reason:
                     raise
@@ -91,7 +91,7 @@ class Peer:
                 "can join: save what you need, run destroy.yml, and then rebuild.yml again"
             )
         absent = [{"name": name, "state": "absent"} for name in names]
-        self.sites.apply(primary, wishes({"buckets": absent}))
+        self.sites.apply(primary, desired({"buckets": absent}))
 
     def open_return(self) -> None:
         """Site replication works in both directions."""

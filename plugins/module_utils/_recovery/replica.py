@@ -16,7 +16,7 @@ from .._resources.group import GROUP
 from .._resources.iam import IDENTITIES
 from .._resources.service_account import SERVICE_ACCOUNT
 from .._resources.user import USER
-from .sites import Sites, present, wishes
+from .sites import Sites, desired, present
 
 # The standby's rule for the way back, and its account and policy on the primary.
 RETURN = "oracle1-failback"
@@ -63,7 +63,7 @@ class Replica:
                 {"status": "enabled", **entry, "update_secret": "when_different"}
                 for entry in manifest.get(key, ())
             ]
-        return [item for item in wishes(manifest) if item.resource.kind in IDENTITIES]
+        return [item for item in desired(manifest) if item.resource.kind in IDENTITIES]
 
     def _has_served(self) -> bool:
         return self._mark in GROUP.names(self.sites.standby)
@@ -86,7 +86,7 @@ class Replica:
         return [name for name in names if self.buckets.get(name) != name]
 
     def fail_over(self) -> None:
-        self.sites.apply(self.sites.standby, wishes({"groups": [{"name": self._mark}]}))
+        self.sites.apply(self.sites.standby, desired({"groups": [{"name": self._mark}]}))
         self.sites.apply(self.sites.standby, self._accounts())
 
     def join(self) -> None:
@@ -104,14 +104,15 @@ class Replica:
             "policies": [{"name": RETURN, "policy": {"Statement": [allowed]}}],
             "users": [{"name": RETURN, "policies": [RETURN], **login}],
         }
-        sites.apply(sites.primary, wishes(account))
+        sites.apply(sites.primary, desired(account))
         target = {"endpoint": self.endpoint, "access_key": RETURN, "proxy": False, **login}
         buckets = [
             {"name": there, "replication": [self._rule(there, {**target, "bucket": here})]}
             for there, here in self.buckets.items()
         ]
         sites.apply(
-            sites.standby, wishes({"buckets": [item for item in buckets if item["replication"][0]]})
+            sites.standby,
+            desired({"buckets": [item for item in buckets if item["replication"][0]]}),
         )
 
     def _rule(self, bucket: str, target: Mapping[str, Any]) -> dict[str, Any]:
@@ -132,7 +133,7 @@ class Replica:
             ]
             for key, resource in (("users", USER), ("service_accounts", SERVICE_ACCOUNT))
         }
-        self.sites.apply(self.sites.standby, wishes(manifest))
+        self.sites.apply(self.sites.standby, desired(manifest))
 
     def fail_back(self) -> int:
         """Lock the applications out of the standby, so that no write follows the comparison."""
@@ -155,7 +156,7 @@ class Replica:
             raise Problem(f"{problem}. The accounts on the standby are as they were") from None
         gone = {"state": "absent"}
         rules = [{"name": name, "replication": [{"id": RETURN, **gone}]} for name in self.buckets]
-        sites.apply(sites.standby, wishes({"buckets": rules}))
+        sites.apply(sites.standby, desired({"buckets": rules}))
         account = dict.fromkeys(("users", "policies"), [{"name": RETURN, **gone}])
-        sites.apply(sites.primary, wishes(account))
+        sites.apply(sites.primary, desired(account))
         return versions

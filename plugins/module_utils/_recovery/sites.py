@@ -15,7 +15,7 @@ from .._engine.action import until
 from .._engine.model import Outcome, Wanted
 from .._engine.progress import Lines, Progress
 from .._manifest.apply import reconcile
-from .._manifest.manifest import validated, wishes_of
+from .._manifest.manifest import desired_state, validated
 from .._operations import backlog, resync
 from .._operations.compare import Comparison, Pair
 from .._operations.versions import Bucket
@@ -29,11 +29,11 @@ def present(entries: Sequence[Mapping[str, Any]] | None) -> list[Mapping[str, An
     return [entry for entry in entries or () if entry.get("state") != "absent"]
 
 
-def wishes(manifest: Manifest) -> list[Wanted]:
+def desired(manifest: Manifest) -> list[Wanted]:
     sound, problems = validated(manifest)
     if problems:
         raise NotPossible("; ".join(problems))
-    return wishes_of(sound)
+    return desired_state(sound)
 
 
 def deployment(site: Client) -> str:

@@ -17,7 +17,7 @@ from .._manifest.manifest import read
 from .._operations.compare import connect
 from .peer import Peer, other_site
 from .replica import Replica
-from .sites import Manifest, Sites, deployment, present, wishes
+from .sites import Manifest, Sites, deployment, desired, present
 
 SPEC: dict[str, dict[str, Any]] = {
     "action": {"type": "str", "choices": ["failover", "rebuild", "failback"], "required": True},
@@ -61,12 +61,12 @@ def during_rebuild(manifest: Manifest, copied: list[str]) -> Manifest:
 
 def _rebuild(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
     manifest = during_rebuild(sites.manifest, list(standby.buckets.values()))
-    settings = sites.apply(sites.primary, wishes({key: manifest.get(key, ()) for key in SETTINGS}))
+    settings = sites.apply(sites.primary, desired({key: manifest.get(key, ()) for key in SETTINGS}))
     if any(outcome.notes.get("restart_needed") for outcome in settings):
         return {"restart_needed": True}
     standby.join()
     sites.apply(
-        sites.primary, wishes({key: manifest[key] for key in manifest if key not in SETTINGS})
+        sites.primary, desired({key: manifest[key] for key in manifest if key not in SETTINGS})
     )
     standby.open_return()
     sites.resync(standby.buckets, standby.endpoint)
@@ -77,7 +77,7 @@ def _standby(client: Client, params: Mapping[str, Any]) -> Peer | Replica:
     manifest, problems = read(from_json(params["manifest"]))
     if problems:
         raise NotPossible("; ".join(problems))
-    wishes(manifest)
+    desired(manifest)
     link = next(iter(present(manifest.get("site_replication"))), None)
     account = other_site(link) if link else params["standby"]
     if lacking := [key for key in ("endpoint", "access_key", "secret_key") if not account.get(key)]:

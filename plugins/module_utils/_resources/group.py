@@ -87,11 +87,11 @@ class Group(Resource):
         name, created = wanted.name, {"status": "enabled", "members": [], "policies": []}
         before = observed.values if observed else created
         after = {**before, **plan.after}
-        there, wished = set(before["members"]), set(after["members"])
-        if wished - there or observed is None:
-            _add(client, name, sorted(wished - there))
-        if there - wished:
-            _take_out(client, name, sorted(there - wished))
+        there, desired = set(before["members"]), set(after["members"])
+        if desired - there or observed is None:
+            _add(client, name, sorted(desired - there))
+        if there - desired:
+            _take_out(client, name, sorted(there - desired))
         # The server cannot attach policies to a disabled group, so enable first and disable last.
         if after["status"] != before["status"] == "disabled":
             set_status(client, "group", name, "enabled")

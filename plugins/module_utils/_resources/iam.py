@@ -311,12 +311,12 @@ def _deletes_in_some(statement: Mapping[str, Any]) -> bool:
     )
 
 
-def attach(client: Client, kind: str, name: str, there: set[str], wished: set[str]) -> None:
+def attach(client: Client, kind: str, name: str, there: set[str], desired: set[str]) -> None:
     """Attach the missing policies to a user or group, and detach the unwanted ones."""
     provider, holder, name = _provider(kind, name)
     for operation, policies in (
-        ("attach", sorted(wished - there)),
-        ("detach", sorted(there - wished)),
+        ("attach", sorted(desired - there)),
+        ("detach", sorted(there - desired)),
     ):
         if not policies:
             continue

@@ -89,19 +89,19 @@ class User(Resource):
         self, client: Client, wanted: Wanted, observed: Observed | None, plan: Plan, secret: Any
     ) -> None:
         there = set(observed.values["policies"]) if observed else set()
-        wished = set(plan.after.get("policies", there))
+        desired = set(plan.after.get("policies", there))
         now = observed.values["status"] if observed else "enabled"
         status = plan.after.get("status", now)
         # The server cannot change the policies of a disabled user, so enable first and disable
         # last.
         if secret is not None:
-            now = "enabled" if wished != there else status
+            now = "enabled" if desired != there else status
             attempt = "set its secret key" if observed else "create it"
             _set_secret(client, wanted.name, secret, now, attempt)
         elif now != status == "enabled":
             set_status(client, "user", wanted.name, status)
             now = status
-        attach(client, "user", wanted.name, there, wished)
+        attach(client, "user", wanted.name, there, desired)
         if now != status:
             set_status(client, "user", wanted.name, status)
 

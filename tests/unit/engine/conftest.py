@@ -15,7 +15,7 @@ from typing import Any, Callable
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api import client as client_module
-from tests.unit.engine.things import Memory
+from tests.unit.engine.in_memory import Memory
 
 
 @pytest.fixture

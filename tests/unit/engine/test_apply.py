@@ -24,7 +24,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.apply impo
     report,
     survey,
 )
-from tests.unit.engine.things import NOWHERE, SECRET, unreadable, wish
+from tests.unit.engine.in_memory import NOWHERE, SECRET, desired, unreadable
 
 CLIENT = Client(Connection(**NOWHERE))
 THERE = {"size": 1, "colour": "red"}
@@ -46,20 +46,20 @@ def kinds(monkeypatch, memory):
     return manifest
 
 
-def converge(wishes, how="single", check=False, concurrency=1, path=None):
-    return reconcile(CLIENT, wishes, how, check, concurrency, Progress(path))[0]
+def converge(desired_states, how="single", check=False, concurrency=1, path=None):
+    return reconcile(CLIENT, desired_states, how, check, concurrency, Progress(path))[0]
 
 
 @pytest.mark.parametrize("concurrency", [1, 4])
 def test_resource_is_created_after_and_removed_before_its_dependency(memory, kinds, concurrency):
     memory.things = {"old": dict(THERE), "old-box": dict(THERE)}
-    wishes = [
-        wish(kinds["things"], "new", box="new-box"),
-        wish(kinds["boxes"], "new-box"),
-        wish(kinds["boxes"], "old-box", state="absent"),
-        wish(kinds["things"], "old", state="absent"),
+    desired_states = [
+        desired(kinds["things"], "new", box="new-box"),
+        desired(kinds["boxes"], "new-box"),
+        desired(kinds["boxes"], "old-box", state="absent"),
+        desired(kinds["things"], "old", state="absent"),
     ]
-    outcomes = converge(wishes, concurrency=concurrency)
+    outcomes = converge(desired_states, concurrency=concurrency)
     assert memory.written == [
         ("write", "new-box"),
         ("write", "new"),
@@ -80,13 +80,15 @@ def test_resource_is_created_after_and_removed_before_its_dependency(memory, kin
 
 def test_unchanged_resource_is_read_once_and_not_written(memory, kinds):
     memory.things = {"a": dict(THERE)}
-    (outcome,) = converge([wish(kinds["things"], "a", size=1)])
+    (outcome,) = converge([desired(kinds["things"], "a", size=1)])
     assert outcome.plan.action == "unchanged" and memory.calls == [("look", "a")]
 
 
 def test_check_mode_reports_pending_changes_without_writing(memory, kinds):
     memory.things = {"a": dict(THERE)}
-    outcomes = converge([wish(kinds["things"], "a", size=2), wish(kinds["boxes"], "b")], check=True)
+    outcomes = converge(
+        [desired(kinds["things"], "a", size=2), desired(kinds["boxes"], "b")], check=True
+    )
     assert [outcome.plan.action for outcome in outcomes] == [
         "updated",
         "created",
@@ -95,8 +97,11 @@ def test_check_mode_reports_pending_changes_without_writing(memory, kinds):
 
 def test_assume_empty_plans_changes_without_contacting_the_server(memory, kinds):
     memory.things = {"a": dict(THERE)}
-    wishes = [wish(kinds["things"], "a", box="nowhere"), wish(kinds["boxes"], "b", state="absent")]
-    outcomes = assume_empty(wishes)
+    desired_states = [
+        desired(kinds["things"], "a", box="nowhere"),
+        desired(kinds["boxes"], "b", state="absent"),
+    ]
+    outcomes = assume_empty(desired_states)
     assert [outcome.plan.action for outcome in outcomes] == ["created", "unchanged"]
     assert not memory.calls
 
@@ -113,7 +118,7 @@ def test_referenced_resource_must_exist_on_the_server_or_in_the_manifest(
     memory, kinds, boxes, error
 ):
     (outcome, *_others) = converge(
-        [wish(kinds["things"], "a", box="b"), *(wish(kinds["boxes"], box) for box in boxes)]
+        [desired(kinds["things"], "a", box="b"), *(desired(kinds["boxes"], box) for box in boxes)]
     )
     assert str(outcome.error) == str(error) and ("a" in memory.things) is (error is None)
     assert outcome.plan.changed is (error is None)
@@ -121,7 +126,7 @@ def test_referenced_resource_must_exist_on_the_server_or_in_the_manifest(
 
 def test_reference_to_a_resource_with_state_absent_fails(memory, kinds):
     outcomes = converge(
-        [wish(kinds["things"], "a", box="b"), wish(kinds["boxes"], "b", state="absent")]
+        [desired(kinds["things"], "a", box="b"), desired(kinds["boxes"], "b", state="absent")]
     )
     assert "box b does not exist" in str(outcomes[0].error)
 
@@ -133,7 +138,7 @@ def test_failed_dependency_lookup_is_reported_as_an_error_of_the_dependent_resou
         raise Rejected("try later", "SlowDown", 503, "look for the box")
 
     monkeypatch.setitem(references.EXISTS, "box", fail)
-    (outcome,) = converge([wish(kinds["things"], "a", box="b")])
+    (outcome,) = converge([desired(kinds["things"], "a", box="b")])
     assert (
         str(outcome.error) == "thing a: cannot look for the box: try later (SlowDown, HTTP 503)"
         and not memory.written
@@ -145,9 +150,9 @@ def test_one_failed_resource_does_not_stop_the_others_from_being_applied(memory,
     memory.before_looks = [lambda: None, unreadable]
     outcomes = converge(
         [
-            wish(kinds["things"], "square", shape="round"),
-            wish(kinds["things"], "dark", size=1),
-            wish(kinds["things"], "good", size=1),
+            desired(kinds["things"], "square", shape="round"),
+            desired(kinds["things"], "dark", size=1),
+            desired(kinds["things"], "good", size=1),
         ]
     )
     assert [str(outcome.error or outcome.plan.action) for outcome in outcomes] == [
@@ -180,7 +185,7 @@ def test_diff_after_a_partly_failed_write_shows_the_actual_server_state(
 ):
     memory.things = {"a": dict(there)} if there else {}
     memory.writes = [getattr(memory, fault)] * 2
-    (outcome,) = converge([wish(kinds["things"], "a", **params)])
+    (outcome,) = converge([desired(kinds["things"], "a", **params)])
     assert outcome.error is not None and (outcome.plan.before, outcome.plan.after) == became
 
 
@@ -190,7 +195,7 @@ def test_resource_that_is_unreadable_after_a_failed_write_is_reported_as_unchang
         memory.keep_half(name, values)
 
     memory.things, memory.writes = {"a": dict(THERE)}, [fail]
-    (outcome,) = converge([wish(kinds["things"], "a", size=2, colour="blue")])
+    (outcome,) = converge([desired(kinds["things"], "a", size=2, colour="blue")])
     assert "the drive is full" in str(
         outcome.error
     ) and outcome.plan.after == outcome.plan.before == {"name": "a", **THERE}
@@ -211,7 +216,7 @@ def test_existing_resource_is_read_again_just_before_it_is_updated(
 ):
     memory.things = {"a": dict(THERE)}
     memory.before_looks = [lambda: None, lambda: memory.overtaken(other)("a", {})]
-    (outcome,) = converge([wish(kinds["things"], "a", size=2)])
+    (outcome,) = converge([desired(kinds["things"], "a", size=2)])
     assert (outcome.plan.action, memory.written, memory.things["a"], outcome.error) == (
         action,
         written,
@@ -226,7 +231,7 @@ def test_progress_file_counts_the_resources_read_and_written(memory, kinds, tmp_
     )
     memory.things = {"a": dict(THERE)}
     converge(
-        [wish(kinds["things"], "a", size=1), wish(kinds["boxes"], "b")],
+        [desired(kinds["things"], "a", size=1), desired(kinds["boxes"], "b")],
         path=str(tmp_path / "progress"),
     )
     assert (tmp_path / "progress").read_text().splitlines() == [
@@ -240,7 +245,8 @@ def test_progress_file_counts_the_resources_read_and_written(memory, kinds, tmp_
 
 def test_fast_apply_does_not_write_a_progress_line_for_every_resource(memory, kinds, tmp_path):
     converge(
-        [wish(kinds["things"], str(number)) for number in range(9)], path=str(tmp_path / "progress")
+        [desired(kinds["things"], str(number)) for number in range(9)],
+        path=str(tmp_path / "progress"),
     )
     assert (tmp_path / "progress").read_text().splitlines() == [
         "0 of 9 objects read",
@@ -262,7 +268,7 @@ def test_unwritable_progress_file_does_not_abort_a_running_apply(
         )
     ]
     outcomes = converge(
-        [wish(kinds["boxes"], name) for name in ("a", "b")],
+        [desired(kinds["boxes"], name) for name in ("a", "b")],
         path=str(tmp_path / "logs" / "progress"),
     )
     assert [outcome.plan.action for outcome in outcomes] == ["created", "created"]
@@ -279,9 +285,9 @@ def test_apply_reads_a_bulk_export_by_default_for_three_or_more_resources(
     client, seen = answers(403, 403)
     snapshot = survey(
         client,
-        [wish(memory.kind("bucket"), f"b{number}") for number in range(buckets)]
+        [desired(memory.kind("bucket"), f"b{number}") for number in range(buckets)]
         + [
-            wish(memory.kind(("policy", "user", "group")[number]), f"i{number}")
+            desired(memory.kind(("policy", "user", "group")[number]), f"i{number}")
             for number in range(identities)
         ],
         how,
@@ -296,7 +302,7 @@ def test_apply_reads_a_bulk_export_by_default_for_three_or_more_resources(
 def test_apply_result_lists_the_action_taken_for_each_resource(memory, kinds):
     kinds["things"] = memory.secretive()
     memory.things, memory.writes = {"old": dict(THERE), "gone": {}}, [memory.keep, memory.keep_half]
-    wishes = [
+    desired_states = [
         want(kinds["things"], {"name": name, **params})
         for name, params in (
             ("given", {"secret_key": SECRET}),
@@ -305,7 +311,7 @@ def test_apply_result_lists_the_action_taken_for_each_resource(memory, kinds):
             ("gone", {"state": "absent"}),
         )
     ]
-    result = report(converge(wishes))
+    result = report(converge(desired_states))
     assert result["counts"] == {
         "total": 4,
         "created": 1,

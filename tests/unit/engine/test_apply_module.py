@@ -16,7 +16,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest import (
     manifest_info as export_module,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest import prune as prune_module
-from tests.unit.engine.things import NOWHERE, execute
+from tests.unit.engine.in_memory import NOWHERE, execute
 
 THERE = {"size": 1, "colour": "red"}
 

@@ -18,7 +18,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.model import
     unmarked,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.plan import plan, want
-from tests.unit.engine.things import FIELDS, OWNER, SECRET, Memory, wish
+from tests.unit.engine.in_memory import FIELDS, OWNER, SECRET, Memory, desired
 
 THING = Memory().kind()
 THERE = Observed({"size": 1, "colour": "red", "labels": ["x"], "shape": "round", "box": None})
@@ -41,7 +41,7 @@ CHANGES = [
 
 @pytest.mark.parametrize(("params", "changes"), CHANGES)
 def test_update_of_an_existing_resource_changes_only_the_fields_that_differ(params, changes):
-    planned = plan(wish(THING, **params), THERE)
+    planned = plan(desired(THING, **params), THERE)
     assert {
         item.name: (planned.before[item.name], planned.after[item.name])
         for item in FIELDS
@@ -52,7 +52,7 @@ def test_update_of_an_existing_resource_changes_only_the_fields_that_differ(para
 
 
 def test_options_left_unset_are_not_sent_when_a_resource_is_created():
-    planned = plan(wish(THING, size=1, colour=None), None)
+    planned = plan(desired(THING, size=1, colour=None), None)
     assert (planned.before, planned.after, planned.action) == (
         {},
         {"name": "a", "size": 1},
@@ -90,7 +90,7 @@ def test_error_for_an_unsupported_change_names_the_resource_and_the_operation(
     resource, params, there, words
 ):
     with pytest.raises(NotPossible) as refused:
-        plan(wish(resource, **params), there)
+        plan(desired(resource, **params), there)
     assert str(refused.value) == words
 
 
@@ -108,7 +108,7 @@ def test_error_for_an_unsupported_change_names_the_resource_and_the_operation(
 def test_valid_resource_options_are_accepted_on_create_update_and_removal(
     resource, params, there, action
 ):
-    assert plan(wish(resource, **params), there).action == action
+    assert plan(desired(resource, **params), there).action == action
 
 
 def test_diff_includes_default_values_that_the_module_adds_to_the_task_options():
@@ -118,8 +118,8 @@ def test_diff_includes_default_values_that_the_module_adds_to_the_task_options()
             "colour": "grey" if observed is None else "red",
         }
     )
-    assert plan(wish(striped, size=2), None).after == {"name": "a", "size": 2, "colour": "grey"}
-    assert plan(wish(striped, size=2), THERE).after == {"name": "a", "size": 2, "colour": "red"}
+    assert plan(desired(striped, size=2), None).after == {"name": "a", "size": 2, "colour": "grey"}
+    assert plan(desired(striped, size=2), THERE).after == {"name": "a", "size": 2, "colour": "red"}
 
 
 # Test cases for when a secret key is sent to the server. Columns: overrides of the resource type, module options, state on the server (None if absent), and a
@@ -166,7 +166,7 @@ def test_error_for_an_unparsable_resource_option_names_the_option():
         return name.lower()
 
     kind = Memory().kind(canonical_name=lower)
-    assert (wish(kind, "ABC").name, wish(kind, "ABC").subject) == ("abc", "thing abc")
+    assert (desired(kind, "ABC").name, desired(kind, "ABC").subject) == ("abc", "thing abc")
     for params, words in (
         ({"name": "a b"}, "thing a b: cannot parse name: a name is one word"),
         (
@@ -216,7 +216,7 @@ def test_masked_secrets_are_stripped_from_nested_dicts_and_lists(value, rest):
 
 
 def test_module_diff_shows_the_resource_before_and_after_the_planned_change():
-    outcome = Outcome(wish(THING, size=2), plan(wish(THING, size=2), THERE))
+    outcome = Outcome(desired(THING, size=2), plan(desired(THING, size=2), THERE))
     assert outcome.diff == {
         "before": {"name": "a", "size": 1},
         "after": {"name": "a", "size": 2},

@@ -25,7 +25,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
     verify as verify_module,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._resources import site_replication
-from tests.unit.engine.things import execute
+from tests.unit.engine.in_memory import execute
 
 NOBODY = "http://127.0.0.1:1"
 

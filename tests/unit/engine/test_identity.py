@@ -20,7 +20,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.model import
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.plan import plan, want
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.directory import translate
-from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import wishes_of
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import desired_state
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.config.notation import (
     understood,
 )
@@ -91,19 +91,19 @@ def test_ldap_dns_are_compared_ignoring_case_and_unicode_form(one, other, same):
 
 
 @pytest.mark.parametrize(
-    ("there", "wish", "sent"),
+    ("there", "desired", "sent"),
     [
         (READ, {"policy": {}}, {"newPolicy": {"Statement": []}}),
         (READ, {"status": "disabled"}, {"newStatus": "off", "newPolicy": READ}),
         ({}, {"status": "disabled"}, {"newStatus": "off", "newPolicy": {"Statement": []}}),
     ],
 )
-def test_service_account_update_always_sends_the_embedded_policy(there, wish, sent):
+def test_service_account_update_always_sends_the_embedded_policy(there, desired, sent):
     """A service account update without a policy would make upstream MinIO remove the account's policy. (The fork Silo keeps it.)"""
     bodies = []
     client = SimpleNamespace(admin=lambda method, command, query, body, **more: bodies.append(body))
     observed = Observed({"status": "enabled", "policy": there})
-    wanted = want(SERVICE_ACCOUNT, {"access_key": "device", **wish})
+    wanted = want(SERVICE_ACCOUNT, {"access_key": "device", **desired})
     SERVICE_ACCOUNT.write(client, wanted, observed, plan(wanted, observed), None)
     assert bodies == [sent]
 
@@ -160,7 +160,7 @@ def test_with_ldap_a_manifest_user_becomes_a_service_account_with_its_policies()
         "policies": [{"name": "read", "policy": READ}],
         "users": [{"name": "reader", "policies": ["read"]}, {"name": "nobody"}],
     }
-    outcomes = [Outcome(wanted, Plan({}, {})) for wanted in wishes_of(manifest)]
+    outcomes = [Outcome(wanted, Plan({}, {})) for wanted in desired_state(manifest)]
     answer = SimpleNamespace(json=lambda: {"AccountName": "root"})
     translate(SimpleNamespace(admin=lambda *_question, **_more: answer), outcomes)
     policy, reader, nobody = (outcome.wanted for outcome in outcomes)

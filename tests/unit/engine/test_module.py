@@ -25,7 +25,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.action impor
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.model import SENT
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest_info import describe
-from tests.unit.engine.things import SECRET, execute
+from tests.unit.engine.in_memory import SECRET, execute
 
 THERE = {"size": 1, "colour": "red", "labels": ["x"]}
 

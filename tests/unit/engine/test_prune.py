@@ -17,7 +17,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.plan import 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.write import observe
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.apply import NOTHING
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.directory import guard_switch
-from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import wishes_of
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import desired_state
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.prune import PRUNABLE, Pruning
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.snapshot import Snapshot
 
@@ -130,7 +130,7 @@ def unlisted(kinds, manifest=None, client=None):
     snapshot = Snapshot(
         client, {"mover": {**BARE, "lifecycle.xml": RULE}, "bare": BARE}, IDENTITIES
     )
-    outcomes = [Outcome(wanted, NOTHING) for wanted in wishes_of(manifest or {})]
+    outcomes = [Outcome(wanted, NOTHING) for wanted in desired_state(manifest or {})]
     for outcome in outcomes:
         outcome.observed = observe(snapshot, outcome.wanted)
         outcome.plan = plan(outcome.wanted, outcome.observed)
@@ -348,7 +348,7 @@ def test_enabling_sso_is_rejected_if_it_would_lock_out_an_existing_account(manif
                 raise Rejected("there is no LDAP", "XMinioIAMActionNotAllowed", 403)
             return super().admin(method, command, *query, **more)
 
-    outcomes = [Outcome(wanted, Plan({}, wanted.values)) for wanted in wishes_of(manifest)]
+    outcomes = [Outcome(wanted, Plan({}, wanted.values)) for wanted in desired_state(manifest)]
     guard_switch(Snapshot(WithoutLdap(), {}, IDENTITIES), outcomes, ())
     assert words in str(outcomes[0].error) and not outcomes[0].plan.changed
 
@@ -377,9 +377,9 @@ def test_pruning_policy_attachments_is_rejected_when_logged_in_as_an_ldap_user()
 )
 def test_pruning_all_users_or_groups_requires_the_prune_empty_option(pruning, manifest, words):
     if words is None:
-        return pruning.check(wishes_of(manifest), None)
+        return pruning.check(desired_state(manifest), None)
     with pytest.raises(NotPossible, match=words):
-        pruning.check(wishes_of(manifest), None)
+        pruning.check(desired_state(manifest), None)
 
 
 def test_pruning_with_a_session_token_is_rejected():

@@ -26,7 +26,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.write import
     wait_until_shown,
     write,
 )
-from tests.unit.engine.things import SECRET, unreadable, wish
+from tests.unit.engine.in_memory import SECRET, desired, unreadable
 
 CLIENT, SNAPSHOT = object(), object()
 THERE = {"size": 1, "colour": "red", "labels": ["x"]}
@@ -51,7 +51,7 @@ def converge(wanted):
 )
 def test_single_write_brings_a_resource_to_the_desired_state(memory, there, params, action, left):
     memory.things = {"a": dict(there)} if there else {}
-    assert converge(wish(memory.kind(), **params)).action == action
+    assert converge(desired(memory.kind(), **params)).action == action
     assert memory.things.get("a") == left
     assert len(memory.written) == 1
 
@@ -73,7 +73,7 @@ def test_write_that_the_server_accepts_but_does_not_apply_fails_the_run(
     memory.things = {"a": dict(there)} if there else {}
     memory.writes = memory.removals = [getattr(memory, fault) for fault in faults]
     with pytest.raises(NotKept) as caught:
-        converge(wish(memory.kind(), **params))
+        converge(desired(memory.kind(), **params))
     assert (
         str(caught.value)
         == "thing a: cannot verify the change: the server accepted the change but still shows "
@@ -86,13 +86,13 @@ def test_write_that_the_server_accepts_but_does_not_apply_fails_the_run(
 def test_write_is_not_repeated_if_the_server_shows_the_change_after_a_short_delay(memory, there):
     memory.things = {"a": dict(there)} if there else {}
     memory.writes = [memory.keep_late(looks=len(LOOKS) - 1)]
-    assert converge(wish(memory.kind(), size=2)).after == {"name": "a", "size": 2}
+    assert converge(desired(memory.kind(), size=2)).after == {"name": "a", "size": 2}
     assert len(memory.written) == 1
 
 
 def test_write_is_repeated_if_it_is_not_visible_before_the_timeout(memory):
     memory.writes = [memory.keep_late(looks=len(LOOKS) + 1)]
-    assert converge(wish(memory.kind(), size=2)).action == "created"
+    assert converge(desired(memory.kind(), size=2)).action == "created"
     assert len(memory.written) == 2
 
 
@@ -105,7 +105,7 @@ LOST = [({}, {"size": 2}), (THERE, {**THERE, "size": 2})]
 def test_lost_write_is_repeated_for_resources_that_minio_does_not_lock(memory, there, left, times):
     memory.things = {"a": dict(there)} if there else {}
     memory.writes = [memory.forget] * times
-    done = converge(wish(memory.kind(unlocked=True), size=2))
+    done = converge(desired(memory.kind(unlocked=True), size=2))
     assert done.after == {"name": "a", "size": 2} and memory.things["a"] == left
     assert len(memory.written) == times + 1
 
@@ -113,7 +113,7 @@ def test_lost_write_is_repeated_for_resources_that_minio_does_not_lock(memory, t
 def test_write_that_is_lost_on_every_retry_fails_and_suggests_throttle_1(memory):
     memory.writes = [memory.forget] * TRIES
     with pytest.raises(NotKept, match="set throttle: 1"):
-        converge(wish(memory.kind(unlocked=True), size=2))
+        converge(desired(memory.kind(unlocked=True), size=2))
     assert len(memory.written) == TRIES
 
 
@@ -126,7 +126,7 @@ def test_change_overwritten_later_by_a_concurrent_writer_is_written_again(memory
             memory.before_looks.extend(late),
         )
     ]
-    done = converge(wish(memory.kind(unlocked=True), labels=["ours"]))
+    done = converge(desired(memory.kind(unlocked=True), labels=["ours"]))
     assert done.after["labels"] == memory.things["a"]["labels"] == ["b", "ours"]
 
 
@@ -136,13 +136,13 @@ def test_resource_just_created_by_a_concurrent_run_is_updated_instead_of_failing
         raise Rejected("it is already taken", "ThingExists", 409, "create it")
 
     memory.writes = [taken]
-    done = converge(wish(memory.kind(), size=2, labels=["ours"]))
+    done = converge(desired(memory.kind(), size=2, labels=["ours"]))
     assert done.action == "created" and memory.things["a"]["labels"] == ["ours", "theirs"]
 
 
 def test_concurrent_change_between_read_and_write_is_preserved(memory):
     memory.things = {"a": dict(THERE)}
-    wanted = wish(memory.kind(), labels=["y"])
+    wanted = desired(memory.kind(), labels=["y"])
     observed = observe(CLIENT, wanted)
     memory.keep("a", {"labels": ["x", "theirs"]})
     write(CLIENT, wanted, observed, plan(wanted, observed))
@@ -165,7 +165,7 @@ def test_overwritten_change_is_reapplied_on_top_of_the_concurrent_change(
 ):
     memory.things = {"a": dict(THERE)}
     memory.writes = [memory.overtaken(other)]
-    planned = converge(wish(memory.kind(), size=2))
+    planned = converge(desired(memory.kind(), size=2))
     assert (planned.before, planned.after) == ({"name": "a", "size": 1}, {"name": "a", "size": 2})
     assert memory.things["a"] == left and len(memory.written) == writes
 
@@ -173,21 +173,21 @@ def test_overwritten_change_is_reapplied_on_top_of_the_concurrent_change(
 def test_diff_includes_list_items_that_a_concurrent_writer_added(memory):
     memory.things = {"a": dict(THERE)}
     memory.writes = [memory.overtaken({"labels": ["x", "y", "z"]})]
-    planned = converge(wish(memory.kind(), labels=["y"]))
+    planned = converge(desired(memory.kind(), labels=["y"]))
     assert (planned.before["labels"], planned.after["labels"]) == (["x"], ["x", "y", "z"])
 
 
 def test_write_is_not_retried_if_the_change_appears_just_before_the_retry(memory):
     """The server is slow to show our change, so the module prepares to write again. It reads once more first, sees the change, and stops."""
     memory.writes = [memory.keep_late(looks=len(LOOKS))]
-    planned = converge(wish(memory.kind(), size=2))
+    planned = converge(desired(memory.kind(), size=2))
     assert planned.action == "created" and planned.after == {"name": "a", "size": 2}
     assert len(memory.written) == 1
 
 
 def test_verification_after_a_write_fails_if_the_resource_has_disappeared(memory):
     memory.things = {"a": dict(THERE)}
-    wanted = wish(memory.kind(), size=1)
+    wanted = desired(memory.kind(), size=1)
     observed = observe(CLIENT, wanted)
     memory.drop("a", {})
     with pytest.raises(NotKept, match="still shows nothing"):
@@ -199,7 +199,9 @@ def test_verification_after_a_write_fails_if_the_resource_has_disappeared(memory
 )
 def test_new_secret_key_appears_in_the_diff_only_as_a_placeholder(memory, there, before):
     memory.things = {"a": dict(there)} if there else {}
-    planned = converge(wish(memory.secretive(), size=2, secret_key=SECRET, update_secret="always"))
+    planned = converge(
+        desired(memory.secretive(), size=2, secret_key=SECRET, update_secret="always")
+    )
     assert (planned.before, planned.after) == (before, {"name": "a", "size": 2, "secret_key": SENT})
     assert memory.secrets == {"a": SECRET}
 
@@ -207,7 +209,7 @@ def test_new_secret_key_appears_in_the_diff_only_as_a_placeholder(memory, there,
 def test_error_about_a_change_that_the_server_did_not_store_omits_the_secret_key(memory):
     memory.things, memory.writes = {"a": dict(THERE)}, [memory.forget] * 2
     with pytest.raises(NotKept, match="still shows {'size': 1}$"):
-        converge(wish(memory.secretive(), size=2, secret_key=SECRET, update_secret="always"))
+        converge(desired(memory.secretive(), size=2, secret_key=SECRET, update_secret="always"))
 
 
 @pytest.mark.parametrize("other", [{"size": 3}, {"labels": ["x", "z"]}])
@@ -215,7 +217,7 @@ def test_error_about_a_change_that_the_server_did_not_store_omits_the_secret_key
 def test_diff_still_shows_the_masked_secret_key_after_a_concurrent_write(memory, other, always):
     memory.writes = [memory.overtaken(other)]
     planned = converge(
-        wish(memory.secretive(), size=2, labels=["x"], secret_key=SECRET, update_secret=always)
+        desired(memory.secretive(), size=2, labels=["x"], secret_key=SECRET, update_secret=always)
     )
     assert planned.action == "created" and planned.send_secret
     assert planned.after == {
@@ -228,7 +230,7 @@ def test_diff_still_shows_the_masked_secret_key_after_a_concurrent_write(memory,
 
 def test_verification_after_a_write_also_checks_fields_that_change_as_a_side_effect(memory):
     memory.things = {"a": dict(THERE)}
-    wanted = wish(
+    wanted = desired(
         memory.kind(
             complete=lambda wanted, observed: {
                 **wanted.values,
@@ -250,7 +252,7 @@ def test_verification_after_a_write_reads_the_bulk_export_before_asking_the_serv
     noted = memory.kind(
         read=lambda source, wanted: (sources.append(source), kind.read(source, wanted))[1]
     )
-    wanted = wish(noted, size=2)
+    wanted = desired(noted, size=2)
     memory.writes = [memory.keep_late(looks=1)]
     write(CLIENT, wanted, None, plan(wanted, None))
     wait_until_shown(SNAPSHOT, CLIENT, wanted, None, plan(wanted, None))
@@ -263,7 +265,7 @@ def test_retried_removal_succeeds_if_the_resource_is_already_gone(memory):
         raise Rejected("it does not exist", "NoSuchThing", 404, "remove it")
 
     memory.things, memory.removals = {"a": dict(THERE)}, [repeat]
-    assert converge(wish(memory.kind(), state="absent")).action == "removed"
+    assert converge(desired(memory.kind(), state="absent")).action == "removed"
 
 
 def test_removal_rejected_by_the_server_fails_with_the_servers_reason(memory):
@@ -272,20 +274,20 @@ def test_removal_rejected_by_the_server_fails_with_the_servers_reason(memory):
 
     memory.things, memory.removals = {"a": dict(THERE)}, [reject]
     with pytest.raises(Rejected, match="thing a: cannot remove it: it is in use"):
-        converge(wish(memory.kind(), state="absent"))
+        converge(desired(memory.kind(), state="absent"))
 
 
 def test_read_and_write_errors_name_the_affected_resource(memory):
     memory.writes = [memory.keep_half]
     with pytest.raises(Rejected) as rejected:
-        converge(wish(memory.kind(), size=2, colour="red"))
+        converge(desired(memory.kind(), size=2, colour="red"))
     assert (
         str(rejected.value)
         == "thing a: cannot set the rest: the drive is full (XMinioStorageFull, HTTP 507)"
     )
     memory.before_looks = [unreadable]
     with pytest.raises(Rejected, match="thing a: cannot read it: try later"):
-        observe(CLIENT, wish(memory.kind()))
+        observe(CLIENT, desired(memory.kind()))
 
 
 def test_write_error_caused_by_a_related_resource_names_the_related_resource(memory):
@@ -294,7 +296,7 @@ def test_write_error_caused_by_a_related_resource_names_the_related_resource(mem
 
     memory.writes = [fail]
     with pytest.raises(NotPossible, match="^box b: it is full$"):
-        converge(wish(memory.kind(), size=2))
+        converge(desired(memory.kind(), size=2))
 
 
 @pytest.mark.parametrize(("holders", "left"), [(["box:b"], THERE), ([], None)])
@@ -302,10 +304,10 @@ def test_removing_a_resource_that_is_still_in_use_fails(memory, holders, left):
     memory.things = {"a": dict(THERE)}
     kind = memory.kind(holders=lambda source, wanted: holders)
     if not holders:
-        assert converge(wish(kind, state="absent")).action == "removed"
+        assert converge(desired(kind, state="absent")).action == "removed"
     else:
         with pytest.raises(NotPossible, match="thing a: cannot remove it: it is attached to box:b"):
-            converge(wish(kind, state="absent"))
+            converge(desired(kind, state="absent"))
     assert memory.things.get("a") == left and len(memory.written) == (not holders)
 
 
@@ -318,5 +320,5 @@ def test_resource_is_created_if_the_lookup_reports_it_as_deleted(memory):
     def complete(wanted, observed):
         return {**wanted.values, "colour": "red" if observed is None else observed.values["colour"]}
 
-    done = converge(wish(memory.kind(read=read, complete=complete), size=1))
+    done = converge(desired(memory.kind(read=read, complete=complete), size=1))
     assert done.action == "created" and memory.things == {"a": {"size": 1, "colour": "red"}}

@@ -11,7 +11,7 @@ import subprocess
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import client_files
-from tests.unit.host.test_surroundings import play
+from tests.unit.host.test_controller_settings import play
 
 SECRET = """a$(b)'c" d{{ e }}"""
 ARGUMENTS = {

@@ -141,16 +141,16 @@ def test_validate_command_gets_the_file_path_even_inside_a_quoted_shell_command(
 
 def test_state_absent_removes_files_and_directories(files, tmp_path):
     run(files=files)
-    wish = [
+    desired = [
         {"path": files[1]["path"], "state": "absent"},
         {"path": f"{tmp_path}/etc", "state": "absent"},
     ]
     assert (
-        run(files=wish, check=True)["paths"] == [item["path"] for item in wish]
+        run(files=desired, check=True)["paths"] == [item["path"] for item in desired]
         and (tmp_path / "etc").exists()
     )
-    assert run(files=wish)["changed"] and not (tmp_path / "etc").exists()
-    assert run(files=wish)["changed"] is False
+    assert run(files=desired)["changed"] and not (tmp_path / "etc").exists()
+    assert run(files=desired)["changed"] is False
 
 
 def test_directory_with_a_mounted_file_system_is_not_removed(files, tmp_path, monkeypatch):
@@ -223,8 +223,8 @@ def test_systemctl_show_output_is_split_by_unit():
     ],
 )
 def test_systemd_unit_is_enabled_and_started_only_if_it_is_not_already(found, enable, start):
-    wish = [{"name": name, "state": "started"} for name in "ab"]
-    due = units.due(wish, [found, unit()])
+    desired = [{"name": name, "state": "started"} for name in "ab"]
+    due = units.due(desired, [found, unit()])
     assert due == {"enable": ["a"] * enable, "start": ["a"] * start, "stop": [], "disable": []}
 
 
@@ -247,11 +247,11 @@ def test_systemd_unit_is_stopped_and_disabled_only_if_it_is_not_already(found, s
 
 
 def test_socket_units_are_restarted_only_if_their_service_is_not_running():
-    wish = [{"name": name, "state": "started"} for name in "ab"]
+    desired = [{"name": name, "state": "started"} for name in "ab"]
     triggers = {"TriggeredBy": "ports.socket daily.timer"}
     found = [unit(**triggers), unit(**triggers, ActiveState="failed")]
-    assert units.sockets(wish, found[:1]) == []
-    assert units.sockets(wish, found) == ["ports.socket"]
+    assert units.sockets(desired, found[:1]) == []
+    assert units.sockets(desired, found) == ["ports.socket"]
 
 
 def test_service_needs_a_reload_if_a_config_file_is_missing_or_changed_since_loading(tmp_path):
@@ -283,29 +283,29 @@ def started(second: float, restarts: int = 0, **more: str) -> dict[str, str]:
 
 def test_service_needs_a_restart_if_a_config_file_is_newer_than_its_process(tmp_path):
     (tmp_path / "file").write_text("")
-    wish = [
+    desired = [
         {
             "name": "a",
             "reads": [{"files": [str(tmp_path / "file")], "stamp": None, "state": "restarted"}],
         }
     ]
-    assert units.stale(wish, [started(time.monotonic() + 5)]) == []
-    assert units.stale(wish, [started(time.monotonic() - 5)]) == [
+    assert units.stale(desired, [started(time.monotonic() + 5)]) == []
+    assert units.stale(desired, [started(time.monotonic() - 5)]) == [
         {"unit": "a", "state": "restarted"}
     ]
 
 
 def test_service_needs_a_restart_after_its_system_user_joins_a_group(monkeypatch):
-    wish = [{"name": "a", "reads": [{"files": [], "stamp": None, "state": "restarted"}]}]
+    desired = [{"name": "a", "reads": [{"files": [], "stamp": None, "state": "restarted"}]}]
     seen = [started(time.monotonic(), MainPID=str(os.getpid()))]
     # Simulate a systemd unit whose Group= differs from its user's primary group.
     user = SimpleNamespace(pw_name="a", pw_uid=1, pw_gid=os.getgid() + 1)
     monkeypatch.setattr(units.pwd, "getpwuid", lambda number: user)
     joined: list[int] = []
     monkeypatch.setattr(units.os, "getgrouplist", lambda name, group: [group, *joined])
-    assert units.stale(wish, seen) == []
+    assert units.stale(desired, seen) == []
     joined.append(12345)
-    assert units.stale(wish, seen) == [{"unit": "a", "state": "restarted"}]
+    assert units.stale(desired, seen) == [{"unit": "a", "state": "restarted"}]
 
 
 DYING = {"ActiveState": "activating", "SubState": "auto-restart"}
@@ -375,17 +375,17 @@ esac
 
 
 def test_host_module_enables_and_starts_a_systemd_unit_idempotently(systemd, tmp_path):
-    wish = {
+    desired = {
         "units": [{"name": "a.service", "reads": [{"files": [], "stamp": str(tmp_path / "bin")}]}]
     }
-    foreseen = run(**wish, check=True)
+    foreseen = run(**desired, check=True)
     assert systemd() == ["show"]
-    done = run(**wish)
+    done = run(**desired)
     assert foreseen["changed"] and [foreseen[key] for key in ("enabled", "started", "stale")] == [
         done[key] for key in ("enabled", "started", "stale")
     ]
     assert systemd()[1:] == ["daemon-reload", "show", "enable", "start", "show"]
-    assert run(**wish)["changed"] is False and systemd()[6:] == [
+    assert run(**desired)["changed"] is False and systemd()[6:] == [
         "daemon-reload",
         "show",
         "show",
@@ -413,11 +413,11 @@ def test_host_module_does_not_poll_a_systemd_unit_after_stopping_it(systemd):
 def test_host_module_reports_that_a_service_needs_a_restart_but_does_not_restart_it(
     systemd, tmp_path
 ):
-    wish = {
+    desired = {
         "units": [{"name": "a.service", "reads": [{"files": [], "stamp": str(tmp_path / "none")}]}]
     }
-    run(**wish)
-    found = run(**wish)
+    run(**desired)
+    found = run(**desired)
     assert (
         found["changed"]
         and found["stale"] == [{"unit": "a.service", "state": "restarted"}]
@@ -559,12 +559,12 @@ def test_secret_file_content_is_written_to_disk_but_not_to_the_module_result(tmp
 
 def test_symlink_replaces_a_file_but_not_a_directory(tmp_path):
     (tmp_path / "program").write_text("somebody else's")
-    wish = [{"path": f"{tmp_path}/program", "state": "link", "target": "2/program"}]
-    assert run(files=wish, check=True)["changed"] and not (tmp_path / "program").is_symlink()
-    assert run(files=wish)["changed"] and os.readlink(tmp_path / "program") == "2/program"
-    assert run(files=wish)["changed"] is False
+    desired = [{"path": f"{tmp_path}/program", "state": "link", "target": "2/program"}]
+    assert run(files=desired, check=True)["changed"] and not (tmp_path / "program").is_symlink()
+    assert run(files=desired)["changed"] and os.readlink(tmp_path / "program") == "2/program"
+    assert run(files=desired)["changed"] is False
     (tmp_path / "folder").mkdir()
-    assert "is a directory" in run(files=[{**wish[0], "path": f"{tmp_path}/folder"}])["msg"]
+    assert "is a directory" in run(files=[{**desired[0], "path": f"{tmp_path}/folder"}])["msg"]
 
 
 @pytest.mark.parametrize("end", ["\n", ""], ids=["", "without a last newline"])

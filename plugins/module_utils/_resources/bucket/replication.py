@@ -26,7 +26,7 @@ from ..._engine.source import Source
 from ..._engine.validation import VALUE
 from . import rules as shared
 from .facets import FACETS
-from .rules import Rule, Wish, inner, tag
+from .rules import DesiredRules, Rule, inner, tag
 
 _TARGET: dict[str, dict[str, Any]] = {
     "endpoint": {"type": "str", "required": True},
@@ -108,13 +108,13 @@ NOTHING = There(None, [])
 # -- desired state ---------------------------------------------------------------------------------
 
 
-def wish(entries: Sequence[Rule]) -> Wish:
+def desired(entries: Sequence[Rule]) -> DesiredRules:
     """Build the desired replication rules from the module options.
 
     Rules with the same endpoint share one target. Their target settings are merged and must not
     conflict.
     """
-    wanted = shared.wish(entries, _canonical)
+    wanted = shared.desired(entries, _canonical)
     targets: dict[str, dict[str, Any]] = {}
     for rule in wanted.rules:
         common = targets.setdefault(_host(rule["target"]), {})
@@ -127,7 +127,7 @@ def wish(entries: Sequence[Rule]) -> Wish:
     rules = [{**rule, "target": targets[_host(rule["target"])]} for rule in wanted.rules]
     present = [entry["target"] for entry in entries if entry.get("state") != "absent"]
     secrets = {_host(item): item["secret_key"] for item in present if item.get("secret_key")}
-    return Wish(rules, wanted.removed, secrets)
+    return DesiredRules(rules, wanted.removed, secrets)
 
 
 def _canonical(entry: Rule) -> dict[str, Any]:
@@ -196,7 +196,7 @@ def _host(target: Mapping[str, Any]) -> str:
     return target.get("endpoint", "").partition("://")[2]
 
 
-def complete(wanted: Wish, there: There | None) -> Wish:
+def complete(wanted: DesiredRules, there: There | None) -> DesiredRules:
     """Fill in the unset settings of each replication target, from the server or the defaults.
 
     Also mark the targets whose secret key must be sent.
@@ -220,7 +220,9 @@ def _is_another(target: Mapping[str, Any], now: Mapping[str, Any]) -> bool:
     return any(target[name] != now[name] for name in ("bucket", "region"))
 
 
-def merge(observed: Sequence[Rule] | None, wanted: Wish, options: Mapping[str, Any]) -> list[Rule]:
+def merge(
+    observed: Sequence[Rule] | None, wanted: DesiredRules, options: Mapping[str, Any]
+) -> list[Rule]:
     """Merge the desired rules with the current rules.
 
     Unmanaged rules that share a target with a desired rule get the new target settings too.
@@ -242,7 +244,7 @@ def _unmarked(target: Mapping[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in target.items() if name != "secret_key"}
 
 
-def problem(after: Sequence[Rule], wanted: Wish) -> str | None:
+def problem(after: Sequence[Rule], wanted: DesiredRules) -> str | None:
     """Validate the replication rules that the bucket will have. Return an error or None."""
     priorities: dict[int, str] = {}
     targets: dict[str, Mapping[str, Any]] = {}

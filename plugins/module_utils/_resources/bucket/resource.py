@@ -120,7 +120,7 @@ def _rules(name: str, kind: Any, **more: Any) -> Field:
     return Field(
         name,
         spec,
-        lambda entries: rules.wish(entries, kind.canonical),
+        lambda entries: rules.desired(entries, kind.canonical),
         rules.merging(f"{name}_authoritative"),
         **more,
     )
@@ -162,7 +162,7 @@ class Bucket(Resource):
         Field(
             "replication",
             {"type": "list", "elements": "dict", "options": replication.SPEC},
-            replication.wish,
+            replication.desired,
             replication.merge,
         ),
     )
@@ -217,8 +217,8 @@ class Bucket(Resource):
                 facts[facet.name] = _read_facet(source, wanted, facet)
                 values[facet.name] = facet.decode(facts[facet.name])
         if wanted.reads("replication"):
-            wish = wanted.values.get("replication")
-            there = replication.read(source, name, new_rules=bool(wish and wish.rules))
+            desired = wanted.values.get("replication")
+            there = replication.read(source, name, new_rules=bool(desired and desired.rules))
             facts["replication"], values["replication"] = there, there.rules()
         if wanted.reads("access"):
             values["access"] = access_of(values["policy"], name)

@@ -27,7 +27,7 @@ _NOT_XML = re.compile("[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]"
 
 
 @dataclass(frozen=True)
-class Wish:
+class DesiredRules:
     """The desired state of a rule list: the rules to ensure, and the ids of the rules to remove.
 
     secrets: the secret key of each replication target, by host. Never compared or shown.
@@ -38,7 +38,7 @@ class Wish:
     secrets: Mapping[str, str] = field(default_factory=dict, repr=False)
 
 
-def wish(entries: Sequence[Rule], canonical: Callable[[Rule], Rule]) -> Wish:
+def desired(entries: Sequence[Rule], canonical: Callable[[Rule], Rule]) -> DesiredRules:
     """Split a bucket's rule option into the rules to ensure and the ids of rules to remove.
 
     Raises NotPossible for a duplicate id.
@@ -50,21 +50,23 @@ def wish(entries: Sequence[Rule], canonical: Callable[[Rule], Rule]) -> Wish:
     gone = [entry["id"] for entry in entries if entry.get("state") == "absent"]
     if "" in gone:
         raise NotPossible("state: absent needs the id of the rule to remove")
-    return Wish([canonical(entry) for entry in entries if entry.get("state") != "absent"], gone)
+    return DesiredRules(
+        [canonical(entry) for entry in entries if entry.get("state") != "absent"], gone
+    )
 
 
-def merging(option: str) -> Callable[[Any, Wish, Mapping[str, Any]], list[Rule]]:
+def merging(option: str) -> Callable[[Any, DesiredRules, Mapping[str, Any]], list[Rule]]:
     """Build the function that merges the desired rules with a bucket's existing rules.
 
     option: the name of the module option that, if true, removes unlisted rules.
     """
 
-    def merge_wish(
-        observed: Sequence[Rule] | None, wanted: Wish, options: Mapping[str, Any]
+    def merge_desired(
+        observed: Sequence[Rule] | None, wanted: DesiredRules, options: Mapping[str, Any]
     ) -> list[Rule]:
         return merge(observed or [], wanted.rules, wanted.removed, bool(options.get(option)))
 
-    return merge_wish
+    return merge_desired
 
 
 def merge(

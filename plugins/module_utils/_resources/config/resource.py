@@ -93,18 +93,18 @@ class Config(Resource):
     def complete(self, wanted: Wanted, observed: Observed | None) -> Mapping[str, Any]:
         if not wanted.present or "settings" not in wanted.values:
             return wanted.values
-        wish = wanted.values["settings"]
+        desired = wanted.values["settings"]
         settings: dict[str, str] = {}
         if observed is None:
             # A new target, such as notify_webhook:app, has nothing to reset, so skip null values.
             # The target is enabled unless the user sets `enable`.
-            given = {key: value for key, value in wish.items() if value is not None}
-            settings = {"enable": "on", **given} if wish else {}
+            given = {key: value for key, value in desired.items() if value is not None}
+            settings = {"enable": "on", **given} if desired else {}
         else:
             help_ = observed.facts["help"]
             if _enables(wanted.values, observed.facts):
                 settings["enable"] = "on"
-            for key, value in wish.items():
+            for key, value in desired.items():
                 asked = help_.default(key) if value is None else value
                 now = observed.values["settings"].get(key, "")
                 settings[key] = now if help_.same(key, asked, now) else asked

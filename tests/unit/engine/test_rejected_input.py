@@ -274,7 +274,7 @@ def test_only_invalid_lifecycle_rules_are_rejected_each_with_a_reason(rule, why)
 
 # Test cases for a bucket's list of rules, some with `state: absent`. Columns: the rules, the expected (rules to keep, IDs to remove), and the expected error
 # (None if valid).
-WISHES = [
+DESIRED = [
     ([], ([], []), None),
     ([{"id": "a"}, {"id": "b"}], ([{"id": "a"}, {"id": "b"}], []), None),
     ([{"id": "a"}, {"id": "b", "state": "absent"}], ([{"id": "a"}], ["b"]), None),
@@ -284,10 +284,10 @@ WISHES = [
 ]
 
 
-@pytest.mark.parametrize(("entries", "result", "why"), WISHES)
+@pytest.mark.parametrize(("entries", "result", "why"), DESIRED)
 def test_bucket_rules_are_split_by_state_into_rules_to_keep_and_to_remove(entries, result, why):
-    wish = check(lambda: rules.wish(entries, lambda entry: {"id": entry["id"]}), why)
-    assert result is None or (wish.rules, wish.removed) == result
+    desired = check(lambda: rules.desired(entries, lambda entry: {"id": entry["id"]}), why)
+    assert result is None or (desired.rules, desired.removed) == result
 
 
 @pytest.mark.parametrize(
@@ -302,7 +302,7 @@ def test_bucket_rules_not_in_the_task_are_removed_if_the_task_manages_all_rules(
     observed, authoritative, left
 ):
     merged = rules.merging("all_rules")(
-        observed, rules.Wish([{"id": "a"}], ["b"]), {"all_rules": authoritative}
+        observed, rules.DesiredRules([{"id": "a"}], ["b"]), {"all_rules": authoritative}
     )
     assert [rule["id"] for rule in merged] == left
 

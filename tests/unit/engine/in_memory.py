@@ -170,7 +170,7 @@ def unreadable() -> None:
     raise Rejected("try later", "SlowDown", 503, "read it")
 
 
-def wish(resource: Resource, name: str = "a", **params: Any) -> Wanted:
+def desired(resource: Resource, name: str = "a", **params: Any) -> Wanted:
     return want(resource, {"name": name, **params})
 
 
