@@ -1,6 +1,7 @@
-"""Check that the shell commands and variable names in the documentation are valid.
+"""Check the commands, variable names and subjects of the guides.
 
 Each command must work as printed after the README's third step, and each variable must exist.
+Other builds and untested parts have one page each.
 """
 
 from __future__ import annotations
@@ -59,14 +60,12 @@ OUTSIDE_SECURE_PATH = {
 }
 VARIABLE = re.compile(r"(?<![\w./{$\"-])minio_[a-z0-9_]*[a-z0-9]\b(?![@{\[/.-]\w|_|\()")
 
-
 @cache
 def options() -> frozenset[str]:
     return (
         frozenset(name for role in repository.roles() for name in repository.public_options(role))
         | FURTHER
     )
-
 
 @cache
 def names() -> frozenset[str]:
@@ -83,7 +82,6 @@ def names() -> frozenset[str]:
         | GROUPS
         | {"minio_server", "minio_lb", "minio_monitoring"}
     )
-
 
 def code(text: str) -> list[str]:
     """Return the shell lines from code blocks and inline code, with `\\` continuations joined.
@@ -103,7 +101,6 @@ def code(text: str) -> list[str]:
     lines += [" ".join(words) for words in spans if len(words) > 1 and words[0] in PROGRAMS]
     return [line for line in lines if line and not re.match(r"\w+: ", line)]
 
-
 def commands(text: str) -> list[list[str]]:
     """Split the text's shell lines into commands, without leading environment variables."""
     found = []
@@ -121,7 +118,6 @@ def commands(text: str) -> list[list[str]]:
                 words = []
     return found
 
-
 @cache
 def units() -> frozenset[str]:
     """Return the set of all words in the roles' files, to check that a systemd unit or script named in a guide exists."""
@@ -134,13 +130,11 @@ def units() -> frozenset[str]:
         word.removesuffix(".service") for word in re.findall(r"[\w@.-]+", "\n".join(texts))
     )
 
-
 def given(extra: str) -> set[str]:
     """Return the names of the variables that an ansible-playbook -e argument sets."""
     if extra.startswith("@"):
         return set()
     return set(json.loads(extra) if extra.startswith("{") else parse_kv(extra))
-
 
 def check_command(words: list[str]) -> list[str]:
     """Return the reasons why a command from a guide would fail in a clone of this repository, such as an unknown option or a missing file."""
@@ -215,10 +209,8 @@ def check_command(words: list[str]) -> list[str]:
         for name in sorted(given(extra) - options())
     ]
 
-
 def test_markdown_parser_finds_more_than_50_shell_commands_in_the_guides() -> None:
     assert sum(len(commands(repository.text(path))) for path in GUIDES) > 50
-
 
 @pytest.mark.parametrize("path", GUIDES)
 def test_commands_in_the_guides_use_only_existing_programs_options_and_files(path: str) -> None:
@@ -229,7 +221,6 @@ def test_commands_in_the_guides_use_only_existing_programs_options_and_files(pat
             for fault in check_command(words)
         ]
     )
-
 
 def outside_secure_path(text: str) -> list[str]:
     """Return a fault for each command that root runs on a host, and that Red Hat's sudo does not find."""
@@ -247,7 +238,6 @@ def outside_secure_path(text: str) -> list[str]:
         for name in re.findall(pattern, text, re.MULTILINE)
     ]
 
-
 def test_commands_for_root_on_a_host_are_found_by_red_hats_sudo() -> None:
     messages = [
         path
@@ -255,7 +245,6 @@ def test_commands_for_root_on_a_host_are_found_by_red_hats_sudo() -> None:
         if path.endswith((".md", ".yml", ".py", ".j2"))
     ]
     agree(faults([*GUIDES, *messages], outside_secure_path))
-
 
 @pytest.mark.parametrize(
     ("line", "is_found"),
@@ -273,7 +262,6 @@ def test_commands_for_root_on_a_host_are_found_by_red_hats_sudo() -> None:
 def test_docs_checker_flags_a_command_outside_the_secure_path(line: str, is_found: bool) -> None:
     assert (outside_secure_path(line) == []) == is_found
 
-
 def test_guide_commands_pass_the_bash_syntax_check() -> None:
     lines = [
         re.sub(r"<[^<>|&]+>", "X", line) for path in GUIDES for line in code(repository.text(path))
@@ -282,7 +270,6 @@ def test_guide_commands_pass_the_bash_syntax_check() -> None:
         ["bash", "-n"], input="\n".join(lines), capture_output=True, text=True, check=False
     )
     assert done.returncode == 0 and not done.stderr, done.stderr
-
 
 @pytest.mark.nightly
 def test_documented_commands_change_the_ansible_vault_password(tmp_path: Path) -> None:
@@ -315,14 +302,12 @@ def test_documented_commands_change_the_ansible_vault_password(tmp_path: Path) -
     assert typed(f"ansible-vault view {vault}").stdout.strip() == "vault_smtp_password: one"
     assert typed(f"ansible-vault view {vault}", before).returncode != 0
 
-
 def unknown(text: str) -> list[str]:
     return [
         f"there is no variable {name}"
         for name in sorted(set(VARIABLE.findall(text)) - names())
         if not name.startswith(PART)
     ]
-
 
 def test_every_variable_named_in_docs_comments_or_messages_exists() -> None:
     texts = [
@@ -336,7 +321,6 @@ def test_every_variable_named_in_docs_comments_or_messages_exists() -> None:
     agree(faults(texts, unknown))
     panels = repository.text("plugins/module_utils/_report/panels.py")
     agree(unknown("\n".join(re.findall(r"(?:advice|says)=(.*?)\n {12}", panels, re.DOTALL))))
-
 
 def test_identifiers_named_in_the_contributor_docs_exist_in_the_code() -> None:
     code = "\n".join(
@@ -357,7 +341,6 @@ def test_identifiers_named_in_the_contributor_docs_exist_in_the_code() -> None:
             ],
         )
     )
-
 
 @pytest.mark.parametrize(
     ("line", "fault"),
@@ -383,3 +366,80 @@ def test_docs_checker_flags_a_command_with_a_missing_playbook_or_inventory(
 ) -> None:
     (words,) = commands(f"    {line}\n")
     assert check_command(words) == [fault]
+
+# Words that name another build than the default one, or that only a comparison with one needs.
+OTHER_BUILD = re.compile(
+    r"DATA-\d+|\bSilo\b|\bupstream\b|\b(?:un)?patched (?:MinIO|server|build|release)|\bunpatched\b"
+    r"|\b(?:default|other|another|every|all) (?:server )?(?:build|release)s?\b|\bolder builds?\b"
+    r"|\bwith(?:out)? (?:the|our) (?:current )?(?:integrity )?patch"
+    r"|minio_release_corrections|RELEASE\.20[\d-]+T[\d-]+Z",
+    re.IGNORECASE,
+)
+# The pages that may use them, with the reason.
+ABOUT_BUILDS = {
+    "docs/other_builds.md": "has all that differs",
+    "docs/patches.md": "lists the faults that the patches fix in upstream's server",
+    "docs/update.md": "starts from earlier servers",
+    "docs/untested.md": "lists the untested builds",
+    "docs/README.md": "is the index",
+    "CONTRIBUTING.md": "is not for operators",
+}
+# Words that say what the project's tests do or lack.
+TEST_DIARY = re.compile(
+    r"\buntested\b|\b(?:is|are|was|were|not|been) tested\b(?!\n\n)|stand-in|\bha(?:s|ve) not run on\b"
+    r"|\bthe test(?:s| suite)\b",
+    re.IGNORECASE,
+)
+ABOUT_TESTS = {
+    "docs/untested.md": "has the list",
+    "docs/hosts.md": "says which distributions have run",
+    "docs/other_builds.md": "warns beside the move to Silo",
+    "docs/encryption.md": "warns beside the move to KES",
+    "docs/README.md": "is the index",
+    "README.md": "has the main limits",
+    "CONTRIBUTING.md": "is not for operators",
+}
+
+def other_builds(text: str) -> list[str]:
+    """Return a fault for each mention of another build. A link to their page is no mention."""
+    defaults = repository.load("roles/minio_cluster/defaults/main.yml")
+    prose = re.sub(r"\[other builds\]\(\S+\)", "", " ".join(text.split()), flags=re.IGNORECASE)
+    return [
+        f"{words!r} belongs in docs/other_builds.md"
+        for words in OTHER_BUILD.findall(prose)
+        if words not in (defaults["minio_release"], defaults["minio_release_client"])
+    ]
+
+def test_guides_describe_only_the_default_build() -> None:
+    agree(faults([path for path in GUIDES if path not in ABOUT_BUILDS], other_builds))
+
+@pytest.mark.parametrize(
+    ("line", "is_found"),
+    [
+        ("If your release has DATA-28, restart it.", True),
+        ("Silo has such a bug, too.", True),
+        ("The default\nbuild responds with 503.", True),
+        ("Without the integrity patches, it takes a minute.", True),
+        ("An unpatched server hides the key.", True),
+        ("-e minio_release=RELEASE.2025-09-07T16-13-09Z", True),
+        ("See [Other builds](other_builds.md).", False),
+        ("The collection builds MinIO with [patches](patches.md).", False),
+    ],
+)
+def test_docs_checker_flags_a_mention_of_another_build(line: str, is_found: bool) -> None:
+    assert bool(other_builds(line)) == is_found
+
+def test_guides_leave_what_is_not_tested_to_one_page() -> None:
+    agree(
+        faults(
+            [path for path in GUIDES if path not in ABOUT_TESTS],
+            lambda text: [
+                f"{words!r} belongs in docs/untested.md" for words in TEST_DIARY.findall(text)
+            ],
+        )
+    )
+
+def test_readme_counts_upstreams_faults_that_the_patches_fix() -> None:
+    releases = repository.load("roles/minio_cluster/files/releases.yml")
+    count = len(releases["integrity_faults"]) - len(releases["catalogue"][0]["fixed_faults"])
+    assert f" {count} data integrity faults" in repository.text("README.md")

@@ -60,7 +60,7 @@ def headings(path: str) -> dict[str, str]:
 
 
 def test_doc_headings_named_in_links_and_messages_exist() -> None:
-    """Checks Markdown links, and references in messages and comments such as: docs/builds.md, "Add a release"."""
+    """Checks Markdown links, and references in messages and comments such as: docs/other_builds.md, "Add a release"."""
     found = []
     for path in TEXTS:
         text = repository.text(path)

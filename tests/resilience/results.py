@@ -96,16 +96,22 @@ def count_failed(runs: list[dict[str, Any]]) -> str:
     return f"{failed} of {sum(run['report']['requests'] for run in runs)}" if runs else "-"
 
 
-def line(title: str, runs: list[dict[str, Any]]) -> str:
-    """Return the table row of one fault: its counts summed over all runs, and the longest times."""
+def limit(value: float | None) -> str:
+    return "any" if value is None else f"{value:g}"
+
+
+def line(row: Row, mark: str, runs: list[dict[str, Any]]) -> str:
+    """Return the table row of one fault: its counts summed over all runs, the longest times, and its limits."""
     reports = [run["report"] for run in runs]
     plain, retried = ([run for run in runs if run["mode"] == mode] for mode in ("plain", "retries"))
     recovered = [run["whole"] + run["healed"] for run in runs if run["healed"] is not None]
     cells = [
-        title,
+        row.title + mark,
         len(runs),
         count_failed(plain) + (f"; with retries {count_failed(retried)}" if retried else ""),
-        f"{max(report['gap'] for report in reports):.1f}",
+        limit(row.failed) + (f"; with retries {limit(row.retried)}" if retried else ""),
+        f"{max(report['gap'] for report in reports):.2f}",
+        limit(row.gap),
         sum(sum(report["wrong"].values()) for report in reports),
         sum(len(report["lost"]) + len(report["returned"]) for report in reports),
         f"{max(recovered):.0f}" if len(recovered) == len(runs) else "-",
@@ -115,14 +121,16 @@ def line(title: str, runs: list[dict[str, Any]]) -> str:
 
 
 def table(document: dict[str, Any]) -> str:
-    """Return the fault table, with a row for each fault and layout, below a line that names the measured builds."""
+    """Return the fault table, with a row for each fault and layout, below a line that names the measured builds and the machine's load."""
     builds = Counter(run["build"] for run in document["runs"])
     measured = "; ".join(f"{number} runs on {build}" for build, number in builds.items())
+    loads = [run["load"] for run in document["runs"]] or [0]
     lines = [
-        f"**Measured: {measured}.** Machine: {document['machine']}.",
+        f"**Measured: {measured}.** Machine: {document['machine']}. "
+        f"Load average before a run: {min(loads)} to {max(loads)}.",
         "",
-        "| event | runs | failed requests | pause, s | wrong | lost | recovery, s | target |",
-        "|---|---|---|---|---|---|---|---|",
+        "| event | runs | failed requests | allowed | pause, s | allowed, s | wrong | lost | recovery, s | target |",
+        "|---|---|---|---|---|---|---|---|---|---|",
     ]
     for row in ROWS:
         for shared, mark in ((True, ""), (False, " †")):
@@ -130,7 +138,7 @@ def table(document: dict[str, Any]) -> str:
                 run for run in document["runs"] if (run["row"], run["shared"]) == (row.name, shared)
             ]
             if runs:
-                lines.append(line(row.title + mark, runs))
+                lines.append(line(row, mark, runs))
     return "\n".join(lines) + "\n"
 
 

@@ -135,7 +135,7 @@ def test_minio_service_log_names_a_drive_that_is_not_mounted():
 
 
 def test_drives_can_be_enlarged_while_clients_write(cluster):
-    """Follows the procedure for enlarging drives in docs/hosts_change.md."""
+    """Follows the procedure for enlarging drives in docs/topology.md."""
     drive = "/mnt/minio/drive1"
 
     def sizes():

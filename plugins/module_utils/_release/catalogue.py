@@ -108,7 +108,7 @@ def architecture(name: str) -> str:
 def _expect(ok: bool, where: str, what: str) -> None:
     if not ok:
         raise ReleaseError(
-            f"release catalogue, {where}: {what}. See docs/builds.md, 'Add a release'"
+            f"release catalogue, {where}: {what}. See docs/other_builds.md, 'Add a release'"
         )
 
 
@@ -206,7 +206,7 @@ def resolve(catalogue: Mapping[tuple[str, str], Entry], component: str, release:
         known = [name for kind, name in catalogue if kind == component]
         raise ReleaseError(
             f"unknown {component} release '{release}'; known: {', '.join(known) or 'none'}. "
-            "Choose one of these or describe yours in minio_release_extra (docs/builds.md, "
+            "Choose one of these or describe yours in minio_release_extra (docs/other_builds.md, "
             "'Add a release')"
         ) from None
 

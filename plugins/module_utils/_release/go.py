@@ -36,7 +36,7 @@ _BUILD_TIMEOUT_SECONDS = 3600
 _SETTINGS = ("GOVERSION", "GOPROXY", "GOSUMDB", "GOCACHE", "GOMODCACHE", "GOAUTH", "GOTMPDIR")
 _OTHER_WAYS = (
     "or skip the build with minio_release_source: download, or minio_release_files "
-    "(docs/builds.md, 'Use binaries that you have')"
+    "(docs/releases.md, 'Use binaries that you have')"
 )
 _NETWORK = re.compile(
     r"dial tcp|no such host|i/o timeout|connection refused|network is unreachable|"

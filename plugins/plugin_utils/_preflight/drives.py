@@ -171,7 +171,7 @@ def _check_mounted(
         warnings.append(
             f"{name} has a file system of {gb(drive['size'])} on a device of "
             f"{gb(device['size'])}; grow it with `xfs_growfs {drive['path']}` "
-            "(docs/hosts_change.md)"
+            "(docs/topology.md)"
         )
     if drive["content"] and not drive["format_json"]:
         warnings.append(

@@ -77,7 +77,7 @@ minio_watchdog_vote_port: 9146
 minio_lb_address: ""
 
 # Domain for virtual-host style requests: s3.example.com enables BUCKET.s3.example.com. It is applied to certificates, MinIO and the load balancers
-# (docs/tls.md).
+# (docs/applications.md).
 minio_domain: ""
 
 # URL path of the load balancer's health check. It hides a bucket of the same name: with /health, a bucket `health` cannot be listed through the load balancer.
@@ -120,12 +120,12 @@ minio_tls_shared_name: "{{ minio_cluster_name }}.minio.internal"
 
 # --- Releases ----------------------------------------------------------------------------------------------------------
 
-# Releases of the MinIO server and of the client mc. Both must be in the release catalogue (docs/releases.md).
+# Releases of the MinIO server and of the client mc. Both must be in the release catalogue (docs/other_builds.md).
 minio_release: RELEASE.2026-02-12T20-18-48Z
 minio_release_client: RELEASE.2025-03-13T08-02-18Z
 
 # Patches to build MinIO with. Each entry is `all` (every patch that the collection has for the release), a collection version such as `1.1.0` (the patches it
-# shipped), a patch name, or the path of your own patch file or directory. [] builds the unpatched source (docs/patches.md).
+# shipped), a patch name, or the path of your own patch file or directory. [] builds the unpatched source (docs/other_builds.md).
 minio_release_corrections: [all]
 
 # Your own additions to the catalogue of installable MinIO releases (files/releases.yml). An entry replaces a built-in one with

@@ -1,5 +1,5 @@
 ---
-# The releases that the collection can install. docs/builds.md explains how to extend this list; users add to it with
+# The releases that the collection can install. docs/other_builds.md explains how to extend this list; users add to it with
 # minio_release_extra.
 # "tagged: false" marks an upstream commit that was never published as a release. Its name and version are derived from the commit time, in upstream's
 # format.

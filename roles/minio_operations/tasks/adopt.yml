@@ -49,7 +49,7 @@
         quiet: true
         fail_msg: >-
           Nothing was written. The cluster runs {{ __minio_adopt_version }}, which is newer than minio_release ({{ minio_release }}), and an older server
-          may not read the cluster's data. Define the cluster's release in minio_release_extra (docs/builds.md),
+          may not read the cluster's data. Define the cluster's release in minio_release_extra (docs/other_builds.md),
           and select it with -e minio_release=...
       vars:
         __minio_adopt_release: >-

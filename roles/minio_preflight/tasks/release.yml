@@ -6,7 +6,7 @@
     fail_msg: >-
       The collection's release catalogue has no {{ __minio_preflight_release.component }} release '{{ __minio_preflight_release.release }}'. Set
       {{ __minio_preflight_release.variable }} to one of {{ __minio_preflight_known[__minio_preflight_release.component] | join(', ') }},
-      or define your own in minio_release_extra (docs/builds.md, "Add a release").
+      or define your own in minio_release_extra (docs/other_builds.md, "Add a release").
     success_msg: "{{ __minio_preflight_release.release }} is in the catalogue"
   loop:
     - {component: server, variable: minio_release, release: "{{ minio_release }}"}

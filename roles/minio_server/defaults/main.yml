@@ -42,7 +42,7 @@ minio_release_go: ""
 # Whether to refuse to build with GOSUMDB=off, which stops Go from verifying downloaded source code.
 minio_release_checksum_database: true
 
-# --- Healing (docs/resilience.md) --------------------------------------------------------------------------------------
+# --- Healing (docs/healing.md) -----------------------------------------------------------------------------------------
 
 # Whether the minio-healer service heals the cluster after every outage. The patched server also does this by itself.
 minio_server_auto_heal: true

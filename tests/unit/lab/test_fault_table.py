@@ -14,7 +14,7 @@ def run(
 ) -> dict[str, object]:
     report = {"requests": 100, "failed": {"PUT": failed}, "gap": gap, "wrong": {}, "returned": []}
     usual = {"mode": "plain", "shared": True, "build": "A", "whole": 2, "healed": 3, "problems": []}
-    return {"row": row, "report": {**report, "lost": lost}, **usual, **changed}
+    return {"row": row, "load": gap, "report": {**report, "lost": lost}, **usual, **changed}
 
 
 def test_fault_table_names_builds_and_runs_and_keeps_faults_and_layouts_apart() -> None:
@@ -22,15 +22,17 @@ def test_fault_table_names_builds_and_runs_and_keeps_faults_and_layouts_apart() 
         run("kill", 1, 2.0, lost=("key",), problems=["1 lost"]),
         run("kill", 2, 1.0, healed=9),
         run("kill", 7, 1.0, shared=False, healed=None),
-        run("full", 30, 0.2, build="B"),
-        run("full", 2, 0.4, build="B", mode="retries"),
+        run("clock", 30, 0.2, build="B"),
+        run("clock", 2, 0.4, build="B", mode="retries"),
     ]
     lines = table({"machine": "2 cores", "runs": runs}).splitlines()
     assert "3 runs on A; 2 runs on B" in lines[0]
+    assert "Load average before a run: 0.2 to 2.0." in lines[0]
     assert lines[4:] == [
-        "| kill -9 of a server | 2 | 3 of 200 | 2.0 | 0 | 1 | 11 | **missed** |",
-        "| kill -9 of a server † | 1 | 7 of 100 | 1.0 | 0 | 0 | - | met |",
-        "| a drive full for 25 s | 2 | 30 of 100; with retries 2 of 100 | 0.4 | 0 | 0 | 5 | met |",
+        "| kill -9 of a server | 2 | 3 of 200 | 0 | 2.00 | any | 0 | 1 | 11 | **missed** |",
+        "| kill -9 of a server † | 1 | 7 of 100 | 0 | 1.00 | any | 0 | 0 | - | met |",
+        "| a node's clock an hour ahead for 25 s | 2 | 30 of 100; with retries 2 of 100 "
+        "| any; with retries 0 | 0.40 | 0.5 | 0 | 0 | 5 | met |",
     ]
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run the role tasks that build or download MinIO, and the examples in docs/builds.md, with ansible-playbook."""
+"""Run the role tasks that build or download MinIO, and the manual's examples of releases, with ansible-playbook."""
 
 from __future__ import annotations
 
@@ -226,8 +226,8 @@ def test_preflight_does_not_print_security_advisories_that_the_user_accepted(pla
 
 
 def examples() -> dict[str, dict]:
-    """Return the first YAML block under each heading of docs/builds.md."""
-    text = (ROOT / "docs" / "builds.md").read_text()
+    """Return the first YAML block under each heading of the two pages on releases."""
+    text = "".join((ROOT / f"docs/{page}.md").read_text() for page in ("releases", "other_builds"))
     parts = re.split(r"^##+ (.+)$", text, flags=re.MULTILINE)[1:]
     return {
         title: block.group(1)
