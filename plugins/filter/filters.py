@@ -85,7 +85,7 @@ FILTERS = {
     "prometheus_removal": "plugin_utils._monitoring.plan.removal",
     "prometheus_targets": "plugin_utils._monitoring.plan.targets",
     "quoted": "plugin_utils._host.quoting.quoted",
-    "refused_variables": "plugin_utils._preflight.options.refused_variables",
+    "refused_variables": "plugin_utils._preflight.former.refused_variables",
     "release_builds": "plugin_utils._server.releases.builds",
     "release_rules": "plugin_utils._server.releases.rules",
     "same_mount": "plugin_utils._topology.maintenance.same_mount",

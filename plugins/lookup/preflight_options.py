@@ -51,7 +51,8 @@ from typing import Any
 
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.options import collect, specs
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.options import collect
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.specs import specs
 
 
 class Resolved(Mapping[str, Any]):

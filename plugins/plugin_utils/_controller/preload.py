@@ -17,7 +17,7 @@ from typing import TypeVar
 
 from ansible.plugins.loader import lookup_loader, test_loader
 
-from .._preflight import options
+from .._preflight import former, specs
 from .tables import table
 
 T = TypeVar("T")
@@ -66,8 +66,8 @@ def _load() -> None:
     for name in CODE:
         import_module(name, __package__)
     table("releases.yml")
-    options.former()
-    options.specs()
+    former.former()
+    specs.specs()
     # Exclude the loaded objects from garbage collection. Otherwise the garbage collector of each
     # forked Ansible worker would touch them all, and the kernel would copy their memory pages.
     gc.freeze()

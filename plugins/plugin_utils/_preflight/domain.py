@@ -44,7 +44,7 @@ def check(
     domain = str(values.get(VARIABLE) or "")
     others = [name for name in str(_settings(values).get(SETTING) or "").split(",") if name]
     if not is_valid(domain):
-        # options.py reports an invalid minio_domain, so do not report it twice.
+        # rules.py reports an invalid minio_domain, so do not report it twice.
         return [], []
     names = [name for host in hosts for name in _s3_names(host, configured.get(host, {}))]
     problems = _shadowed(f"{VARIABLE} is {domain!r}", domain, names) if domain else []

@@ -17,7 +17,7 @@ from .._controller import tables
 from .._topology.topology import WIDEST_LABEL, format_rows
 from . import drives, encryption, installation, neighbours, network, system
 from .model import Check, Cluster, Facts, Findings
-from .options import role_settings
+from .specs import role_settings
 
 # All host checks, in the order in which their messages are printed.
 CHECKS: tuple[Check, ...] = (

@@ -16,7 +16,8 @@ from ansible.module_utils.parsing.convert_bool import boolean
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
-from . import options
+from . import specs
+from .values import TRUTHS
 
 # Variables that are allowed to differ between hosts, because each host uses only its own value.
 OWN = frozenset(
@@ -86,7 +87,7 @@ def check(
     """
     problems: list[str] = []
     warnings: list[str] = []
-    shared = {*options.specs()[options.SHARED], *READERS} - OWN
+    shared = {*specs.specs()[specs.SHARED], *READERS} - OWN
     for name in dict.fromkeys(name for values in configured.values() for name in values):
         if name not in shared:
             continue
@@ -99,7 +100,7 @@ def check(
         values = {
             host: _plain(name, configured[host][name]) for host in hosts if name in configured[host]
         }
-        secret = bool(options.known().get(name, {}).get("no_log"))
+        secret = bool(specs.known().get(name, {}).get("no_log"))
         text = _difference(name, values, secret)
         if text:
             (warnings if name in WARN_ONLY else problems).append(text)
@@ -115,10 +116,10 @@ def _readers(
 
 def _plain(name: str, value: Any) -> Any:
     """Convert a number or boolean that was written as a string, so that "9000" equals 9000."""
-    kind, text = options.known().get(name, {}).get("type"), str(value).strip()
+    kind, text = specs.known().get(name, {}).get("type"), str(value).strip()
     if kind == "int" and text.isascii() and text.isdigit():
         return int(text)
-    if kind == "bool" and text.lower() in options.TRUTHS:
+    if kind == "bool" and text.lower() in TRUTHS:
         return boolean(text)
     return value
 

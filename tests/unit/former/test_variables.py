@@ -10,10 +10,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import options
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import former, options, specs
 
 ROOT = Path(__file__).parents[3]
-TABLE = options.former()
+TABLE = former.former()
 
 
 def check(**values: Any) -> tuple[list[str], list[str]]:
@@ -22,7 +22,7 @@ def check(**values: Any) -> tuple[list[str], list[str]]:
 
 @pytest.mark.parametrize(("old", "new"), TABLE["renamed"].items())
 def test_renamed_variable_gives_a_warning_with_its_new_name(old: str, new: str) -> None:
-    limit = options.known().get(f"{new}.{old.removeprefix('minio_prometheus_')}")
+    limit = specs.known().get(f"{new}.{old.removeprefix('minio_prometheus_')}")
     value = limit["default"] if limit else "a value"
     ((), (warning,)) = map(tuple, check(**{old: value}))
     assert f"{old} was renamed to {new}" in warning

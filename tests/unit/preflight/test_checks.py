@@ -12,7 +12,7 @@ from importlib import import_module
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _preflight
-from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import hosts, options
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import hosts, specs
 from tests.unit.preflight.cluster import TASKS, Cluster, mentions
 
 NOTHING = {"problems": [], "warnings": [], "table": []}
@@ -31,13 +31,13 @@ def test_every_host_check_function_is_registered_exactly_once():
 
 def test_variable_added_to_the_preflight_argument_spec_is_passed_to_the_checks(monkeypatch):
     spec = {"type": "int", "default": 3}
-    monkeypatch.setitem(options.specs()[options.ROLE], "minio_preflight_new", spec)
-    assert options.role_settings({})["new"] == 3
-    assert options.role_settings({"minio_preflight_new": "7"})["new"] == 7
+    monkeypatch.setitem(specs.specs()[specs.ROLE], "minio_preflight_new", spec)
+    assert specs.role_settings({})["new"] == 3
+    assert specs.role_settings({"minio_preflight_new": "7"})["new"] == 7
 
 
 def test_internal_preflight_options_do_not_duplicate_role_variables():
-    assert not set(options.role_settings({})) & set(hosts.RUN_OPTIONS)
+    assert not set(specs.role_settings({})) & set(hosts.RUN_OPTIONS)
     text = (TASKS.parents[1] / "vars/main.yml").read_text(encoding="utf-8")
     assert "minio_preflight_" not in text.partition("\n__minio_preflight_options:")[2].replace(
         "__minio_preflight_", ""
@@ -46,7 +46,7 @@ def test_internal_preflight_options_do_not_duplicate_role_variables():
 
 @pytest.mark.parametrize(("value", "expected"), [("false", False), ("yes", True), (True, True)])
 def test_boolean_preflight_variable_given_as_a_string_is_converted(value, expected):
-    assert options.role_settings({"minio_preflight_key_moved": value})["key_moved"] is expected
+    assert specs.role_settings({"minio_preflight_key_moved": value})["key_moved"] is expected
 
 
 def test_min_cores_variable_overrides_the_default_cpu_requirement():
@@ -61,7 +61,7 @@ def test_preflight_report_combines_the_errors_and_warnings_of_all_checks():
     got = hosts.report(
         {"problems": ["host"], "warnings": ["b"], "table": ["plan"]},
         {"problems": ["address"], "warnings": ["c"]},
-        options.defaults()["minio_release"],
+        specs.defaults()["minio_release"],
         variable_warnings=["a"],
         fault_warnings=["d"],
         ca_problems=["CA"],

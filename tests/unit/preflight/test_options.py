@@ -14,6 +14,8 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import p
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
     options as preflight_options,
 )
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import specs
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.values import LENGTHS
 from tests.unit.preflight.cluster import mentions
 
 GROUPS = {
@@ -276,20 +278,20 @@ def test_invalid_role_variable_value_is_reported_with_a_suggested_fix(name):
 def test_preflight_rejects_null_for_string_variables_that_roles_pass_to_the_length_filter():
     roles = [
         path.read_text(encoding="utf-8")
-        for path in preflight_options.ROLES.rglob("*")
+        for path in specs.ROLES.rglob("*")
         if path.suffix in (".yml", ".j2")
     ]
     asked = {name for text in roles for name in re.findall(r"\b(minio_\w+) \| length", text)}
     texts = {
         name
-        for name, option in preflight_options.known().items()
+        for name, option in specs.known().items()
         if option.get("type") == "str" and not option.get("no_log")
     }
-    assert asked & texts == preflight_options.LENGTHS
+    assert asked & texts == LENGTHS
 
 
 def test_defaults_of_every_role_are_valid():
-    options = preflight_options.known()
+    options = specs.known()
     # Leave out the defaults in the argument specs that are descriptions instead of values, such as "the root user."
     values = {
         name: option["default"]
@@ -416,7 +418,7 @@ def test_preflight_accepts_an_undefined_vault_variable_in_minio_awx_notification
 
 
 def test_variable_validation_messages_never_contain_a_secret():
-    secrets = [name for name, option in preflight_options.known().items() if option.get("no_log")]
+    secrets = [name for name, option in specs.known().items() if option.get("no_log")]
     assert len(secrets) > 5
     problems, warnings = check(
         **{name: [SECRET] for name in secrets},

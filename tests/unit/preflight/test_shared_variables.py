@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import options, shared
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import shared, specs
 from tests.unit.preflight.cluster import mentions
 
 ROLES = Path(__file__).parents[3] / "roles"
@@ -20,7 +20,7 @@ GROUPS = {"minio_server": ["minio1", "minio2"], "minio_lb": ["lb1"], "minio_moni
 
 def check(changed, **more):
     """Check that variables match across hosts. All hosts have the default values, except for the per-group overrides in `changed`."""
-    configured = {host: dict(options.defaults()) for members in GROUPS.values() for host in members}
+    configured = {host: dict(specs.defaults()) for members in GROUPS.values() for host in members}
     default = {host: list(values) for host, values in configured.items()}
     for group, values in changed.items():
         for host in GROUPS[group]:
@@ -124,10 +124,8 @@ def readers(role):
         )
     }
     between = {
-        **options.defaults(),
-        **yaml.safe_load(
-            (ROLES / options.SHARED / "vars" / "main.yml").read_text(encoding="utf-8")
-        ),
+        **specs.defaults(),
+        **yaml.safe_load((ROLES / specs.SHARED / "vars" / "main.yml").read_text(encoding="utf-8")),
     }
     waiting = list(found)
     while waiting:
@@ -138,7 +136,7 @@ def readers(role):
 
 
 def test_variables_compared_only_among_minio_nodes_are_not_used_on_other_hosts():
-    known = set(options.specs()[options.SHARED])
+    known = set(specs.specs()[specs.SHARED])
     assert known >= shared.OWN and known >= shared.WARN_ONLY
     assert set(shared.READERS) - known == {"minio_server_manage_hosts_file"}
     nodes = {name for name, groups in shared.READERS.items() if groups == ("minio_server",)}
