@@ -60,12 +60,14 @@ OUTSIDE_SECURE_PATH = {
 }
 VARIABLE = re.compile(r"(?<![\w./{$\"-])minio_[a-z0-9_]*[a-z0-9]\b(?![@{\[/.-]\w|_|\()")
 
+
 @cache
 def options() -> frozenset[str]:
     return (
         frozenset(name for role in repository.roles() for name in repository.public_options(role))
         | FURTHER
     )
+
 
 @cache
 def names() -> frozenset[str]:
@@ -82,6 +84,7 @@ def names() -> frozenset[str]:
         | GROUPS
         | {"minio_server", "minio_lb", "minio_monitoring"}
     )
+
 
 def code(text: str) -> list[str]:
     """Return the shell lines from code blocks and inline code, with `\\` continuations joined.
@@ -101,6 +104,7 @@ def code(text: str) -> list[str]:
     lines += [" ".join(words) for words in spans if len(words) > 1 and words[0] in PROGRAMS]
     return [line for line in lines if line and not re.match(r"\w+: ", line)]
 
+
 def commands(text: str) -> list[list[str]]:
     """Split the text's shell lines into commands, without leading environment variables."""
     found = []
@@ -118,6 +122,7 @@ def commands(text: str) -> list[list[str]]:
                 words = []
     return found
 
+
 @cache
 def units() -> frozenset[str]:
     """Return the set of all words in the roles' files, to check that a systemd unit or script named in a guide exists."""
@@ -130,11 +135,13 @@ def units() -> frozenset[str]:
         word.removesuffix(".service") for word in re.findall(r"[\w@.-]+", "\n".join(texts))
     )
 
+
 def given(extra: str) -> set[str]:
     """Return the names of the variables that an ansible-playbook -e argument sets."""
     if extra.startswith("@"):
         return set()
     return set(json.loads(extra) if extra.startswith("{") else parse_kv(extra))
+
 
 def check_command(words: list[str]) -> list[str]:
     """Return the reasons why a command from a guide would fail in a clone of this repository, such as an unknown option or a missing file."""
@@ -209,8 +216,10 @@ def check_command(words: list[str]) -> list[str]:
         for name in sorted(given(extra) - options())
     ]
 
+
 def test_markdown_parser_finds_more_than_50_shell_commands_in_the_guides() -> None:
     assert sum(len(commands(repository.text(path))) for path in GUIDES) > 50
+
 
 @pytest.mark.parametrize("path", GUIDES)
 def test_commands_in_the_guides_use_only_existing_programs_options_and_files(path: str) -> None:
@@ -221,6 +230,7 @@ def test_commands_in_the_guides_use_only_existing_programs_options_and_files(pat
             for fault in check_command(words)
         ]
     )
+
 
 def outside_secure_path(text: str) -> list[str]:
     """Return a fault for each command that root runs on a host, and that Red Hat's sudo does not find."""
@@ -238,6 +248,7 @@ def outside_secure_path(text: str) -> list[str]:
         for name in re.findall(pattern, text, re.MULTILINE)
     ]
 
+
 def test_commands_for_root_on_a_host_are_found_by_red_hats_sudo() -> None:
     messages = [
         path
@@ -245,6 +256,7 @@ def test_commands_for_root_on_a_host_are_found_by_red_hats_sudo() -> None:
         if path.endswith((".md", ".yml", ".py", ".j2"))
     ]
     agree(faults([*GUIDES, *messages], outside_secure_path))
+
 
 @pytest.mark.parametrize(
     ("line", "is_found"),
@@ -262,6 +274,7 @@ def test_commands_for_root_on_a_host_are_found_by_red_hats_sudo() -> None:
 def test_docs_checker_flags_a_command_outside_the_secure_path(line: str, is_found: bool) -> None:
     assert (outside_secure_path(line) == []) == is_found
 
+
 def test_guide_commands_pass_the_bash_syntax_check() -> None:
     lines = [
         re.sub(r"<[^<>|&]+>", "X", line) for path in GUIDES for line in code(repository.text(path))
@@ -270,6 +283,7 @@ def test_guide_commands_pass_the_bash_syntax_check() -> None:
         ["bash", "-n"], input="\n".join(lines), capture_output=True, text=True, check=False
     )
     assert done.returncode == 0 and not done.stderr, done.stderr
+
 
 @pytest.mark.nightly
 def test_documented_commands_change_the_ansible_vault_password(tmp_path: Path) -> None:
@@ -302,12 +316,14 @@ def test_documented_commands_change_the_ansible_vault_password(tmp_path: Path) -
     assert typed(f"ansible-vault view {vault}").stdout.strip() == "vault_smtp_password: one"
     assert typed(f"ansible-vault view {vault}", before).returncode != 0
 
+
 def unknown(text: str) -> list[str]:
     return [
         f"there is no variable {name}"
         for name in sorted(set(VARIABLE.findall(text)) - names())
         if not name.startswith(PART)
     ]
+
 
 def test_every_variable_named_in_docs_comments_or_messages_exists() -> None:
     texts = [
@@ -321,6 +337,7 @@ def test_every_variable_named_in_docs_comments_or_messages_exists() -> None:
     agree(faults(texts, unknown))
     panels = repository.text("plugins/module_utils/_report/panels.py")
     agree(unknown("\n".join(re.findall(r"(?:advice|says)=(.*?)\n {12}", panels, re.DOTALL))))
+
 
 def test_identifiers_named_in_the_contributor_docs_exist_in_the_code() -> None:
     code = "\n".join(
@@ -341,6 +358,7 @@ def test_identifiers_named_in_the_contributor_docs_exist_in_the_code() -> None:
             ],
         )
     )
+
 
 @pytest.mark.parametrize(
     ("line", "fault"),
@@ -366,6 +384,7 @@ def test_docs_checker_flags_a_command_with_a_missing_playbook_or_inventory(
 ) -> None:
     (words,) = commands(f"    {line}\n")
     assert check_command(words) == [fault]
+
 
 # Words that name another build than the default one, or that only a comparison with one needs.
 OTHER_BUILD = re.compile(
@@ -400,6 +419,7 @@ ABOUT_TESTS = {
     "CONTRIBUTING.md": "is not for operators",
 }
 
+
 def other_builds(text: str) -> list[str]:
     """Return a fault for each mention of another build. A link to their page is no mention."""
     defaults = repository.load("roles/minio_cluster/defaults/main.yml")
@@ -410,8 +430,10 @@ def other_builds(text: str) -> list[str]:
         if words not in (defaults["minio_release"], defaults["minio_release_client"])
     ]
 
+
 def test_guides_describe_only_the_default_build() -> None:
     agree(faults([path for path in GUIDES if path not in ABOUT_BUILDS], other_builds))
+
 
 @pytest.mark.parametrize(
     ("line", "is_found"),
@@ -429,6 +451,7 @@ def test_guides_describe_only_the_default_build() -> None:
 def test_docs_checker_flags_a_mention_of_another_build(line: str, is_found: bool) -> None:
     assert bool(other_builds(line)) == is_found
 
+
 def test_guides_leave_what_is_not_tested_to_one_page() -> None:
     agree(
         faults(
@@ -438,6 +461,7 @@ def test_guides_leave_what_is_not_tested_to_one_page() -> None:
             ],
         )
     )
+
 
 def test_readme_counts_upstreams_faults_that_the_patches_fix() -> None:
     releases = repository.load("roles/minio_cluster/files/releases.yml")
