@@ -65,6 +65,10 @@ plugin_routing:
       deprecation:
         removal_version: 2.0.0
         warning_text: Use the playbook replace_drive.yml.
+    new_drives:
+      deprecation:
+        removal_version: 2.0.0
+        warning_text: Use the role minio_server.
     pool_switch:
       deprecation:
         removal_version: 2.0.0

@@ -41,7 +41,7 @@ class Healers:
 
     def __init__(self, nodes: Nodes) -> None:
         self.nodes, self.processes = nodes, {}
-        role = yaml.safe_load((ROOT / "roles/minio_server/vars/main.yml").read_text())
+        role = yaml.safe_load((ROOT / "roles/minio_server/vars/main/healer.yml").read_text())
         for name in role["__minio_healer_sources"]:
             copy = nodes.directory / "module_utils" / name
             copy.parent.mkdir(parents=True, exist_ok=True)

@@ -37,7 +37,7 @@ LEFT_OUT = [
     "minio_server/tasks/service.yml",
     "minio_configure/tasks/main.yml",
     *(
-        f"minio_operations/tasks/takeover/{name}.yml"
+        f"minio_operations/tasks/move/{name}.yml"
         for name in ("connect", "disconnect", "open_port", "close_port")
     ),
 ]

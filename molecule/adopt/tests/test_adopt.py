@@ -451,7 +451,7 @@ def test_minio_cluster_in_containers_is_migrated_to_new_hosts_while_clients_writ
     ):
         interrupt(
             "move",
-            lambda titles: titles[-1].endswith("takeover | copy | Copy new and changed files"),
+            lambda titles: titles[-1].endswith("move | copy | Copy new and changed files"),
             *inventory,
         )
         run = play("move", *inventory)

@@ -148,8 +148,8 @@ def capacity(measured: Measured) -> str:
     # Like the tile "Days until full", the forecast needs an hour of history.
     if points and round(measured.end - start) >= 3600:
         ahead += measured.end - start
-        if foreseen := charts.trend(points, ahead):
-            series[forecast] = foreseen
+        if predicted := charts.trend(points, ahead):
+            series[forecast] = predicted
     (query,) = panels.find("minio-capacity", "Largest buckets").queries.values()
     buckets = {labels.get("bucket", ""): value for labels, value in measured.now(query)}
     largest = dict(sorted(buckets.items(), key=lambda item: -item[1])[:MOST])

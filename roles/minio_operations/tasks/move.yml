@@ -56,13 +56,13 @@
       data on the new drives. If clients use the new cluster, stop the old servers.
 
 - name: move | Check the paths in the settings
-  ansible.builtin.include_tasks: takeover/check_paths.yml
+  ansible.builtin.include_tasks: move/check_paths.yml
   when:
     - __minio_move_due
     - not ansible_check_mode
 
 - name: move | Check the room on the new drives
-  ansible.builtin.include_tasks: takeover/check_room.yml
+  ansible.builtin.include_tasks: move/check_room.yml
   when:
     - __minio_move_due
     - not ansible_check_mode
@@ -93,13 +93,13 @@
         __minio_server_round: {kind: together, trial: true, first: false}
 
     - name: move | Set up SSH access to the old hosts
-      ansible.builtin.include_tasks: takeover/connect.yml
+      ansible.builtin.include_tasks: move/connect.yml
 
     - name: move | Copy the data while the old cluster is online
-      ansible.builtin.include_tasks: takeover/copy.yml
+      ansible.builtin.include_tasks: move/copy.yml
 
     - name: move | Copy the objects that were written during the first pass
-      ansible.builtin.include_tasks: takeover/copy.yml
+      ansible.builtin.include_tasks: move/copy.yml
 
     - name: move | Note whether the old server runs
       ansible.builtin.set_fact:
@@ -107,7 +107,7 @@
 
     - name: move | Check the manifest before clients are paused
       # Once, and not if an interrupted cutover has already stopped all old servers.
-      ansible.builtin.include_tasks: takeover/check_manifest.yml
+      ansible.builtin.include_tasks: move/check_manifest.yml
       when:
         - minio_move_switch | bool
         - "'manifest' not in __minio_move_skipped"
@@ -117,16 +117,16 @@
       when: minio_move_switch | bool
       block:
         - name: move | Stop the old servers and copy the rest
-          ansible.builtin.include_tasks: takeover/switch.yml
+          ansible.builtin.include_tasks: move/switch.yml
       rescue:
         - name: move | Return to the old cluster
-          ansible.builtin.include_tasks: takeover/roll_back.yml
+          ansible.builtin.include_tasks: move/roll_back.yml
   always:
     - name: move | Remove SSH access to the old hosts
-      ansible.builtin.include_tasks: takeover/disconnect.yml
+      ansible.builtin.include_tasks: move/disconnect.yml
 
 - name: move | Start the new cluster and resume client traffic
-  ansible.builtin.include_tasks: takeover/start.yml
+  ansible.builtin.include_tasks: move/start.yml
   when: minio_move_switch | bool
 
 - name: move | Show the next steps

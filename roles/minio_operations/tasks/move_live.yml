@@ -16,13 +16,13 @@
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: move_live | Check the paths in the settings
-  ansible.builtin.include_tasks: takeover/check_paths.yml
+  ansible.builtin.include_tasks: move/check_paths.yml
   when:
     - __minio_is_server
     - not ansible_check_mode
 
 - name: move_live | Open a port for the old cluster
-  ansible.builtin.include_tasks: takeover/open_port.yml
+  ansible.builtin.include_tasks: move/open_port.yml
   when:
     - inventory_hostname == __minio_balancers[0]
     - not minio_move_unlink | bool
@@ -71,7 +71,7 @@
             secret_key: "{{ minio_api_secret_key }}"
         replicate_ilm_expiry: true
 
-    - name: move_live | Replicate the existing objects
+    - name: move_live | Replicate the existing objects # noqa: ignore-errors only if the check of objects is skipped
       oracle1.minio.replication_resync:
         action: complete
         wait_timeout: "{{ __minio_operations_timeout }}"
@@ -82,10 +82,9 @@
             secret_key: "{{ __minio_api.secret_key }}"
             ca_content: "{{ __minio_api.ca_content }}"
       ignore_errors: "{{ 'objects' in __minio_move_skipped }}"
-      register: __minio_move_resync
 
 - name: move_live | Compare the clusters
-  ansible.builtin.include_tasks: takeover/compare.yml
+  ansible.builtin.include_tasks: move/compare.yml
   when: minio_move_unlink | bool or not ansible_check_mode
 
 - name: move_live | Remove site replication on both clusters
@@ -116,7 +115,7 @@
   when: minio_move_unlink | bool
 
 - name: move_live | Close the replication port
-  ansible.builtin.include_tasks: takeover/close_port.yml
+  ansible.builtin.include_tasks: move/close_port.yml
   when:
     - inventory_hostname == __minio_balancers[0]
     - minio_move_unlink | bool

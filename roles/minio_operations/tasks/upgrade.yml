@@ -38,7 +38,7 @@
 - name: upgrade | Copy the release to every node and smoke-test it
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
-    tasks_from: prove
+    tasks_from: verify_binary
 
 - name: upgrade | Run a backup first if backups are scheduled
   ansible.builtin.include_role:

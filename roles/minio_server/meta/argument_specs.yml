@@ -231,8 +231,12 @@ argument_specs:
         description: Set for a second V(spared) check of the same node. Skips the smoke test and the heal, which the first check has done.
         type: bool
 
-  prove:
+  verify_binary:
     short_description: Internal. Copy a release to the node and verify its checksum and version
+    description: For the roles and playbooks of this collection.
+
+  prove:
+    short_description: Internal. Alias of verify_binary
     description: For the roles and playbooks of this collection.
 
   switch:

@@ -11,4 +11,4 @@
     files: "{{ __minio_server_drive_files | flatten }}"
 
 - name: drives | Hand the new drives to the running server
-  ansible.builtin.import_tasks: give_drives.yml
+  ansible.builtin.import_tasks: chown_drives.yml

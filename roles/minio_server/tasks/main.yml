@@ -9,7 +9,7 @@
       when: not __minio_is_frozen
 
     - name: Show the changes that are deferred while a node is down
-      ansible.builtin.include_tasks: foresee.yml
+      ansible.builtin.include_tasks: report_pending.yml
       when: __minio_is_frozen
 
 - name: Start or restart MinIO and wait until it is healthy

@@ -18,4 +18,4 @@
   register: __minio_server_kept
 
 - name: prepare | Hand new drives to the running server
-  ansible.builtin.import_tasks: give_drives.yml
+  ansible.builtin.import_tasks: chown_drives.yml

@@ -30,9 +30,8 @@ def role_variables() -> dict[str, Any]:
         name: value
         for role in ("minio_cluster", "minio_server")
         for part in ("defaults", "vars")
-        for name, value in yaml.safe_load(
-            (ROOT / f"roles/{role}/{part}/main.yml").read_text(encoding="utf-8")
-        ).items()
+        for path in ROOT.glob(f"roles/{role}/{part}/**/*.yml")
+        for name, value in yaml.safe_load(path.read_text(encoding="utf-8")).items()
     }
 
 

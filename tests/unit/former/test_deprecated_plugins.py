@@ -24,6 +24,7 @@ PLAY = """
     running: {running: true, restart_due: false}
     states: {minio1: "{{ running }}", minio2: "{{ running }}", minio3: "{{ running }}"}
     facts: {minio1: {drives: [{path: /d, format_json: {deployment_id: one, sets: [[a, b, c]]}}]}}
+    empty: {path: /d, format_error: "", format_json: {}}
     other: {format_error: "", format_json: {deployment_id: one, this: c}}
   tasks:
     - oracle1.minio.server_tuning:
@@ -43,6 +44,7 @@ PLAY = """
           content: "{{ other | oracle1.minio.drive_content('minio2:/d', 'b', 'one') }}"
           switch: "{{ states | oracle1.minio.pool_switch(old + new, new=new, assume_due=true, plan=plan) }}"
           down: "{{ states | oracle1.minio.pool_switch(old + new[:1]) }}"
+          new: "{{ [{'hosts': ['a'], 'drives': ['/d']}] | oracle1.minio.new_drives({'a': [empty]}, 'a') }}"
           lines: "{{ {'MINIO_UPDATE': false} | oracle1.minio.server_environment }}"
 """
 
@@ -61,7 +63,7 @@ def test_deprecated_plugins_still_work_and_print_a_warning(tmp_path: Path) -> No
         check=False,
     )
     assert done.returncode == 0, done.stdout + done.stderr
-    for name in ("server_tuning", "drive_identity", "pool_switch"):
+    for name in ("server_tuning", "drive_identity", "new_drives", "pool_switch"):
         assert re.search(rf"{name}\W+has been deprecated", " ".join(done.stderr.split()))
 
     found = json.loads((tmp_path / "results.json").read_text())
@@ -84,4 +86,5 @@ def test_deprecated_plugins_still_work_and_print_a_warning(tmp_path: Path) -> No
         ("minio3", "serving", ["minio3"], [], True),
     ]
     assert found["down"]["problems"][0].startswith("minio4 does not run")
+    assert found["new"] == ["/d"]
     assert found["lines"] == ["MINIO_UPDATE=off"]

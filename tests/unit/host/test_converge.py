@@ -78,10 +78,10 @@ def test_host_module_creates_files_and_parent_directories_idempotently(files, tm
 
 
 def test_check_mode_reports_the_same_diff_as_a_real_run_and_writes_nothing(files, tmp_path):
-    foreseen = run(files=files, owner=NOBODY, group=NOBODY, check=True)
+    predicted = run(files=files, owner=NOBODY, group=NOBODY, check=True)
     assert not list(tmp_path.iterdir())
     done = run(files=files)
-    assert [foreseen[key] for key in ("changed", "paths", "diff")] == [
+    assert [predicted[key] for key in ("changed", "paths", "diff")] == [
         done[key] for key in ("changed", "paths", "diff")
     ]
 
@@ -89,8 +89,10 @@ def test_check_mode_reports_the_same_diff_as_a_real_run_and_writes_nothing(files
 @pytest.mark.parametrize("key", ["owner", "group"])
 def test_unknown_file_owner_or_group_fails_a_real_run_but_not_check_mode(files, key):
     run(files=files)
-    foreseen = run(files=files[1:2], check=True, **{key: NOBODY})
-    assert foreseen["paths"] == [files[1]["path"]] and foreseen["diff"][0]["after"] == {key: NOBODY}
+    predicted = run(files=files[1:2], check=True, **{key: NOBODY})
+    assert predicted["paths"] == [files[1]["path"]] and predicted["diff"][0]["after"] == {
+        key: NOBODY
+    }
     assert run(files=files[1:2], **{key: NOBODY})["failed"]
     assert (
         run(
@@ -378,10 +380,10 @@ def test_host_module_enables_and_starts_a_systemd_unit_idempotently(systemd, tmp
     desired = {
         "units": [{"name": "a.service", "reads": [{"files": [], "stamp": str(tmp_path / "bin")}]}]
     }
-    foreseen = run(**desired, check=True)
+    predicted = run(**desired, check=True)
     assert systemd() == ["show"]
     done = run(**desired)
-    assert foreseen["changed"] and [foreseen[key] for key in ("enabled", "started", "stale")] == [
+    assert predicted["changed"] and [predicted[key] for key in ("enabled", "started", "stale")] == [
         done[key] for key in ("enabled", "started", "stale")
     ]
     assert systemd()[1:] == ["daemon-reload", "show", "enable", "start", "show"]

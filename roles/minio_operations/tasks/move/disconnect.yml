@@ -1,5 +1,5 @@
 ---
-- name: takeover | disconnect | Remove the key from authorized_keys on the old host
+- name: move | disconnect | Remove the key from authorized_keys on the old host
   ansible.builtin.lineinfile:
     path: "~/.ssh/authorized_keys"
     regexp: " {{ __minio_move_comment }}$"
@@ -9,7 +9,7 @@
     ansible_become: false
   throttle: 1
 
-- name: takeover | disconnect | Delete the SSH key
+- name: move | disconnect | Delete the SSH key
   ansible.builtin.file:
     path: "{{ __minio_move_folder }}"
     state: absent

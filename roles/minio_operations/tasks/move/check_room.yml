@@ -1,5 +1,5 @@
 ---
-- name: takeover | check_room | Measure the data on the old drives
+- name: move | check_room | Measure the data on the old drives
   ansible.builtin.command:
     argv: "{{ ['du', '--summarize', '--dereference-args', '--block-size=1'] + minio_move_from.drives.values() | list }}"
   delegate_to: "{{ minio_move_from.host }}"
@@ -8,13 +8,13 @@
   # du also fails for a file that a client deletes meanwhile.
   failed_when: __minio_move_needed.stdout_lines | length != minio_move_from.drives | length
 
-- name: takeover | check_room | Measure the new drives
+- name: move | check_room | Measure the new drives
   ansible.builtin.command:
     argv: "{{ ['df', '--block-size=1', '--output=size'] + minio_move_from.drives | list }}"
   register: __minio_move_sizes
   changed_when: false
 
-- name: takeover | check_room | Require room on each drive
+- name: move | check_room | Require room on each drive
   ansible.builtin.assert:
     that: __minio_move_drive.1 | split | first | int < __minio_move_drive.2 | int * __minio_move_fill
     quiet: true

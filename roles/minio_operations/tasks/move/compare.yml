@@ -1,5 +1,5 @@
 ---
-- name: takeover | compare | Check whether the clusters are still linked
+- name: move | compare | Check whether the clusters are still linked
   oracle1.minio.manifest_info:
     kinds: [site_replication]
   module_defaults:
@@ -12,8 +12,8 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
 # An unpatched server neither lists nor replicates a/b while the object a exists, so only its drives show such keys.
-- name: takeover | compare | Look for nested keys on the old drives
-  ansible.builtin.include_tasks: takeover/nested_keys.yml
+- name: move | compare | Look for nested keys on the old drives
+  ansible.builtin.include_tasks: move/nested_keys.yml
   loop: "{{ groups.minio_old }}"
   loop_control:
     loop_var: __minio_move_host
@@ -24,12 +24,12 @@
     - __minio_move_skipped | intersect(['objects', 'nested_keys']) | length == 0
 
 # After the unlink, the clusters are expected to differ.
-- name: takeover | compare | Compare the linked clusters
+- name: move | compare | Compare the linked clusters
   when:
     - inventory_hostname == ansible_play_hosts[0]
     - __minio_move_link.manifest.site_replication | length > 0
   block:
-    - name: takeover | compare | Compare all versions with their tags and locks
+    - name: move | compare | Compare all versions with their tags and locks
       oracle1.minio.bucket_compare:
         target: "{{ __minio_api }}"
         include: [tags, locks]
@@ -47,13 +47,13 @@
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
       when: "'objects' not in __minio_move_skipped"
 
-    - name: takeover | compare | Require every version on the new cluster
+    - name: move | compare | Require every version on the new cluster
       ansible.builtin.assert:
         that: __minio_move_compared is skipped or __minio_move_compared.bucket_compare.equal | default(false)
         quiet: true
         fail_msg: >-
           Keep the old cluster: {{ __minio_move_compared.msg | default('') }}. The clusters stay linked. See "If the comparison fails" in docs/migrate.md.
 
-    - name: takeover | compare | Check the manifest
-      ansible.builtin.include_tasks: takeover/check_manifest.yml
+    - name: move | compare | Check the manifest
+      ansible.builtin.include_tasks: move/check_manifest.yml
       when: "'manifest' not in __minio_move_skipped"

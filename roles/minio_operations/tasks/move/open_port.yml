@@ -1,5 +1,5 @@
 ---
-- name: takeover | open_port | Read the IP addresses of the old hosts
+- name: move | open_port | Read the IP addresses of the old hosts
   ansible.builtin.command:
     argv: [hostname, --all-ip-addresses]
   delegate_to: "{{ __minio_move_machine }}"
@@ -13,7 +13,7 @@
   check_mode: false
   register: __minio_move_addresses
 
-- name: takeover | open_port | Write the nginx configuration and unit of the replication proxy
+- name: move | open_port | Write the nginx configuration and unit of the replication proxy
   oracle1.minio.host:
     owner: root
     group: root
@@ -24,7 +24,7 @@
         content: "{{ lookup('oracle1.minio.template', 'move/service.j2') }}"
   register: __minio_move_files
 
-- name: takeover | open_port | Start the replication proxy
+- name: move | open_port | Start the replication proxy
   ansible.builtin.systemd_service:
     name: "{{ __minio_move_unit }}"
     daemon_reload: true
@@ -32,7 +32,7 @@
     state: "{{ 'restarted' if __minio_move_files is changed else 'started' }}"
   when: not (ansible_check_mode and __minio_move_files is changed)
 
-- name: takeover | open_port | Check that nginx stays up
+- name: move | open_port | Check that nginx stays up
   oracle1.minio.host:
     units:
       - name: "{{ __minio_move_unit }}"

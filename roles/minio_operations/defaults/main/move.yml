@@ -1,14 +1,5 @@
 ---
-# Settings of adopt.yml, move.yml and move_live.yml, which adopt or migrate an existing cluster (docs/migrate.md).
-
-# The S3 endpoint of the existing cluster, and its CA certificate file if it uses a private CA.
-minio_adopt_endpoint: ""
-minio_adopt_ca_file: ""
-
-# Addresses of the new hosts. move.yml needs one for each old server.
-minio_adopt_hosts: []
-# The folder into which adopt.yml writes the new inventory.
-minio_adopt_into: ""
+# Settings of move.yml and move_live.yml, which move an existing cluster's data to new hosts (docs/migrate.md).
 
 # The old host and directories from which move.yml copies this node's data. adopt.yml sets this
 # variable for each node.

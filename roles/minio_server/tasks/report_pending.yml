@@ -1,12 +1,12 @@
 ---
 # While a node is down, this file runs instead of prepare.yml and only reports which of MinIO's files would change. They are not written, because a server that
 # then restarted would have other settings than its peers and could not rejoin.
-- name: foresee | Read mounts, devices, CA certificates and installed releases
+- name: report_pending | Read mounts, devices, CA certificates and installed releases
   ansible.builtin.import_tasks: facts.yml
   vars:
     __minio_server_known: "{{ __minio_server_read }}"
 
-- name: foresee | Compare the server's files with the inventory
+- name: report_pending | Compare the server's files with the inventory
   oracle1.minio.host:
     owner: root
     group: root
@@ -15,7 +15,7 @@
   changed_when: false
   register: __minio_server_deferred
 
-- name: foresee | Show the deferred file changes
+- name: report_pending | Show the deferred file changes
   ansible.builtin.debug:
     msg: >-
       Pending: {{ inventory_hostname }} gets {{ __minio_server_deferred.paths | join(', ') }} (changed files) and a rolling restart in a later run,

@@ -1,5 +1,5 @@
 ---
-- name: takeover | roll_back | Refuse if an earlier run may have started the new cluster
+- name: move | roll_back | Refuse if an earlier run may have started the new cluster
   ansible.builtin.assert:
     that: ansible_play_hosts_all | map('extract', hostvars) | selectattr('__minio_move_serving', 'undefined') | length == 0
     quiet: true
@@ -7,18 +7,18 @@
       NEITHER RESUMED NOR ROLLED BACK. The new cluster does not serve, but may have taken writes after an earlier cutover. Remove the
       cause above and run the same command again, or follow "Return to the old cluster" in docs/migrate.md.
 
-- name: takeover | roll_back | Prevent the new server from starting
+- name: move | roll_back | Prevent the new server from starting
   ansible.builtin.copy:
     content: "playbooks/move.yml fills the drives of this node\n"
     dest: "{{ __minio_move_waiting }}"
     mode: "0644"
 
-- name: takeover | roll_back | Stop the new server
+- name: move | roll_back | Stop the new server
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
     tasks_from: stop
 
-- name: takeover | roll_back | Start the old server
+- name: move | roll_back | Start the old server
   ansible.builtin.command:
     argv: "{{ __minio_move_start[minio_move_from.kept_by.kind] + [minio_move_from.kept_by.name] }}"
   delegate_to: "{{ minio_move_from.host }}"
@@ -30,7 +30,7 @@
       podman: [podman, start]
       systemd: [systemctl, enable, --now, --no-block]
 
-- name: takeover | roll_back | Run the rollback step of minio_move_tasks
+- name: move | roll_back | Run the rollback step of minio_move_tasks
   ansible.builtin.include_tasks: "{{ __minio_move_tasks }}"
   vars:
     minio_move_step: rollback
@@ -38,7 +38,7 @@
     - minio_move_tasks | length > 0
     - inventory_hostname == ansible_play_hosts[0]
 
-- name: takeover | roll_back | Wait for the old cluster
+- name: move | roll_back | Wait for the old cluster
   oracle1.minio.cluster_info:
     gather: [buckets]
   module_defaults:
@@ -55,7 +55,7 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: takeover | roll_back | Report the rollback
+- name: move | roll_back | Report the rollback
   ansible.builtin.fail:
     msg: >-
       ROLLED BACK. The cutover failed for the reason above. {{ 'The old cluster serves again, with all its data.' if __minio_move_back is not failed

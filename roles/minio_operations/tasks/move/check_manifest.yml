@@ -1,6 +1,6 @@
 ---
 # The new cluster gets the manifest that adopt.yml wrote, perhaps days ago. It must not undo what was changed since.
-- name: takeover | check_manifest | Compare the manifest with the old cluster
+- name: move | check_manifest | Compare the manifest with the old cluster
   oracle1.minio.apply:
     manifest: "{{ __minio_operations_parts | oracle1.minio.manifest }}"
     manifest_file: "{{ minio_configure_manifest_file | default(omit, true) }}"
@@ -19,7 +19,7 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: takeover | check_manifest | Require a response from the old cluster
+- name: move | check_manifest | Require a response from the old cluster
   ansible.builtin.assert:
     that: __minio_move_drift.counts is defined
     quiet: true
@@ -28,7 +28,7 @@
       (tried: {{ __minio_move_old_api.endpoint }}), and check its root password in minio_configure_manifest_old_root. If it no longer serves,
       add manifest to minio_move_skip_checks.
 
-- name: takeover | check_manifest | Reject a manifest that differs from the old cluster
+- name: move | check_manifest | Reject a manifest that differs from the old cluster
   ansible.builtin.assert:
     that: __minio_move_stale | length == 0
     quiet: true

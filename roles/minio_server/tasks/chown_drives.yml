@@ -1,5 +1,5 @@
 ---
-- name: give_drives | Hand new drives to the running server
+- name: chown_drives | Hand new drives to the running server
   # Make the MinIO user the owner of the new drives, so that the running server can use them. If MinIO is stopped, its systemd unit does this at the next start.
   ansible.builtin.command:
     argv: "{{ ['/usr/bin/python3', __minio_server_drives_program, 'now', minio_server_user, minio_server_group] + __minio_server_paths }}"

@@ -1,11 +1,11 @@
 ---
-- name: takeover | nested_keys | Find the old drives
+- name: move | nested_keys | Find the old drives
   oracle1.minio.running_servers_info:
   delegate_to: "{{ __minio_move_host }}"
   register: __minio_move_found
   no_log: true
 
-- name: takeover | nested_keys | Scan the old drives
+- name: move | nested_keys | Scan the old drives
   oracle1.minio.pool_content_info:
     drives: "{{ __minio_move_scanned }}"
     access_key: "{{ __minio_move_old_api.access_key }}"
@@ -14,7 +14,7 @@
   vars:
     __minio_move_scanned: "{{ __minio_move_found.servers | map(attribute='drives') | flatten | map(attribute='directory') | select | unique }}"
 
-- name: takeover | nested_keys | Reject nested keys
+- name: move | nested_keys | Reject nested keys
   ansible.builtin.assert:
     that: __minio_move_content.content.nested['count'] == 0
     quiet: true

@@ -1,6 +1,6 @@
 ---
 # The new servers first start while clients wait, so check now the paths that their settings name.
-- name: takeover | check_paths | Require queues that the new server may write
+- name: move | check_paths | Require queues that the new server may write
   ansible.builtin.assert:
     that: __minio_move_queues | length == 0
     quiet: true
@@ -12,7 +12,7 @@
     __minio_move_queues: >-
       {{ __minio_move_paths | selectattr('key', 'search', '(?i)queue_dir') | rejectattr('value', 'match', '(' ~ __minio_move_writable ~ ')(/|$)') }}
 
-- name: takeover | check_paths | Check the key and certificate files as the MinIO user
+- name: move | check_paths | Check the key and certificate files as the MinIO user
   # No module tests the permissions of another user.
   ansible.builtin.command:
     argv: [runuser, -u, "{{ __minio_move_user }}", --, test, -r, "{{ __minio_move_file.value }}"]
@@ -24,7 +24,7 @@
   changed_when: false
   failed_when: __minio_move_readable.rc not in [0, 1]
 
-- name: takeover | check_paths | Require the key and certificate files
+- name: move | check_paths | Require the key and certificate files
   ansible.builtin.assert:
     that: __minio_move_unreadable | length == 0
     quiet: true

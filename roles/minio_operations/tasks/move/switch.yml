@@ -1,12 +1,12 @@
 ---
-- name: takeover | switch | Say what to do if the cutover is interrupted
+- name: move | switch | Say what to do if the cutover is interrupted
   ansible.builtin.debug:
     msg: >-
       The cutover begins. If this run is interrupted or loses a host, clients stay paused. Then run the same command again, or follow
       "Return to the old cluster" in docs/migrate.md. The old drives do not change.
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
-- name: takeover | switch | Run the pause step of minio_move_tasks
+- name: move | switch | Run the pause step of minio_move_tasks
   ansible.builtin.include_tasks: "{{ __minio_move_tasks }}"
   vars:
     minio_move_step: pause
@@ -14,12 +14,12 @@
     - minio_move_tasks | length > 0
     - inventory_hostname == ansible_play_hosts[0]
 
-- name: takeover | switch | Wait for in-flight requests to finish
+- name: move | switch | Wait for in-flight requests to finish
   # Let running requests finish before any server stops. A MinIO server whose peers have stopped reports existing objects as missing.
   ansible.builtin.pause:
     seconds: 10
 
-- name: takeover | switch | Stop the old server
+- name: move | switch | Stop the old server
   ansible.builtin.command:
     argv: "{{ __minio_move_stop[minio_move_from.kept_by.kind] + [minio_move_from.kept_by.name] }}"
   delegate_to: "{{ minio_move_from.host }}"
@@ -32,13 +32,13 @@
       podman: [podman, stop]
       systemd: [systemctl, disable, --now]
 
-- name: takeover | switch | Look for old servers that are still running
+- name: move | switch | Look for old servers that are still running
   oracle1.minio.running_servers_info:
   delegate_to: "{{ minio_move_from.host }}"
   register: __minio_move_old
   no_log: true
 
-- name: takeover | switch | Fail if an old server still uses the drives
+- name: move | switch | Fail if an old server still uses the drives
   ansible.builtin.assert:
     that: __minio_move_written | length == 0
     quiet: true
@@ -46,7 +46,7 @@
       A MinIO server on {{ minio_move_from.host }} still writes to {{ __minio_move_written | join(', ') }}. Stop and disable it, then run
       move.yml again.
 
-- name: takeover | switch | Copy the remaining changes
+- name: move | switch | Copy the remaining changes
   ansible.builtin.command:
     argv: "{{ __minio_move_rsync }}"
   loop: "{{ minio_move_from.drives | dict2items }}"
@@ -55,7 +55,7 @@
     label: "{{ __minio_move_drive.key }}"
   changed_when: true
 
-- name: takeover | switch | Read the precision of the copied modification times
+- name: move | switch | Read the precision of the copied modification times
   ansible.builtin.stat:
     path: "{{ __minio_move_path }}/.minio.sys/format.json"
   loop: "{{ minio_move_from.drives | list }}"
@@ -64,7 +64,7 @@
     label: "{{ __minio_move_path }}"
   register: __minio_move_times
 
-- name: takeover | switch | Compare the object metadata by checksum
+- name: move | switch | Compare the object metadata by checksum
   # This reads every xl.meta while clients wait. It cannot be skipped where a file system or an old rsync has whole seconds.
   ansible.builtin.command:
     argv: "{{ __minio_move_rsync[:-2] + __minio_move_by_checksum + __minio_move_rsync[-2:] }}"
@@ -76,7 +76,7 @@
   changed_when: true
   when: "'objects' not in __minio_move_skipped or __minio_move_times.results[__minio_move_index].stat.mtime | default(0) % 1 == 0"
 
-- name: takeover | switch | Fail if any file still differs
+- name: move | switch | Fail if any file still differs
   ansible.builtin.command:
     argv: "{{ __minio_move_rsync[:-2] + ['--dry-run', '--omit-dir-times', '--itemize-changes'] + __minio_move_rsync[-2:] }}"
   loop: "{{ minio_move_from.drives | dict2items }}"
@@ -89,7 +89,7 @@
   failed_when: __minio_move_left.rc != 0 or __minio_move_left.stdout_lines | reject('match', '[.]') | length > 0
   when: "'objects' not in __minio_move_skipped"
 
-- name: takeover | switch | Allow the new server to start
+- name: move | switch | Allow the new server to start
   ansible.builtin.file:
     path: "{{ __minio_move_waiting }}"
     state: absent

@@ -1,21 +1,21 @@
 ---
 # Once the new cluster serves, clients may have written to it. From then on a failure resumes them, and rolls nothing back.
-- name: takeover | start | Start and configure the new cluster
+- name: move | start | Start and configure the new cluster
   block:
-    - name: takeover | start | Start the new cluster
+    - name: move | start | Start the new cluster
       ansible.builtin.include_role:
         name: oracle1.minio.minio_server
         tasks_from: service
 
-    - name: takeover | start | Note that the new cluster has served
+    - name: move | start | Note that the new cluster has served
       ansible.builtin.set_fact:
         __minio_move_started: true
 
-    - name: takeover | start | Create the accounts of applications
+    - name: move | start | Create the accounts of applications
       ansible.builtin.include_role:
         name: oracle1.minio.minio_configure
   rescue:
-    - name: takeover | start | Check whether the new cluster serves
+    - name: move | start | Check whether the new cluster serves
       oracle1.minio.cluster_info:
         gather: [buckets]
       module_defaults:
@@ -29,14 +29,14 @@
         ansible_become: false
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-    - name: takeover | start | Return to the old cluster
-      ansible.builtin.include_tasks: takeover/roll_back.yml
+    - name: move | start | Return to the old cluster
+      ansible.builtin.include_tasks: move/roll_back.yml
       when:
         - __minio_move_started is undefined
         - __minio_move_rescued is failed
         - not ansible_check_mode
 
-- name: takeover | start | Run the resume step of minio_move_tasks
+- name: move | start | Run the resume step of minio_move_tasks
   ansible.builtin.include_tasks: "{{ __minio_move_tasks }}"
   vars:
     minio_move_step: resume
@@ -44,7 +44,7 @@
     - minio_move_tasks | length > 0
     - inventory_hostname == ansible_play_hosts[0]
 
-- name: takeover | start | Report a failure after the start
+- name: move | start | Report a failure after the start
   ansible.builtin.fail:
     msg: >-
       RESUMED. Clients use the new cluster, which has all data, but a step failed for the reason above. Remove the cause, and run site.yml.

@@ -105,12 +105,12 @@ __minio_server_own:
   ORACLE1_CA_REVISION: "{{ __minio_server_trusted | join | hash('sha256') if __minio_server_trusted else none }}"
 
 # In check mode, the paths of MinIO's files that a real run would change. They let check mode show the restarts that a real run would make.
-__minio_server_foreseen: "{{ (__minio_server_kept | default({})).paths | default([]) if ansible_check_mode else [] }}"
+__minio_server_pending_paths: "{{ (__minio_server_kept | default({})).paths | default([]) if ansible_check_mode else [] }}"
 __minio_server_pending: >-
-  {{ (['binary'] if __minio_server_binary in __minio_server_foreseen or __minio_server_copy | default({}) is changed else [])
-  + (['unit'] if __minio_server_unit_file in __minio_server_foreseen else []) }}
+  {{ (['binary'] if __minio_server_binary in __minio_server_pending_paths or __minio_server_copy | default({}) is changed else [])
+  + (['unit'] if __minio_server_unit_file in __minio_server_pending_paths else []) }}
 __minio_server_pending_environment: >-
-  {{ lookup('oracle1.minio.template', 'environment.j2') if __minio_server_environment_file in __minio_server_foreseen else '' }}
+  {{ lookup('oracle1.minio.template', 'environment.j2') if __minio_server_environment_file in __minio_server_pending_paths else '' }}
 
 __minio_server_play_nodes: "{{ __minio_nodes | select('in', __minio_server_present | default(ansible_play_hosts)) | list }}"
 __minio_server_plan: >-
@@ -223,93 +223,3 @@ __minio_server_drive_files:
   - >-
     {{ __minio_server_empty_drives | oracle1.minio.server_drive_files(__minio_server_install_dir ~ '/new-drives',
     buckets=__minio_server_new_drive_buckets | default([]), owner=minio_server_user, group=minio_server_group) }}
-
-# --- The healer --------------------------------------------------------------------------------------------------------
-
-__minio_healer_unit: minio-healer.service
-__minio_healer_unit_file: /etc/systemd/system/{{ __minio_healer_unit }}
-__minio_healer_program_dir: /usr/local/lib/minio_healer
-__minio_healer_settings_file: /etc/minio/healer.json
-# Whether to install the service minio-healer. Never with a single drive, which has no redundancy to heal from.
-__minio_healer_wanted: "{{ __minio_topology.drives > 1 and (minio_server_auto_heal | bool or __minio_healer_scrub_days | int > 0) }}"
-__minio_healer_scrub_days: "{{ minio_server_scrub_days if inventory_hostname == __minio_nodes[0] else 0 }}"
-__minio_healer_settings:
-  endpoint: "{{ inventory_hostname | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}"
-  peers: "{{ __minio_nodes | reject('eq', inventory_hostname) | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) | list }}"
-  ca_path: "{{ __minio_ca_file if __minio_tls else none }}"
-  # The credentials that the service minio-healer tries in turn: the admin account, which might not exist yet, and root, which might be disabled.
-  accounts: "{{ [[minio_api_access_key, minio_api_secret_key], [minio_server_root_user, minio_server_root_password]] | unique }}"
-  repair: "{{ minio_server_auto_heal | bool }}"
-  scrub_days: "{{ __minio_healer_scrub_days | int }}"
-  scrub_mib_per_second: "{{ [minio_server_scrub_mib_per_second | int, 1] | max }}"
-# The files from plugins/module_utils that are copied to each node as the code of the service minio-healer.
-__minio_healer_sources:
-  - _api/errors.py
-  - _api/heals.py
-  - _api/signature.py
-  - _node/bucket_settings.py
-  - _node/healer.py
-  - _node/health.py
-  - _node/inspection.py
-  - _node/outages.py
-  - _node/redundancy.py
-  - _node/xl_meta.py
-__minio_healer_package: "{{ __minio_healer_program_dir }}/module_utils"
-# The files of the service minio-healer. The list is nested; the tasks flatten it.
-__minio_healer_files:
-  - {path: "{{ __minio_healer_package }}/_api", state: directory}
-  - {path: "{{ __minio_healer_package }}/_node", state: directory}
-  - {path: "{{ __minio_healer_settings_file | dirname }}", state: directory}
-  - "{{ __minio_healer_sources | oracle1.minio.healer_files(__minio_healer_package) }}"
-  - {path: "{{ __minio_healer_settings_file }}", secret: "{{ (__minio_healer_settings | to_nice_json ~ '\n') | string }}", mode: "0600"}
-  - {path: "{{ __minio_healer_unit_file }}", content: "{{ lookup('oracle1.minio.template', 'minio-healer.service.j2') }}"}
-# The files that the service minio-healer loads at startup. It is restarted when one of them changes.
-__minio_healer_read: >-
-  {{ [__minio_healer_settings_file, __minio_healer_unit_file] + [__minio_healer_package] | product(__minio_healer_sources) | map('join', '/') }}
-__minio_healer_removed:
-  - {path: "{{ __minio_healer_unit_file }}", state: absent}
-  - {path: "{{ __minio_healer_settings_file }}", state: absent}
-  - {path: "{{ __minio_healer_program_dir }}", state: absent}
-  - {path: "{{ __minio_healer_state_dir }}", state: absent}
-
-# --- The client mc -----------------------------------------------------------------------------------------------------
-
-# Directory of the mc binaries. Each release has its own subdirectory, and a symlink selects the active one. Only root can read mc's configuration.
-__minio_client_install_dir: /opt/minio/client
-__minio_client_link: /usr/local/bin/mc
-__minio_client_config_dir: /root/.mc
-__minio_client_binary: "{{ ((__minio_artifacts.client | default({}))[__minio_architecture] | default({})).path | default('', true) }}"
-__minio_client_release_dir: "{{ __minio_client_install_dir }}/{{ minio_release_client }}"
-
-# The address that mc connects to. In order of preference: the VIP, the load balancer on this node, another load balancer, the node itself.
-__minio_client_host: >-
-  {{ inventory_hostname if __minio_is_balancer or not __minio_balancers else __minio_balancers | first }}
-__minio_client_url: >-
-  {{ (minio_lb_address if minio_lb_address and __minio_balancers else hostvars[__minio_client_host] | oracle1.minio.peer_address)
-  | oracle1.minio.url(__minio_scheme, __minio_entry_port) }}
-
-__minio_client_alias:
-  url: "{{ __minio_client_url }}"
-  accessKey: "{{ minio_api_access_key }}"
-  secretKey: "{{ minio_api_secret_key }}"
-  api: S3v4
-  path: auto
-
-__minio_client_ca_file: "{{ __minio_client_config_dir }}/certs/CAs/{{ minio_cluster_name }}.crt"
-# The files of the client mc. The list is nested; the tasks flatten it.
-__minio_client_files:
-  - {path: "{{ __minio_client_link }}", state: link, target: "{{ __minio_client_release_dir }}/mc"}
-  - {path: "{{ __minio_client_ca_file | dirname }}", state: directory, mode: "0700"}
-  - "{{ [{'path': __minio_client_ca_file, 'content': __minio_ca}] if __minio_ca else [] }}"
-  - path: "{{ __minio_client_config_dir }}/config.json"
-    state: json
-    mode: "0600"
-    secret: "{{ {'version': '10', 'aliases': {minio_cluster_name: __minio_client_alias}} | to_json }}"
-__minio_client_removed:
-  - {path: "{{ __minio_client_link }}", state: absent}
-  - {path: "{{ __minio_client_install_dir }}", state: absent}
-  - {path: "{{ __minio_client_ca_file }}", state: absent}
-  - path: "{{ __minio_client_config_dir }}/config.json"
-    state: json
-    mode: "0600"
-    content: "{{ {'aliases': {minio_cluster_name: none}} | to_json }}"
