@@ -64,7 +64,6 @@ def _ansible() -> Iterator[None]:
         for loader in (filter_loader, test_loader):
             patch.setattr(loader, "get", cache(loader.get))
         patch.chdir(ROOT)
-        patch.syspath_prepend(ROOT)
         yield
 
 

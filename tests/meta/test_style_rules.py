@@ -25,6 +25,11 @@ links = partial(
 documents = partial(rules.absent_documents, known=["README.md"])
 
 FORBIDDEN: list[tuple[Callable[[Any], list[str]], Any]] = [
+    (rules.order_dependent_imports, "sys.path" + ".insert(0, ROOT)"),
+    (rules.order_dependent_imports, "sys.path" + "[:0] = [ROOT]"),
+    (rules.order_dependent_imports, "sys.path" + " += [ROOT]"),
+    (rules.order_dependent_imports, "    from conftest import ROOT"),
+    (rules.order_dependent_imports, "import conftest as shared"),
     (rules.swallows_errors, task(failed_when=False)),
     (rules.swallows_errors, task(failed_when="false")),
     (rules.swallows_errors, task(failed_when=[False])),
@@ -84,6 +89,8 @@ FORBIDDEN: list[tuple[Callable[[Any], list[str]], Any]] = [
 ]
 
 ALLOWED: list[tuple[Callable[[Any], list[str]], Any]] = [
+    (rules.order_dependent_imports, "first = sys.path[0]"),
+    (rules.order_dependent_imports, "from tests.meta.repository import ROOT"),
     (rules.swallows_errors, task(failed_when="result.rc not in [0, 1]")),
     (rules.swallows_errors, task()),
     (rules.loops_with_a_label, task(loop=[1], loop_control={"label": "{{ item }}"})),

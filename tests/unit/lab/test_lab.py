@@ -3,20 +3,19 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import shutil
 import socket
 import subprocess
 import sys
 from pathlib import Path
 
+import bootstrap
+import containers
+import demo
 import pytest
 
 ROOT = Path(__file__).resolve().parents[3]
-sys.path.insert(0, str(ROOT / "lab"))
-
-import bootstrap  # noqa: E402
-import containers  # noqa: E402
-import demo  # noqa: E402
 
 
 @pytest.fixture(autouse=True)
@@ -46,12 +45,13 @@ def machine(tmp_path, monkeypatch):
 )
 def test_starting_the_test_cluster_without_root_fails_with_a_hint_to_use_sudo(arguments):
     code = (
-        "import os, sys; os.geteuid = lambda: 1000; sys.argv = sys.argv[1:]; sys.path.insert(0, 'lab'); "
+        "import os, sys; os.geteuid = lambda: 1000; sys.argv = sys.argv[1:]; "
         "import runpy; runpy.run_path(sys.argv[0], run_name='__main__')"
     )
     done = subprocess.run(
         [sys.executable, "-c", code, *arguments],
         cwd=ROOT,
+        env={**os.environ, "PYTHONPATH": "lab"},
         text=True,
         capture_output=True,
         check=False,

@@ -3,17 +3,12 @@
 from __future__ import annotations
 
 import shutil
-import sys
 from pathlib import Path
 
+import containers
+import lookalikes
+import machines
 import pytest
-
-ROOT = Path(__file__).resolve().parents[3]
-sys.path.insert(0, str(ROOT / "lab"))
-
-import containers  # noqa: E402
-import lookalikes  # noqa: E402
-import machines  # noqa: E402
 
 
 class Docker:
