@@ -68,14 +68,11 @@ module: venv  ## Scaffold a new module: make module NAME=quota
 reference: venv  ## Generate the reference, the roles' READMEs and the dashboards
 	@$(RUN) python docs/generate.py
 
-release: venv  ## Write the changelog of the version in galaxy.yml, and build its archive
-	@$(RUN) antsibull-changelog release
-	@$(RUN) ansible-galaxy collection build --force --output-path build
-	@$(RUN) python tests/compat/interface.py . | grep -v ^internal/ > tests/compat/$$(sed -n 's/^version: *//p' galaxy.yml).txt
-	@echo 'Commit the changelog and the interface snapshot (tests/compat), tag the commit with the version, and publish the archive: ansible-galaxy collection publish build/oracle1-minio-*.tar.gz'
+release: venv  ## Release the version in galaxy.yml: freeze its patches, write the changelog, build the archive
+	@$(RUN) python -m patches.tools.release
 
 certify: lab  ## Run the certification tests for a MinIO release: make certify RELEASE=RELEASE.2026-02-12T20-18-48Z
-	@$(RUN) python tests/certify.py $(RELEASE) $(PARTS)
+	@$(RUN) python -m tests.certify $(RELEASE) $(PARTS)
 
 docs: venv  ## Build the documentation as a site with search: build/site/README.html
 	@$(RUN) python tests/run.py docs

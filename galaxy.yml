@@ -36,6 +36,7 @@ build_ignore:
   - lab
   - molecule
   - patches/tools
+  - patches/versions.yml
   - playbooks/collections
   - requirements-dev.txt
   - site.yml

@@ -349,11 +349,23 @@ def variables_page() -> str:
     )
 
 
+def patch_sets_page() -> str:
+    source = "patches/versions.yml"
+    rows = [
+        f"| `{version}` | `{record['build']}` | `{record['sha256']}` |"
+        for version, record in yaml.safe_load((ROOT / source).read_text()).items()
+        if "build" in record
+    ]
+    short = "The collection versions that `minio_release_corrections` can pin, and their servers"
+    head = ["| version | build | SHA-256 for amd64 |", "|---|---|---|"]
+    return page("Patch sets", source, short, [*head, *reversed(rows)])
+
+
 def pages() -> dict[Path, str]:
     """Return the text of every generated file (reference pages, role READMEs, dashboards), keyed by its path in the repository."""
     result: dict[Path, str] = dashboards.files() | runbook.files()
     index = [
-        "See also [one list of all variables](variables.md), [how the modules connect to a cluster](connection.md) and [which MinIO features are covered](coverage.md).",
+        "See also [one list of all variables](variables.md), [the patch sets](patch_sets.md), [how the modules connect to a cluster](connection.md) and [which MinIO features are covered](coverage.md).",
         "",
     ]
     # Document only the public modules, which are those in the action group `minio`.
@@ -401,6 +413,7 @@ def pages() -> dict[Path, str]:
         "Connection", CONNECTION_SOURCE, {"doc": CONNECTION}
     )
     result[REFERENCE / "coverage.md"] = coverage_page(modules)
+    result[REFERENCE / "patch_sets.md"] = patch_sets_page()
     result[REFERENCE / "variables.md"] = variables_page()
     result[REFERENCE / "README.md"] = page(
         "Reference", "the plugins and roles", "The options of each module, lookup and role", index

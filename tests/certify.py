@@ -22,10 +22,7 @@ from typing import Any
 
 import yaml
 
-ROOT = Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(ROOT))
-
-from tests.releases import installed  # noqa: E402
+from tests.releases import ROOT, installed
 
 CATALOGUE, CERTIFIED = (
     ROOT / "roles/minio_cluster/files" / name for name in ("releases.yml", "certified.yml")
@@ -169,9 +166,11 @@ def main() -> int:
         subprocess.run(
             [sys.executable, "tests/binaries.py", f"minio_release={needed}"], cwd=ROOT, check=True
         )
-    known = yaml.safe_load(CERTIFIED.read_text()) if CERTIFIED.exists() else {}
+    known = yaml.safe_load(CERTIFIED.read_text())
+    # The result of the other part counts only for the same build.
+    earlier = known.get(release, {})
     found = {
-        **known.get(release, {}),
+        **(earlier if earlier.get("build") == installed(release) else {}),
         "date": datetime.date.today().isoformat(),
         "build": installed(release),
         "machine": platform.machine(),

@@ -14,6 +14,7 @@ from typing import Any
 import yaml
 
 ROOT = Path(__file__).resolve().parents[1]
+# Scripts import this module without pytest's or the Makefile's settings.
 sys.path.insert(0, str(ROOT / "collections"))
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._server import releases  # noqa: E402
@@ -21,6 +22,11 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._server import relea
 ROLE = ROOT / "roles/minio_cluster"
 DEFAULTS = yaml.safe_load((ROLE / "defaults/main.yml").read_text(encoding="utf-8"))
 DEFAULT: str = DEFAULTS["minio_release"]
+# The record of each released version of the collection, oldest first.
+VERSIONS: dict[str, dict[str, str]] = yaml.safe_load((ROOT / "patches/versions.yml").read_bytes())
+# The Git commit or tag of each version, and the versions that have a frozen set of patches.
+COMMITS = {version: record.get("commit", version) for version, record in VERSIONS.items()}
+FROZEN = [version for version, record in VERSIONS.items() if "build" in record]
 
 
 def builds(release: str = DEFAULT, corrections: Sequence[str] = ("all",)) -> dict[str, Any]:

@@ -14,18 +14,17 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-import yaml
-
-from plugins.module_utils._release import catalogue, patches
 from plugins.module_utils._release import go as golang
+from plugins.module_utils._release import patches
 from plugins.module_utils._release.binary import controller_architecture
-from plugins.plugin_utils._server import patch_sets, releases
+from plugins.plugin_utils._server import patch_sets
 
+from . import frozen
+from .frozen import CURRENT, ROOT
 from .tree import Tree, headers
 
-ROOT = Path(__file__).resolve().parents[2]
 CACHE = Path("~/.cache/oracle1.minio").expanduser()
-CURRENT, WORK = ROOT / "patches/current", ROOT / "build/server"
+WORK = ROOT / "build/server"
 README, INDEX = ROOT / "patches/README.md", "| patch | fault |\n|---|---|\n"
 # Upstream's test setup opens ports, so the tests get a network namespace with only loopback.
 ISOLATED = "unshare --net --map-root-user sh -c 'ip link set lo up && exec \"$@\"' -"
@@ -34,7 +33,7 @@ ISOLATED = "unshare --net --map-root-user sh -c 'ip link set lo up && exec \"$@\
 def index() -> str:
     """Return the rows of the README's table: each patch, with the first sentence of its cause."""
     rows = []
-    for file in patch_sets.series(CURRENT)[1]:
+    for file in patch_sets.read(CURRENT).files:
         cause = " ".join(headers(file.read_text())["cause"].split()).partition(". ")[0]
         cause = re.sub(r"[*|<]", r"\\\g<0>", cause.rstrip("."))
         rows.append(f"| [{file.stem}](current/{file.stem}/{file.name}) | {cause} |\n")
@@ -45,12 +44,8 @@ class Server:
     """The source of the default build in `folder`, and the Go that compiles it."""
 
     def __init__(self, folder: Path) -> None:
-        self.release, self.files = patch_sets.series(CURRENT)
-        known = yaml.safe_load((ROOT / "roles/minio_cluster/files/releases.yml").read_text())
-        built = releases.builds(known["catalogue"], self.release)
-        self.entry = catalogue.resolve(
-            catalogue.parse(built["entries"]), "server", built["release"]
-        )
+        current = patch_sets.read(CURRENT)
+        self.release, self.files, self.entry = current.release, current.files, frozen.server("all")
         assert self.entry.build
         self.build, self.folder = self.entry.build, folder
         self.versions = patches.modules(map(patches.read, self.files))
@@ -135,6 +130,8 @@ def main() -> None:
         "command", choices=("tree", "export", "check", "check-without-race", "race")
     )
     command = parser.parse_args().command
+    if command in ("tree", "export"):
+        frozen.require_unchanged(frozen.versions())
     if command == "tree":
         Server(WORK).create()
         print(f"Edit and commit in {WORK}, then run `make server-check server-patches`")

@@ -123,7 +123,7 @@ def test_release_tarball_contains_only_the_collection_files(tarball: Path) -> No
         path
         for path in repository.files()
         if path.split("/")[0] in RELEASED
-        and not path.startswith(("inventories/demo/", "patches/tools/"))
+        and not path.startswith(("inventories/demo/", "patches/tools/", "patches/versions.yml"))
         and not re.fullmatch(r"docs/(.*\.(css|json|py)|coverage\.yml)", path)
     }
     present = {member.name for member in members if member.isfile()} - {

@@ -405,7 +405,7 @@ def _apply_patches(
         raise _failure(f"go list {' '.join(wanted)}", listed.stderr, environment, cache)
     for line in listed.stdout.splitlines():
         module, _space, version = line.partition(" ")
-        if wanted[module] not in (version, patches.DOWNGRADES.get(module)):
+        if wanted[module] != version and (module, wanted[module]) not in patches.DOWNGRADES:
             raise ReleaseError(
                 f"the patches are for {module} {wanted[module]}, but the build would use "
                 f"{version}. Remove the module from the release's libraries, adapt the patches, or "

@@ -32,7 +32,8 @@ _KEPT = re.compile(r"=(\d+)(?:-(\d+))?(?: ([+-]\d+))?")
 _NO_FILE = hashlib.sha256(b"").hexdigest()
 _PLACE = re.compile(r"(?P<module>[^@]+)@(?P<version>[^/]+)/(?P<path>.+)")
 # Modules that patches may take back to an older version: the last console with the admin pages.
-DOWNGRADES = {"github.com/minio/console": "v1.7.6"}
+# A patch names the version itself. Frozen sets need their entries, so only add to this list.
+DOWNGRADES = [("github.com/minio/console", "v1.7.6")]
 
 
 @dataclass(frozen=True)
@@ -176,7 +177,7 @@ def modules(patches: Iterable[Patch]) -> dict[str, str]:
     """Return the Go modules that the patches change, with their versions. A downgrade wins."""
     places = (_PLACE.fullmatch(place) for one in patches for place, _checksum in one.edits)
     named = [(place["module"], place["version"]) for place in places if place]
-    return {**dict(named), **dict(pair for pair in DOWNGRADES.items() if pair in named)}
+    return {**dict(named), **dict(pair for pair in DOWNGRADES if pair in named)}
 
 
 def copy_module(module: str, source: Path, work: Path) -> Path:

@@ -17,7 +17,7 @@ from .._controller import tables
 from .._topology.topology import WIDEST_LABEL, format_rows
 from . import drives, encryption, installation, neighbours, network, system
 from .model import Check, Cluster, Facts, Findings
-from .specs import role_settings
+from .specs import defaults, role_settings
 
 # All host checks, in the order in which their messages are printed.
 CHECKS: tuple[Check, ...] = (
@@ -115,7 +115,8 @@ def report(
     `hosts`, `addresses`: the results of the filters preflight and preflight_addresses.
     """
     warnings = [*variable_warnings, *hosts["warnings"], *addresses["warnings"]]
-    if release not in tables.table("certified.yml"):
+    # All tests of the collection run on the default release.
+    if release not in (defaults()["minio_release"], *tables.table("certified.yml")):
         warnings.append(
             f"this collection is not tested with minio_release {release}; to test it, run `make "
             f"certify RELEASE={release}` in a clone of the collection's repository"

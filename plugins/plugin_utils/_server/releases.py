@@ -25,13 +25,15 @@ from ansible_collections.oracle1.minio.plugins.module_utils._resources.strict im
 from . import patch_sets
 
 
-def _patched(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any]:
+def _patched(
+    entry: Mapping[str, Any], files: tuple[Path, ...], pins: Mapping[str, Any]
+) -> dict[str, Any]:
     """Describe the patched build of a MinIO release, in the format of releases.yml.
 
     The build gets its own release name, and the issues that the patches fix are removed.
     """
     found = [patches.read(path) for path in files]
-    mark = patches.MARK + patch_sets.digest(*files)
+    mark = patches.MARK + patch_sets.digest(files, pins)
     closed = {name for one in found for name in one.closes}
     caused = {name for one in found for name in one.causes}
     return {
@@ -40,7 +42,7 @@ def _patched(entry: Mapping[str, Any], files: Sequence[Path]) -> dict[str, Any]:
         # The upstream commit ID plus a checksum of the patches. A running MinIO server reports this
         # value, which tells the patched build from the unpatched one.
         "commit": entry["commit"] + mark,
-        "build": {**entry["build"], "corrections": [str(path) for path in files]},
+        "build": {**entry["build"], **pins, "corrections": [str(path) for path in files]},
         "downloads": [],
         "advisories": [
             *(name for name in entry["advisories"] if name not in closed),
@@ -67,6 +69,7 @@ def builds(
     `source`, `files`: as in the module release. Only a build from source can be patched.
     """
     servers = {item["release"]: item for item in catalogue if item.get("component") == "server"}
+    names = [item["release"] for item in catalogue if item.get("component") == "server"]
     made: dict[str, dict[str, Any]] = {}
     chosen = release
     for name, entry in servers.items():
@@ -74,13 +77,17 @@ def builds(
             continue
         # Also list the patched builds that earlier versions of this collection shipped. An upgrade
         # from such a build can then show which bugs it fixes.
-        shipped = patch_sets.sets(name).values()
-        here = patch_sets.chosen(name, wanted) if name == release else []
-        for paths in filter(None, (*shipped, here)):
-            built = _patched({"advisories": [], **entry}, paths)
+        shipped = [one for one in patch_sets.sets(name).values() if one.files]
+        here = patch_sets.chosen(name, wanted) if name == release else patch_sets.PatchSet(name)
+        # An entry from minio_release_extra keeps its own Go and libraries, and the usual names.
+        ours = shipped and names.count(name) == 1
+        latest = {key: entry["build"].get(key) for key in ("go", "libraries")}
+        for one in (*shipped, here) if here.files else shipped:
+            pins = (one.pins or latest) if ours else {}
+            built = _patched({"advisories": [], **entry}, one.files, pins)
             made[built["release"]] = built
             downloaded = source == "auto" and entry.get("downloads") and list(wanted) == ["all"]
-            if paths == here and source in ("auto", "build") and not downloaded:
+            if one is here and source in ("auto", "build") and not downloaded:
                 chosen = built["release"]
     given = [
         item for item in ((files or {}).get("server") or {}).values() if (item or {}).get("path")

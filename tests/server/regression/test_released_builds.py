@@ -12,20 +12,14 @@ from pathlib import Path
 
 import pytest
 
+from tests.releases import FROZEN, VERSIONS
 from tests.support import ROOT
-
-# For amd64, with the Go version and libraries of collection 1.2.0.
-CHECKSUMS = {
-    "1.1.0": "444e2c79e345f6567d3b54aa62f9ad01189baf4d1c8495c95ff771b856a534c8",
-    "1.2.0": "129163ffb27954feee2fa25b4ac69c93739b063e6b09277b22f8be1042f9777d",
-    "1.3.0": "bc3f8b2db158dadaa91eba431b5a91dde8edac81b4e672024e0e85967a5ff50e",
-}
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("version", CHECKSUMS)
+@pytest.mark.parametrize("version", FROZEN)
 def test_released_set_builds_the_same_bytes(version: str, tmp_path: Path) -> None:
     variables = f"{{minio_release_corrections: [{version}], minio_release_cache_dir: {tmp_path}}}"
     subprocess.run([sys.executable, ROOT / "tests/binaries.py", "amd64", variables], check=True)
     (built,) = tmp_path.glob("artifacts/server/*/amd64/minio")
-    assert hashlib.sha256(built.read_bytes()).hexdigest() == CHECKSUMS[version]
+    assert hashlib.sha256(built.read_bytes()).hexdigest() == VERSIONS[version]["sha256"]

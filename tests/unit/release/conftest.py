@@ -51,6 +51,12 @@ def go():
     return golang.find(None, GO_VERSION, Path("~/.cache/oracle1.minio").expanduser(), print)
 
 
+@pytest.fixture(scope="session")
+def frozen_go():
+    """The Go toolchain of the first frozen sets."""
+    return golang.find(None, "1.26.12", Path("~/.cache/oracle1.minio").expanduser(), print)
+
+
 @pytest.fixture
 def tiny(tmp_path, monkeypatch, options, go):
     """Return the definition of a fake MinIO release: a tiny Go program that builds in seconds from a local module proxy."""

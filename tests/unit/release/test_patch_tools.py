@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 import itertools
 
 import pytest
@@ -12,10 +13,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from patches.tools import __main__ as commands
+from patches.tools import frozen
 from patches.tools.edits import PatchedFile
 from patches.tools.tree import Tree
 from plugins.module_utils._release import patches
-from plugins.plugin_utils._server.patch_sets import series
+from plugins.plugin_utils._server import patch_sets
 
 MODULE = "example.com/server"
 THEIRS = "\tremove(everything, that, upstream, wants)\n"
@@ -61,7 +63,7 @@ def test_export_holds_our_go_files_and_no_upstream_code(tree):
 
 def test_build_gets_the_source_of_the_tree_without_the_go_tests(tree, tmp_path):
     exported(tree)
-    found = list(map(patches.read, series(tree.current)[1]))
+    found = list(map(patches.read, patch_sets.read(tree.current).files))
     patches.apply(found, {MODULE: tmp_path / "source"}, tmp_path / "work")
     built = {path.name: path.read_text() for path in tmp_path.glob("work/*/*")}
     assert built == {"run.go": GUARDED, "ask.go": "package cmd\n"}
@@ -73,7 +75,7 @@ def test_fixup_is_folded_into_its_patch_and_survives_a_round_trip(tree, tmp_path
     commit(tree, "fixup! ask\n\njudged: Costs a call.", run=logged.replace("asked", "allowed"))
     files = exported(tree)
     assert "remedy: It asks.\njudged: Costs a call.\n" in files["ask/ask.txt"]
-    again = create(tmp_path, "again", series(tree.current)[1])
+    again = create(tmp_path, "again", patch_sets.read(tree.current).files)
     assert again.git("log", "--format=%s").split() == ["log", "ask", "upstream"]
     assert again.git("rev-parse", "HEAD^{tree}") == tree.git("rev-parse", "HEAD^{tree}")
     assert exported(again) == files
@@ -107,6 +109,70 @@ def test_export_does_not_overwrite_newer_patches(tree):
     (tree.current / "ask/ask.go").write_text("package pulled\n")
     with pytest.raises(SystemExit, match="has changes that .* lacks"):
         exported(tree)
+
+
+def freeze(tree, version):
+    """Release the tree. Return a function that checks that the set still has this code."""
+    exported(tree)
+    folder, pins = tree.current.with_name(version), {"go": "1.0.0", "libraries": {"a/b": "v1.0.0"}}
+    frozen.write_series(folder, dataclasses.replace(patch_sets.read(tree.current), pins=pins))
+
+    def content():
+        found = patch_sets.read(folder)
+        read = map(patches.read.__wrapped__, found.files)
+        return found.pins, [(one.name, one.closes, one.edits) for one in read]
+
+    released = content()
+    return lambda: content() == released
+
+
+def saved(tree):
+    files = (path for path in tree.current.parent.glob("1.*/*/**/*") if path.is_file())
+    return {str(path.relative_to(tree.current.parent)) for path in files}
+
+
+ASK = {"1.9.0/ask/ask.txt", "1.9.0/ask/ask.go"}
+
+
+@pytest.mark.parametrize(
+    ("message", "files", "expected"),
+    [
+        ("fixup! ask", {"run": GUARDED.replace("asked", "allowed")}, ASK),
+        ("fixup! ask", {"ask": "package cmd // fixed\n"}, ASK),
+        ("fixup! ask", {"more": "package cmd\n"}, ASK),
+        ("fixup! ask\n\ncloses: DATA-1", {"ask_test": "package cmd\n"}, ASK),
+        (f"later{HEADERS}", {"run": GUARDED.replace("asked", "allowed")}, ASK),
+        ("fixup! ask\n\njudged: Cheap.", {"more_test": "package cmd\n"}, set()),
+        (f"later{HEADERS}", {"later": "package cmd\n"}, set()),
+    ],
+    ids=["edit", "Go file", "added file", "closes", "line taken over", "test, text", "new patch"],
+)
+def test_export_saves_only_the_released_patches_that_change(tree, message, files, expected):
+    commit(tree, f"other{HEADERS}", other="package cmd\n")
+    unchanged = freeze(tree, "1.9.0")
+    commit(tree, message, **files)
+    exported(tree)
+    assert unchanged() and saved(tree) == expected
+
+
+def test_export_saves_a_released_patch_that_is_renamed_or_removed(tree):
+    unchanged = freeze(tree, "1.9.0")
+    tree.git(
+        "-c", "user.name=test", "-c", "user.email=", "commit", "--amend", "-qm", f"new{HEADERS}"
+    )
+    assert "ask/ask.txt" not in exported(tree)
+    assert unchanged() and saved(tree) == ASK
+
+
+def test_each_released_state_of_a_patch_is_saved_once(tree):
+    sets = [freeze(tree, "1.9.0"), freeze(tree, "1.10.0")]
+    commit(tree, "fixup! ask", ask="package second\n")
+    sets.append(freeze(tree, "1.11.0"))
+    for text in ("package third\n", "package fourth\n"):
+        commit(tree, "fixup! ask", ask=text)
+        exported(tree)
+    assert all(unchanged() for unchanged in sets)
+    assert saved(tree) == ASK | {"1.11.0/ask/ask.txt", "1.11.0/ask/ask.go"}
 
 
 LINES = st.lists(st.sampled_from(["", "}", "\t}", "a", "b" * 40, "\t" + "b" * 40]), max_size=8)

@@ -57,6 +57,15 @@ def test_binary_is_built_from_the_patched_source_code(tiny, options, patch):
     assert changed and says(artifact).endswith(" v1.1.0\n")
 
 
+def test_build_commands_give_the_bytes_that_frozen_sets_rely_on(frozen_go, tiny, options, patch):
+    expected = "cfe6df12a06370f62bee6feb4fa0c1f8ba0f60d4de437f99df5c77260948133d"
+    options.go = frozen_go.executable
+    pinned = with_patches(tiny, patch, go=frozen_go.version.removeprefix("go"))
+    assert ensure(pinned, "amd64", options)[0]["sha256"] == expected, (
+        "This change of go.py alters every frozen set. Make it an option that they do not have"
+    )
+
+
 def test_patch_with_a_wrong_source_checksum_fails_the_build(tiny, options, patch):
     patch.write_text(PATCH.replace("sha256: ", "sha256: 0"))
     with pytest.raises(ReleaseError, match="SN-1.txt: .*library.go does not have the sha256"):
@@ -70,7 +79,7 @@ def test_patch_for_another_library_version_fails_the_build(tiny, options, patch)
 
 
 def test_downgrade_wins_and_takes_patches_of_equal_files_along(tiny, options, patch, monkeypatch):
-    monkeypatch.setitem(patches.DOWNGRADES, LIBRARY, "v1.1.0")
+    monkeypatch.setattr(patches, "DOWNGRADES", [(LIBRARY, "v1.1.0")])
     own = patch.with_name("own.txt")
     own.write_text(
         PATCH.replace("@v1.1.0", "@v1.2.0").replace("replace 3\nconst", "after 2\n// const")
@@ -267,16 +276,6 @@ def test_missing_patch_dependency_is_reported(role, tmp_path, patch):
     assert chosen(role, mine, patch) == ["SN-1", "mine"]
 
 
-@pytest.mark.parametrize(
-    ("version", "digest"), [("1.1.0", "d74f2a11"), ("1.2.0", "bacb0965"), ("1.3.0", "70d6e46b")]
-)
-def test_patches_of_a_collection_release_keep_producing_the_same_build_name(role, version, digest):
-    """Users pin and roll back to these builds. So a released set never changes: a fix goes into patches/current."""
-    catalogue, name = role["releases"]["catalogue"], f"{DEFAULT}.oracle1.{digest}"
-    assert releases.builds(catalogue, DEFAULT, [version])["release"] == name
-    assert name in {item["release"] for item in releases.builds(catalogue, DEFAULT)["entries"]}
-
-
 def test_released_patch_names_select_the_released_code_unless_all_is_selected(role):
     def name(*wanted):
         return releases.builds(role["releases"]["catalogue"], DEFAULT, wanted)["release"]
@@ -373,7 +372,7 @@ def test_applying_the_stored_diff_file_reproduces_the_patched_source_code(tmp_pa
 
 
 def test_release_guide_lists_each_data_loss_bug_with_the_patch_that_fixes_it(role):
-    found = map(patches.read, patch_sets.sets(DEFAULT)["all"])
+    found = map(patches.read, patch_sets.sets(DEFAULT)["all"].files)
     closed_by = {name: patch.name for patch in found for name in patch.closes}
     manual = (ROOT / "docs/patches.md").read_text()
     for fault in role["releases"]["integrity_faults"]:

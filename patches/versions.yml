@@ -1,0 +1,20 @@
+---
+# The released versions of the collection, oldest first. Written by `make release`.
+# build, sha256: the name of the version's server, and its checksum for amd64.
+# content: a hash of the files in the archive. commit: for a version without a Git tag.
+0.1.0:
+  commit: 5cc2ea1
+1.0.0:
+  commit: 7be67a1
+1.1.0:
+  commit: 1d08348
+  build: RELEASE.2026-02-12T20-18-48Z.oracle1.d74f2a11
+  sha256: 444e2c79e345f6567d3b54aa62f9ad01189baf4d1c8495c95ff771b856a534c8
+1.2.0:
+  commit: c434987d
+  build: RELEASE.2026-02-12T20-18-48Z.oracle1.bacb0965
+  sha256: 129163ffb27954feee2fa25b4ac69c93739b063e6b09277b22f8be1042f9777d
+1.3.0:
+  commit: 293b90a9
+  build: RELEASE.2026-02-12T20-18-48Z.oracle1.70d6e46b
+  sha256: bc3f8b2db158dadaa91eba431b5a91dde8edac81b4e672024e0e85967a5ff50e
