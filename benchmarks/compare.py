@@ -19,8 +19,9 @@ import time
 from pathlib import Path
 
 from tests.support import ROOT
-from tests.support.builds import binary
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, running
+from tests.support.builds import mc_binary
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.server import Server, running
 
 MODULE = "ansible_collections.oracle1.minio.plugins.modules.bucket_compare"
 
@@ -80,7 +81,7 @@ def main() -> None:
             )
             for name, command in {
                 "bucket_compare": [sys.executable, "-m", MODULE, str(given)],
-                "mc diff": [binary("MC_BINARY", "mc"), "diff", "a/data", "b/data"],
+                "mc diff": [mc_binary(), "diff", "a/data", "b/data"],
             }.items():
                 print(f"| {count:,} | `{name}` | {measure([source, target], command, home)} |")
 

@@ -24,7 +24,8 @@ import time
 from pathlib import Path
 
 from tests.support.builds import unpatched
-from tests.support.nodes import PROBE, Nodes, must
+from tests.support.nodes import PROBE, Nodes
+from tests.support.s3 import must
 
 # The benchmark cases. Each has a naming pattern for the object keys, and the delimiter of the list request.
 CASES = {

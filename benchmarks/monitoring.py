@@ -21,7 +21,6 @@ of requests during and outside a scrape, and the share of time spent in scrapes.
 from __future__ import annotations
 
 import concurrent.futures
-import contextlib
 import re
 import statistics
 import sys
@@ -33,8 +32,8 @@ from pathlib import Path
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api import prometheus_token as token_of
 from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import prometheus
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, start
-from tests.support.wire import Wire
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.server import Server, running
 
 ENDPOINTS = {
     "minio-cluster": ("/minio/v2/metrics/cluster", prometheus.NODE_SCOPE),
@@ -73,7 +72,7 @@ def fill(there: Server, number: int, token: str) -> None:
         list(pool.map(use, range(number)))
     deadline = time.monotonic() + 600
     while (
-        scrape(there.direct + ENDPOINTS["minio-usage"][0], token)[1].count(
+        scrape(there.url + ENDPOINTS["minio-usage"][0], token)[1].count(
             "minio_cluster_usage_buckets_total_bytes"
         )
         < number
@@ -94,7 +93,7 @@ def meet(there: Server, token: str, seconds: float = 90) -> str:
             start = time.perf_counter()
             for job, (path, _dropped) in ENDPOINTS.items():
                 if turn % 4 == 0 or job not in SELDOM:
-                    scrape(there.direct + path, token)
+                    scrape(there.url + path, token)
             scrapes.append((start, time.perf_counter()))
             turn += 1
             over.wait(15)
@@ -132,26 +131,20 @@ def meet(there: Server, token: str, seconds: float = 90) -> str:
 def table(number: int) -> tuple[list[str], str]:
     """Measure Prometheus scrapes of a server with `number` buckets. Return one table row per metrics endpoint, and one row of S3 latencies."""
     with tempfile.TemporaryDirectory(prefix="oracle1-bench-") as directory:
-        process, port = start(Path(directory), 4)
-        try:
-            there = Server(port, Wire(port), Path(directory))
+        with running(Path(directory)) as there:
             token = token_of.make(ACCESS_KEY, SECRET_KEY, int(time.time()) + 86400)
             there.mc("admin", "config", "set", "s3", "scanner", "speed=fastest", "cycle=5s")
             fill(there, number, token)
             there.mc("admin", "config", "reset", "s3", "scanner")
             rows = []
             for job, (path, dropped) in ENDPOINTS.items():
-                first, names = scrape(there.direct + path, token)
-                median = statistics.median(scrape(there.direct + path, token)[0] for _ in range(10))
+                first, names = scrape(there.url + path, token)
+                median = statistics.median(scrape(there.url + path, token)[0] for _ in range(10))
                 kept = [name for name in names if not (dropped and re.fullmatch(dropped, name))]
                 rows.append(
                     f"| {number} | {job} | {first:.0f} | {median:.0f} | {len(names)} | {len(kept)} |"
                 )
             return rows, f"| {number} | {meet(there, token)} |"
-        finally:
-            process.terminate()
-            with contextlib.suppress(Exception):
-                process.wait(60)
 
 
 def main() -> None:

@@ -32,7 +32,9 @@ from pathlib import Path
 from minio import Minio
 
 from benchmarks.listing import cpu_seconds
-from tests.support.nodes import ROOT_USER, Nodes, Response, must
+from tests.support.endpoint import ROOT_USER
+from tests.support.nodes import Nodes
+from tests.support.s3 import Response, must
 
 HERE = Path(__file__).resolve().parent
 

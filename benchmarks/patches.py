@@ -32,10 +32,11 @@ from pathlib import Path
 from typing import Any
 
 from tests.releases import installed
-from tests.support.builds import binary
+from tests.support.builds import built
 from tests.support.collection.nginx import nginx, rendered
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.network import free_port
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, running
+from tests.support.server import Server, running
 
 HERE = Path(__file__).resolve().parent
 
@@ -55,7 +56,7 @@ def balancer(folder: Path, server: Server, release: str) -> Iterator[Server]:
 
 def processor_seconds(server: Server) -> float:
     """Return the CPU seconds used by a server's process, or by nginx and its workers."""
-    parent = str(server.process.pid if server.process else (server.directory / "pid").read_text())
+    parent = str(server.process.pid if server.nodes else (server.directory / "pid").read_text())
     used = 0
     for process in Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):
@@ -74,7 +75,7 @@ def load(
     client = server.minio()
     urls = [client.get_presigned_url(method, BUCKET, key) for key in keys]
     options = {
-        "targets": server.direct,
+        "targets": server.url,
         "prefix": f"{BUCKET}/{size}/",
         "queries": "\n".join(f"?{url.partition('?')[2]}" for url in urls),
         "method": method,
@@ -91,7 +92,7 @@ def load(
     )
     seen: dict[str, Any] = json.loads(done.stdout)
     if seen["errors"] or not seen["requests"]:
-        sys.exit(f"{method} of {size} bytes failed at {server.direct}: {seen}")
+        sys.exit(f"{method} of {size} bytes failed at {server.url}: {seen}")
     used = processor_seconds(server) - before
     return seen["requests"] / seen["seconds"], used / seen["requests"]
 
@@ -112,17 +113,15 @@ def main() -> int:
     with contextlib.ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         servers = {
-            name: stack.enter_context(
-                running(folder / name, executable=binary("", "minio", corrections))
-            )
-            for name, corrections in {"corrected": ["all"], "upstream": []}.items()
-            if name == "corrected" or not arguments.serve
+            name: stack.enter_context(running(folder / name, executable=built(*patches)))
+            for name, patches in {"patched": ["all"], "upstream": []}.items()
+            if name == "patched" or not arguments.serve
         }
-        server = servers["corrected"]
+        server = servers["patched"]
         without = stack.enter_context(balancer(folder / "without", server, installed()))
         if arguments.serve:
             print(
-                f"server         {server.direct}\nload balancer  {without.direct}\n"
+                f"server         {server.url}\nload balancer  {without.url}\n"
                 f"access key     {ACCESS_KEY}\nsecret key     {SECRET_KEY}\nPress Enter to stop both.",
                 flush=True,
             )
@@ -132,7 +131,7 @@ def main() -> int:
         program = folder / "load"
         subprocess.run(["go", "build", "-o", program, HERE / "balancer/load.go"], check=True)
         pairs = {
-            "corrections": (server, servers["upstream"]),
+            "patches": (server, servers["upstream"]),
             "rules of nginx": (rules, without),
         }
         for there in servers.values():

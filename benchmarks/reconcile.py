@@ -38,9 +38,9 @@ from typing import Any
 import yaml
 
 from tests.support import ROOT
-from tests.support.builds import binary
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, start
-from tests.support.wire import Wire
+from tests.support.builds import mc_binary
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.server import Server, running
 
 PROGRAMS = Path(sys.executable).parent
 INSIDE = """
@@ -106,17 +106,13 @@ def manifest(number: int) -> dict[str, Any]:
 def server() -> Iterator[Server]:
     """Start a new server with four drives in the temporary directory."""
     with tempfile.TemporaryDirectory(prefix="oracle1-bench-") as directory:
-        process, port = start(Path(directory), 4)
-        try:
-            yield Server(port, Wire(port), Path(directory))
-        finally:
-            process.kill()
-            process.wait()
+        with running(Path(directory)) as started:
+            yield started
 
 
 def connection(there: Server) -> dict[str, Any]:
     return {
-        "endpoint": there.direct,
+        "endpoint": there.url,
         "access_key": ACCESS_KEY,
         "secret_key": SECRET_KEY,
     }
@@ -239,9 +235,9 @@ def mc_loop(there: Server, number: int) -> float:
     environment = {
         "PATH": os.environ["PATH"],
         "HOME": str(there.directory),
-        "MC": binary("MC_BINARY", "mc") + " --quiet",
+        "MC": mc_binary() + " --quiet",
         "MC_CONFIG_DIR": str(there.directory / "mc"),
-        "MC_HOST_s3": there.direct.replace("://", f"://{ACCESS_KEY}:{SECRET_KEY}@"),
+        "MC_HOST_s3": there.url.replace("://", f"://{ACCESS_KEY}:{SECRET_KEY}@"),
     }
     start = time.perf_counter()
     done = subprocess.run(
@@ -276,7 +272,7 @@ def bucket_loop(there: Server, number: int) -> float:
 def amazon_loop(there: Server, number: int) -> float:
     """Time loops of the amazon.aws and community.aws modules. They manage only the buckets, because they do not support MinIO's policies and users."""
     common = {
-        "endpoint_url": there.direct,
+        "endpoint_url": there.url,
         "access_key": ACCESS_KEY,
         "secret_key": SECRET_KEY,
         "region": "us-east-1",

@@ -27,9 +27,9 @@ from collections.abc import Callable
 from pathlib import Path
 
 from tests.server.regression.test_integrity_repair import miss_changes
-from tests.support.collection.maintenance import fill
-from tests.support.drives import differing
-from tests.support.nodes import Nodes, must
+from tests.support.drives import differing, fill
+from tests.support.nodes import Nodes
+from tests.support.s3 import must
 
 PATIENCE = 1800
 

@@ -17,7 +17,6 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-import boto3
 import pytest
 import yaml
 from cryptography import x509
@@ -32,8 +31,9 @@ from tests.releases import installed
 from tests.support import ROOT
 from tests.support.collection.modules import execute
 from tests.support.collection.nginx import nginx, rendered
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY, Endpoint
 from tests.support.network import free_port
-from tests.support.server import ACCESS_KEY, SECRET_KEY, cluster
+from tests.support.nodes import Nodes
 
 MASTER = "a master secret of the client tests alone"
 # The cluster's region. No client defaults to it, so each must get it from its generated config or
@@ -71,8 +71,8 @@ MANIFEST = {
 
 def issue_certificate(folder: Path) -> None:
     """Fill MinIO's --certs-dir with one certificate for all nodes and nginx, signed by the cluster's CA."""
-    authority = private_ca.derived(MASTER, "oracle1", CA_GENERATION)
-    issuer = x509.load_pem_x509_certificate(authority.certificate.encode())
+    ca = private_ca.derived(MASTER, "oracle1", CA_GENERATION)
+    issuer = x509.load_pem_x509_certificate(ca.certificate.encode())
     key, now = ec.generate_private_key(ec.SECP256R1()), dt.datetime.now(dt.timezone.utc)
     names = [x509.DNSName("localhost"), x509.DNSName("oracle1.minio.internal")]
     names += [x509.IPAddress(ipaddress.ip_address(f"127.0.0.{node}")) for node in (1, 2, 3)]
@@ -89,11 +89,11 @@ def issue_certificate(folder: Path) -> None:
         .add_extension(
             x509.AuthorityKeyIdentifier.from_issuer_public_key(issuer.public_key()), False
         )
-        .sign(serialization.load_pem_private_key(authority.key.encode(), None), hashes.SHA256())
+        .sign(serialization.load_pem_private_key(ca.key.encode(), None), hashes.SHA256())
     )
     pem = serialization.Encoding.PEM
     (folder / "CAs").mkdir()
-    (folder / "CAs/ca.crt").write_text(authority.certificate)
+    (folder / "CAs/ca.crt").write_text(ca.certificate)
     (folder / "public.crt").write_bytes(certificate.public_bytes(pem))
     (folder / "private.key").write_bytes(
         key.private_bytes(pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
@@ -111,14 +111,7 @@ class Site:
 
     def __post_init__(self) -> None:
         self.endpoint = f"https://127.0.0.1:{self.port}"
-        self.root = boto3.client(
-            "s3",
-            endpoint_url=self.endpoint,
-            aws_access_key_id=ACCESS_KEY,
-            aws_secret_access_key=SECRET_KEY,
-            region_name=REGION,
-            verify=str(self.ca),
-        )
+        self.root = Endpoint(self.endpoint, ca=str(self.ca), region=REGION).boto3()
 
     def module(self, name: str, **params: Any) -> dict[str, Any]:
         connection = {
@@ -210,10 +203,11 @@ class Shell:
 
 @pytest.fixture(scope="session")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    certs, nodes, balancer = map(tmp_path_factory.mktemp, ("certs", "nodes", "balancer"))
+    certs, drives, balancer = map(tmp_path_factory.mktemp, ("certs", "nodes", "balancer"))
     issue_certificate(certs)
-    with cluster(nodes, certs=certs, MINIO_SITE_REGION=REGION) as addresses:
-        port = free_port()
+    region = {"MINIO_SITE_REGION": REGION}
+    with Nodes(drives, drives=2, environment=region, certs=certs, own_addresses=True) as nodes:
+        addresses, port = [nodes.address(node) for node in nodes.all], free_port()
         tls = {
             "minio_tls_source": "private_ca",
             "minio_tls_dir": str(certs),

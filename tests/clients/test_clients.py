@@ -30,7 +30,7 @@ import yaml
 from tests.clients.conftest import Shell, example, output
 from tests.server.checker.conftest import go  # noqa: F401
 from tests.support import ROOT
-from tests.support.builds import binary
+from tests.support.builds import mc_binary
 from tests.support.network import free_port
 from tests.support.packages import CACHE, program
 from tests.support.waiting import eventually
@@ -94,7 +94,7 @@ def test_documented_aws_cli_example_syncs_files(site, shell, report, pypi):
 
 
 def test_documented_minio_client_example_syncs_files(site, shell, report):
-    assert_syncs(site, shell, report, "mc", binary("MC_BINARY", "mc"))
+    assert_syncs(site, shell, report, "mc", mc_binary())
 
 
 def test_documented_rclone_example_syncs_files(site, shell, report):
@@ -131,7 +131,7 @@ def test_mc_mirror_watch_copies_new_objects_with_a_read_only_account(site, tmp_p
     shell, names = Shell(site.folder("reader"), tmp_path), iter(range(1000))
     site.root.put_object(Bucket="data", Key="first", Body=b"x")
     (tmp_path / "mirror").mkdir()
-    watch = shell.command("exec mc mirror --watch minio/data mirror", binary("MC_BINARY", "mc"))
+    watch = shell.command("exec mc mirror --watch minio/data mirror", mc_binary())
 
     def copied_a_new_one() -> bool:
         site.root.put_object(Bucket="data", Key=f"new-{next(names)}", Body=b"x")
@@ -151,7 +151,7 @@ def test_restic_backs_up_and_restores_but_cannot_delete_a_snapshot(site, report,
     assert any(key.startswith("snapshots/") for key in stored)
     assert not any(key.startswith("locks/") for key in stored)
     # Check that the account cannot delete the backup. Use mc for this, because restic would retry a denied delete for a minute.
-    said = shell.run("! mc rm -r --force minio/backups 2>&1", binary("MC_BINARY", "mc"))
+    said = shell.run("! mc rm -r --force minio/backups 2>&1", mc_binary())
     assert "Access Denied" in said and site.listing("backups") == stored
 
 

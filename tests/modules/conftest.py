@@ -10,9 +10,8 @@ from collections.abc import Iterator
 import pytest
 
 from tests.support.collection.modules import Run, converger, runner
-from tests.support.ldap import Directory
-from tests.support.network import free_port
-from tests.support.server import Server, add_tier, equipped, running
+from tests.support.fixtures import directory, second  # noqa: F401
+from tests.support.server import Server, add_tier, equipped
 
 
 @pytest.fixture(scope="session")
@@ -23,22 +22,9 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
 
 
 @pytest.fixture(scope="session")
-def second(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """A second MinIO server, for example as a replication target. It has another region, and no KMS or notification target."""
-    with running(tmp_path_factory.mktemp("second"), MINIO_SITE_REGION="eu-central-1") as started:
-        yield started
-
-
-@pytest.fixture(scope="session")
 def tier(server: Server, second: Server) -> str:
     """Add a remote tier that stores its data on the second test server, and return the tier's name."""
     return add_tier(server, second)
-
-
-@pytest.fixture(scope="session")
-def directory(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Directory]:
-    with Directory(tmp_path_factory.mktemp("directory"), free_port(), free_port()) as started:
-        yield started
 
 
 @pytest.fixture(autouse=True)

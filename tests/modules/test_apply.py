@@ -362,7 +362,7 @@ def test_sample_manifest_grants_only_the_intended_permissions(converge, run, ser
     )
     # Public read access applies only to anonymous requests. An authenticated user has only the
     # permissions of its own policies.
-    with urllib.request.urlopen(f"{server.direct}/oracle1-documents/a.pdf", timeout=10) as answer:
+    with urllib.request.urlopen(f"{server.url}/oracle1-documents/a.pdf", timeout=10) as answer:
         assert answer.read() == b"x"
     for user, expected in allowed.items():
         client = server.minio(user, secrets.get(f"user:{user}"))

@@ -20,7 +20,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations import r
 from tests.support import ROOT
 from tests.support.builds import unpatched
 from tests.support.collection.modules import runner
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.server import running
 
 PROGRAM = ROOT / "roles/minio_backup/files/backup.py"
 STOLEN = "stolen-secret-nobody-may-see"
@@ -147,7 +148,7 @@ def original(tmp_path_factory, second):
                             "id": "all",
                             "priority": 1,
                             "target": {
-                                "endpoint": second.direct,
+                                "endpoint": second.url,
                                 "bucket": "away",
                                 "access_key": ACCESS_KEY,
                                 "secret_key": SECRET_KEY,
@@ -172,7 +173,7 @@ def settings(original, recipient, tmp_path):
         "recipient": str(recipient),
         "keep": 2,
         "keep_days": 0,
-        "endpoints": ["http://127.0.0.1:9", original.direct],
+        "endpoints": ["http://127.0.0.1:9", original.url],
         **ACCOUNT,
         "metrics": str(tmp_path / "backup.prom"),
     }
@@ -324,7 +325,7 @@ def test_failed_offsite_upload_keeps_the_local_backup(settings, second):
         path.write_bytes(b"x")
     os.utime(left, (0, 0))
     offsite = {
-        "endpoint": second.direct,
+        "endpoint": second.url,
         "access_key": ACCESS_KEY,
         "secret_key": SECRET_KEY,
         "bucket": "no-such-bucket",
@@ -358,7 +359,7 @@ def test_backup_of_local_files_is_copied_to_an_offsite_bucket(
     (tmp_path / "pki/ca.key").write_text("key")
     (tmp_path / "pki/deep/x").write_text("deep")
     offsite = {
-        "endpoint": second.direct,
+        "endpoint": second.url,
         "access_key": ACCESS_KEY,
         "secret_key": SECRET_KEY,
         "bucket": "safe",

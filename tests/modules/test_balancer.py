@@ -34,11 +34,12 @@ from tests.support import ROOT
 from tests.support.collection.modules import execute, runner
 from tests.support.collection.nginx import CLIENT, PROXY, nginx, rendered
 from tests.support.drives import missed
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY, Endpoint
 from tests.support.network import free_port
-from tests.support.nodes import Nodes, must
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, cluster
+from tests.support.nodes import Nodes
+from tests.support.s3 import must
+from tests.support.server import Server
 from tests.support.waiting import eventually
-from tests.support.wire import Wire
 
 # The maximum number of concurrent requests that each MinIO node accepts in these tests.
 PLACES = 3
@@ -46,10 +47,11 @@ PLACES = 3
 
 @pytest.fixture(scope="module")
 def nodes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[str]]:
-    with cluster(
-        tmp_path_factory.mktemp("nodes"), MINIO_API_REQUESTS_MAX=str(3 * PLACES)
-    ) as addresses:
-        yield addresses
+    limit = {"MINIO_API_REQUESTS_MAX": str(3 * PLACES)}
+    with Nodes(
+        tmp_path_factory.mktemp("nodes"), drives=2, environment=limit, own_addresses=True
+    ) as started:
+        yield [started.address(node) for node in started.all]
 
 
 @pytest.fixture(scope="module")
@@ -98,15 +100,8 @@ def full(server: Server, addresses: list[str]) -> Iterator[None]:
 
 def signed(server: Server, call: str, address: str, **what: Any) -> str:
     """Return a presigned URL for an S3 call to this address."""
-    import boto3
-
-    return boto3.client(
-        "s3",
-        endpoint_url=f"http://{address}",
-        aws_access_key_id=ACCESS_KEY,
-        aws_secret_access_key=SECRET_KEY,
-        region_name=server.region,
-    ).generate_presigned_url(call, what)
+    endpoint = Endpoint(f"http://{address}", region=server.region)
+    return endpoint.boto3().generate_presigned_url(call, what)
 
 
 @pytest.fixture(scope="module")
@@ -192,13 +187,7 @@ def test_module_retries_while_the_node_is_at_its_limit_of_concurrent_requests(no
     """The module connects directly to a node that is at its request limit, so no load balancer can retry for it."""
     with contextlib.ExitStack() as busy:
         busy.enter_context(full(balancer, nodes[:1]))
-        run = runner(
-            Server(
-                int(nodes[0].partition(":")[2]),
-                Wire(int(nodes[0].partition(":")[2])),
-                balancer.directory,
-            )
-        )
+        run = runner(Server(Endpoint(f"http://{nodes[0]}"), balancer.directory))
         threading.Timer(0.5, busy.pop_all().close).start()
         result = run("bucket", {"name": "full", "retries": 8})
         assert not result.get("failed"), result["msg"]
@@ -218,7 +207,7 @@ def test_upload_in_tiny_aws_chunks_is_not_rejected_as_too_large(
         "X-Amz-Decoded-Content-Length": str(len(content)),
         "X-Amz-Trailer": "x-amz-checksum-crc32",
     }
-    request = AWSRequest("PUT", f"{balancer.direct}/full/{length}", headers)
+    request = AWSRequest("PUT", f"{balancer.url}/full/{length}", headers)
     request.context["checksum"] = {"request_algorithm": {"in": "trailer"}}
     S3SigV4Auth(Credentials(ACCESS_KEY, SECRET_KEY), "s3", balancer.region).add_auth(request)
     answer = urllib3.request(
@@ -235,11 +224,9 @@ def test_upload_in_tiny_aws_chunks_is_not_rejected_as_too_large(
 
 def test_load_balancer_keeps_the_error_message_of_a_403_response(balancer):
     pool = urllib3.PoolManager()
-    own = pool.request("GET", f"{balancer.direct}/full/there", retries=False)
+    own = pool.request("GET", f"{balancer.url}/full/there", retries=False)
     assert own.status == 403 and b"Access Denied." in own.data
-    ruled = pool.request(
-        "POST", f"{balancer.direct}/full/there?select&select-type=2", retries=False
-    )
+    ruled = pool.request("POST", f"{balancer.url}/full/there?select&select-type=2", retries=False)
     assert ruled.status == 403 and b"by its rule select" in ruled.data
 
 
@@ -265,7 +252,7 @@ def test_only_login_attempts_are_rate_limited(lenient, path, headers, limited):
     """MinIO accepts STS login requests on every path, so nginx must tell them from ordinary S3 requests by more than the path."""
     pool = urllib3.PoolManager()
     said = {
-        pool.request("POST", lenient.direct + path, headers=headers, retries=False).status
+        pool.request("POST", lenient.url + path, headers=headers, retries=False).status
         for _attempt in range(40)
     }
     assert (503 in said) == limited, said
@@ -309,11 +296,11 @@ def test_stopped_cluster_responds_with_503_and_retry_after(balancer, ask):
     try:
         assert ask("get_object", "GET", Key="there") == (503, "ServiceUnavailable")
         assert ask("put_object", "PUT", b"x" * (2 << 20), Key="large")[0] == 503
-        for address in (f"{balancer.direct}/full/there", f"http://127.0.0.1:{console}/"):
+        for address in (f"{balancer.url}/full/there", f"http://127.0.0.1:{console}/"):
             answer = pool.request("GET", address, retries=False)
             assert (answer.status, answer.headers["Retry-After"]) == (503, "60")
             assert b"stopped for maintenance" in answer.data
-        health = pool.request("GET", f"{balancer.direct}/health", retries=False)
+        health = pool.request("GET", f"{balancer.url}/health", retries=False)
         assert health.status == 503 and health.json()["status"] == "unavailable"
     finally:
         assert not stop(False)["stopped"]
@@ -351,15 +338,14 @@ def test_x_forwarded_for_is_accepted_only_from_a_trusted_proxy(balancer, ask, tm
 
 
 def test_503_for_one_object_does_not_make_the_load_balancer_fail_requests_for_others(tmp_path):
-    with Nodes(tmp_path / "nodes") as three:
+    with Nodes(tmp_path / "nodes", own_addresses=True) as three:
         bucket, port = three.bucket(), free_port()
         # Make one object unreadable: drive 3 misses its write, and then node 1 stops, so the two remaining drives disagree.
         with missed(three, bucket, 3):
             must(three.put(1, f"{bucket}/bad", b"x"))
             three.kill(1)
         must(three.put(2, f"{bucket}/good", b"x"))
-        hosts = [three.address(node).replace(".1:", f".{node}:") for node in three.all]
-        text = re.sub(r"server 127.0.0.\d:", "server 127.0.0.1:", rendered(tmp_path, hosts, port))
+        text = rendered(tmp_path, [three.address(node) for node in three.all], port)
         with nginx(tmp_path, text, port) as server:
             urls = [server.minio().presigned_get_object(bucket[1:], key) for key in ("bad", "good")]
             statuses = [urllib3.request("GET", url, retries=False).status for url in urls * 3]
@@ -380,7 +366,7 @@ def test_heal_started_through_the_load_balancer_is_polled_on_the_node_that_runs_
             )
         )
     s3.put_object(Bucket="full", Key="damaged", Body=os.urandom(1_000_000))
-    part = next(balancer.directory.parent.glob("nodes*/*/drive*/full/damaged/*/part.1"))
+    part = next(balancer.directory.parent.glob("nodes*/pool*/full/damaged/*/part.1"))
     good = part.read_bytes()
     part.write_bytes(bytes([good[0] ^ 1]) + good[1:])
     for address in nodes:
@@ -498,7 +484,7 @@ def test_load_balancer_closes_a_streaming_request_soon_after_its_client_disconne
     balancer: Server, ask: Any, path: str
 ) -> None:
     """nginx logs a request when it ends, so the log entry must appear long before nginx's read timeout."""
-    request = AWSRequest("GET", balancer.direct + path)
+    request = AWSRequest("GET", balancer.url + path)
     S3SigV4Auth(Credentials(ACCESS_KEY, SECRET_KEY), "s3", balancer.region).add_auth(request)
     with contextlib.closing(http.client.HTTPConnection("127.0.0.1", balancer.port)) as client:
         client.request("GET", path, headers=dict(request.headers))

@@ -12,7 +12,8 @@ import pytest
 import yaml
 
 from tests.support.collection.modules import execute, runner
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.server import running
 
 TOKEN = "a-token-nobody-may-see"
 
@@ -56,7 +57,7 @@ def expiry(bucket, **more):
 def replication(bucket, other, **credentials):
     target = {
         "bucket": bucket,
-        "endpoint": other.direct,
+        "endpoint": other.url,
         "path": "on",
         "credentials": {"accessKey": ACCESS_KEY, "secretKey": SECRET_KEY, **credentials},
     }

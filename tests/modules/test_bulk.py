@@ -27,8 +27,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._resources.bucket.re
 from tests.modules.test_bucket import STATES, named
 from tests.support import ROOT
 from tests.support.collection.modules import execute
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.network import free_port
-from tests.support.server import ACCESS_KEY, SECRET_KEY
 
 READ = {
     "Version": "2012-10-17",
@@ -47,7 +47,7 @@ with patch_module_args({**json.load(sys.stdin), "_ansible_check_mode": False}):
 
 @pytest.fixture
 def client(server):
-    return Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY))
+    return Client(Connection([server.url], ACCESS_KEY, SECRET_KEY))
 
 
 def everything(client: Client) -> Snapshot:
@@ -273,7 +273,7 @@ def test_module_fails_over_to_the_next_endpoint_if_the_first_is_down(server):
     dead, name = f"http://127.0.0.1:{free_port()}", server.new()
     result = execute(
         "bucket",
-        {**server.connection, "name": name, "endpoint": [dead, server.direct]},
+        {**server.connection, "name": name, "endpoint": [dead, server.url]},
         check=False,
     )
     # Expect three reads and one write: one read fails on the dead endpoint, and all later requests go to the working one.

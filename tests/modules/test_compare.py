@@ -26,7 +26,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
 )
 from tests.support.collection.modules import Run
 from tests.support.collection.playbooks import MASTER, play
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, running
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.server import Server, running
 
 ODD_KEYS = ["a", "a/b", "a-b", "a b+c%20", "dir/", "dir/x", "ü/\U0001f600", "\uff5e", "x&<\x01>?#"]
 
@@ -39,11 +40,11 @@ def small_steps(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def account(server: Server, **more: Any) -> dict[str, Any]:
-    return {"endpoint": server.direct, "access_key": ACCESS_KEY, "secret_key": SECRET_KEY, **more}
+    return {"endpoint": server.url, "access_key": ACCESS_KEY, "secret_key": SECRET_KEY, **more}
 
 
 def client(server: Server) -> Client:
-    return Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY))
+    return Client(Connection([server.url], ACCESS_KEY, SECRET_KEY))
 
 
 def on_both(server: Server, other: Server) -> str:

@@ -5,10 +5,7 @@
 
 from __future__ import annotations
 
-import datetime
-import ipaddress
 import sys
-from pathlib import Path
 
 import pytest
 
@@ -19,52 +16,17 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node.health import 
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import verify
 from tests.support import ROOT
 from tests.support.collection.modules import execute
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running, start
-
-
-def certificate(directory: Path) -> Path:
-    """Write a self-signed certificate for 127.0.0.1 in MinIO's layout, and return its path."""
-    from cryptography import x509
-    from cryptography.hazmat.primitives import hashes, serialization
-    from cryptography.hazmat.primitives.asymmetric import ec
-
-    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.datetime.now(datetime.timezone.utc)
-    name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "minio")])
-    made = (
-        x509.CertificateBuilder()
-        .subject_name(name)
-        .issuer_name(name)
-        .public_key(key.public_key())
-        .serial_number(7)
-        .not_valid_before(now - datetime.timedelta(hours=1))
-        .not_valid_after(now + datetime.timedelta(days=1))
-        .add_extension(
-            x509.SubjectAlternativeName([x509.IPAddress(ipaddress.ip_address("127.0.0.1"))]), False
-        )
-        .add_extension(x509.BasicConstraints(ca=True, path_length=None), True)
-        .sign(key, hashes.SHA256())
-    )
-    directory.mkdir()
-    (directory / "private.key").write_bytes(
-        key.private_bytes(
-            serialization.Encoding.PEM,
-            serialization.PrivateFormat.PKCS8,
-            serialization.NoEncryption(),
-        )
-    )
-    (directory / "public.crt").write_bytes(made.public_bytes(serialization.Encoding.PEM))
-    return directory / "public.crt"
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.network import self_signed
+from tests.support.server import running
 
 
 @pytest.fixture(scope="module")
 def secure(tmp_path_factory):
     """Yield the endpoint and the CA certificate of a server with TLS."""
     directory = tmp_path_factory.mktemp("tls")
-    authority = certificate(directory / "certs")
-    process, port = start(directory, 4, certs=directory / "certs")
-    yield f"https://127.0.0.1:{port}", str(authority)
-    process.kill()
-    process.wait()
+    with running(directory, certs=self_signed(directory / "certs")) as server:
+        yield server.url, server.ca
 
 
 def ask(endpoint, module="cluster_info", check=False, **more):
@@ -82,15 +44,15 @@ def ask(endpoint, module="cluster_info", check=False, **more):
 
 
 def test_modules_connect_over_tls_with_a_ca_file_or_with_validation_off(secure):
-    endpoint, authority = secure
-    assert ask(endpoint, ca_path=authority)["info"]["drives_online"] == 4
+    endpoint, ca = secure
+    assert ask(endpoint, ca_path=ca)["info"]["drives_online"] == 4
     assert ask(endpoint, validate_certs=False)["info"]["drives_online"] == 4
     user = {"name": "over-tls", "user_secret_key": "a-secret-of-its-own"}
-    assert ask(endpoint, "user", ca_path=authority, **user)["changed"] is True
+    assert ask(endpoint, "user", ca_path=ca, **user)["changed"] is True
 
 
 def test_modules_can_reach_the_server_through_a_proxy_command(secure):
-    endpoint, _authority = secure
+    endpoint, _ca = secure
     inside = {
         "endpoint": endpoint.replace("127.0.0.1", "inside.example.com"),
         "validate_certs": False,
@@ -129,22 +91,22 @@ def test_server_region_is_detected_automatically(tmp_path):
     with running(tmp_path, MINIO_SITE_REGION="eu-central-1") as server:
         # Test the module heal too: its first request is a HEAD, whose error response has no body
         # that could name the region.
-        assert "bucket none does not exist" in ask(server.direct, "heal", bucket="none")["msg"]
-        assert ask(server.direct, "bucket", name="elsewhere", versioning="enabled")["changed"]
-        assert not ask(server.direct, "bucket", name="elsewhere", versioning="enabled")["changed"]
+        assert "bucket none does not exist" in ask(server.url, "heal", bucket="none")["msg"]
+        assert ask(server.url, "bucket", name="elsewhere", versioning="enabled")["changed"]
+        assert not ask(server.url, "bucket", name="elsewhere", versioning="enabled")["changed"]
         assert verify.round_trip(
-            Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY)), "made-by-verify"
+            Client(Connection([server.url], ACCESS_KEY, SECRET_KEY)), "made-by-verify"
         )["ok"]
         server.boto3().put_object(Bucket="elsewhere", Key="kept")
         # Region detection must also work in the separate S3 client that decommission.yml and rebalance.yml use.
-        node = pool_content.Server(Node(server.direct), ACCESS_KEY, SECRET_KEY)
+        node = pool_content.Server(Node(server.url), ACCESS_KEY, SECRET_KEY)
         assert [version.key for version in node.versions("elsewhere")] == ["kept"]
 
 
 def test_verify_accepts_a_standalone_server_whose_host_name_differs_from_the_inventory(server):
     """A single-node MinIO reports the address that the request was sent to, not its host name."""
     info = (
-        Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY))
+        Client(Connection([server.url], ACCESS_KEY, SECRET_KEY))
         .admin("GET", "info", attempt="look")
         .json()
     )
@@ -153,7 +115,7 @@ def test_verify_accepts_a_standalone_server_whose_host_name_differs_from_the_inv
 
 
 def test_untrusted_certificate_is_not_treated_as_an_unreachable_cluster(secure):
-    endpoint, _authority = secure
+    endpoint, _ca = secure
     result = ask(
         endpoint,
         "apply",
@@ -172,7 +134,7 @@ def test_temporary_credentials_work_only_with_their_session_token(server, run):
         {"name": "operator", "user_secret_key": "operators-secret", "policies": ["consoleAdmin"]},
     )
     temporary = AssumeRoleProvider(
-        sts_endpoint=server.direct, access_key="operator", secret_key="operators-secret"
+        sts_endpoint=server.url, access_key="operator", secret_key="operators-secret"
     ).retrieve()
     connection = {"access_key": temporary.access_key, "secret_key": temporary.secret_key}
     made = run(
@@ -214,7 +176,7 @@ def test_write_is_retried_after_a_transient_internal_error(tmp_path, monkeypatch
     statement = {"Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::abc/*"}
     policy = {"Version": "2012-10-17", "Statement": [statement]}
     with running(tmp_path, drives=1) as server:
-        connection = Connection([server.direct], ACCESS_KEY, SECRET_KEY, retries=0)
+        connection = Connection([server.url], ACCESS_KEY, SECRET_KEY, retries=0)
         # A symlink loop causes a drive error for which MinIO has no error code.
         loop = tmp_path / "drive1/.minio.sys/config/iam/policies"
         loop.symlink_to(loop)

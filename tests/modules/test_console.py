@@ -32,10 +32,11 @@ from tests.modules.test_sso import (  # noqa: F401
 from tests.releases import installed
 from tests.support.collection.modules import runner
 from tests.support.collection.nginx import nginx, rendered
+from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
 from tests.support.ldap import certificates
 from tests.support.network import free_port, listens
-from tests.support.nodes import ROOT_USER, Nodes
+from tests.support.nodes import Nodes
 from tests.support.server import Server
 from tests.support.waiting import eventually, until
 
@@ -188,7 +189,7 @@ def test_share_link_opens_on_the_s3_port_without_a_login(browser: Browser, site:
     browser.open(f"{site.console}/browser/reports/a")
     browser.click("Share")
     link = browser.wait("document.body.innerText.match(/http:\\S+Signature=\\S+/)?.[0]")
-    assert link.startswith(f"{site.s3.direct}/reports/a?")
+    assert link.startswith(f"{site.s3.url}/reports/a?")
     assert requests.get(link, timeout=60).content == b"content"
 
 
@@ -270,7 +271,7 @@ def test_account_without_admin_permissions_can_do_no_admin_action(site: Site, na
         ("POST", "service/restart", None),
         ("GET", "admin/info", None),
         ("GET", "admin/info/widgets/1", None),
-        ("POST", "list-external-buckets", {**target, "targetURL": site.s3.direct}),
+        ("POST", "list-external-buckets", {**target, "targetURL": site.s3.url}),
     ):
         response = web.request(method, f"{site.console}/api/v1/{path}", json=body, timeout=60)
         assert response.status_code >= 400 and "denied" in response.text.lower(), response.text

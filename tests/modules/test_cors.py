@@ -43,7 +43,7 @@ AWS_READS = {"AllowedOrigins": ["*"], "AllowedMethods": ["GET"]}
 def allowed(server: Server, bucket: str, origin: str, method: str) -> str | None:
     """Send a CORS preflight request, and return its Access-Control-Allow-Origin header."""
     headers = {"Origin": origin, "Access-Control-Request-Method": method}
-    answer = urllib3.request("OPTIONS", f"{server.direct}/{bucket}/key", headers=headers)
+    answer = urllib3.request("OPTIONS", f"{server.url}/{bucket}/key", headers=headers)
     return answer.headers.get("Access-Control-Allow-Origin")
 
 
@@ -129,7 +129,7 @@ def test_http_501_for_get_bucket_cors_is_treated_as_no_cors_rules(
     name, port = server.new(), free_port()
     text = f"""events {{}} http {{ access_log off; server {{ listen 127.0.0.1:{port}; location / {{
         if ($args ~ ^cors) {{ return 501 "<Error><Code>NotImplemented</Code></Error>"; }}
-        proxy_set_header Host $http_host; proxy_pass {server.direct};
+        proxy_set_header Host $http_host; proxy_pass {server.url};
     }} }} }}"""
     with nginx(tmp_path, text, port) as front:
         assert (

@@ -20,8 +20,9 @@ import yaml
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 from tests.support import ROOT
 from tests.support.collection.playbooks import MASTER
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.packages import program
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running, takes_writes
+from tests.support.server import running
 
 NEW = "another-root-secret-nobody-may-see"
 
@@ -35,7 +36,7 @@ def own(tmp_path):
 
 def scrape(server, token):
     request = urllib.request.Request(
-        f"{server.direct}/minio/v2/metrics/cluster", headers={"Authorization": f"Bearer {token}"}
+        f"{server.url}/minio/v2/metrics/cluster", headers={"Authorization": f"Bearer {token}"}
     )
     try:
         return urllib.request.urlopen(request, timeout=10).status
@@ -60,31 +61,14 @@ def test_new_root_password_invalidates_prometheus_tokens_but_not_accounts(own):
         )
     token = own.mc("admin", "prometheus", "generate", "s3")["bearerToken"]
     assert scrape(own, token) == 200
-    own.process.terminate()
-    own.process.wait()
-    own.process = subprocess.Popen(
-        own.process.args,
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.DEVNULL,
-        stderr=subprocess.DEVNULL,
-        env={
-            **os.environ,
-            "MINIO_ROOT_USER": ACCESS_KEY,
-            "MINIO_ROOT_PASSWORD": NEW,
-            "MINIO_CI_CD": "1",
-            "MINIO_BROWSER": "off",
-        },
-    )
-    assert takes_writes(own.direct)
-    try:
-        assert scrape(own, token) == 403
-        assert own.signs(ACCESS_KEY, NEW) and not own.signs(ACCESS_KEY, SECRET_KEY)
-        assert own.signs("edge", "edge-secret-key")
-        assert own.signs("edge-device", "device-secret-key") and own.signs(
-            "root-device", "device-secret-key"
-        )
-    finally:
-        own.process.kill()
+    own.nodes.stop(1)
+    own.nodes.environment["MINIO_ROOT_PASSWORD"] = NEW
+    own.nodes.start(1)
+    assert scrape(own, token) == 403
+    assert own.signs(ACCESS_KEY, NEW) and not own.signs(ACCESS_KEY, SECRET_KEY)
+    assert own.signs("edge", "edge-secret-key")
+    assert own.signs("edge-device", "device-secret-key")
+    assert own.signs("root-device", "device-secret-key")
 
 
 @pytest.mark.nightly
@@ -211,7 +195,7 @@ def test_generated_rclone_configuration_uploads_to_a_cluster_that_encrypts_every
             "minio_server_root_password": SECRET_KEY,
             "minio_credentials": "root",
             "minio_credentials_dir": str(tmp_path / "s3"),
-            "minio_credentials_endpoint": server.direct,
+            "minio_credentials_endpoint": server.url,
             **choice,
         }
         hosts = tmp_path / "hosts.json"

@@ -32,7 +32,7 @@ from tests.support.collection.nginx import nginx
 from tests.support.network import free_port
 from tests.support.nodes import Nodes
 from tests.support.packages import program
-from tests.support.server import Server, cluster
+from tests.support.server import Server
 from tests.support.waiting import eventually
 from tests.unit.prometheus.test_tiles import TILES, is_coloured
 
@@ -102,12 +102,11 @@ def scraping(
 
 @pytest.fixture(scope="module")
 def three(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[str]]:
-    with cluster(
-        tmp_path_factory.mktemp("three"),
-        MINIO_PROMETHEUS_AUTH_TYPE="public",
-        MINIO_SCANNER_SPEED="fastest",
-    ) as addresses:
-        yield addresses
+    settings = {"MINIO_PROMETHEUS_AUTH_TYPE": "public", "MINIO_SCANNER_SPEED": "fastest"}
+    with Nodes(
+        tmp_path_factory.mktemp("three"), drives=2, environment=settings, own_addresses=True
+    ) as nodes:
+        yield [nodes.address(node) for node in nodes.all]
 
 
 @pytest.fixture(scope="module")
@@ -193,9 +192,7 @@ def test_each_drive_has_one_prometheus_series_labelled_with_its_node(prometheus:
         panels.expand("minio_node_drive_used_inodes@resource", EVERYTHING)
     )
     assert sorted((line["metric"]["node"], line["metric"]["drive"][-8:]) for line in found) == [
-        (node, f"{number}/drive{drive}"[-8:])
-        for number, node in enumerate(NODES, 1)
-        for drive in (1, 2)
+        (node, f"{number}-drive{drive}") for number, node in enumerate(NODES, 1) for drive in (1, 2)
     ]
 
 

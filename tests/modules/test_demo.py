@@ -20,7 +20,7 @@ from tests.support import ROOT
 REPORT = ROOT / "build/lab/demo/verify.json"
 # Grafana's packages come from the internet. The Molecule scenarios test its role with a stand-in.
 ENVIRONMENT = {**os.environ, "ANSIBLE_SKIP_TAGS": "grafana"}
-pytestmark = pytest.mark.nightly
+pytestmark = [pytest.mark.nightly, pytest.mark.extended]
 
 
 def docker(*words: str) -> str:

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -14,8 +13,7 @@ import pytest
 from tests.support.collection.deployment import role_variables
 from tests.support.collection.modules import execute
 from tests.support.collection.playbooks import MASTER, play
-from tests.support.server import Server, start
-from tests.support.wire import Wire
+from tests.support.server import Server, running
 
 pytestmark = pytest.mark.nightly
 
@@ -66,14 +64,6 @@ def readable(directory: Path, bucket: str) -> bool:
     return any(TEXT in path.read_bytes() for path in files)
 
 
-def serve(directory: Path, **variables: str) -> Iterator[Server]:
-    """Start MinIO on the drives in `directory` and yield it once. Callers use a `for` loop, after which the server is stopped."""
-    process, port = start(directory, 4, **variables)
-    yield Server(port, Wire(port), directory)
-    process.kill()
-    process.wait()
-
-
 def write(server: Server, bucket: str) -> None:
     server.boto3().put_object(Bucket=bucket, Key="object", Body=TEXT * 10_000)
 
@@ -84,7 +74,7 @@ def read(server: Server, bucket: str) -> bytes:
 
 def test_encryption_at_rest_key_can_be_recovered_from_the_master_secret(tmp_path):
     assert told(tmp_path, "none") == {}
-    for server in serve(tmp_path):
+    with running(tmp_path) as server:
         for bucket in ("before", "all", "wanted", "others"):
             server.boto3().create_bucket(Bucket=bucket)
         write(server, "before")
@@ -93,14 +83,14 @@ def test_encryption_at_rest_key_can_be_recovered_from_the_master_secret(tmp_path
     variables = told(tmp_path, "all")
     key = tmp_path / "encryption.key"
     assert key.stat().st_mode & 0o777 == 0o400
-    for server in serve(tmp_path, **variables):
+    with running(tmp_path, **variables) as server:
         assert read(server, "before") == TEXT * 10_000
         write(server, "all")
     assert not readable(tmp_path, "all")
 
     # Simulate a reinstalled host by deleting its key file. The key that is derived again must still decrypt the old objects.
     key.unlink()
-    for server in serve(tmp_path, **told(tmp_path, "buckets")):
+    with running(tmp_path, **told(tmp_path, "buckets")) as server:
         assert read(server, "before") == read(server, "all") == TEXT * 10_000
         wish = {"name": "wanted", "encryption": {"algorithm": "sse-s3"}}
         assert execute("bucket", {**server.connection, **wish}, False)["changed"]

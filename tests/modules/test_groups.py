@@ -12,7 +12,7 @@ from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
 from tests.modules.checks import pairs, refusing
-from tests.support.server import ACCESS_KEY, SECRET_KEY
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 
 SECRET = "one-user-secret-nobody-may-see"
 PEOPLE = ("ann", "ben", "cem")
@@ -184,7 +184,7 @@ def test_groups_and_their_policy_attachments_can_be_listed(run, server, people):
     run("group", {"name": bare, "members": ["ann"]})
     run("group", {"name": disabled, "policies": ["readonly", "diagnostics"]})
     run("group", {"name": disabled, "status": "disabled"})
-    client = Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY))
+    client = Client(Connection([server.url], ACCESS_KEY, SECRET_KEY))
     listed, attached = GROUP.names(client), attachments(client)
     assert listed == sorted(server.mc("admin", "group", "ls", "s3")["groups"]) and {
         bare,

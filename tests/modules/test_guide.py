@@ -29,7 +29,7 @@ MC = sorted(
 
 @pytest.mark.parametrize("command", MC)
 def test_minio_client_commands_in_the_documentation_succeed(server, command):
-    server.aliases["oracle1"] = server.direct
+    server.aliases["oracle1"] = server.url
     server.text(*command.split())
 
 

@@ -24,10 +24,11 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.heals import He
 from ansible_collections.oracle1.minio.plugins.module_utils._node import readiness
 from ansible_collections.oracle1.minio.plugins.module_utils._node.control import Order
 from tests.support import ROOT
-from tests.support.builds import binary
+from tests.support.builds import unpatched
 from tests.support.collection.modules import account, execute, runner
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.nodes import Nodes
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running
+from tests.support.server import running
 
 pytestmark = pytest.mark.nightly
 
@@ -186,14 +187,14 @@ def test_rolling_restart_starts_its_own_heal_despite_an_abandoned_one(left, wher
     shutil.rmtree(lost)
     leave(left, dry_run=True, **where)
     order = Order(
-        "", left.direct, None, "", "", None, 10, 10, access_key=ACCESS_KEY, secret_key=SECRET_KEY
+        "", left.url, None, "", "", None, 10, 10, access_key=ACCESS_KEY, secret_key=SECRET_KEY
     )
     assert readiness.heal(order, 60) == [] and lost.exists()
 
 
 @pytest.mark.parametrize("path", ["many", "many/0"], ids=["the same", "a part"])
 def test_heal_aborted_by_another_heal_is_not_reported_as_finished(left, path):
-    client = Client(Connection([left.direct], ACCESS_KEY, SECRET_KEY))
+    client = Client(Connection([left.url], ACCESS_KEY, SECRET_KEY))
 
     def ask(path, query, body):
         return client.admin("POST", f"heal/{path}", query, body).json()
@@ -318,10 +319,10 @@ def test_unpatched_server_answers_nosuchbucket_if_a_new_drive_lacks_the_buckets_
 
     That is why replace_drive.yml and replace_node.yml create the bucket directories on a new drive.
     """
-    unpatched = binary("MINIO_UNPATCHED_BINARY", "minio", [])
+    old = unpatched()
     with (
-        running(tmp_path / "blank", drives=3, executable=unpatched) as blank,
-        running(tmp_path / "prepared", drives=3, executable=unpatched) as prepared,
+        running(tmp_path / "blank", drives=3, executable=old) as blank,
+        running(tmp_path / "prepared", drives=3, executable=old) as prepared,
     ):
         clients, found = {server.directory: server.boto3() for server in (blank, prepared)}, {}
         for server in (blank, prepared):

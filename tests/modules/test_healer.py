@@ -25,9 +25,11 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node import (
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
 from tests.support import ROOT
-from tests.support.builds import binary
+from tests.support.builds import unpatched
 from tests.support.collection.modules import execute
-from tests.support.nodes import ROOT_USER, VERSIONING, Nodes, must
+from tests.support.endpoint import ROOT_USER
+from tests.support.nodes import Nodes
+from tests.support.s3 import VERSIONING, must
 from tests.support.server import running
 from tests.support.waiting import eventually, until
 
@@ -90,7 +92,7 @@ def url(nodes: Nodes, node: int) -> str:
 
 @pytest.fixture(scope="module")
 def nodes(tmp_path_factory) -> Iterator[Nodes]:
-    executable = binary("MINIO_UNPATCHED_BINARY", "minio", [])
+    executable = unpatched()
     with Nodes(tmp_path_factory.mktemp("healer"), executable=executable) as started:
         yield started
 
@@ -195,8 +197,8 @@ def test_healing_rewrites_bucket_settings_only_if_a_drive_has_an_outdated_copy(n
 
 
 def test_check_for_outdated_bucket_settings_finds_nothing_on_a_cluster_without_buckets(tmp_path):
-    with running(tmp_path, executable=binary("MINIO_UNPATCHED_BINARY", "minio", [])) as server:
-        assert bucket_settings.repair([Node(server.direct)], ROOT_USER) == ([], [])
+    with running(tmp_path, executable=unpatched()) as server:
+        assert bucket_settings.repair([Node(server.url)], ROOT_USER) == ([], [])
 
 
 @pytest.fixture

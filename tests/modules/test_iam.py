@@ -15,9 +15,10 @@ from botocore.exceptions import ClientError
 from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Client, Connection
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify import check_accounts
 from tests.modules.checks import pairs, refusing
-from tests.support.builds import binary
+from tests.support.builds import built
 from tests.support.collection.modules import runner
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.server import running
 
 SECRET = "one-user-secret-nobody-may-see"
 
@@ -88,7 +89,7 @@ def test_iam_policy_reaches_the_desired_state_from_any_initial_state(converge, r
 @pytest.fixture
 def unpatched_server(tmp_path):
     """An unpatched server, built from the archived upstream source."""
-    with running(tmp_path, executable=binary("", "minio", ())) as started:
+    with running(tmp_path, executable=built()) as started:
         yield started
 
 
@@ -134,7 +135,7 @@ def test_deny_statement_that_the_module_adds_stops_a_bulk_delete_from_reaching_a
         assert "Contents" not in client.list_objects_v2(Bucket=mine)
         return "Contents" not in server.boto3().list_objects_v2(Bucket=other)
 
-    admin = Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY))
+    admin = Client(Connection([server.url], ACCESS_KEY, SECRET_KEY))
     assert [reaches(client) for client in clients] == [True, True]
     for release in ("", "RELEASE.2025-09-07T16-13-09Z.hotfix.1234abcd"):
         assert (

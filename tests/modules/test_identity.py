@@ -56,7 +56,10 @@ def provider():
 
 @pytest.mark.gate
 def test_ldap_settings_are_stored_and_removed(converge, run, directory):
-    assert converge("ldap", directory.wish)["ldap"]["server_addr"] == directory.wish["server_addr"]
+    assert (
+        converge("ldap", directory.settings)["ldap"]["server_addr"]
+        == directory.settings["server_addr"]
+    )
     assert run("ldap", {"state": "absent"})["changed"] is True
 
 
@@ -78,7 +81,7 @@ def transition(converge, run, module, base, states, first, second):
 def test_ldap_settings_reach_the_desired_state_from_any_initial_state(
     converge, run, directory, first, second
 ):
-    result = transition(converge, run, "ldap", directory.wish, LDAP, first, second)
+    result = transition(converge, run, "ldap", directory.settings, LDAP, first, second)
     assert directory.password not in str(result)
 
 
@@ -103,7 +106,7 @@ def test_ldap_module_reports_that_a_restart_is_needed_until_the_server_restarts(
     run("ldap", {"state": "absent"})
     server.restart()
     assert run("ldap", {"state": "absent"})["restart_needed"] is False
-    result = converge("ldap", directory.wish)
+    result = converge("ldap", directory.settings)
     assert (
         result["diff"]["before"] == {}
         and result["diff"]["after"]["lookup_bind_password"] == "(not shown, newly set)"
@@ -112,7 +115,7 @@ def test_ldap_module_reports_that_a_restart_is_needed_until_the_server_restarts(
     server.restart()
     for check in (True, False):
         result = run(
-            "ldap", {**directory.wish, "enabled": True, "server_starttls": False}, check=check
+            "ldap", {**directory.settings, "enabled": True, "server_starttls": False}, check=check
         )
         assert (result["changed"], result["restart_needed"]) == (False, False)
     assert {item["key"] for item in server.mc("idp", "ldap", "info", "s3")["info"]} >= {
@@ -157,8 +160,8 @@ def test_openid_module_reports_that_a_restart_is_needed_until_the_server_restart
 def test_stored_ldap_bind_password_is_overwritten_only_on_request(run, server, directory):
     """To see whether the module sent the password, the test uses a wrong one: the LDAP server then rejects it."""
     run("ldap", {"state": "absent"})
-    run("ldap", directory.wish)
-    wrong = {**directory.wish, "lookup_bind_password": "another-secret"}
+    run("ldap", directory.settings)
+    wrong = {**directory.settings, "lookup_bind_password": "another-secret"}
     assert run("ldap", wrong)["changed"] is False
     result = run("ldap", {**wrong, "update_secret": "always"})
     assert (
@@ -166,7 +169,7 @@ def test_stored_ldap_bind_password_is_overwritten_only_on_request(run, server, d
         and "invalid credentials" in result["msg"]
         and "another-secret" not in str(result["msg"])
     )
-    assert run("ldap", {**directory.wish, "update_secret": "always"})["changed"] is True
+    assert run("ldap", {**directory.settings, "update_secret": "always"})["changed"] is True
 
 
 @pytest.mark.parametrize("restarted", [True, False])
@@ -175,7 +178,7 @@ def test_module_reports_no_change_for_equivalent_ldap_settings_made_by_mc(
 ):
     run("ldap", {"state": "absent"})
     server.restart()
-    wish = directory.wish
+    wish = directory.settings
     server.mc(
         "idp",
         "ldap",
@@ -266,7 +269,7 @@ def test_identity_provider_settings_changed_with_the_mc_client_are_reverted(
 
 def test_unreachable_identity_provider_is_named_in_the_error(run, directory):
     run("ldap", {"state": "absent"})
-    result = run("ldap", {**directory.wish, "server_addr": "127.0.0.1:1"})
+    result = run("ldap", {**directory.settings, "server_addr": "127.0.0.1:1"})
     assert result["msg"].startswith("ldap _: cannot store it: Result: LDAP Server Connection Error")
     assert "dial tcp 127.0.0.1:1: connect: connection refused" in result["msg"]
     result = run(
@@ -294,7 +297,7 @@ def test_unreachable_identity_provider_is_named_in_the_error(run, directory):
 def test_invalid_ldap_or_openid_settings_are_rejected(run, directory, provider):
     run("ldap", {"state": "absent"})
     ldap, openid = (
-        directory.wish,
+        directory.settings,
         {"name": "new", "config_url": provider, "client_id": "new", "client_secret": SECRET},
     )
     for module, params, words in (

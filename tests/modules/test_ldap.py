@@ -35,7 +35,9 @@ def server(tmp_path_factory, directory):
     from tests.support.collection.modules import execute
 
     with running(tmp_path_factory.mktemp("directory")) as started:
-        assert execute("ldap", {**started.connection, **directory.wish}, False)["changed"] is True
+        assert (
+            execute("ldap", {**started.connection, **directory.settings}, False)["changed"] is True
+        )
         started.restart()
         yield started
 
@@ -50,7 +52,7 @@ def signs_in(server, name, password):
     }
     try:
         with urllib.request.urlopen(
-            f"{server.direct}/?{urllib.parse.urlencode(query)}", data=b"", timeout=30
+            f"{server.url}/?{urllib.parse.urlencode(query)}", data=b"", timeout=30
         ) as answer:
             return answer.status == 200
     except urllib.error.HTTPError:
@@ -266,7 +268,11 @@ def test_ldap_settings_and_attachments_are_exported_without_the_bind_password(
     assert entry == {
         "name": "_",
         "enabled": True,
-        **{name: value for name, value in directory.wish.items() if name != "lookup_bind_password"},
+        **{
+            name: value
+            for name, value in directory.settings.items()
+            if name != "lookup_bind_password"
+        },
     }
     assert {"entity": f"ldap_group:{READERS}", "policies": ["readonly"]} in exported["manifest"][
         "policy_attachments"

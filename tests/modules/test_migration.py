@@ -25,9 +25,10 @@ import yaml
 from tests.modules.test_compare import api, role
 from tests.support import ROOT
 from tests.support.collection.modules import runner
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.network import free_port
 from tests.support.packages import CACHE, program
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, running
+from tests.support.server import Server, running
 
 pytestmark = pytest.mark.nightly
 
@@ -118,7 +119,7 @@ class Migration:
             "ansible_become": False,
             "ansible_python_interpreter": sys.executable,
             "minio_server_user": getpass.getuser(),
-            "minio_adopt_endpoint": self.old.direct,
+            "minio_adopt_endpoint": self.old.url,
             "minio_move_tasks": "balancer.yml",
             "minio_configure_manifest": self.manifest,
             "minio_configure_manifest_old_root": {
@@ -252,7 +253,7 @@ def test_live_migration_unlinks_only_equal_clusters(migration: Migration) -> Non
     with running(migration.folder / "live", 1) as new:
         link = {
             **api(new),
-            "minio_move_old_endpoint": old.direct,
+            "minio_move_old_endpoint": old.url,
             "__minio_move_port": new.wire.port,
             "__minio_move_patience": 1,
         }
@@ -279,7 +280,7 @@ def test_live_migration_names_keys_below_another_key(migration: Migration) -> No
     with running(migration.folder / "live", 1) as new:
         link = {
             **api(new),
-            "minio_move_old_endpoint": migration.old.direct,
+            "minio_move_old_endpoint": migration.old.url,
             "__minio_move_port": new.port,
         }
         migration.play("move_live", "of them: data/report/page1.", **link)

@@ -6,13 +6,13 @@
 from __future__ import annotations
 
 import os
-import subprocess
 
 import pytest
 from minio import Minio
 
 from tests.support.collection.modules import runner
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running, takes_writes
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.server import running
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.nightly
@@ -50,7 +50,7 @@ def prepared(run, server, away):
                                 "id": "offsite",
                                 "priority": 1,
                                 "target": {
-                                    "endpoint": away.direct,
+                                    "endpoint": away.url,
                                     "bucket": bucket,
                                     "access_key": ACCESS_KEY,
                                     "secret_key": SECRET_KEY,
@@ -73,24 +73,10 @@ def test_objects_written_during_an_outage_of_the_target_are_replicated_afterward
     bucket, s3 = prepared(run, server, away), server.boto3()
     s3.put_object(Bucket=bucket, Key="before", Body=b"1")
     assert eventually(lambda: keys(away, bucket) == {"before"})
-    away.process.kill()
-    away.process.wait()
+    away.nodes.kill(1)
     for number in range(5):
         s3.put_object(Bucket=bucket, Key=f"during-{number}", Body=b"2")
-    away.process = subprocess.Popen(
-        away.process.args,
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.DEVNULL,
-        stderr=subprocess.DEVNULL,
-        env={
-            **os.environ,
-            "MINIO_ROOT_USER": ACCESS_KEY,
-            "MINIO_ROOT_PASSWORD": SECRET_KEY,
-            "MINIO_CI_CD": "1",
-            "MINIO_BROWSER": "off",
-        },
-    )
-    assert takes_writes(away.direct)
+    away.nodes.start(1)
     s3.put_object(Bucket=bucket, Key="after", Body=b"3")
     assert eventually(lambda: keys(away, bucket) == keys(server, bucket), 90)
 
@@ -120,7 +106,7 @@ def test_resync_restores_the_objects_that_the_target_has_lost(run, server, away)
     assert not result.get("failed"), result["msg"]
     target = result["replication_resync"]["targets"][0]
     assert (target["target"], target["state"]) == (
-        f"{away.direct.removeprefix('http://')}/{bucket}",
+        f"{away.url.removeprefix('http://')}/{bucket}",
         "completed",
     )
     assert eventually(lambda: keys(away, bucket) == keys(server, bucket))
@@ -157,7 +143,7 @@ def test_transitioned_object_is_read_from_the_remote_tier(run, server, away):
                     {
                         "name": "GLACIER",
                         "type": "minio",
-                        "endpoint": away.direct,
+                        "endpoint": away.url,
                         "bucket": "glacier",
                         "access_key": ACCESS_KEY,
                         "secret_key": SECRET_KEY,

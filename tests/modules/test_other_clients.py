@@ -65,7 +65,7 @@ def test_anonymous_bulk_delete_in_a_public_bucket_cannot_reach_another_bucket(ru
     s3.put_object(Bucket=public, Key="a..b/c", Body=b"gone")
     anonymous = boto3.client(
         "s3",
-        endpoint_url=server.direct,
+        endpoint_url=server.url,
         region_name="us-east-1",
         config=Config(signature_version=UNSIGNED),
     )

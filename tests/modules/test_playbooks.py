@@ -48,14 +48,14 @@ SECRETS = {
 @pytest.fixture
 def offsite(second):
     """On the second server, create the replication target that the modules' EXAMPLES use. Return the variables that those examples need."""
-    from tests.support.server import ACCESS_KEY, SECRET_KEY
+    from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 
     second.boto3().create_bucket(Bucket="oracle1-backups")
     second.boto3().put_bucket_versioning(
         Bucket="oracle1-backups", VersioningConfiguration={"Status": "Enabled"}
     )
     return {
-        "offsite_endpoint": second.direct,
+        "offsite_endpoint": second.url,
         "offsite_access_key": ACCESS_KEY,
         "offsite_secret_key": SECRET_KEY,
     }

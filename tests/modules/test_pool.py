@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.builds import binary
+from tests.support.builds import patched
 from tests.support.collection.modules import runner
 from tests.support.server import running
 
@@ -138,7 +138,7 @@ def uneven(tmp_path, monkeypatch):
     )
     mounts = " && ".join(f"mount -t tmpfs -o size=32m none {drive}" for drive in drives)
     script.write_text(
-        f'#!/bin/sh\nexec unshare --user --map-root-user --mount sh -c \'{mounts} && exec "$@"\' sh {binary("MINIO_BINARY", "minio")} "$@"\n'
+        f'#!/bin/sh\nexec unshare --user --map-root-user --mount sh -c \'{mounts} && exec "$@"\' sh {patched()} "$@"\n'
     )
     script.chmod(0o755)
     monkeypatch.setenv("MINIO_BINARY", str(script))

@@ -21,7 +21,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node.health import 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import pool_content
 from tests.support.builds import unpatched
 from tests.support.collection.modules import runner
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.server import running
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.nightly
@@ -41,7 +42,7 @@ def drives(server, name):
 def survey(server, name=LEAVING, **more):
     return pool.survey(
         pool.folders(drives(server, name)),
-        pool.Server(Node(server.direct), ACCESS_KEY, SECRET_KEY),
+        pool.Server(Node(server.url), ACCESS_KEY, SECRET_KEY),
         **more,
     )
 

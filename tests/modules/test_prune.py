@@ -10,7 +10,8 @@ from typing import Any
 import pytest
 
 from tests.support.collection.modules import execute
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.server import running
 
 READ = {
     "Version": "2012-10-17",
@@ -261,7 +262,7 @@ def test_tier_is_not_pruned_while_a_lifecycle_rule_uses_it(converge, run, server
         {
             "name": name,
             "type": "minio",
-            "endpoint": second.direct,
+            "endpoint": second.url,
             "bucket": "pruned",
             "prefix": name,
             "access_key": ACCESS_KEY,
@@ -325,7 +326,7 @@ def test_prune_removes_unlisted_ldap_policy_attachments(directory, tmp_path):
         def call(name, params, check=False):
             return execute(name, {**server.connection, **params}, check)
 
-        call("ldap", directory.wish)
+        call("ldap", directory.settings)
         server.restart()
         alice, readers = (
             "ldap_user:uid=alice,ou=people,dc=example,dc=com",

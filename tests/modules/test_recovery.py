@@ -15,9 +15,11 @@ import pytest
 
 from tests.releases import installed
 from tests.support.collection.modules import account, execute, module
-from tests.support.nodes import Nodes, must
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.nodes import Nodes
 from tests.support.replicas import other_site, version_ids
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server
+from tests.support.s3 import must
+from tests.support.server import Server
 from tests.support.waiting import eventually, until
 
 APP = ("app", "the-secret-of-the-app")
@@ -31,7 +33,7 @@ class Drill:
     def __init__(self, berlin: Nodes, paris: Nodes, cold: Server) -> None:
         self.berlin, self.paris, tier = berlin, paris, cold.new("cold")
         cold.mc("mb", f"s3/{tier}")
-        login = {"endpoint": cold.direct, "access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
+        login = {"endpoint": cold.url, "access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
         rule = {
             "id": "old",
             "prefix": "cold/",

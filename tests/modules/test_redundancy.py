@@ -16,10 +16,12 @@ import yaml
 
 from ansible_collections.oracle1.minio.plugins.module_utils._node import control, readiness
 from tests.support import ROOT
-from tests.support.builds import binary
+from tests.support.builds import patched, unpatched
 from tests.support.collection.modules import execute
-from tests.support.nodes import VERSIONING, Nodes, must
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.nodes import Nodes
+from tests.support.s3 import VERSIONING, must
+from tests.support.server import running
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.nightly
@@ -66,13 +68,13 @@ def test_rolling_restart_waits_for_minios_own_repairs_instead_of_starting_a_full
 
 
 def test_rolling_update_to_the_patched_server_heals_the_writes_that_each_node_missed(tmp_path):
-    with Nodes(tmp_path, executable=binary("MINIO_UNPATCHED_BINARY", "minio", [])) as nodes:
+    with Nodes(tmp_path, executable=unpatched()) as nodes:
         bucket = nodes.bucket()
         paths = miss(nodes, 3, bucket)
         must(nodes.set(1, bucket, "versioning", VERSIONING % b"Enabled"))
         nodes.start(3)
         assert readiness.restore_redundancy(order(nodes, 1), 120) == ""
-        nodes.executable = binary("MINIO_BINARY", "minio")
+        nodes.executable = patched()
         for node in nodes.all:
             control.guard(order(nodes, node, ("127.0.0.1",) * (node > 1)), None)
             paths += miss(nodes, node, bucket) if node != 2 else nodes.stop(node) or []
@@ -96,7 +98,7 @@ def play(server, playbook: str, *arguments: str) -> subprocess.CompletedProcess[
         "minio_tls_source": "none",
         "minio_server_drives": [{"path": f"{server.directory}/drive{n}"} for n in range(1, 5)],
         "minio_server_api_port": server.port,
-        "minio_api_endpoint": server.direct,
+        "minio_api_endpoint": server.url,
         "minio_api_access_key": ACCESS_KEY,
         "minio_api_secret_key": SECRET_KEY,
     }
@@ -113,9 +115,9 @@ def play(server, playbook: str, *arguments: str) -> subprocess.CompletedProcess[
     )
 
 
-@pytest.mark.parametrize("patched", [True, False], ids=["patched", "unpatched"])
-def test_heal_playbook_repairs_objects_and_reports_those_it_cannot_check(tmp_path, patched):
-    executable = "" if patched else binary("MINIO_UNPATCHED_BINARY", "minio", [])
+@pytest.mark.parametrize("is_patched", [True, False], ids=["patched", "unpatched"])
+def test_heal_playbook_repairs_objects_and_reports_those_it_cannot_check(tmp_path, is_patched):
+    executable = "" if is_patched else unpatched()
     with running(tmp_path, executable=executable) as server:
         s3 = server.boto3()
         s3.create_bucket(Bucket="data")

@@ -15,8 +15,9 @@ import requests
 from tests.modules.test_dashboards import scraping
 from tests.releases import installed
 from tests.support.collection.modules import account, execute, module
-from tests.support.nodes import Nodes, must
-from tests.support.replicas import NO_SCANNER, other_site, replicate, version_ids
+from tests.support.nodes import NO_SCANNER, Nodes
+from tests.support.replicas import other_site, replicate, version_ids
+from tests.support.s3 import must
 from tests.support.waiting import eventually
 from tests.unit.prometheus import rendered
 
@@ -62,9 +63,7 @@ def test_alerts_fire_survive_a_restart_and_end_with_their_faults(tmp_path: Path)
             module(site, "apply", manifest={"users": [user]})
 
         permit("readwrite")
-        bucket = replicate(
-            nodes, site, target={"access_key": "sender", "secret_key": "the-senders-secret"}
-        )
+        bucket = replicate(nodes, site, keys=("sender", "the-senders-secret"))
         # The tier's server also stands in for the receiver: it is up at first, and down for every event.
         manifest = {
             "tiers": [

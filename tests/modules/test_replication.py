@@ -20,7 +20,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.limits import L
 from tests.modules.checks import pairs
 from tests.support import ROOT
 from tests.support.collection.modules import runner
-from tests.support.server import ACCESS_KEY, SECRET_KEY
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 
 SENT = "(not shown, newly set)"
 RULE = {"id": "offsite", "priority": 1}
@@ -193,7 +193,7 @@ def test_account_described_in_the_backup_guide_has_enough_permissions_to_replica
     there["users"][0]["secret_key"] = SECRET_KEY
     assert not runner(second)("apply", {"manifest": there}).get("failed")
     here["buckets"][0]["replication"][0]["target"].update(
-        endpoint=second.direct, access_key=there["users"][0]["name"], secret_key=SECRET_KEY
+        endpoint=second.url, access_key=there["users"][0]["name"], secret_key=SECRET_KEY
     )
     converge("apply", {"manifest": here})
     server.boto3().put_object(Bucket="oracle1-backups", Key="a", Body=b"hello")
@@ -205,7 +205,7 @@ def test_module_reports_no_change_for_equivalent_replication_rules_made_by_mc(
 ):
     name = server.new("replicated")
     server.mc("mb", "--with-versioning", f"s3/{name}")
-    url = second.direct.replace("://", f"://{ACCESS_KEY}:{SECRET_KEY}@")
+    url = second.url.replace("://", f"://{ACCESS_KEY}:{SECRET_KEY}@")
     server.mc(
         "replicate",
         "add",
@@ -245,13 +245,13 @@ def test_module_reports_no_change_for_equivalent_replication_rules_made_by_mc(
         "20",
         "--disable-proxy",
     )
-    target = {"endpoint": second.direct, "bucket": "one"}
+    target = {"endpoint": second.url, "bucket": "one"}
     wishes = [
         {"id": "plain", "priority": 3, "target": target},
         {
             "id": "plain",
             "priority": 3,
-            "target": {**to("one", health_check_seconds=60), "endpoint": second.direct},
+            "target": {**to("one", health_check_seconds=60), "endpoint": second.url},
         },
         {
             "id": "all",

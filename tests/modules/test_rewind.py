@@ -28,7 +28,9 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
 from tests.modules.test_compare import ODD_KEYS, account, api, client, replicated
 from tests.support import ROOT
 from tests.support.collection.modules import Run, execute
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, running, start
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.network import self_signed
+from tests.support.server import Server, running
 from tests.support.waiting import eventually
 
 DESCRIBED = {"ContentType": "text/html", "Metadata": {"by": "two  spaces"}, "Tagging": "a=b%20c%2B"}
@@ -229,18 +231,15 @@ def test_keys_without_history_are_named_and_kept(run: Run, server: Server) -> No
 
 @pytest.mark.nightly
 def test_overwrite_with_a_customer_key_is_undone(tmp_path: Path) -> None:
-    certificate = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -keyout private.key -out public.crt"
-    subprocess.run(certificate.split(), cwd=tmp_path, check=True, capture_output=True)
     prefix, key = f"{version_copy.ENCRYPTION}-customer", os.urandom(32)
     sealed = {
         f"{prefix}-algorithm": "AES256",
         f"{prefix}-key": base64.b64encode(key).decode(),
         f"{prefix}-key-md5": base64.b64encode(hashlib.md5(key).digest()).decode(),
     }
-    process, port = start(tmp_path / "server", 1, certs=tmp_path)
-    try:
+    with running(tmp_path, 1, self_signed(tmp_path / "certs")) as server:
         given = {
-            "endpoint": [f"https://127.0.0.1:{port}"],
+            "endpoint": [server.url],
             "access_key": ACCESS_KEY,
             "secret_key": SECRET_KEY,
             "validate_certs": False,
@@ -255,9 +254,6 @@ def test_overwrite_with_a_customer_key_is_undone(tmp_path: Path) -> None:
         result = execute("bucket_rewind", {**given, "bucket": "data", "time": then}, False)
         assert "1 keys cannot be restored: sealed: not readable; with SSE-C" in result["msg"]
         assert s3.object("GET", "data", "victim").body == b"good"
-    finally:
-        process.kill()
-        process.wait()
 
 
 @pytest.mark.nightly

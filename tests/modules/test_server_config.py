@@ -26,8 +26,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._resources.config im
     resource as config_module,
 )
 from tests.modules.checks import pairs, round_trip
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, start
-from tests.support.wire import Wire
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.server import Server, running
 
 TOKEN = "one-token-nobody-may-see"
 API: list[dict[str, Any]] = [
@@ -69,25 +69,19 @@ AUDIT: list[dict[str, Any]] = [
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     """A dedicated server that tests may restart. Its environment overrides some config keys."""
-    directory = tmp_path_factory.mktemp("config")
-    process, port = start(
-        directory,
-        4,
-        **{
-            "MINIO_SCANNER_SPEED": "slow",
-            "MINIO_API_DELETE_CLEANUP_INTERVAL": "10m",
-            "MINIO_LOGGER_WEBHOOK_ENABLE_edge": "off",
-            "MINIO_LOGGER_WEBHOOK_ENDPOINT_edge": "https://logs.example.com/",
-        },
-    )
-    yield Server(port, Wire(port), directory)
-    process.kill()
-    process.wait()
+    with running(
+        tmp_path_factory.mktemp("config"),
+        MINIO_SCANNER_SPEED="slow",
+        MINIO_API_DELETE_CLEANUP_INTERVAL="10m",
+        MINIO_LOGGER_WEBHOOK_ENABLE_edge="off",
+        MINIO_LOGGER_WEBHOOK_ENDPOINT_edge="https://logs.example.com/",
+    ) as started:
+        yield started
 
 
 @pytest.fixture(scope="module")
 def client(server: Server) -> Client:
-    return Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY, retries=0))
+    return Client(Connection([server.url], ACCESS_KEY, SECRET_KEY, retries=0))
 
 
 def exported(client: Client) -> str:

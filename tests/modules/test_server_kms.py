@@ -25,8 +25,7 @@ from tests.modules.checks import round_trip
 from tests.support.collection.modules import execute
 from tests.support.collection.playbooks import play
 from tests.support.network import free_port
-from tests.support.server import Server, start
-from tests.support.wire import Wire
+from tests.support.server import Server, running
 
 # The version of KES, MinIO's key server: the newest tag in both the Go module proxy and the
 # checksum database.
@@ -68,13 +67,6 @@ def kes() -> str:
     return str(built)
 
 
-def served(directory: Path, **variables: str) -> Iterator[Server]:
-    process, port = start(directory, 4, **variables)
-    yield Server(port, Wire(port), directory)
-    process.kill()
-    process.wait()
-
-
 # The fixture has a single parameter only to mark every test that uses it as nightly.
 @pytest.fixture(scope="module", params=[pytest.param("kes", marks=pytest.mark.nightly)])
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
@@ -94,13 +86,14 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
                 break
             time.sleep(0.1)
         (directory / "ca.crt").write_text(ssl.get_server_certificate(("127.0.0.1", port)))
-        yield from served(
+        with running(
             directory / "minio",
             MINIO_KMS_KES_ENDPOINT=f"https://127.0.0.1:{port}",
             MINIO_KMS_KES_API_KEY=credential[1],
             MINIO_KMS_KES_KEY_NAME="default",
             MINIO_KMS_KES_CAPATH=str(directory / "ca.crt"),
-        )
+        ) as started:
+            yield started
     finally:
         keeper.kill()
         keeper.wait()
@@ -109,10 +102,11 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
 @pytest.fixture(scope="module")
 def single(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     """A server with a single static key in MINIO_KMS_SECRET_KEY."""
-    yield from served(
+    with running(
         tmp_path_factory.mktemp("single") / "minio",
         MINIO_KMS_SECRET_KEY="only:" + base64.b64encode(bytes(range(32))).decode(),
-    )
+    ) as started:
+        yield started
 
 
 def test_kms_key_created_by_the_module_encrypts_objects(converge, run, server):
@@ -180,7 +174,7 @@ def test_built_in_kms_cannot_create_a_second_key(single):
 
 
 def test_kms_key_fails_on_a_server_without_kms(tmp_path):
-    for plain in served(tmp_path / "minio"):
+    with running(tmp_path / "minio") as plain:
         result = execute("kms_key", {**plain.connection, "name": "other"}, True)
         assert result["failed"] and "KMS is not configured" in result["msg"]
 

@@ -16,7 +16,7 @@ import yaml
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api import prometheus_token as token_of
 from tests.support.collection.modules import execute
-from tests.support.server import ACCESS_KEY, SECRET_KEY
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 
 SECRET = "one-scraper-secret-nobody-may-see"
 METRICS = ("/minio/v2/metrics/cluster", "/minio/v2/metrics/node")
@@ -52,7 +52,7 @@ def kept(
 def status(server: Any, path: str, bearer: str) -> int:
     """Return the HTTP status of a scrape. A 200 response must contain metrics."""
     request = urllib.request.Request(
-        server.direct + path, headers={"Authorization": f"Bearer {bearer}"}
+        server.url + path, headers={"Authorization": f"Bearer {bearer}"}
     )
     try:
         with urllib.request.urlopen(request, timeout=20) as answer:

@@ -23,8 +23,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.client import C
 from ansible_collections.oracle1.minio.plugins.modules import tier
 from tests.modules.checks import pairs
 from tests.support.collection.playbooks import play
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server, start
-from tests.support.wire import Wire
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.server import Server, running
 
 SECRET = "one-tier-secret-nobody-may-see"
 TIERS: list[dict[str, Any]] = [
@@ -38,22 +38,18 @@ TIERS: list[dict[str, Any]] = [
 @pytest.fixture(scope="module")
 def remote(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     """The server that stores the tiers, with two users that have the policy readwrite."""
-    directory = tmp_path_factory.mktemp("remote")
-    process, port = start(directory, 4)
-    remote = Server(port, Wire(port), directory)
-    for bucket in ("cold", "warm"):
-        remote.boto3().create_bucket(Bucket=bucket)
-    for user in ("first", "second"):
-        remote.mc("admin", "user", "add", "s3", user, SECRET + user)
-        remote.mc("admin", "policy", "attach", "s3", "readwrite", "--user", user)
-    yield remote
-    process.kill()
-    process.wait()
+    with running(tmp_path_factory.mktemp("remote")) as remote:
+        for bucket in ("cold", "warm"):
+            remote.boto3().create_bucket(Bucket=bucket)
+        for user in ("first", "second"):
+            remote.mc("admin", "user", "add", "s3", user, SECRET + user)
+            remote.mc("admin", "policy", "attach", "s3", "readwrite", "--user", user)
+        yield remote
 
 
 def on(remote: Server, **more: Any) -> dict[str, Any]:
     return {
-        "tier_endpoint": remote.direct,
+        "tier_endpoint": remote.url,
         "tier_access_key": ACCESS_KEY,
         "tier_secret_key": SECRET_KEY,
         **more,
@@ -62,7 +58,7 @@ def on(remote: Server, **more: Any) -> dict[str, Any]:
 
 def document(server: Server, name: str) -> dict[str, Any]:
     """Return a tier as the admin API describes it, with its name blanked."""
-    tiers = Client(Connection([server.direct], ACCESS_KEY, SECRET_KEY)).admin("GET", "tier").json()
+    tiers = Client(Connection([server.url], ACCESS_KEY, SECRET_KEY)).admin("GET", "tier").json()
     return next({**found, "Name": ""} for found in tiers if found["Name"] == name)
 
 
@@ -115,7 +111,7 @@ def test_module_reports_no_change_for_an_equivalent_remote_tier_added_by_mc(
         "s3",
         theirs,
         "--endpoint",
-        remote.direct,
+        remote.url,
         "--access-key",
         ACCESS_KEY,
         "--secret-key",
@@ -144,7 +140,7 @@ def test_remote_tier_credentials_are_overwritten_only_on_request(converge, run, 
         "type": "minio",
         "bucket": "cold",
         "prefix": "creds",
-        "tier_endpoint": remote.direct,
+        "tier_endpoint": remote.url,
     }
     first = {**wish, "tier_access_key": "first", "tier_secret_key": SECRET + "first"}
     second = {**wish, "tier_access_key": "second", "tier_secret_key": SECRET + "second"}
@@ -216,7 +212,7 @@ def test_documented_examples_of_the_tier_module_run_without_printing_secrets(
         tmp_path,
         yaml.safe_load(tier.EXAMPLES),
         server,
-        cold_endpoint=remote.direct,
+        cold_endpoint=remote.url,
         cold_access_key="first",
         cold_secret_key=SECRET + "first",
     )

@@ -12,8 +12,9 @@ from botocore.config import Config
 from botocore.exceptions import ReadTimeoutError
 
 from tests.support.collection.modules import execute, runner
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.network import free_port
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running
+from tests.support.server import running
 
 pytestmark = pytest.mark.nightly
 
@@ -28,7 +29,7 @@ def restart(server, **params):
     """Restart MinIO with the module `service`. Connect without the tests' request-recording proxy, whose connections break at a restart."""
     return execute(
         "service",
-        {**server.connection, "endpoint": server.direct, "action": "restart", **params},
+        {**server.connection, "endpoint": server.url, "action": "restart", **params},
         check=False,
     )
 
@@ -38,7 +39,7 @@ def answers(server):
 
     impatient = boto3.client(
         "s3",
-        endpoint_url=server.direct,
+        endpoint_url=server.url,
         aws_access_key_id=ACCESS_KEY,
         aws_secret_access_key=SECRET_KEY,
         config=Config(read_timeout=1, retries={"max_attempts": 0}),

@@ -18,9 +18,14 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations import v
 from ansible_collections.oracle1.minio.plugins.module_utils._resources import site_replication
 from tests.modules.checks import as_documented, round_trip
 from tests.support import ROOT
-from tests.support.collection.modules import converger, execute, runner
+from tests.support.builds import unpatched
+from tests.support.collection.modules import account, converger, execute, module, runner
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.network import free_port
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running
+from tests.support.nodes import Nodes
+from tests.support.replicas import default_retention, empty, other_site
+from tests.support.s3 import DEFAULT_RETENTION, must
+from tests.support.server import running
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.nightly
@@ -65,7 +70,7 @@ def sites(clusters):
 def site(sites, name, **more):
     return {
         "name": name,
-        "endpoint": sites[name].direct,
+        "endpoint": sites[name].url,
         "access_key": ACCESS_KEY,
         "secret_key": SECRET_KEY,
         **more,
@@ -92,7 +97,7 @@ def test_site_replication_module_adds_and_removes_sites(sites):
     sites["berlin"].boto3().create_bucket(Bucket="before")
     linked = converge("site_replication", wish(sites, "berlin", "paris"))
     assert linked["changed"] is True and SECRET_KEY not in json.dumps(linked)
-    both = {name: sites[name].direct for name in ("berlin", "paris")}
+    both = {name: sites[name].url for name in ("berlin", "paris")}
     assert told(sites["berlin"]) == told(sites["paris"]) == both
     assert linked["site_replication"]["sites"] == [
         {"name": name, "endpoint": endpoint} for name, endpoint in sorted(both.items())
@@ -168,7 +173,7 @@ def test_verify_playbook_leaves_no_test_bucket_behind_on_replicated_sites(sites)
     runner(sites["berlin"])("site_replication", wish(sites, "berlin", "paris"))
     for name in ("berlin", "paris"):
         checked = verify.round_trip(
-            Client(Connection([sites[name].direct], ACCESS_KEY, SECRET_KEY)), "made-by-verify"
+            Client(Connection([sites[name].url], ACCESS_KEY, SECRET_KEY)), "made-by-verify"
         )
         assert checked["ok"], checked
         assert eventually(
@@ -201,9 +206,7 @@ def test_replication_metrics_used_by_alerts_and_panels_exist_with_site_replicati
 
     def exposed():
         text = "".join(
-            urllib.request.urlopen(f"{sites['berlin'].direct}/minio/v2/metrics/{part}")
-            .read()
-            .decode()
+            urllib.request.urlopen(f"{sites['berlin'].url}/minio/v2/metrics/{part}").read().decode()
             for part in ("cluster", "node")
         )
         return {
@@ -221,7 +224,7 @@ def test_replication_metrics_used_by_alerts_and_panels_exist_with_site_replicati
 
 def test_module_takes_over_site_replication_that_the_mc_client_set_up(sites, monkeypatch):
     for name in ("berlin", "paris"):
-        monkeypatch.setitem(sites["berlin"].aliases, name, sites[name].direct)
+        monkeypatch.setitem(sites["berlin"].aliases, name, sites[name].url)
     sites["berlin"].mc("admin", "replicate", "add", "berlin", "paris", "--replicate-ilm-expiry")
     converge = converger(runner(sites["berlin"]))
     assert (
@@ -240,7 +243,7 @@ def test_module_takes_over_site_replication_that_the_mc_client_set_up(sites, mon
         converge("site_replication", {"name": "berlin", "replicate_ilm_expiry": False})["changed"]
         is True
     )
-    moved = sites["paris"].direct.replace("127.0.0.1", "localhost")
+    moved = sites["paris"].url.replace("127.0.0.1", "localhost")
     assert (
         converge(
             "site_replication", {"name": "berlin", "sites": [{"name": "paris", "endpoint": moved}]}
@@ -320,7 +323,7 @@ def test_removing_site_replication_also_removes_its_bucket_replication_rules(
                 "id": rule,
                 "priority": priority,
                 "target": {
-                    "endpoint": sites[place].direct,
+                    "endpoint": sites[place].url,
                     "bucket": "kept",
                     "access_key": ACCESS_KEY,
                     "secret_key": SECRET_KEY,
@@ -334,7 +337,7 @@ def test_removing_site_replication_also_removes_its_bucket_replication_rules(
             "bucket",
             {
                 **sites[name].connection,
-                "endpoint": sites[name].direct,
+                "endpoint": sites[name].url,
                 "name": "kept",
                 "replication": rules,
             },
@@ -423,9 +426,7 @@ def test_site_replication_is_exported_without_credentials(sites):
         {
             "name": "berlin",
             "replicate_ilm_expiry": True,
-            "sites": [
-                {"name": name, "endpoint": sites[name].direct} for name in ("berlin", "paris")
-            ],
+            "sites": [{"name": name, "endpoint": sites[name].url} for name in ("berlin", "paris")],
         }
     ]
     assert {
@@ -434,3 +435,14 @@ def test_site_replication_is_exported_without_credentials(sites):
         "options": ["sites.secret_key"],
     } in exported["withheld"]
     assert "site-replicator-0" not in str(exported["manifest"])
+
+
+@pytest.mark.nightly
+def test_module_restores_the_default_retention_that_an_unpatched_site_drops(tmp_path) -> None:
+    with Nodes(tmp_path, 1, 2, executable=unpatched()) as nodes, other_site(nodes) as site:
+        bucket = nodes.bucket(locked=True)
+        must(nodes.set(1, bucket, "object-lock", DEFAULT_RETENTION))
+        empty(site)
+        sites = [{"name": "old", **account(nodes)}, {"name": "new", **account(site)}]
+        module(nodes, "site_replication", name="old", sites=sites)
+        assert default_retention(nodes, bucket) == default_retention(site, bucket) == "COMPLIANCE"

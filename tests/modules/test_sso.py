@@ -24,9 +24,10 @@ import requests
 
 from tests.support.collection.modules import execute, runner
 from tests.support.collection.nginx import nginx, rendered
+from tests.support.endpoint import ACCESS_KEY
 from tests.support.ldap import GROUPS, certificates
 from tests.support.network import free_port, listens
-from tests.support.server import ACCESS_KEY, Server, running
+from tests.support.server import Server, running
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.nightly
@@ -48,7 +49,7 @@ READERS = {
 def assumed(server: Server, action: str, **said: str) -> Any:
     """Log in through STS. Return an S3 client, or the server's error message."""
     answer = requests.post(
-        server.direct, data={"Action": action, "Version": "2011-06-15", **said}, timeout=30
+        server.url, data={"Action": action, "Version": "2011-06-15", **said}, timeout=30
     )
     found = dict(
         re.findall(r"<(AccessKeyId|SecretAccessKey|SessionToken|Message)>(.*?)</", answer.text)
@@ -59,7 +60,7 @@ def assumed(server: Server, action: str, **said: str) -> Any:
 
     return boto3.client(
         "s3",
-        endpoint_url=server.direct,
+        endpoint_url=server.url,
         region_name=server.region,
         aws_access_key_id=found["AccessKeyId"],
         aws_secret_access_key=found["SecretAccessKey"],
@@ -121,7 +122,7 @@ def with_directory(tmp_path_factory, directory) -> Iterator[Server]:
             server,
             {
                 **before,
-                "ldap": [{**directory.wish, **secure}],
+                "ldap": [{**directory.settings, **secure}],
                 "policy_attachments": [
                     {"entity": f"ldap_group:cn=readers,{GROUPS}", "policies": ["readers"]}
                 ],
@@ -160,7 +161,7 @@ def test_per_bucket_access_for_application_accounts_works_with_ldap_enabled(with
 
 def test_ldap_works_over_starttls_with_a_private_ca(with_directory, directory):
     """MinIO connects to the LDAP server before it stores the settings, so a successful task proves that StartTLS works."""
-    secure = {**directory.wish, "server_insecure": False, "server_starttls": True}
+    secure = {**directory.settings, "server_insecure": False, "server_starttls": True}
     result = execute("ldap", {**with_directory.connection, **secure}, False)
     assert result["changed"] is True, result
 
@@ -216,7 +217,7 @@ def test_enabling_ldap_does_not_change_the_permissions_of_existing_accounts(tmp_
         before = {name: permissions(server, name) for name in held}
         assert before["one"] == [False, True, True, False, False, False, False]
         assert all(before["replicator"])
-        applied(server, {**manifest, "ldap": [directory.wish]})
+        applied(server, {**manifest, "ldap": [directory.settings]})
         assert {name: permissions(server, name) for name in held} == before
 
 
@@ -239,7 +240,10 @@ def test_enabling_sso_fails_if_an_existing_account_would_lose_access(tmp_path, d
     with running(tmp_path) as server:
 
         def switch(check: bool, **manifest: Any) -> dict[str, Any]:
-            options = {"manifest": {"ldap": [directory.wish], **manifest}, "prune_keep": ["kept"]}
+            options = {
+                "manifest": {"ldap": [directory.settings], **manifest},
+                "prune_keep": ["kept"],
+            }
             return runner(server)("apply", options, check=check)
 
         assert not runner(server)("apply", {"manifest": there}).get("failed")

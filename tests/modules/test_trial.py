@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._node import trial
-from tests.support.builds import binary
-from tests.support.server import ACCESS_KEY, SECRET_KEY
+from tests.support.builds import patched
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 
 pytestmark = pytest.mark.nightly
 
@@ -38,7 +38,7 @@ def attempt(
         "MINIO_VOLUMES": "https://away/{1...3}",
         **settings,
     }
-    trial.attempt(program or binary("MINIO_BINARY", "minio"), wanted, drives, "", "", None, timeout)
+    trial.attempt(program or patched(), wanted, drives, "", "", None, timeout)
 
 
 @pytest.fixture(autouse=True)

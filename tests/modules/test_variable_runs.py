@@ -51,7 +51,7 @@ def test_configure_without_the_lock_prunes_only_empty_unlisted_buckets(tmp_path:
         s3.put_object(Bucket="filled", Key="a", Body=b"a")
         variables = {
             "minio_lock": False,
-            "minio_api_endpoint": [server.direct],
+            "minio_api_endpoint": [server.url],
             "minio_api_access_key": server.connection["access_key"],
             "minio_api_secret_key": server.connection["secret_key"],
             "minio_configure_manifest": {"buckets": [{"name": "listed"}]},

@@ -16,8 +16,9 @@ from botocore.config import Config
 
 from tests.support.collection.deployment import deployed
 from tests.support.collection.modules import runner
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.network import free_port
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server
+from tests.support.server import Server
 
 pytestmark = pytest.mark.nightly
 
@@ -64,7 +65,7 @@ def s3(balancer: Server, monkeypatch: pytest.MonkeyPatch) -> Any:
 
 def ask(balancer: Server, method: str, host: str, path: str) -> urllib3.BaseHTTPResponse:
     with urllib3.PoolManager(source_address=(OUTSIDER, 0)) as pool:
-        return pool.request(method, balancer.direct + path, headers={"Host": host}, retries=False)
+        return pool.request(method, balancer.url + path, headers={"Host": host}, retries=False)
 
 
 @pytest.mark.parametrize("size", [10, 2 << 20], ids=["buffered", "streamed"])
@@ -140,7 +141,7 @@ def test_cors_preflight_uses_the_buckets_rules_in_both_addressing_styles(
         ("https://other.test", (403, None)),
     ):
         headers = {"Host": host, "Origin": origin, "Access-Control-Request-Method": "PUT"}
-        answer = urllib3.request("OPTIONS", balancer.direct + path, headers=headers)
+        answer = urllib3.request("OPTIONS", balancer.url + path, headers=headers)
         assert (answer.status, answer.headers.get("Access-Control-Allow-Origin")) == expected
 
 

@@ -24,6 +24,7 @@ from tests.resilience import clock
 from tests.resilience.settings import Settings
 from tests.support import ROOT
 from tests.support.collection.credentials import USER, authority_file, secret
+from tests.support.endpoint import Endpoint
 from tests.support.load import Load
 
 DRIVE = "/mnt/minio/drive1"
@@ -266,23 +267,18 @@ class Cluster:
 
     # -- data -----------------------------------------------------------------------------------
 
-    def load(self, **options: Any) -> Load:
-        return Load(
-            f"https://{self.entrance}:9000",
-            USER,
-            secret("root"),
-            ca=authority_file(),
-            **{"rate": self.rate, **options},
-        )
+    def endpoint(self, node: str = "") -> Endpoint:
+        """Return the load balancer's endpoint, or that of one node."""
+        address = f"{self.address(node)}:9001" if node else f"{self.entrance}:9000"
+        return Endpoint(f"https://{address}", USER, secret("root"), authority_file())
+
+    def load(self, node: str = "", **options: Any) -> Load:
+        at = self.endpoint(node)
+        return Load(at.url, at.access_key, at.secret_key, at.ca, **{"rate": self.rate, **options})
 
     def settings(self) -> Settings:
         """Create bucket and cluster settings that can be checked on every node after a fault."""
-        clients = {
-            node: Load(
-                f"https://{self.address(node)}:9001", USER, secret("root"), ca=authority_file()
-            ).client
-            for node in self.nodes
-        }
+        clients = {node: self.load(node).client for node in self.nodes}
         bucket = f"settings-{time.time_ns() % 10**9}"
         clients[self.nodes[0]].create_bucket(Bucket=bucket)
         return Settings(clients, self.mc, bucket)

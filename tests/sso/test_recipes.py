@@ -209,7 +209,7 @@ def create_key(server: Server, session: Any, name: str) -> None:
     own = session._request_signer._credentials
     keys = {"access_key": own.access_key, "secret_key": own.secret_key, "session_token": own.token}
     key = {"accessKey": name, "secretKey": PASSWORD}
-    connection = client.Connection(endpoint=[server.direct], **keys)
+    connection = client.Connection(endpoint=[server.url], **keys)
     client.Client(connection).admin("PUT", "add-service-account", body=key, encrypted=True)
     assert reads_reports_alone(server.boto3(name, PASSWORD))
 

@@ -1,55 +1,93 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the binaries that tests/binaries.py has built."""
+"""The binaries under test, from the cache that tests/binaries.py fills, and the marks of tests that need an old build."""
 
 from __future__ import annotations
 
+import fcntl
+import json
 import os
 import platform
 import shutil
-from collections.abc import Sequence
+import subprocess
+import sys
+from collections.abc import Callable, Sequence
+from functools import cache, reduce
 from pathlib import Path
 
 import pytest
 import yaml
 
-from tests.releases import installed
+from tests.releases import DEFAULTS, installed
 from tests.support import ROOT
 
+Test = Callable[..., None]
+_DEFAULTS = DEFAULTS | yaml.safe_load((ROOT / "roles/minio_server/defaults/main.yml").read_bytes())
+CACHE = Path(_DEFAULTS["minio_release_cache_dir"]).expanduser()
+ARCH = {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()]
+# The marks of a case that runs outside the release's time budget.
+EXTENDED = [pytest.mark.nightly, pytest.mark.extended]
 
-def binary(variable: str, name: str, corrections: Sequence[str] = ("all",)) -> str:
-    """Return the path of a binary: from the environment variable, the default release cache or
-    PATH.
-    """
-    defaults = {
-        name: value
-        for role in ("minio_cluster", "minio_server")
-        for name, value in yaml.safe_load(
-            (ROOT / f"roles/{role}/defaults/main.yml").read_text(encoding="utf-8")
-        ).items()
-    }
-    component, release = {
-        "minio": ("server", "minio_release"),
-        "mc": ("client", "minio_release_client"),
-    }[name]
-    arch = {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()]
-    wanted = (
-        installed(defaults[release], corrections) if component == "server" else defaults[release]
+
+@cache
+def _build_name(*patches: str) -> str:
+    return installed(DEFAULTS["minio_release"], patches)
+
+
+def _cached_server(patches: Sequence[str], arch: str = ARCH) -> Path:
+    return CACHE / "artifacts/server" / _build_name(*patches) / arch / "minio"
+
+
+def _find(variable: str, cached: Path) -> str:
+    found = os.environ.get(variable) or (
+        str(cached) if cached.exists() else shutil.which(cached.name)
     )
-    cached = (
-        Path(defaults["minio_release_cache_dir"]).expanduser()
-        / "artifacts"
-        / component
-        / wanted
-        / arch
-        / name
-    )
-    found = os.environ.get(variable) or (str(cached) if cached.exists() else shutil.which(name))
     if not found or not os.access(found, os.X_OK):
-        pytest.exit(f"{name} is missing: run tests/binaries.py, or set {variable}", 2)
+        pytest.exit(f"{cached.name} is missing: run tests/binaries.py, or set {variable}", 2)
     return found
 
 
+def patched() -> str:
+    """Return the path of the default server, or MINIO_BINARY."""
+    return _find("MINIO_BINARY", _cached_server(["all"]))
+
+
 def unpatched() -> str:
-    return binary("MINIO_UNPATCHED_BINARY", "minio", [])
+    return _find("MINIO_UNPATCHED_BINARY", _cached_server([]))
+
+
+def mc_binary() -> str:
+    release = _DEFAULTS["minio_release_client"]
+    return _find("MC_BINARY", CACHE / "artifacts/client" / release / ARCH / "mc")
+
+
+def built(*patches: str, arch: str = ARCH) -> str:
+    """Return the path of the server with this value of minio_release_corrections. Build it if it is missing."""
+    path = _cached_server(patches, arch)
+    if not path.exists():
+        CACHE.mkdir(parents=True, exist_ok=True)
+        with open(CACHE / "tests.lock", "w") as lock:
+            # Parallel tests may need the same build.
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            variables = json.dumps({"minio_release_corrections": patches})
+            command = [sys.executable, "tests/binaries.py", arch, variables]
+            subprocess.run(command, cwd=ROOT, stdin=subprocess.DEVNULL, check=True)
+    return str(path)
+
+
+def earlier_sets() -> list[str]:
+    """Return the released sets of patches that differ from the default build, oldest first."""
+    versions = [path.parent.name for path in ROOT.glob("patches/[0-9]*/series")]
+    versions.sort(key=lambda version: [int(number) for number in version.split(".")])
+    return [version for version in versions if _build_name(version) != _build_name("all")]
+
+
+def update_marks(version: str) -> list[pytest.MarkDecorator]:
+    """Return the marks of a case that runs a released set beside the default build. A release tests only the previous set."""
+    return EXTENDED[:1] if [version] == earlier_sets()[-1:] else EXTENDED
+
+
+def updates_from(version: str) -> Callable[[Test], Test]:
+    """Give a test the marks of `update_marks`."""
+    return lambda test: reduce(lambda marked, mark: mark(marked), update_marks(version), test)

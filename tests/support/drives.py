@@ -18,6 +18,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from tests.support.nodes import Nodes
+from tests.support.s3 import must
 
 # Maps the type byte of each MessagePack binary format to the size of its length field, in bytes.
 WIDTHS = {0xC4: 1, 0xC5: 2, 0xC6: 4}
@@ -82,3 +83,38 @@ def data_directories(folder: Path) -> list[Path]:
     """Return the data directory of each version of an object. For a small object, stored inside its xl.meta, that directory does not exist."""
     names = re.findall(rb"(?s)DDir\xc4\x10(.{16})", (folder / "xl.meta").read_bytes())
     return [folder / str(uuid.UUID(bytes=name)) for name in names]
+
+
+# Stored objects for each key prefix. Keep this below the file system's limit of links per file.
+FOLDER = 1000
+
+
+def fill(nodes: Nodes, bucket: str, numbers: range) -> None:
+    """Store objects in seconds: the first of each prefix is uploaded, and the rest are hard links to it."""
+    for number in numbers:
+        folder = f"{bucket}/stored/{number // FOLDER}"
+        if number == numbers.start or number % FOLDER == 0:
+            original = f"{folder}/{number}"
+            must(nodes.put(1, original, os.urandom(1000)))
+            continue
+        for node in nodes.all:
+            copy = nodes.file(node, f"{folder}/{number}")
+            copy.mkdir()
+            os.link(nodes.file(node, original) / "xl.meta", copy / "xl.meta")
+    must(nodes.get(2, f"{bucket}/stored/{numbers[-1] // FOLDER}/{numbers[-1]}"))
+
+
+# More than the 1,000 results after which a heal waits for its client.
+STORED = 1500
+
+
+def rot(nodes: Nodes, node: int, path: str) -> None:
+    with next(nodes.file(node, path).glob("*/part.1")).open("r+b") as file:
+        file.write(bytes(1000))
+
+
+def stored_bucket(nodes: Nodes) -> str:
+    bucket = nodes.bucket()
+    nodes.await_repairs()
+    fill(nodes, bucket, range(STORED))
+    return bucket

@@ -7,7 +7,7 @@
     def test_something(nodes: Nodes) -> None: ...
 
 The test runs twice. As [patched] it must pass on the default build (MINIO_BINARY). As [unpatched]
-it runs nightly, and must fail an `assert` on the unpatched build (MINIO_UNPATCHED_BINARY). Use
+it is marked `extended`, and must fail an `assert` on the unpatched build (MINIO_UNPATCHED_BINARY). Use
 `must` and `until` for the setup: their errors never count as a reproduction of the bug.
 
 Unless healing is its subject, a test must not trigger a heal before its assertions, not even by a
@@ -25,11 +25,11 @@ from typing import Any
 
 import pytest
 
-from tests.support.builds import binary, unpatched
+from tests.support.builds import EXTENDED, built, unpatched
 from tests.support.nodes import Nodes
 
 Test = Callable[..., None]
-BUILDS = ["patched", pytest.param("unpatched", marks=pytest.mark.nightly)]
+BUILDS = ["patched", pytest.param("unpatched", marks=EXTENDED)]
 SHARED = pytest.StashKey[Nodes]()
 
 
@@ -89,7 +89,7 @@ def fixed_by(
                     test(nodes, **arguments)
                 return
             # Start a new unpatched cluster for each test, because the data damage that one test causes could fail the next.
-            faulty = binary("", "minio", [fails_on]) if fails_on else unpatched()
+            faulty = built(fails_on) if fails_on else unpatched()
             with _own(request, executable=faulty, **layout) as nodes:
                 try:
                     test(nodes, **arguments)

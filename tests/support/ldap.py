@@ -78,7 +78,7 @@ class Directory:
         self.folder, self.port, self.tls_port, self.host = folder, port, tls_port, host
 
     @property
-    def wish(self) -> dict[str, Any]:
+    def settings(self) -> dict[str, Any]:
         """Return the LDAP settings for a MinIO server that uses this directory without TLS."""
         return {
             "server_addr": f"{self.host}:{self.port}",

@@ -23,15 +23,15 @@ import random
 import threading
 import time
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import asdict, dataclass, field
 from typing import Any, Callable
 
-import boto3
-from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
 from urllib3.exceptions import HTTPError
+
+from tests.support.endpoint import Endpoint
 
 KIB = 1024
 # Relative frequency of each operation.
@@ -227,24 +227,16 @@ class Load:
         self.errors: list[BaseException] = []
 
     def _client(self, access_key: str, secret_key: str, retries: bool) -> Any:
-        return boto3.session.Session().client(
-            "s3",
-            endpoint_url=self.endpoint,
-            verify=self.ca or True,
-            region_name="us-east-1",
-            aws_access_key_id=access_key,
-            aws_secret_access_key=secret_key,
-            config=Config(
-                retries={"mode": "standard", "total_max_attempts": ATTEMPTS if retries else 1},
-                signature_version="s3v4",
-                s3={"addressing_style": "path"},
-                connect_timeout=self.read_timeout,
-                read_timeout=self.read_timeout,
-                # Skip botocore's checksum validation: the load generator checks the content itself, and botocore cannot
-                # parse an error response that carries the object's checksum.
-                response_checksum_validation="when_required",
-                max_pool_connections=self.connections,
-            ),
+        return Endpoint(self.endpoint, access_key, secret_key, self.ca).boto3(
+            retries={"mode": "standard", "total_max_attempts": ATTEMPTS if retries else 1},
+            signature_version="s3v4",
+            s3={"addressing_style": "path"},
+            connect_timeout=self.read_timeout,
+            read_timeout=self.read_timeout,
+            # Skip botocore's checksum validation: the load generator checks the content itself, and botocore cannot
+            # parse an error response that carries the object's checksum.
+            response_checksum_validation="when_required",
+            max_pool_connections=self.connections,
         )
 
     def use(self, access_key: str, secret_key: str) -> None:
@@ -546,6 +538,34 @@ class Load:
                     Bucket=self.bucket, Delete={"Objects": keys, "Quiet": True}
                 )
         self.patient.delete_bucket(Bucket=self.bucket)
+
+
+@contextlib.contextmanager
+def repeating(
+    action: Callable[[Any], object], clients: Sequence[Any] = (None,), pause: float = 0
+) -> Iterator[Callable[[], None]]:
+    """Repeat `action(client)` in a thread for each client, for a test that needs one certain request in place of Load's mix.
+
+    Yields a function that stops the threads before the block ends. An exception of an action is raised then.
+    """
+    stopping = threading.Event()
+
+    def work(client: Any) -> None:
+        while not stopping.wait(pause):
+            action(client)
+
+    def stop() -> None:
+        stopping.set()
+        for future in futures:
+            future.result()
+
+    with ThreadPoolExecutor(len(clients)) as pool:
+        futures = [pool.submit(work, client) for client in clients]
+        try:
+            yield stop
+        finally:
+            stopping.set()
+    stop()
 
 
 def digest_of(body: bytes) -> str:

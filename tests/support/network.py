@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ports on loopback."""
+"""Ports and certificates for servers on loopback."""
 
 from __future__ import annotations
 
@@ -9,6 +9,8 @@ import contextlib
 import itertools
 import os
 import socket
+import subprocess
+from pathlib import Path
 
 # Yields the TCP ports for test servers. Each pytest-xdist worker has its own range of 1000, so that parallel tests do not
 # collide.
@@ -33,17 +35,25 @@ def listens(address: str) -> bool:
         return probe.connect_ex((host, int(port))) == 0
 
 
-def _reserve_port() -> socket.socket:
-    """Reserve a TCP port for a MinIO node, so that other tests cannot take it while the node is stopped.
-
-    The node's server can still bind the port.
-    """
+def reserve_port(host: str) -> socket.socket:
+    """Hold a port, so that other tests cannot take it while its server is stopped. The server can still bind it."""
     while True:
         holder = socket.socket()
         try:
-            holder.bind(("127.0.0.1", free_port()))
+            holder.bind((host, free_port()))
         except OSError:
             holder.close()
             continue
         holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         return holder
+
+
+def self_signed(folder: Path) -> Path:
+    """Make `folder` a --certs-dir of MinIO, with a certificate for localhost and 127.0.0.1. Return the folder."""
+    folder.mkdir(parents=True, exist_ok=True)
+    command = (
+        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=localhost"
+        " -addext subjectAltName=DNS:localhost,IP:127.0.0.1 -keyout private.key -out public.crt"
+    )
+    subprocess.run(command.split(), cwd=folder, check=True, capture_output=True)
+    return folder

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A distributed cluster on loopback, with stoppable nodes and raw signed requests to each node.
+"""The cluster harness: MinIO processes on loopback, with stoppable nodes and raw signed requests to each node.
 
 Nodes, drives and pools are numbered from 1. Setup helpers raise SetupError, never AssertionError,
 because integrity.py counts an AssertionError as a reproduction of the bug under test.
@@ -12,41 +12,32 @@ from __future__ import annotations
 import base64
 import contextlib
 import hashlib
-import http.client
 import itertools
 import json
 import os
-import re
 import signal
 import socket
+import ssl
 import subprocess
 import time
-from collections.abc import Mapping
-from dataclasses import dataclass
+import urllib.request
+from collections import Counter
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlencode
 
-import boto3
 from botocore.auth import S3SigV4Auth
 from botocore.awsrequest import AWSRequest
-from botocore.config import Config
 from botocore.credentials import Credentials
 
-from tests.support.builds import binary
-from tests.support.network import _reserve_port, free_port
-from tests.support.server import ACCESS_KEY, SECRET_KEY
+from tests.support.builds import patched
+from tests.support.endpoint import ACCESS_KEY, NO_RETRIES, ROOT_USER, SECRET_KEY, Endpoint
+from tests.support.mc import mc
+from tests.support.network import free_port, reserve_port
+from tests.support.s3 import VERSIONING, Response, Texts, must, receive
 from tests.support.waiting import SetupError, until
 
-Texts = Mapping[str, str]
-ROOT_USER = (ACCESS_KEY, SECRET_KEY)
-VERSIONING = b"<VersioningConfiguration><Status>%s</Status></VersioningConfiguration>"
-TAGS = b"<Tagging><TagSet><Tag><Key>tag</Key><Value>%s</Value></Tag></TagSet></Tagging>"
-LEGAL_HOLD = b"<LegalHold><Status>ON</Status></LegalHold>"
-DEFAULT_RETENTION = (
-    b"<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
-    b"<Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>"
-)
 # The body of the PUT that checks whether a node reaches all drives. It is large, because MinIO sends large objects and metadata
 # over different internode connections, and both must work.
 PROBE = bytes(300_000)
@@ -56,60 +47,34 @@ ENVIRONMENT = {
     "MINIO_CI_CD": "1",
     "MINIO_UPDATE": "off",
     "MINIO_BROWSER": "off",
-    # Use the MinIO settings that the role minio_server writes to its environment file.
-    "MINIO_STORAGE_CLASS_INLINE_BLOCK": "0",
-    "ORACLE1_INLINE_OBJECTS": "on",
     "AWS_EC2_METADATA_DISABLED": "true",
 }
+# For tests in which the scanner's reads, repairs or retries would hide what they measure.
+NO_SCANNER = {"_MINIO_SCANNER": "off"}
+# The MinIO settings that the role minio_server writes to its environment file.
+INLINING = {"MINIO_STORAGE_CLASS_INLINE_BLOCK": "0", "ORACLE1_INLINE_OBJECTS": "on"}
 
 
-@dataclass(frozen=True)
-class Response:
-    """An HTTP response, with lower-case header names. The status is 0 if no complete response arrived."""
-
-    status: int
-    headers: Texts
-    body: bytes
-
-    def all(self, tag: str) -> list[str]:
-        """Return the text of each XML element with this tag."""
-        return re.findall(f"<{tag}>(.*?)</{tag}>", self.body.decode(errors="replace"), re.DOTALL)
-
-    def one(self, tag: str) -> str:
-        return next(iter(self.all(tag)), "")
-
-    @property
-    def etag(self) -> str:
-        return self.headers.get("etag", "")
-
-    @property
-    def version(self) -> str:
-        return self.headers.get("x-amz-version-id", "")
-
-    def __repr__(self) -> str:
-        return f"<{self.status} {self.one('Code') or self.body[:40]!r}>"
+def takes_writes(url: str) -> bool:
+    """Return whether the cluster health check passes."""
+    context = ssl._create_unverified_context() if url.startswith("https") else None
+    try:
+        with urllib.request.urlopen(f"{url}/minio/health/cluster", timeout=5, context=context):
+            return True
+    except OSError:
+        return False
 
 
-def must(response: Response, *statuses: int) -> Response:
-    """Return the response to a setup request. Raise SetupError unless its status is expected.
-
-    The default statuses are 200 and 204.
-    """
-    if response.status not in (statuses or (200, 204)):
-        raise SetupError(f"unexpected response: {response.status} {response.body[:400]!r}")
-    return response
-
-
-def receive(connection: socket.socket, method: str = "GET") -> Response:
-    """Read the response to Nodes.send, and close the connection."""
-    with connection:
-        try:
-            response = http.client.HTTPResponse(connection, method=method)
-            response.begin()
-            headers = {name.lower(): value for name, value in response.getheaders()}
-            return Response(response.status, headers, response.read())
-        except (OSError, http.client.HTTPException) as error:
-            return Response(0, {}, type(error).__name__.encode())
+def _work(pid: int) -> Counter[str]:
+    counters = dict(line.split(": ") for line in Path(f"/proc/{pid}/io").read_text().splitlines())
+    ticks = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:13]
+    return Counter(
+        reads=int(counters["syscr"]),
+        writes=int(counters["syscw"]),
+        read_bytes=int(counters["rchar"]),
+        written_bytes=int(counters["wchar"]),
+        cpu_ms=sum(map(int, ticks)) * 1000 // os.sysconf("SC_CLK_TCK"),
+    )
 
 
 class Nodes:
@@ -117,6 +82,12 @@ class Nodes:
 
     `environment` and `executable` are read each time a node starts. A value of None in
     `environment` unsets that variable.
+
+    certs: MinIO's --certs-dir, for TLS. Its CA is CAs/ca.crt, or else the certificate itself.
+    own_addresses: node N listens on 127.0.0.N, as nginx and Prometheus need it to tell nodes apart.
+    spare: the number of further nodes that a test can add to `pools` and start.
+    standalone: run one server without peers and without the bucket `probe`, as tests.support.server does.
+        Each name is a pool, with the drives NAME1, NAME2 and so on.
     """
 
     def __init__(
@@ -128,14 +99,26 @@ class Nodes:
         executable: str = "",
         environment: Mapping[str, str | None] | None = None,
         consoles: bool = False,
+        *,
+        certs: Path | None = None,
+        own_addresses: bool = False,
+        spare: int = 0,
+        standalone: Sequence[str] = (),
     ) -> None:
         self.directory = directory
-        self.all = tuple(range(1, count + 1))
-        self.executable = executable or binary("MINIO_BINARY", "minio")
-        self.environment = {**ENVIRONMENT, **(environment or {})}
+        numbers = tuple(range(1, count + spare + 1))
+        self.all, self.spare = numbers[:count], numbers[count:]
+        # The nodes of each pool.
+        self.pools = [self.all] * (len(standalone) or pools)
+        self.executable = executable or patched()
+        self.environment = {
+            **ENVIRONMENT,
+            **({} if standalone else INLINING),
+            **(environment or {}),
+        }
         self.processes: dict[int, subprocess.Popen[bytes]] = {}
-        self._drives, self._pools = range(1, drives + 1), range(1, pools + 1)
-        self._ports = {node: _reserve_port() for node in self.all}
+        self._drives, self._certs, self._standalone = range(1, drives + 1), certs, standalone
+        self._ports = {n: reserve_port(f"127.0.0.{n if own_addresses else 1}") for n in numbers}
         self._numbers = itertools.count(1)
         self.consoles = {node: f"127.0.0.1:{free_port()}" for node in self.all if consoles}
         if consoles:
@@ -144,10 +127,16 @@ class Nodes:
     def __enter__(self) -> Nodes:
         try:
             self.start(*self.all, wait=False)
-            until("the first bucket", lambda: self.request(1, "PUT", "/probe").status in (200, 409))
+            if not self._standalone:
+                until(
+                    "the first bucket",
+                    lambda: self.request(1, "PUT", "/probe").status in (200, 409),
+                )
             self.settle()
-        except BaseException:
+        except BaseException as error:
             self.__exit__()
+            if isinstance(error, SetupError):
+                raise SetupError(f"{error}\n{self.log(1)[-3000:]}") from error
             raise
         return self
 
@@ -159,22 +148,39 @@ class Nodes:
     def address(self, node: int) -> str:
         return "{}:{}".format(*self._ports[node].getsockname())
 
+    def url(self, node: int) -> str:
+        return f"{'https' if self._certs else 'http'}://{self.address(node)}"
+
+    def endpoint(self, node: int = 1) -> Endpoint:
+        files = [self._certs / name for name in ("CAs/ca.crt", "public.crt") if self._certs]
+        return Endpoint(
+            self.url(node),
+            ca=next((str(file) for file in files if file.exists()), None),
+            region=self.environment.get("MINIO_SITE_REGION") or Endpoint.region,
+        )
+
     def drive(self, node: int, drive: int = 1, pool: int = 1) -> Path:
-        return self.directory / f"pool{pool}-node{node}-drive{drive}"
+        prefix = self._standalone[pool - 1] if self._standalone else f"pool{pool}-node{node}-drive"
+        return self.directory / f"{prefix}{drive}"
 
     def log(self, node: int) -> str:
         return (self.directory / f"log{node}").read_text(errors="replace")
 
     def _volumes(self, node: int) -> list[str]:
+        if self._standalone:
+            for pool, drive in itertools.product(self._standalone, self._drives):
+                (self.directory / f"{pool}{drive}").mkdir(exist_ok=True)
+            numbers = f"{{1...{len(self._drives)}}}" if len(self._drives) > 1 else "1"
+            return [f"{self.directory}/{pool}{numbers}" for pool in self._standalone]
         pools = [
             [
-                f"http://{self.address(other)}{self.drive(other, drive, pool)}"
+                f"{self.url(other)}{self.drive(other, drive, pool)}"
                 for drive in self._drives
-                for other in self.all
+                for other in members
             ]
-            for pool in self._pools
+            for pool, members in enumerate(self.pools, 1)
         ]
-        if len(pools) == 1:
+        if len(pools) == 1 and not self.spare:
             return pools[0]
         # Describe the pools in a config file, because MinIO's command-line syntax cannot give each node its own port.
         path = self.directory / f"pools{node}.yml"
@@ -192,12 +198,13 @@ class Nodes:
                 self.processes[node] = subprocess.Popen(
                     [self.executable, "server", "--address", self.address(node)]
                     + (["--console-address", self.consoles[node]] if self.consoles else [])
+                    + (["--certs-dir", str(self._certs)] if self._certs else [])
                     + self._volumes(node),
                     env={
                         "PATH": os.environ["PATH"],
                         "HOME": str(self.directory),
                         # Tell MinIO which address is its own. Otherwise, in a container, it waits for a non-loopback address.
-                        "_MINIO_SERVER_LOCAL": self.address(node),
+                        **({} if self._standalone else {"_MINIO_SERVER_LOCAL": self.address(node)}),
                         **{k: v for k, v in self.environment.items() if v is not None},
                     },
                     stdin=subprocess.DEVNULL,
@@ -235,8 +242,16 @@ class Nodes:
             for other in self.processes
         )
 
+    def _is_up(self) -> bool:
+        if self.processes[1].poll() is not None:
+            raise SetupError("the server has exited")
+        return takes_writes(self.url(1))
+
     def settle(self) -> None:
         """Wait until a write through each running node reaches the drives of all running nodes. The test writes go to the bucket `probe`."""
+        if self._standalone:
+            until("the server", self._is_up, 120)
+            return
         for node in list(self.processes):
             until(f"node {node} to use all drives", lambda n=node: self.reaches_all(n), 120)
 
@@ -263,13 +278,15 @@ class Nodes:
         if keys:
             if body:
                 sent["Content-MD5"] = base64.b64encode(hashlib.md5(body).digest()).decode()
-            request = AWSRequest(method, f"http://{self.address(node)}{target}", sent, body)
-            S3SigV4Auth(Credentials(*keys), "s3", "us-east-1").add_auth(request)
+            request = AWSRequest(method, f"{self.url(node)}{target}", sent, body)
+            S3SigV4Auth(Credentials(*keys), "s3", self.endpoint(node).region).add_auth(request)
             sent = dict(request.headers)
         lines = [f"{method} {target} HTTP/1.1", f"Content-Length: {len(body)}"]
         lines += [f"{name}: {value}" for name, value in sent.items()]
         connection = socket.create_connection(self._ports[node].getsockname(), timeout)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if self._certs:
+            connection = ssl._create_unverified_context().wrap_socket(connection)
         # Ignore a broken connection, because the server may respond and close it before it has read the whole body.
         with contextlib.suppress(ConnectionError):
             connection.sendall("\r\n".join([*lines, "", ""]).encode() + body[:only])
@@ -331,34 +348,11 @@ class Nodes:
 
     def s3(self, node: int = 1, service: str = "s3", **config: Any) -> Any:
         """Return a boto3 client with retries disabled."""
-        return boto3.client(
-            service,
-            endpoint_url=f"http://{self.address(node)}",
-            aws_access_key_id=ACCESS_KEY,
-            aws_secret_access_key=SECRET_KEY,
-            region_name="us-east-1",
-            config=Config(retries={"total_max_attempts": 1}, **config),
-        )
+        return self.endpoint(node).boto3(service=service, retries=NO_RETRIES, **config)
 
-    def mc(self, node: int, *arguments: str) -> str:
+    def mc(self, node: int, *arguments: str, **aliases: str) -> str:
         """Run an mc command, in which the alias `s3` means this node. Return its stdout."""
-        done = subprocess.run(
-            [binary("MC_BINARY", "mc"), *arguments],
-            env={
-                "PATH": os.environ["PATH"],
-                "HOME": str(self.directory),
-                "AWS_EC2_METADATA_DISABLED": "true",
-                "MC_HOST_s3": f"http://{ACCESS_KEY}:{SECRET_KEY}@{self.address(node)}",
-            },
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
-            timeout=120,
-            check=False,
-        )
-        if done.returncode != 0:
-            raise SetupError(done.stdout + done.stderr)
-        return done.stdout
+        return mc(self.directory, {"s3": self.url(node), **aliases}, *arguments, timeout=120)
 
     def heal(self, bucket: str = "/", deep: bool = False) -> tuple[dict[str, Any], ...]:
         """Heal a bucket or the whole cluster, and return MinIO's result items. Call it only in tests of healing: elsewhere it would hide damage."""
@@ -398,10 +392,9 @@ class Nodes:
         count = live.headers.get("x-minio-repair-pending")
         return None if count is None else int(count)
 
-    def read_calls(self) -> int:
-        """Return how many read system calls the running nodes have made."""
-        counters = (Path(f"/proc/{node.pid}/io").read_text() for node in self.processes.values())
-        return sum(int(text.partition("syscr:")[2].split()[0]) for text in counters)
+    def work(self, *only: int) -> Counter[str]:
+        """Return the read and write calls, bytes and CPU time of the running servers since their start."""
+        return sum((_work(self.processes[node].pid) for node in only or self.processes), Counter())
 
     def await_repairs(self, seconds: float = 120) -> None:
         """Wait until no node reports a pending repair. This does not trigger any repair."""

@@ -6,16 +6,16 @@
 from __future__ import annotations
 
 import contextlib
+import re
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import Any
 
-from tests.support.collection.modules import account, module
+from tests.support.endpoint import ROOT_USER
 from tests.support.nodes import Nodes
+from tests.support.s3 import VERSIONING, must
 
-# Without the scanner, only the server's own record can cause a retry.
-NO_SCANNER = {"_MINIO_SCANNER": "off"}
+FEATURES = ("delete", "delete-marker", "existing-objects", "metadata-sync")
 
 
 @contextlib.contextmanager
@@ -30,20 +30,52 @@ def other_site(nodes: Nodes, **environment: str) -> Iterator[Nodes]:
 
 
 def replicate(
-    nodes: Nodes, site: Nodes, bucket: str = "", locked: bool = False, **rule: Any
+    nodes: Nodes,
+    site: Nodes,
+    bucket: str = "",
+    locked: bool = False,
+    *,
+    options: Sequence[str] = (),
+    without: str = "",
+    keys: tuple[str, str] = ROOT_USER,
 ) -> str:
-    """Replicate a bucket, by default a new one, and return its path."""
+    """Replicate a bucket, by default a new one, and return its path.
+
+    `options` go to `mc replicate add`. `without` is one of the FEATURES.
+    """
     bucket = bucket or nodes.bucket(True, locked)
-    module(site, "bucket", name=bucket[1:], versioning="enabled", object_lock=locked)
-    target = {**account(site), "bucket": bucket[1:], "proxy": False, **rule.pop("target", {})}
-    module(nodes, "bucket", name=bucket[1:], replication=[{"id": "a", **rule, "target": target}])
+    lock = {"x_amz_bucket_object_lock_enabled": "true"} if locked else {}
+    must(site.put(1, bucket, b"", **lock))
+    must(site.set(1, bucket, "versioning", VERSIONING % b"Enabled"))
+    target = site.url(1).replace("://", "://{}:{}@".format(*keys)) + bucket
+    features = ",".join(feature for feature in FEATURES if feature != without)
+    rule = (f"--remote-bucket={target}", f"--replicate={features}", "--disable-proxy", *options)
+    nodes.mc(min(nodes.processes), "replicate", "add", f"s3{bucket}", *rule)
     return bucket
 
 
-def backlog(nodes: Nodes, bucket: str) -> dict[str, Any]:
-    """The bucket's entry in status.yml. It is empty for a build that counts nothing."""
-    info = module(nodes, "cluster_info", gather=["replication"])["info"]["replication"]
-    return next((item for item in info["backlog"] if item["bucket"] == bucket[1:]), {})
+def link_sites(nodes: Nodes, site: Nodes) -> None:
+    """Start site replication. The new site must be empty."""
+    empty(site)
+    nodes.mc(1, "admin", "replicate", "add", "s3", "new", new=site.url(1))
+
+
+def empty(site: Nodes) -> None:
+    must(site.request(1, "DELETE", "/probe", None, {"x-minio-force-delete": "true"}))
+
+
+def backlog(nodes: Nodes, bucket: str) -> dict[str, int]:
+    """Return the number of `versions` that wait, and the `age` of the oldest. Empty for a build that counts nothing."""
+    page = nodes.mc(min(nodes.processes), "admin", "prometheus", "metrics", "s3", "cluster")
+    sample = rf'(?m)^minio_node_replication_backlog_(\w+){{bucket="{bucket[1:]}".* (\S+)$'
+    found = [(kind, int(float(value))) for kind, value in re.findall(sample, page)]
+    versions = sum(value for kind, value in found if kind == "versions")
+    ages = [value for kind, value in found if kind != "versions"]
+    return {"versions": versions, "age": max(ages, default=0)} if found else {}
+
+
+def default_retention(nodes: Nodes, bucket: str) -> str:
+    return nodes.get(1, bucket, **{"object-lock": ""}).one("Mode")
 
 
 def version_ids(nodes: Nodes, bucket: str) -> list[str]:

@@ -1,55 +1,50 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A single server on loopback."""
+"""One standalone server, and the clients with which tests look at it or at a load balancer."""
 
 from __future__ import annotations
 
 import contextlib
 import itertools
 import json
-import os
-import ssl
 import subprocess
-import time
-import urllib.request
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
 
-from tests.support.builds import binary
-from tests.support.network import free_port
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY, Endpoint
+from tests.support.mc import mc
+from tests.support.nodes import Nodes
+from tests.support.waiting import eventually
 from tests.support.webhook import Receiver
 from tests.support.wire import Wire
 
-ACCESS_KEY, SECRET_KEY = "rootadmin", "a-root-secret-nobody-may-see"
 
+class Server(Endpoint):
+    """A running server, or a load balancer, which has no `nodes`. Modules reach it through `wire`."""
 
-@dataclass
-class Server:
-    """A running MinIO server, with helpers for mc, boto3 and minio-py."""
-
-    port: int
-    wire: Wire
-    directory: Path
-    receiver: Receiver | None = None
-    process: subprocess.Popen[bytes] | None = None
-    region: str = "us-east-1"
-    # The URLs of other servers that mc commands can address, by their mc alias.
-    aliases: dict[str, str] = field(default_factory=dict)
-    names: Iterator[int] = field(default_factory=lambda: itertools.count(1))
+    def __init__(self, endpoint: Endpoint, directory: Path, nodes: Nodes | None = None) -> None:
+        super().__init__(**vars(endpoint))
+        self.directory, self.nodes = directory, nodes
+        self.port = urlsplit(self.url).port
+        self.wire = Wire(self.port)
+        self.receiver: Receiver | None = None
+        # The URLs of other servers that mc commands can address, by their mc alias.
+        self.aliases: dict[str, str] = {}
+        self.names = itertools.count(1)
 
     @property
-    def direct(self) -> str:
-        return f"http://127.0.0.1:{self.port}"
+    def process(self) -> subprocess.Popen[bytes]:
+        return self.nodes.processes[1]
 
     @property
     def connection(self) -> dict[str, Any]:
         return {
             "endpoint": f"http://127.0.0.1:{self.wire.port}",
-            "access_key": ACCESS_KEY,
-            "secret_key": SECRET_KEY,
+            "access_key": self.access_key,
+            "secret_key": self.secret_key,
             "retries": 1,
         }
 
@@ -63,51 +58,16 @@ class Server:
 
     def text(self, *arguments: str, check: bool = True) -> str:
         """Run an mc command, in which the alias `s3` means this server. Return its stdout."""
-        environment = {
-            "PATH": os.environ["PATH"],
-            "HOME": str(self.directory),
-            "MC_CONFIG_DIR": str(self.directory / "mc"),
-            **{
-                f"MC_HOST_{alias}": address.replace("://", f"://{ACCESS_KEY}:{SECRET_KEY}@")
-                for alias, address in {"s3": self.direct, **self.aliases}.items()
-            },
-        }
-        done = subprocess.run(
-            [binary("MC_BINARY", "mc"), *arguments],
-            env=environment,
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
-            timeout=30,
-            check=False,
-        )
-        assert done.returncode == 0 or not check, done.stdout + done.stderr
-        return done.stdout
+        aliases = {"s3": self.url, **self.aliases}
+        return mc(self.directory, aliases, *arguments, timeout=30, check=check)
 
     def restart(self) -> None:
-        """Restart the server and wait until it accepts writes again."""
-        log = self.directory / "log"
-        before = log.read_text().count("API: ")
+        """Restart the server through its admin API, and wait until it accepts writes again."""
+        before = self.nodes.log(1).count("API: ")
         # Ignore mc's exit status, because the server may exit before it responds.
         self.mc("admin", "service", "restart", "s3", check=False)
-        for _attempt in range(300):
-            if log.read_text().count("API: ") > before:
-                break
-            time.sleep(0.1)
-        assert log.read_text().count("API: ") > before and takes_writes(self.direct), (
-            log.read_text()
-        )
-
-    def boto3(self, access_key: str = ACCESS_KEY, secret_key: str = SECRET_KEY) -> Any:
-        import boto3
-
-        return boto3.client(
-            "s3",
-            endpoint_url=self.direct,
-            aws_access_key_id=access_key,
-            aws_secret_access_key=secret_key,
-            region_name=self.region,
-        )
+        assert eventually(lambda: self.nodes.log(1).count("API: ") > before), self.nodes.log(1)
+        self.nodes.settle()
 
     def minio(self, access_key: str = ACCESS_KEY, secret_key: str = SECRET_KEY) -> Any:
         import minio
@@ -127,135 +87,21 @@ class Server:
         return True
 
 
-def start(
+@contextlib.contextmanager
+def running(
     directory: Path,
-    drives: int,
+    drives: int = 4,
     certs: Path | None = None,
     pools: Sequence[str] = ("drive",),
     executable: str = "",
-    **variables: str,
-) -> tuple[subprocess.Popen[bytes], int]:
-    """Start a server with extra environment variables, and wait until it accepts writes.
-
-    Each name in `pools` is the prefix of that pool's drive directories.
-    """
-    port, numbers = free_port(), f"{{1...{drives}}}" if drives > 1 else "1"
-    for pool, number in itertools.product(pools, range(1, drives + 1)):
-        (directory / f"{pool}{number}").mkdir(parents=True, exist_ok=True)
-    environment = {
-        "PATH": os.environ["PATH"],
-        "HOME": str(directory),
-        "MINIO_ROOT_USER": ACCESS_KEY,
-        "MINIO_ROOT_PASSWORD": SECRET_KEY,
-        "MINIO_CI_CD": "1",
-        "MINIO_BROWSER": "off",
-        **variables,
-    }
-    with open(directory / "log", "wb") as log:
-        process = subprocess.Popen(
-            [
-                executable or binary("MINIO_BINARY", "minio"),
-                "server",
-                "--address",
-                f"127.0.0.1:{port}",
-                "--certs-dir",
-                str(certs or directory / "none"),
-                *(f"{directory}/{pool}{numbers}" for pool in pools),
-            ],
-            env=environment,
-            stdin=subprocess.DEVNULL,
-            stdout=log,
-            stderr=subprocess.STDOUT,
-        )
-    if takes_writes(f"{'https' if certs else 'http'}://127.0.0.1:{port}"):
-        return process, port
-    process.kill()
-    raise RuntimeError((directory / "log").read_text())
-
-
-def takes_writes(url: str) -> bool:
-    """Wait until the cluster health check passes. Return False on timeout."""
-    for _attempt in range(300):
-        with (
-            contextlib.suppress(OSError),
-            urllib.request.urlopen(
-                f"{url}/minio/health/cluster", timeout=5, context=ssl._create_unverified_context()
-            ) as answer,
-        ):
-            if answer.status == 200:
-                return True
-        time.sleep(0.1)
-    return False
-
-
-@contextlib.contextmanager
-def running(directory: Path, drives: int = 4, **options: Any) -> Iterator[Server]:
-    """Run a dedicated server with `drives` drives per pool. `options` are passed to start()."""
-    process, port = start(directory, drives, **options)
-    # Keep the process in this object: a restart during the test replaces it, and the cleanup must kill the current one.
-    started = Server(
-        port,
-        Wire(port),
-        directory,
-        process=process,
-        region=options.get("MINIO_SITE_REGION", Server.region),
-    )
-    try:
-        yield started
-    finally:
-        started.process.kill()
-        started.process.wait()
-
-
-@contextlib.contextmanager
-def cluster(
-    directory: Path,
-    nodes: int = 3,
-    drives: int = 2,
-    executable: str = "",
-    certs: Path | None = None,
-    **variables: str,
-) -> Iterator[list[str]]:
-    """Run a distributed cluster on 127.0.0.1, 127.0.0.2, ... and yield each node's host:port."""
-    scheme = "https" if certs else "http"
-    addresses = [f"127.0.0.{number}:{free_port()}" for number in range(1, nodes + 1)]
-    volumes = [
-        f"{scheme}://{address}{directory}/{number}/drive{{1...{drives}}}"
-        for number, address in enumerate(addresses, 1)
-    ]
-    environment = {
-        "PATH": os.environ["PATH"],
-        "HOME": str(directory),
-        "MINIO_ROOT_USER": ACCESS_KEY,
-        "MINIO_ROOT_PASSWORD": SECRET_KEY,
-        "MINIO_CI_CD": "1",
-        "MINIO_BROWSER": "off",
-        **variables,
-    }
-    with contextlib.ExitStack() as started:
-        for address in addresses:
-            process = subprocess.Popen(
-                [
-                    executable or binary("MINIO_BINARY", "minio"),
-                    "server",
-                    "--address",
-                    address,
-                    "--certs-dir",
-                    str(certs or directory / "none"),
-                    *volumes,
-                ],
-                # Tell MinIO which address is its own. Otherwise, in a container, it waits for a non-loopback address.
-                env={**environment, "_MINIO_SERVER_LOCAL": address},
-                stdin=subprocess.DEVNULL,
-                stdout=started.enter_context(open(directory / address, "wb")),
-                stderr=subprocess.STDOUT,
-            )
-            started.callback(process.wait)
-            started.callback(process.kill)
-        assert all(takes_writes(f"{scheme}://{address}") for address in addresses), [
-            (directory / address).read_text() for address in addresses
-        ]
-        yield addresses
+    **environment: str,
+) -> Iterator[Server]:
+    """Run a dedicated server with `drives` drives per pool. Each name in `pools` is the prefix of that pool's drives."""
+    layout = {"certs": certs, "standalone": pools}
+    with Nodes(
+        directory, 1, drives, executable=executable, environment=environment, **layout
+    ) as nodes:
+        yield Server(nodes.endpoint(), directory, nodes)
 
 
 @contextlib.contextmanager
@@ -277,7 +123,7 @@ def add_tier(server: Server, remote: Server) -> str:
         "s3",
         "COLD",
         "--endpoint",
-        remote.direct,
+        remote.url,
         "--access-key",
         ACCESS_KEY,
         "--secret-key",

@@ -6,21 +6,18 @@
 from __future__ import annotations
 
 import json
-import re
-import shlex
-import subprocess
 
 import requests
 
 from tests.server.regression.test_integrity_lifecycle import EXPIRE, set_rule
 from tests.server.regression.test_integrity_listings import LONG_AGO
-from tests.support import ROOT
+from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
-from tests.support.nodes import ROOT_USER, Nodes, must
+from tests.support.nodes import Nodes
+from tests.support.s3 import must
 from tests.support.waiting import eventually, until
 from tests.support.webhook import Receiver
 
-GUIDE = (ROOT / "docs/security.md").read_text()
 KEYS = ("robot", "the-secret-of-the-robot")
 
 
@@ -72,11 +69,3 @@ def test_each_kind_of_change_is_logged_with_its_account_and_address(nodes: Nodes
     } <= set(logged(nodes, "writes"))
     assert eventually(lambda: "q1.pdf" in str(receiver.events))
     assert "robot" not in str(receiver.events)
-
-    command = shlex.split(re.findall(r"^ +ansible minio_server .*minio-changes.*", GUIDE, re.M)[0])
-    search = shlex.split(command[-1].replace("/var/log/minio-changes", str(folder)))
-    found = subprocess.run(search, capture_output=True, text=True, check=True).stdout.splitlines()
-    assert sorted(json.loads(line)["event"] for line in found) == [
-        "ObjectCreated:Put",
-        "ObjectRemoved:Delete",
-    ]

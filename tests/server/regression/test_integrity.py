@@ -17,7 +17,8 @@ import pytest
 
 from tests.support.drives import data_directories, missed
 from tests.support.integrity import fixed_by
-from tests.support.nodes import TAGS, VERSIONING, Nodes, Response, must, receive
+from tests.support.nodes import Nodes
+from tests.support.s3 import TAGS, VERSIONING, Response, must, receive
 from tests.support.waiting import eventually
 
 

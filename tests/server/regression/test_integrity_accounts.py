@@ -18,8 +18,10 @@ from minio.crypto import decrypt, encrypt
 from urllib3 import HTTPResponse
 
 from tests.support.drives import missed
+from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
-from tests.support.nodes import ROOT_USER, Nodes, must, receive
+from tests.support.nodes import Nodes
+from tests.support.s3 import must, receive
 from tests.support.waiting import SetupError, eventually, until
 
 ADMIN, CONFIG = "/minio/admin/v3", "/.minio.sys/config"

@@ -12,8 +12,9 @@ import threading
 import pytest
 
 from tests.support.integrity import fixed_by
-from tests.support.nodes import Nodes, must
+from tests.support.nodes import Nodes
 from tests.support.packages import program
+from tests.support.s3 import must
 from tests.support.waiting import eventually, until
 from tests.support.webhook import Receiver
 

@@ -14,9 +14,10 @@ from typing import Any
 import pytest
 import requests
 
+from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
 from tests.support.network import free_port
-from tests.support.nodes import ROOT_USER, Nodes
+from tests.support.nodes import Nodes
 from tests.support.server import Server, running
 from tests.support.waiting import until
 

@@ -20,8 +20,10 @@ from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import padding, rsa
 from minio.crypto import encrypt
 
+from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
-from tests.support.nodes import ROOT_USER, Nodes, must
+from tests.support.nodes import Nodes
+from tests.support.s3 import must
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.nightly

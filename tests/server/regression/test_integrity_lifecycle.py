@@ -23,10 +23,12 @@ from tests.server.regression.test_integrity_listings import (
     NO_SCANNER,
     decommission,
 )
-from tests.support.builds import binary
+from tests.support.builds import built, updates_from
 from tests.support.drives import differing
+from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
-from tests.support.nodes import LEGAL_HOLD, PROBE, ROOT_USER, TAGS, VERSIONING, Nodes, must
+from tests.support.nodes import PROBE, Nodes
+from tests.support.s3 import LEGAL_HOLD, TAGS, VERSIONING, must
 from tests.support.server import Server
 from tests.support.waiting import eventually, until
 
@@ -63,7 +65,7 @@ def add_cold_tier(nodes: Nodes, bucket: str, remote: Server) -> Callable[[], int
     """Transition the bucket's new objects to a new tier. Return a function that counts the tier's objects."""
     name, cold = remote.new("tier"), remote.boto3()
     remote.mc("mb", f"s3/{name}")
-    target = (f"--endpoint={remote.direct}", f"--bucket={name}")
+    target = (f"--endpoint={remote.url}", f"--bucket={name}")
     account = (f"--access-key={ROOT_USER[0]}", f"--secret-key={ROOT_USER[1]}")
     nodes.mc(1, "ilm", "tier", "add", "minio", "s3", name.upper(), *target, *account)
     rule = f"<Transition><Days>0</Days><StorageClass>{name.upper()}</StorageClass></Transition>"
@@ -245,14 +247,14 @@ def restart_with(nodes: Nodes, executable: str) -> None:
     nodes.start(*nodes.all)
 
 
-@pytest.mark.nightly
+@updates_from("1.2.0")
 @pytest.mark.parametrize("removal", ["delete", "bulk delete", "expiry"])
 @fixed_by("tier-follows-version", fails_on="1.2.0", environment=FAST_SCANNER)
 def test_tier_object_shared_before_the_update_stays_until_its_last_version_goes(
     nodes: Nodes, second: Server, removal: str
 ) -> None:
     updated = nodes.executable
-    restart_with(nodes, binary("", "minio", ["1.2.0"]))
+    restart_with(nodes, built("1.2.0"))
     bucket = nodes.bucket(versioned=True)
     key = f"{bucket}/key"
     tiered = add_cold_tier(nodes, bucket, second)

@@ -10,7 +10,6 @@ import json
 import random
 import shutil
 import tempfile
-import threading
 import time
 import uuid
 from collections import Counter
@@ -23,7 +22,9 @@ import pytest
 
 from tests.support.drives import differing, missed
 from tests.support.integrity import fixed_by
-from tests.support.nodes import PROBE, Nodes, Response, must, receive
+from tests.support.load import repeating
+from tests.support.nodes import PROBE, Nodes
+from tests.support.s3 import Response, must, receive
 from tests.support.waiting import eventually, until
 
 FAST_SCANNER = {"MINIO_SCANNER_SPEED": "fastest"}
@@ -163,20 +164,8 @@ def test_listing_is_served_during_writes_with_a_node_down(nodes: Nodes, versione
     bucket, keys = nodes.bucket(versioned=versioned), ["dir/key", "key"]
     fill(nodes, bucket, keys)
     nodes.kill(3)
-    done = threading.Event()
-
-    def write(key: str) -> None:
-        while not done.is_set():
-            must(nodes.put(2, f"{bucket}/{key}", b"again"))
-
-    with ThreadPoolExecutor() as pool:
-        writers = [pool.submit(write, key) for key in keys]
-        try:
-            seen = Counter(tuple(listed(nodes, bucket)) for _round in range(150))
-        finally:
-            done.set()
-    for writer in writers:
-        writer.result()
+    with repeating(lambda key: must(nodes.put(2, f"{bucket}/{key}", b"again")), keys):
+        seen = Counter(tuple(listed(nodes, bucket)) for _round in range(150))
     assert list(seen) == [tuple(keys)]
 
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Background work keeps every version that the model in background/ expects, and no other.
 
-A failed test prints its steps. MODEL_SEED=N repeats the nightly run of that seed.
+A failed test prints its steps. MODEL_SEED=N repeats the extended run of that seed.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ import pytest
 from tests.server.regression.background import replica, rules
 from tests.server.regression.background.driver import ENVIRONMENT, with_tier
 from tests.server.regression.background.run import Run
-from tests.support.builds import binary
+from tests.support.builds import EXTENDED, built
 from tests.support.nodes import Nodes
 from tests.support.replicas import other_site
 
@@ -47,8 +47,8 @@ def directory(tmp_path: Path) -> Iterator[Path]:
     ("seed", "pools", "rounds"),
     [
         pytest.param(1, 2, 1, id="short"),
-        pytest.param(SEED, 1, 4, id=f"one-pool-{SEED}", marks=pytest.mark.nightly),
-        pytest.param(SEED * 2, 2, 4, id=f"two-pools-{SEED}", marks=pytest.mark.nightly),
+        pytest.param(SEED, 1, 4, id=f"one-pool-{SEED}", marks=EXTENDED),
+        pytest.param(SEED * 2, 2, 4, id=f"two-pools-{SEED}", marks=EXTENDED),
     ],
 )
 def test_random_requests_and_background_work_leave_the_versions_of_the_model(
@@ -69,6 +69,7 @@ def test_random_requests_and_background_work_leave_the_versions_of_the_model(
 
 
 @pytest.mark.nightly
+@pytest.mark.extended
 @pytest.mark.parametrize("pools", [1, 2])
 def test_replica_has_the_versions_of_the_model_after_its_outages(
     directory: Path, pools: int
@@ -89,6 +90,7 @@ def test_replica_has_the_versions_of_the_model_after_its_outages(
 
 
 @pytest.mark.nightly
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("request_", "work", "symptom"),
     [
@@ -103,7 +105,7 @@ def test_replica_has_the_versions_of_the_model_after_its_outages(
 def test_model_finds_the_faults_of_the_patch_set_1_2_0(
     directory: Path, request_: Callable[..., None], work: Callable[..., None], symptom: str
 ) -> None:
-    pools, faulty = 2 if work is rules.decommission else 1, binary("", "minio", ["1.2.0"])
+    pools, faulty = 2 if work is rules.decommission else 1, built("1.2.0")
     with Nodes(directory, pools=pools, executable=faulty, environment=ENVIRONMENT) as nodes:
         with with_tier(nodes) as driver:
             run = Run(driver, seed=1)

@@ -7,17 +7,17 @@ from __future__ import annotations
 
 import json
 import os
-import threading
 import time
 import uuid
-from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta, timezone
 
 import pytest
 
 from tests.support.drives import differing, missed
 from tests.support.integrity import fixed_by
-from tests.support.nodes import LEGAL_HOLD, PROBE, TAGS, Nodes, Response, must
+from tests.support.load import repeating
+from tests.support.nodes import PROBE, Nodes
+from tests.support.s3 import LEGAL_HOLD, TAGS, Response, must
 from tests.support.waiting import eventually, until
 
 
@@ -271,11 +271,10 @@ def test_node_that_resumes_after_a_freeze_releases_the_locks_of_timed_out_reques
     nodes: Nodes,
 ) -> None:
     """Unpatched MinIO keeps such orphaned locks for one to two minutes. If another node fails in that time, the locked objects are unavailable."""
-    bucket, thawed = nodes.bucket(), threading.Event()
+    bucket = nodes.bucket()
 
     def write(node: int) -> None:
-        while not thawed.wait(0.02):
-            nodes.request(node, "PUT", f"{bucket}/{uuid.uuid4()}", body=b"x", timeout=1.5)
+        nodes.request(node, "PUT", f"{bucket}/{uuid.uuid4()}", body=b"x", timeout=1.5)
 
     def locked() -> list[str]:
         locks = must(nodes.get(1, "/minio/admin/v3/top/locks", stale="true", count="1000"))
@@ -285,13 +284,11 @@ def test_node_that_resumes_after_a_freeze_releases_the_locks_of_timed_out_reques
             if lock["resource"].startswith(bucket[1:])
         ]
 
-    with ThreadPoolExecutor(12) as pool:
-        pool.map(write, nodes.all * 4)
+    with repeating(write, nodes.all * 4, pause=0.02):
         time.sleep(2)
         nodes.freeze(3)
         # Wait until the other nodes have closed their connections to the frozen node.
         time.sleep(33)
         nodes.thaw(3)
         time.sleep(3)
-        thawed.set()
     assert eventually(lambda: not locked(), 40), locked()

@@ -9,7 +9,8 @@ import http.client
 import json
 
 from tests.support.integrity import fixed_by
-from tests.support.nodes import Nodes, must
+from tests.support.nodes import Nodes
+from tests.support.s3 import must
 
 
 @fixed_by("one-pool-per-object", pools=2)

@@ -19,8 +19,9 @@ from pathlib import Path
 import pytest
 
 from tests.support.integrity import fixed_by
-from tests.support.nodes import LEGAL_HOLD, TAGS, VERSIONING, Nodes, Response, must
+from tests.support.nodes import Nodes
 from tests.support.packages import program
+from tests.support.s3 import LEGAL_HOLD, TAGS, VERSIONING, Response, must
 
 pytestmark = pytest.mark.nightly
 KEYS = [f"{number % 4}/{number}" for number in range(200)]

@@ -10,49 +10,38 @@ import contextlib
 import json
 import os
 import shutil
-import subprocess
 import time
 from datetime import datetime
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
-from tests.modules.test_redundancy import play
 from tests.server.regression.test_integrity_power import on_xfs
-from tests.support.builds import binary, unpatched
-from tests.support.collection.modules import execute
+from tests.support.builds import built, unpatched, updates_from
+from tests.support.damage import (
+    DAMAGE,
+    USER,
+    add_user,
+    damage,
+    lose_drive_and_restart,
+    remove,
+    served,
+)
 from tests.support.drives import differing, missed
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.integrity import fixed_by
-from tests.support.nodes import DEFAULT_RETENTION, LEGAL_HOLD, PROBE, TAGS, VERSIONING, Nodes, must
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running
+from tests.support.nodes import PROBE, Nodes
+from tests.support.s3 import DEFAULT_RETENTION, LEGAL_HOLD, VERSIONING, must
+from tests.support.server import running
 from tests.support.waiting import eventually, until
 
-ADMINISTRATOR = {"access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
 CONFIG = "/.minio.sys/config/config.json"
-DAMAGE = {"empty": b"", "garbage": b"XL2 \x01\x00\x03\x00" + b"garbage" * 9}
 KMS = {"MINIO_KMS_SECRET_KEY": "test:" + base64.b64encode(bytes(32)).decode()}
-USER = ("reader", "the secret of reader")
 
 
 def settings_of(bucket: str) -> str:
     return f"/.minio.sys/buckets{bucket}/.metadata.bin"
-
-
-def damage(nodes: Nodes, node: int, path: str, kind: str = "empty") -> None:
-    (nodes.file(node, path) / "xl.meta").write_bytes(DAMAGE[kind])
-
-
-def remove(nodes: Nodes, path: str, version: str = "", bulk: bool = False) -> str:
-    """Delete a key or version through node 2, and return the error code or ""."""
-    bucket, _, key = path[1:].partition("/")
-    if bulk:
-        body = f"<Delete><Object><Key>{key}</Key><VersionId>{version}</VersionId></Object></Delete>"
-        response = nodes.request(2, "POST", f"/{bucket}", {"delete": ""}, body=body.encode())
-    else:
-        response = nodes.delete(2, path, **({"versionId": version} if version else {}))
-    return response.one("Code") if response.status else "no response"
 
 
 def undecided_keys(nodes: Nodes, bucket: str) -> dict[str, str]:
@@ -69,44 +58,6 @@ def undecided_keys(nodes: Nodes, bucket: str) -> dict[str, str]:
             method = "DELETE" if kind == "deleted" else "PUT"
             versions[path] = must(nodes.request(1, method, path)).version
     return versions
-
-
-def add_user(nodes: Nodes) -> None:
-    nodes.mc(1, "admin", "user", "add", "s3", *USER)
-    nodes.mc(1, "admin", "policy", "attach", "s3", "readonly", "--user", USER[0])
-
-
-def lose_drive_and_restart(nodes: Nodes) -> None:
-    nodes.kill(*nodes.processes)
-    shutil.rmtree(nodes.drive(1))
-    nodes.start(*nodes.all, wait=False)
-
-
-def served(nodes: Nodes, path: str, **options: Any) -> bool:
-    def by_all() -> bool:
-        return all(nodes.request(n, "GET", path, **options).status == 200 for n in nodes.processes)
-
-    return bool(eventually(by_all, 45))
-
-
-def verify(nodes: Nodes) -> dict[str, dict[str, Any]]:
-    """Run the modules of verify.yml, and return the checks by name."""
-    found = {
-        f"node{n}": execute(
-            "redundancy_info",
-            {
-                "endpoint": f"http://{nodes.address(n)}",
-                "drives": [str(nodes.drive(n))],
-                **ADMINISTRATOR,
-            },
-            False,
-        )
-        for n in nodes.all
-    }
-    expected = {"nodes": ["127.0.0.1"], "drives": 3, "write_quorum": 2, "release": ".oracle1."}
-    connection = {"endpoint": f"http://{nodes.address(1)}", "retries": 0, **ADMINISTRATOR}
-    result = execute("verify", {**connection, **expected, "redundancy": found}, False)
-    return {check["name"]: check for check in result["checks"]}
 
 
 @fixed_by("listings-by-quorum", fails_on="1.2.0")
@@ -177,7 +128,7 @@ def test_delete_of_an_undecided_version_waits_if_it_must_be_replicated(
     bucket = nodes.bucket(versioned=True)
     with running(tmp_path) as site:
         site.boto3().create_bucket(Bucket="copy", ObjectLockEnabledForBucket=True)
-        target = site.direct.replace("//", f"//{ACCESS_KEY}:{SECRET_KEY}@") + "/copy"
+        target = site.url.replace("//", f"//{ACCESS_KEY}:{SECRET_KEY}@") + "/copy"
         rule = ("--remote-bucket", target, "--replicate", "delete,delete-marker")
         version = must(nodes.put(1, f"{bucket}/key", b"x")).version
         nodes.mc(1, "replicate", "add", f"s3{bucket}", *rule)
@@ -290,13 +241,15 @@ def test_settings_that_one_drive_has_survive_a_restart_of_all_nodes(
     must(nodes.set(1, bucket, "object-lock", DEFAULT_RETENTION))
     with running(tmp_path) as cold:
         cold.boto3().create_bucket(Bucket="cold")
-        remote = ("--endpoint", cold.direct, "--access-key", ACCESS_KEY, "--secret-key", SECRET_KEY)
+        remote = ("--endpoint", cold.url, "--access-key", ACCESS_KEY, "--secret-key", SECRET_KEY)
         nodes.mc(1, "ilm", "tier", "add", "minio", "s3", "COLD", "--bucket", "cold", *remote)
     damage(nodes, 3, "/.minio.sys/pool.bin")
     lose_drive_and_restart(nodes)
     assert served(nodes, f"{bucket}/key", keys=keys)
     nodes.await_repairs()
-    assert verify(nodes)["redundancy"]["ok"]
+    for node in nodes.all:
+        live = nodes.get(node, "/minio/health/live").headers
+        assert live["x-minio-repair-pending"] == live.get("x-minio-repair-failed", "0") == "0"
 
     # The unpatched build reads the restored files, too.
     for executable in (nodes.executable, unpatched()):
@@ -351,7 +304,7 @@ def test_settings_of_a_deleted_bucket_are_not_restored_in_another_pool(nodes: No
         assert len(list(nodes.directory.glob(f"pool*{settings_of(bucket)}/xl.meta"))) == 3
 
 
-@pytest.mark.nightly
+@updates_from("1.2.0")
 @fixed_by("settings-survive-loss", passes_unpatched=True, pools=2)
 def test_first_start_and_deletes_by_an_older_build_do_not_pass_for_a_loss(
     nodes: Nodes,
@@ -359,7 +312,7 @@ def test_first_start_and_deletes_by_an_older_build_do_not_pass_for_a_loss(
     buckets = [nodes.bucket() for _ in range(8)]
     nodes.await_repairs()
     nodes.kill(*nodes.all)
-    current, nodes.executable = nodes.executable, binary("", "minio", ["1.2.0"])
+    current, nodes.executable = nodes.executable, built("1.2.0")
     nodes.start(1, 2)
     for bucket in buckets:
         must(nodes.delete(1, bucket))
@@ -372,87 +325,3 @@ def test_first_start_and_deletes_by_an_older_build_do_not_pass_for_a_loss(
     for bucket in buckets:
         assert len(list(nodes.directory.glob(f"pool*{settings_of(bucket)}/xl.meta"))) == 3
     assert not any("pool.bin: restored" in nodes.log(node) for node in nodes.all)
-
-
-@pytest.mark.nightly
-def test_verify_names_lost_settings_and_heal_playbook_resets_them(tmp_path: Path) -> None:
-    """The build of 1.2.0 writes no whole copies, so nothing can restore its files."""
-    with Nodes(tmp_path, executable=binary("", "minio", ["1.2.0"])) as nodes:
-        locked, versioned, plain = nodes.bucket(locked=True), nodes.bucket(True), nodes.bucket()
-        must(nodes.set(1, locked, "object-lock", DEFAULT_RETENTION))
-        put = {b: must(nodes.put(1, f"{b}/key", b"old")) for b in (locked, versioned, plain)}
-        add_user(nodes)
-        nodes.await_repairs()
-        nodes.stop(3)
-        nodes.mc(1, "admin", "config", "set", "s3", "scanner", "speed=slow")
-        nodes.mc(1, "admin", "user", "add", "s3", USER[0], "the new secret")
-        for bucket in put:
-            must(nodes.set(1, bucket, "tagging", TAGS % b"new"))
-        damage(nodes, 3, "/.minio.sys/pool.bin", "garbage")
-        nodes.executable = binary("MINIO_BINARY", "minio")
-        lose_drive_and_restart(nodes)
-        until("the loss", lambda: all("config.json is lost" in nodes.log(n) for n in nodes.all))
-
-        check = verify(nodes)["settings"]
-        assert not check["ok"]
-        for word in ("config.json", USER[0], *put, "heal.yml -e minio_heal_reset_settings=true"):
-            assert word in check["detail"]
-        assert nodes.request(1, "POST", "/minio/admin/v3/lost-settings", keys=None).status == 403
-
-        address = nodes.address(2)
-        server = SimpleNamespace(
-            directory=tmp_path, port=int(address.split(":")[1]), direct=f"http://{address}"
-        )
-        # Another name for root makes the playbook pass the keys, instead of asking systemd.
-        given = {"minio_heal_reset_settings": True, "minio_server_root_user": "another-root"}
-        done = play(server, "heal", "--skip-tags", "verify", "-e", json.dumps(given))
-        assert done.returncode == 0, done.stdout + done.stderr
-        assert f"{locked[1:]}: versioning is on, object lock is on" in done.stdout
-        assert all(served(nodes, f"{bucket}/key") for bucket in put)
-        states = [nodes.get(1, bucket, versioning="").one("Status") for bucket in put]
-        assert states == ["Enabled", "Enabled", ""]
-        assert remove(nodes, f"{locked}/key", put[locked].version) == "InvalidRequest"
-        add_user(nodes)
-        nodes.await_repairs()
-        checks = verify(nodes)
-        assert checks["settings"]["ok"] and checks["redundancy"]["ok"], checks
-
-
-@pytest.mark.nightly
-@pytest.mark.parametrize("patches", [None, ["1.2.0"], []], ids=["default", "1.2.0", "upstream"])
-def test_verify_finds_no_damage_in_a_healthy_cluster(
-    tmp_path: Path, patches: list[str] | None
-) -> None:
-    executable = "" if patches is None else binary("", "minio", patches)
-    with Nodes(tmp_path, executable=executable) as nodes:
-        nodes.file(1, "lost+found").mkdir()
-        nodes.await_repairs()
-        checks = verify(nodes)
-    assert checks["settings"]["detail"] == ("none is lost" if patches is None else "not reported")
-    assert checks["stray data"]["detail"] == "none found"
-    assert all(checks[name]["ok"] for name in ("settings", "stray data", "redundancy"))
-
-
-@pytest.mark.nightly
-def test_verify_names_stray_data_and_the_drive_that_rejects_a_repair(tmp_path: Path) -> None:
-    with Nodes(tmp_path) as nodes:
-        bucket = nodes.bucket()
-        must(nodes.put(1, f"{bucket}/stuck", b"old"))
-        nodes.file(1, "fio/results").mkdir(parents=True)
-        with missed(nodes, f"{bucket}/alone", 1, 3):
-            must(nodes.put(1, f"{bucket}/alone", b"x"))
-        nodes.heal(bucket)
-        stuck = nodes.file(2, f"{bucket}/stuck")
-        subprocess.run(["mount", "--bind", "-o", "ro", stuck, stuck], check=True)
-        try:
-            must(nodes.put(1, f"{bucket}/stuck", b"new"))
-            nodes.await_repairs(180)
-            checks = verify(nodes)
-        finally:
-            subprocess.run(["umount", stuck], check=True)
-        assert (
-            f"stuck on http://{nodes.address(2)}{nodes.drive(2)}" in checks["redundancy"]["detail"]
-        )
-    assert not checks["redundancy"]["ok"] and checks["stray data"]["ok"]
-    assert f"no bucket owns node1:{nodes.drive(1)}/fio." in checks["stray data"]["detail"]
-    assert "set aside: 1 on node2" in checks["stray data"]["detail"]

@@ -16,7 +16,8 @@ import pytest
 from tests.support.builds import unpatched
 from tests.support.drives import data_directories, differing, missed
 from tests.support.integrity import fixed_by
-from tests.support.nodes import Nodes, must
+from tests.support.nodes import Nodes
+from tests.support.s3 import must
 from tests.support.waiting import SetupError, eventually, until
 
 # Seconds within which MinIO must have healed the 300 changes that a node missed while it was down.
@@ -150,6 +151,7 @@ def test_hot_swapped_drive_lets_the_cluster_start_with_one_node_down(
 
 
 @pytest.mark.nightly
+@pytest.mark.extended
 def test_restart_of_unpatched_minio_restores_pool_metadata_on_a_hot_swapped_drive(tmp_path) -> None:
     """docs/other_builds.md recommends this workaround for the bug DATA-28 in docs/patches.md."""
     with Nodes(tmp_path, executable=unpatched()) as nodes:

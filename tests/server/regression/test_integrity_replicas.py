@@ -5,23 +5,31 @@
 
 from __future__ import annotations
 
+import json
 import os
-import subprocess
 import time
 from datetime import datetime, timezone
 from pathlib import Path
 
-import boto3
 import pytest
 import requests
 
 from tests.server.regression.background.driver import ENVIRONMENT, RETAIN_UNTIL, with_tier
-from tests.support.builds import binary, unpatched
-from tests.support.collection.modules import account, module
+from tests.server.regression.test_integrity_lifecycle import set_rule
+from tests.support.builds import EXTENDED, built, updates_from
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.integrity import fixed_by
-from tests.support.nodes import DEFAULT_RETENTION, TAGS, Nodes, must
-from tests.support.replicas import NO_SCANNER, backlog, other_site, replicate, version_ids
-from tests.support.server import ACCESS_KEY, SECRET_KEY, start
+from tests.support.network import self_signed
+from tests.support.nodes import NO_SCANNER, Nodes
+from tests.support.replicas import (
+    backlog,
+    default_retention,
+    link_sites,
+    other_site,
+    replicate,
+    version_ids,
+)
+from tests.support.s3 import DEFAULT_RETENTION, TAGS, VERSIONING, must
 from tests.support.waiting import eventually, until
 
 RETAINED = {"x_amz_object_lock_retain_until_date": RETAIN_UNTIL}
@@ -83,7 +91,7 @@ def test_tag_changes_during_a_transfer_stay_on_both_sites(nodes: Nodes) -> None:
 @fixed_by("hung-target-blocks-nothing", fails_on="1.2.0")
 def test_hung_target_blocks_no_write(nodes: Nodes, sync: bool) -> None:
     with other_site(nodes) as site:
-        bucket, bodies = replicate(nodes, site, target={"sync": sync}), {}
+        bucket, bodies = replicate(nodes, site, options=["--sync"] * sync), {}
         site.freeze(1)
         for body in (os.urandom(20 << 20), b"second"):
             written = nodes.request(
@@ -151,47 +159,23 @@ def test_cleared_retention_is_replicated(nodes: Nodes) -> None:
 def test_encrypted_objects_are_readable_on_a_target_with_another_key(
     nodes: Nodes, tmp_path: Path
 ) -> None:
-    certs, processes = tmp_path / "certs", []
-    certs.mkdir()
-    made = "req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1 -keyout private.key -out public.crt"
-    subprocess.run(["openssl", *made.split()], cwd=certs, check=True, capture_output=True)
+    certs = self_signed(tmp_path / "certs")
 
-    def server(name: str, **bucket: object):
+    def server(name: str) -> Nodes:
         settings = {
             **ENVIRONMENT,
             "MINIO_KMS_SECRET_KEY": f"{name}:{name[0] * 42}A=",
             "MINIO_KMS_AUTO_ENCRYPTION": "on",
         }
-        process, port = start(tmp_path / name, 1, certs, executable=nodes.executable, **settings)
-        processes.append(process)
-        login = {
-            "endpoint": f"https://127.0.0.1:{port}",
-            "access_key": ACCESS_KEY,
-            "secret_key": SECRET_KEY,
-        }
-        module(
-            nodes,
-            "bucket",
-            **login,
-            ca_path=str(certs / "public.crt"),
-            name="data",
-            versioning="enabled",
-            **bucket,
-        )
-        keys = {"aws_access_key_id": ACCESS_KEY, "aws_secret_access_key": SECRET_KEY}
-        return login, boto3.client(
-            "s3",
-            "us-east-1",
-            endpoint_url=login["endpoint"],
-            verify=str(certs / "public.crt"),
-            **keys,
+        return Nodes(
+            tmp_path / name, 1, 1, 1, nodes.executable, settings, certs=certs, standalone=["drive"]
         )
 
-    try:
-        login, target = server("paris")
-        _, source = server(
-            "berlin", replication=[{"id": "a", "target": {**login, "bucket": "data"}}]
-        )
+    with server("paris") as paris, server("berlin") as berlin:
+        source, target = berlin.endpoint().boto3(), paris.endpoint().boto3()
+        source.create_bucket(Bucket="data")
+        must(berlin.set(1, "/data", "versioning", VERSIONING % b"Enabled"))
+        replicate(berlin, paris, "/data", options=["--insecure"])
         customer, tags = (
             {"SSECustomerAlgorithm": "AES256", "SSECustomerKey": "k" * 32},
             [{"Key": "a", "Value": "b"}],
@@ -216,10 +200,6 @@ def test_encrypted_objects_are_readable_on_a_target_with_another_key(
         source.copy_object(**where, CopySource={**where, "VersionId": version}, **old, **rotated)
         assert eventually(lambda: len(target.list_object_versions(Bucket="data")["Versions"]) == 7)
         assert target.get_object(**where, **rotated)["Body"].read() == body
-    finally:
-        for process in processes:
-            process.kill()
-            process.wait()
 
 
 @pytest.mark.nightly
@@ -229,11 +209,19 @@ def test_batch_job_that_pulls_keeps_tags(nodes: Nodes) -> None:
         there, here = site.bucket(versioned=True), nodes.bucket(versioned=True)
         must(site.put(1, f"{there}/key", b"x", x_amz_tagging="tag=kept"))
         source = {
+            "type": "minio",
             "bucket": there[1:],
-            "endpoint": account(site)["endpoint"],
+            "endpoint": site.url(1),
             "credentials": {"accessKey": ACCESS_KEY, "secretKey": SECRET_KEY},
         }
-        module(nodes, "batch_job", replicate={"source": source, "target": {"bucket": here[1:]}})
+        job = {
+            "apiVersion": "v1",
+            "source": source,
+            "target": {"type": "minio", "bucket": here[1:]},
+        }
+        (file := site.directory / "job.yml").write_text(json.dumps({"replicate": job}))
+        nodes.mc(1, "batch", "start", "s3", str(file))
+        until("the copy", lambda: version_ids(nodes, here))
         assert tag(nodes, f"{here}/key") == "kept"
 
 
@@ -292,7 +280,7 @@ def test_300_missed_changes_are_counted_and_arrive_within_two_minutes(
         nodes.kill(1)
         nodes.start(1)
     with other_site(nodes) as site:
-        bucket = replicate(nodes, site, deletes=False)
+        bucket = replicate(nodes, site, without="delete")
         ids = {must(nodes.put(1, f"{bucket}/old-{n}", b"x")).version for n in range(100)}
         until(
             "the replicas",
@@ -333,7 +321,7 @@ def test_300_missed_changes_are_counted_and_arrive_within_two_minutes(
 def test_target_that_stays_down_does_not_delay_another(nodes: Nodes) -> None:
     with other_site(nodes) as site:
         with other_site(nodes) as gone:
-            bucket = replicate(nodes, site, replicate(nodes, gone), id="b", priority=1)
+            bucket = replicate(nodes, site, replicate(nodes, gone), options=["--priority=1"])
         site.kill(1)
         ids = {must(nodes.put(1, f"{bucket}/{n}", b"x")).version for n in range(150)}
         time.sleep(15)
@@ -346,12 +334,10 @@ def test_target_that_stays_down_does_not_delay_another(nodes: Nodes) -> None:
 @fixed_by("replicated-deletes", passes_unpatched=True)
 def test_expiry_hides_nothing_on_a_replica_that_takes_no_deletes(nodes: Nodes) -> None:
     with other_site(nodes) as site:
-        bucket = replicate(nodes, site, deletes=False)
+        bucket = replicate(nodes, site, without="delete")
         must(nodes.put(1, f"{bucket}/key", b"x"))
         until("the replica", lambda: version_ids(site, bucket))
-        module(
-            nodes, "bucket", name=bucket[1:], lifecycle=[{"id": "due", "expire_date": "2020-01-01"}]
-        )
+        set_rule(nodes, bucket, "<Expiration><Date>2020-01-01T00:00:00Z</Date></Expiration>")
         until("the expiry", lambda: len(version_ids(nodes, bucket)) == 2)
         until("an empty backlog", lambda: not backlog(nodes, bucket)["versions"])
         assert site.get(1, f"{bucket}/key").body == b"x"
@@ -360,7 +346,7 @@ def test_expiry_hides_nothing_on_a_replica_that_takes_no_deletes(nodes: Nodes) -
 @fixed_by("protected-form-uploads", fails_on="1.2.0")
 def test_post_upload_gets_the_default_retention_and_is_replicated(nodes: Nodes) -> None:
     with other_site(nodes) as site:
-        bucket = replicate(nodes, site, locked=True, existing_objects=False)
+        bucket = replicate(nodes, site, locked=True, without="existing-objects")
         must(nodes.set(1, bucket, "object-lock", DEFAULT_RETENTION))
         form = nodes.s3().generate_presigned_post(bucket[1:], "key")
         requests.post(
@@ -385,39 +371,21 @@ def test_metrics_show_a_tier_that_is_down_without_any_read(nodes: Nodes) -> None
     assert eventually(lambda: online(2) == [b"0"], 60)
 
 
-def default_retention(nodes: Nodes, bucket: str) -> str:
-    return nodes.get(1, bucket, **{"object-lock": ""}).one("Mode")
-
-
-def new_site(nodes: Nodes, site: Nodes) -> list[dict]:
-    must(site.request(1, "DELETE", "/probe", None, {"x-minio-force-delete": "true"}))
-    return [{"name": "old", **account(nodes)}, {"name": "new", **account(site)}]
-
-
 @pytest.mark.nightly
 @fixed_by("new-site-keeps-protection", fails_on="1.2.0", own=True)
 def test_linking_sites_keeps_default_retention_and_disabled_keys(nodes: Nodes) -> None:
     bucket, keys = nodes.bucket(locked=True), ("revoked", "the-secret-of-a-revoked-key")
     must(nodes.set(1, bucket, "object-lock", DEFAULT_RETENTION))
-    owner = {"name": "owner", "secret_key": "the-secret-of-the-owner", "policies": ["readwrite"]}
-    revoked = {"access_key": keys[0], "secret_key": keys[1], "user": "owner", "status": "disabled"}
-    module(nodes, "apply", manifest={"users": [owner], "service_accounts": [revoked]})
+    nodes.mc(1, "admin", "user", "add", "s3", "owner", "the-secret-of-the-owner")
+    nodes.mc(1, "admin", "policy", "attach", "s3", "readwrite", "--user=owner")
+    given = (f"--access-key={keys[0]}", f"--secret-key={keys[1]}")
+    nodes.mc(1, "admin", "user", "svcacct", "add", "s3", "owner", *given)
+    nodes.mc(1, "admin", "user", "svcacct", "disable", "s3", keys[0])
     with other_site(nodes) as site:
-        new_site(nodes, site)
-        nodes.mc(1, "alias", "set", "new", account(site)["endpoint"], ACCESS_KEY, SECRET_KEY)
-        nodes.mc(1, "admin", "replicate", "add", "s3", "new")
+        link_sites(nodes, site)
         assert default_retention(nodes, bucket) == default_retention(site, bucket) == "COMPLIANCE"
         assert "Status: off" in site.mc(1, "admin", "user", "svcacct", "info", "s3", keys[0])
         assert site.request(1, "GET", bucket, keys=keys).status == 403
-
-
-@pytest.mark.nightly
-def test_module_restores_the_default_retention_that_an_unpatched_site_drops(tmp_path) -> None:
-    with Nodes(tmp_path, 1, 2, executable=unpatched()) as nodes, other_site(nodes) as site:
-        bucket = nodes.bucket(locked=True)
-        must(nodes.set(1, bucket, "object-lock", DEFAULT_RETENTION))
-        module(nodes, "site_replication", name="old", sites=new_site(nodes, site))
-        assert default_retention(nodes, bucket) == default_retention(site, bucket) == "COMPLIANCE"
 
 
 @pytest.mark.nightly
@@ -429,10 +397,10 @@ def test_missed_bucket_delete_keeps_what_only_the_other_site_has(nodes: Nodes) -
         return [(default_retention(side, b), side.get(1, b, policy="").status) for b in full]
 
     with other_site(nodes) as site:
-        module(nodes, "site_replication", name="old", sites=new_site(nodes, site))
+        link_sites(nodes, site)
         full, empty = [nodes.bucket(locked=True) for _ in range(6)], nodes.bucket()
         for bucket in full:
-            module(nodes, "bucket", name=bucket[1:], access="public-read")
+            nodes.mc(1, "anonymous", "set", "download", f"s3{bucket}")
             must(nodes.set(1, bucket, "object-lock", DEFAULT_RETENTION))
         wanted = [("COMPLIANCE", 200)] * len(full)
         until("the settings", lambda: settings(site) == wanted)
@@ -458,16 +426,18 @@ def test_missed_bucket_delete_keeps_what_only_the_other_site_has(nodes: Nodes) -
         assert settings(nodes) == settings(site) == wanted
 
 
-@pytest.mark.nightly
-@pytest.mark.parametrize("updated", ["deleting", "keeping", "neither"])
+@updates_from("1.2.0")
+@pytest.mark.parametrize(
+    "updated", ["deleting", "keeping", pytest.param("neither", marks=EXTENDED)]
+)
 def test_one_updated_site_is_enough_to_keep_a_full_bucket(tmp_path, updated: str) -> None:
     def start_site(name: str) -> Nodes:
         (tmp_path / name).mkdir()
         patches = ["all" if name == updated else "1.2.0"]
-        return Nodes(tmp_path / name, 1, 2, executable=binary("", "minio", patches))
+        return Nodes(tmp_path / name, 1, 2, executable=built(*patches))
 
     with start_site("deleting") as deleting, start_site("keeping") as keeping:
-        module(deleting, "site_replication", name="old", sites=new_site(deleting, keeping))
+        link_sites(deleting, keeping)
         full, empty = deleting.bucket(), deleting.bucket()
         until("the buckets", lambda: all(keeping.get(1, b).status == 200 for b in (full, empty)))
         keeping.stop(1)

@@ -16,8 +16,10 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
-from tests.support.nodes import DEFAULT_RETENTION, PROBE, ROOT_USER, Nodes, Response, must, receive
+from tests.support.nodes import PROBE, Nodes
+from tests.support.s3 import DEFAULT_RETENTION, Response, must, receive
 from tests.support.server import running
 from tests.support.waiting import until
 
@@ -103,7 +105,7 @@ def test_bulk_delete_blocked_by_a_legal_hold_keeps_the_data_on_the_remote_tier(
     with running(tmp_path) as remote:
         remote.boto3().create_bucket(Bucket="cold")
         account = ("--access-key", ROOT_USER[0], "--secret-key", ROOT_USER[1])
-        tier = ("minio", "s3", "COLD", "--endpoint", remote.direct, "--bucket", "cold")
+        tier = ("minio", "s3", "COLD", "--endpoint", remote.url, "--bucket", "cold")
         nodes.mc(1, "ilm", "tier", "add", *tier, *account)
         rule = ("--transition-days", "0", "--transition-tier", "COLD")
         nodes.mc(1, "ilm", "rule", "add", f"s3{bucket}", *rule)

@@ -11,13 +11,10 @@ from __future__ import annotations
 import base64
 import os
 import signal
-import subprocess
 from dataclasses import replace
 from pathlib import Path
 
-import boto3
 import pytest
-from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
 
 from tests.server.regression.background.driver import (
@@ -30,8 +27,10 @@ from tests.server.regression.background.driver import (
 from tests.server.regression.background.model import TRANSITION, Content
 from tests.support import drives
 from tests.support.integrity import fixed_by
-from tests.support.nodes import Nodes, must
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running
+from tests.support.network import self_signed
+from tests.support.nodes import Nodes
+from tests.support.s3 import must
+from tests.support.server import running
 from tests.support.waiting import eventually, until
 
 BODY = os.urandom(1000) * 300
@@ -178,16 +177,9 @@ def test_versioned_object_is_readable_after_a_copy_changes_its_sse_c_key(
     nodes: Nodes, tmp_path: Path
 ) -> None:
     # SSE-C needs TLS, so the nodes' build runs as a separate server.
-    (certs := tmp_path / "certs").mkdir()
-    command = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1 -keyout private.key -out public.crt"
-    subprocess.run(command.split(), cwd=certs, check=True, capture_output=True)
+    certs = self_signed(tmp_path / "certs")
     with running(tmp_path, certs=certs, executable=nodes.executable) as server:
-        s3 = boto3.Session(ACCESS_KEY, SECRET_KEY, region_name=server.region).client(
-            "s3",
-            endpoint_url=server.direct.replace("http:", "https:"),
-            verify=str(certs / "public.crt"),
-            config=Config(response_checksum_validation="when_required"),
-        )
+        s3 = server.boto3(response_checksum_validation="when_required")
         s3.create_bucket(Bucket="docs", ObjectLockEnabledForBucket=True)
         key, old, new = (
             {"Bucket": "docs", "Key": "key", "SSECustomerAlgorithm": "AES256"},

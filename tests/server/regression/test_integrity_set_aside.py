@@ -16,7 +16,8 @@ import pytest
 
 from tests.support.drives import data_directories, differing, missed
 from tests.support.integrity import fixed_by
-from tests.support.nodes import LEGAL_HOLD, TAGS, Nodes, must
+from tests.support.nodes import Nodes
+from tests.support.s3 import LEGAL_HOLD, TAGS, must
 from tests.support.waiting import eventually, until
 
 FORCE = {"x-minio-force-delete": "true"}

@@ -19,7 +19,8 @@ import pytest
 
 from tests.support.drives import differing, missed
 from tests.support.integrity import fixed_by
-from tests.support.nodes import DEFAULT_RETENTION, TAGS, VERSIONING, Nodes, Response, must, receive
+from tests.support.nodes import Nodes
+from tests.support.s3 import DEFAULT_RETENTION, TAGS, VERSIONING, Response, must, receive
 from tests.support.waiting import eventually, until
 
 

@@ -12,7 +12,6 @@ import re
 import socket
 import subprocess
 import sys
-import threading
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -21,8 +20,11 @@ import pytest
 
 from tests.server.regression.test_integrity_power import on_xfs
 from tests.support.drives import differing
+from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
-from tests.support.nodes import ROOT_USER, Nodes, Response, must, receive
+from tests.support.load import repeating
+from tests.support.nodes import Nodes
+from tests.support.s3 import Response, must, receive
 from tests.support.waiting import SetupError, eventually, until
 
 OFFLINE = "taking drive"
@@ -45,20 +47,15 @@ def frozen(nodes: Nodes, *which: int) -> Iterator[None]:
 @contextlib.contextmanager
 def reading(nodes: Nodes) -> Iterator[set[int]]:
     """Read an object through all nodes, twice a second. Yield the statuses seen so far."""
-    key, ended, statuses = f"{nodes.bucket()}/hot", threading.Event(), set()
+    key, statuses = f"{nodes.bucket()}/hot", set()
     must(nodes.put(1, key, b"hot"))
     nodes.await_repairs()
 
-    def read() -> None:
-        while not ended.wait(0.5):
-            statuses.update(nodes.get(node, key).status for node in nodes.all)
+    def read(_client: None) -> None:
+        statuses.update(nodes.get(node, key).status for node in nodes.all)
 
-    with ThreadPoolExecutor(1) as pool:
-        pool.submit(read)
-        try:
-            yield statuses
-        finally:
-            ended.set()
+    with repeating(read, pause=0.5):
+        yield statuses
 
 
 def offline_drives(nodes: Nodes, node: int) -> int:
@@ -169,29 +166,23 @@ def test_bulk_delete_that_an_offline_drive_missed_is_repaired(nodes: Nodes) -> N
 @pytest.mark.parametrize("crash", [False, True], ids=["thawed", "crashed-without-journal"])
 @fixed_by("hung-drive-offline", fails_on="1.2.0", own=True)
 def test_overwrites_during_which_a_drive_hangs_are_repaired(nodes: Nodes, crash: bool) -> None:
-    bucket, ended, held = nodes.bucket(), threading.Event(), {}
+    bucket, held = nodes.bucket(), {}
 
     def overwrite(client: int) -> None:
-        while not ended.is_set():
-            key, body = f"{bucket}/{client}", os.urandom(600_000 if client % 2 else 1000)
-            assert nodes.request(client % 3 + 1, "PUT", key, body=body, timeout=35).status == 200
-            held[key] = body
+        key, body = f"{bucket}/{client}", os.urandom(600_000 if client % 2 else 1000)
+        assert nodes.request(client % 3 + 1, "PUT", key, body=body, timeout=35).status == 200
+        held[key] = body
 
-    with on_xfs(nodes), reading(nodes), ThreadPoolExecutor(6) as pool:
-        clients = pool.map(overwrite, range(6))
-        try:
-            time.sleep(2)
-            with frozen(nodes, 3):
-                time.sleep(32)
-                ended.set()
-                list(clients)
-                held[f"{bucket}/new"] = b"new"
-                must(nodes.put(3, f"{bucket}/new", b"new"))
-                if crash:
-                    # The process ends only after the thaw.
-                    nodes.processes[3].kill()
-        finally:
-            ended.set()
+    with on_xfs(nodes), reading(nodes), repeating(overwrite, range(6)) as stop:
+        time.sleep(2)
+        with frozen(nodes, 3):
+            time.sleep(32)
+            stop()
+            held[f"{bucket}/new"] = b"new"
+            must(nodes.put(3, f"{bucket}/new", b"new"))
+            if crash:
+                # The process ends only after the thaw.
+                nodes.processes[3].kill()
         if crash:
             nodes.kill(3)
             nodes.start(3)

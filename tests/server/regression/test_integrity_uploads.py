@@ -16,7 +16,8 @@ import pytest
 
 from tests.support.drives import missed
 from tests.support.integrity import fixed_by
-from tests.support.nodes import Nodes, must
+from tests.support.nodes import Nodes
+from tests.support.s3 import must
 from tests.support.waiting import eventually
 
 CONTENT = b"the only part"

@@ -9,15 +9,16 @@ import time
 
 import pytest
 
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.load import ABSENT, Load, Worker
-from tests.support.server import ACCESS_KEY, SECRET_KEY, running
+from tests.support.server import running
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.nightly
 
 
 def load(server, **options) -> Load:
-    return Load(server.direct, ACCESS_KEY, SECRET_KEY, rate=None, **options)
+    return Load(server.url, ACCESS_KEY, SECRET_KEY, rate=None, **options)
 
 
 def test_load_generator_reports_no_problems_for_a_healthy_server(server):

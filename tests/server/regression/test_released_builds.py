@@ -17,6 +17,7 @@ from tests.support import ROOT
 
 
 @pytest.mark.nightly
+@pytest.mark.extended
 @pytest.mark.parametrize("version", FROZEN)
 def test_released_set_builds_the_same_bytes(version: str, tmp_path: Path) -> None:
     variables = f"{{minio_release_corrections: [{version}], minio_release_cache_dir: {tmp_path}}}"

@@ -11,7 +11,8 @@ import zipfile
 import pytest
 
 from tests.support.integrity import fixed_by
-from tests.support.nodes import Nodes, Response, must
+from tests.support.nodes import Nodes
+from tests.support.s3 import Response, must
 
 APP, OTHER = "https://app.example", "https://other.example"
 RULES = (

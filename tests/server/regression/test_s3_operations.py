@@ -14,7 +14,8 @@ import pytest
 from botocore.exceptions import ClientError
 
 from tests.support.integrity import fixed_by
-from tests.support.nodes import Nodes, must
+from tests.support.nodes import Nodes
+from tests.support.s3 import must
 
 MODEL = botocore.session.get_session().get_service_model("s3")
 # For each S3 operation: its HTTP method, whether its path has an object key, and the query string that identifies it.

@@ -14,10 +14,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.collection.maintenance import work
 from tests.support.drives import missed
 from tests.support.integrity import fixed_by
-from tests.support.nodes import Nodes, must, receive
+from tests.support.nodes import Nodes
+from tests.support.s3 import must, receive
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.nightly
@@ -114,10 +114,10 @@ def test_get_of_an_inline_object_needs_one_call_to_each_peer(nodes: Nodes) -> No
     """Counts write calls, because the RPC metrics leave out the messages about locks."""
     key, count = f"{nodes.bucket()}/key", 200
     must(nodes.put(1, key, b"small"))
-    before = work(nodes, 3)["writes"]
+    before = nodes.work(3)["writes"]
     assert {nodes.get(2, key).body for _number in range(count)} == {b"small"}
     # With a lock and its release, a peer responds three times. Go's wake-ups add some writes.
-    assert count <= work(nodes, 3)["writes"] - before < 3 * count
+    assert count <= nodes.work(3)["writes"] - before < 3 * count
 
 
 @fixed_by("inline-read-one-call", passes_unpatched=True)

@@ -13,7 +13,8 @@ import zlib
 import pytest
 
 from tests.support.integrity import fixed_by
-from tests.support.nodes import TAGS, Nodes, Response, must
+from tests.support.nodes import Nodes
+from tests.support.s3 import TAGS, Response, must
 
 CONTENT = b"abc"
 # The expected checksums by algorithm. The XXHASH values were computed with xxhsum.
@@ -202,9 +203,9 @@ def test_listing_reads_no_uploads_of_other_buckets_and_sees_each_change(nodes: N
 
     assert listed() == []
     first, second = (nodes.begin_upload(1, f"{bucket}/blob/{name}") for name in "ab")
-    before = nodes.read_calls()
+    before = nodes.work()["reads"]
     assert [listed() for _ in range(5)] == [[first, second]] * 5
-    assert nodes.read_calls() - before < 5 * 300
+    assert nodes.work()["reads"] - before < 5 * 300
     must(nodes.delete(3, f"{bucket}/blob/a", uploadId=first))
     nodes.stop(3)
     third = nodes.begin_upload(1, f"{bucket}/blob/b")

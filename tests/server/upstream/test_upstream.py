@@ -28,10 +28,10 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release.binary impo
     controller_architecture,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._release.cache import remove
+from tests.support.builds import CACHE
 
 pytestmark = pytest.mark.nightly
 
-CACHE = Path("~/.cache/oracle1.minio").expanduser()
 ISOLATED = [
     "unshare",
     "--net",

@@ -17,7 +17,8 @@ from tests.support import ROOT
 from tests.support.collection.nginx import nginx, rendered
 from tests.support.collection.playbooks import play
 from tests.support.network import free_port
-from tests.support.server import Server, cluster, running
+from tests.support.nodes import Nodes
+from tests.support.server import Server, running
 
 # The variables that the test servers take from the environment file of the role minio_server. The others depend on real hosts or
 # drives.
@@ -64,6 +65,7 @@ def deployed(
             server = stack.enter_context(running(directory / "node", **told))
             addresses = [f"127.0.0.1:{server.port}"]
         else:
-            addresses = stack.enter_context(cluster(directory, nodes, **told))
+            cluster = Nodes(directory, nodes, 2, environment=told, own_addresses=True)
+            addresses = list(map(stack.enter_context(cluster).address, cluster.all))
         text = rendered(directory, addresses, port, release, **variables)
         yield stack.enter_context(nginx(directory, text, port))

@@ -8,10 +8,8 @@ Clients write while each node is down. Every step checks that the node has those
 
 from __future__ import annotations
 
-import json
-import os
+import itertools
 import shutil
-import signal
 from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
@@ -19,91 +17,46 @@ from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._node import control, readiness
 from tests.support.collection.modules import account, execute, module
-from tests.support.nodes import Nodes, must
-from tests.support.server import ACCESS_KEY, SECRET_KEY
+from tests.support.drives import fill
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
+from tests.support.nodes import NO_SCANNER, Nodes
+from tests.support.s3 import must
 from tests.support.waiting import until
 
-# Stored objects for each key prefix. Keep this below the file system's limit of links per file.
-FOLDER = 1000
 # All nodes have this name, so a list with it means "the other nodes".
 HOST = "127.0.0.1"
-# Without the scanner, whose reads have nothing to do with maintenance.
-QUIET = {"_MINIO_SCANNER": "off"}
 
 
-def fill(nodes: Nodes, bucket: str, numbers: range) -> None:
-    """Store objects in seconds: the first of each prefix is uploaded, and the rest are hard links to it."""
-    for number in numbers:
-        folder = f"{bucket}/stored/{number // FOLDER}"
-        if number == numbers.start or number % FOLDER == 0:
-            original = f"{folder}/{number}"
-            must(nodes.put(1, original, os.urandom(1000)))
-            continue
-        for node in nodes.all:
-            copy = nodes.file(node, f"{folder}/{number}")
-            copy.mkdir()
-            os.link(nodes.file(node, original) / "xl.meta", copy / "xl.meta")
-    must(nodes.get(2, f"{bucket}/stored/{numbers[-1] // FOLDER}/{numbers[-1]}"))
+class Maintenance:
+    """Restarts the nodes of a cluster as the playbooks do, and counts the servers' work across restarts."""
 
+    def __init__(self, nodes: Nodes) -> None:
+        self.nodes, self._ended, self._buckets = nodes, Counter[str](), itertools.count(1)
 
-def _work(pid: int) -> Counter[str]:
-    counters = dict(line.split(": ") for line in Path(f"/proc/{pid}/io").read_text().splitlines())
-    ticks = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:13]
-    return Counter(
-        reads=int(counters["syscr"]),
-        writes=int(counters["syscw"]),
-        read_bytes=int(counters["rchar"]),
-        written_bytes=int(counters["wchar"]),
-        cpu_ms=sum(map(int, ticks)) * 1000 // os.sysconf("SC_CLK_TCK"),
-    )
-
-
-def work(nodes: Nodes, *only: int) -> Counter[str]:
-    """Return the read and write calls, bytes and CPU time of the running servers since their start."""
-    return sum((_work(nodes.processes[node].pid) for node in only or nodes.processes), Counter())
-
-
-class Cluster(Nodes):
-    """One pool of `count` nodes, and as many spare nodes for a second one. It counts the servers' work across restarts."""
-
-    def __init__(self, directory: Path, count: int = 3, **more: Any) -> None:
-        super().__init__(directory, 2 * count, environment=QUIET, **more)
-        self.all, self.spare = self.all[:count], self.all[count:]
-        self.pools, self._ended = [self.all], Counter[str]()
-
-    def _volumes(self, node: int) -> list[str]:
-        pools = [[f"http://{self.address(n)}{self.drive(n)}" for n in pool] for pool in self.pools]
-        path = self.directory / f"pools{node}.yml"
-        path.write_text(
-            json.dumps({"version": "v1", "address": self.address(node), "pools": pools})
-        )
-        return ["--config", str(path)]
-
-    def _end(self, nodes: tuple[int, ...], how: signal.Signals) -> None:
-        if nodes:
-            self._ended += work(self, *nodes)
-        super()._end(nodes, how)
+    def end(self, node: int, how: Callable[[int], None]) -> None:
+        self._ended += self.nodes.work(node)
+        how(node)
 
     def work(self) -> Counter[str]:
-        return self._ended + work(self)
+        return self._ended + self.nodes.work()
 
     def order(self, node: int, **more: Any) -> control.Order:
-        peers = [other for pool in self.pools for other in pool if other != node]
-        own, *others = (f"http://{self.address(number)}" for number in (node, *peers))
+        peers = [other for pool in self.nodes.pools for other in pool if other != node]
+        own, *others = (self.nodes.url(number) for number in (node, *peers))
         keys = {"access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
         return control.Order("", own, None, "", "", None, 60, 60, others, **keys, **more)
 
     def step(self, node: int, writer: int, serves: bool = True, **more: Any) -> None:
         """Restart a node. With `writer`, a client creates a bucket and objects through that node meanwhile."""
-        self.stop(node)
+        self.end(node, self.nodes.stop)
         paths = []
         if writer:
-            bucket = f"/missed-{next(self._numbers)}"
-            until("a bucket", lambda: self.put(writer, bucket, b"").status in (200, 409))
+            bucket = f"/missed-{next(self._buckets)}"
+            until("a bucket", lambda: self.nodes.put(writer, bucket, b"").status in (200, 409))
             paths = [f"{bucket}/{number}" for number in range(30)]
         for path in paths:
-            must(self.put(writer, path, b"written while a node was down"))
-        self.start(node, wait=False)
+            must(self.nodes.put(writer, path, b"written while a node was down"))
+        self.nodes.start(node, wait=False)
         order = self.order(node, **more)
         ready = order.node.cluster if serves else order.node.live
         until("the node", lambda: ready().status == 200, 120)
@@ -112,58 +65,58 @@ class Cluster(Nodes):
                 order, "serving" if serves else "joined", "own" if serves else "all"
             )
         assert readiness.restore_redundancy(order, 120) == ""
-        assert all((self.file(node, path) / "xl.meta").exists() for path in paths)
+        assert all((self.nodes.file(node, path) / "xl.meta").exists() for path in paths)
 
 
-def rolling_restart(cluster: Cluster) -> None:
-    for node in cluster.all:
-        cluster.step(node, writer=node % len(cluster.all) + 1)
+def rolling_restart(cluster: Maintenance) -> None:
+    for node in cluster.nodes.all:
+        cluster.step(node, writer=node % len(cluster.nodes.all) + 1)
 
 
-def restart_while_a_node_is_away(cluster: Cluster) -> None:
+def restart_while_a_node_is_away(cluster: Maintenance) -> None:
     """This needs five nodes."""
-    cluster.kill(5)
-    for node in cluster.all[:4]:
+    cluster.end(5, cluster.nodes.kill)
+    for node in cluster.nodes.all[:4]:
         cluster.step(node, writer=node % 4 + 1, allow_down=True)
-    cluster.start(5)
-    cluster.await_repairs()
+    cluster.nodes.start(5)
+    cluster.nodes.await_repairs()
 
 
-def update(cluster: Cluster) -> None:
+def update(cluster: Maintenance) -> None:
     """Another binary makes the first node wait for the second."""
-    changed = cluster.directory / "minio"
-    shutil.copy(cluster.executable, changed)
+    changed = cluster.nodes.directory / "minio"
+    shutil.copy(cluster.nodes.executable, changed)
     with changed.open("ab") as file:
         file.write(b"another checksum")
-    cluster.executable = str(changed)
+    cluster.nodes.executable = str(changed)
     cluster.step(1, writer=2, serves=False)
     cluster.step(2, writer=0, waiting=[HOST])
     until("node 1", lambda: cluster.order(1).node.cluster().status == 200)
     cluster.step(3, writer=1)
 
 
-def expansion(cluster: Cluster) -> None:
-    cluster.pools.append(cluster.spare)
-    cluster.start(*cluster.spare, wait=False)
+def expansion(cluster: Maintenance) -> None:
+    cluster.nodes.pools.append(cluster.nodes.spare)
+    cluster.nodes.start(*cluster.nodes.spare, wait=False)
     cluster.step(1, writer=2, serves=False, behind=[HOST])
     cluster.step(2, writer=0, behind=[HOST], pools_differ=True)
     until("node 1", lambda: cluster.order(1).node.cluster().status == 200)
-    module(cluster, "heal", recursive=False)
+    module(cluster.nodes, "heal", recursive=False)
     cluster.step(3, writer=0, pools_differ=True)
     until("the new pool", lambda: control.all_serve(cluster.order(1)), 120)
-    cluster.await_repairs()
+    cluster.nodes.await_repairs()
 
 
-def verify(cluster: Cluster) -> None:
+def verify(cluster: Maintenance) -> None:
     expected = {"nodes": [HOST], "drives": 3, "write_quorum": 2, "release": "any"}
-    checks = execute("verify", {**account(cluster), **expected}, False)["checks"]
+    checks = execute("verify", {**account(cluster.nodes), **expected}, False)["checks"]
     assert [check["ok"] for check in checks if check["name"] == "S3 round trip"] == [True]
-    for node in cluster.all:
-        module(cluster, "redundancy_info", drives=[str(cluster.drive(node))])
+    for node in cluster.nodes.all:
+        module(cluster.nodes, "redundancy_info", drives=[str(cluster.nodes.drive(node))])
 
 
 # Each operation, with the number of nodes that it needs.
-OPERATIONS: dict[str, tuple[Callable[[Cluster], None], int]] = {
+OPERATIONS: dict[str, tuple[Callable[[Maintenance], None], int]] = {
     "restart": (rolling_restart, 3),
     "restart, a node away": (restart_while_a_node_is_away, 5),
     "update": (update, 3),
@@ -178,11 +131,12 @@ def measure(directory: Path, operation: str, stored: int) -> tuple[Counter[str],
     One object lacks a shard that no journal names. Only a walk finds and repairs it.
     """
     run, count = OPERATIONS[operation]
-    with Cluster(directory, count) as cluster:
-        bucket = cluster.bucket()
-        cluster.await_repairs()
-        fill(cluster, bucket, range(stored))
-        bait = cluster.file(2, f"{bucket}/stored/0/1")
+    with Nodes(directory, count, environment=NO_SCANNER, spare=count) as nodes:
+        cluster = Maintenance(nodes)
+        bucket = nodes.bucket()
+        nodes.await_repairs()
+        fill(nodes, bucket, range(stored))
+        bait = nodes.file(2, f"{bucket}/stored/0/1")
         shutil.rmtree(bait)
         before = cluster.work()
         run(cluster)

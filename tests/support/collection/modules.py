@@ -13,8 +13,9 @@ from typing import Any, Callable
 
 import pytest
 
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.nodes import Nodes
-from tests.support.server import ACCESS_KEY, SECRET_KEY, Server
+from tests.support.server import Server
 from tests.support.waiting import SetupError
 
 

@@ -17,10 +17,12 @@ from typing import Any
 import yaml
 
 from tests.support import ROOT
+from tests.support.endpoint import Endpoint
 from tests.support.network import free_port
+from tests.support.nodes import takes_writes
 from tests.support.packages import program
-from tests.support.server import Server, takes_writes
-from tests.support.wire import Wire
+from tests.support.server import Server
+from tests.support.waiting import eventually
 
 
 @contextlib.contextmanager
@@ -49,10 +51,10 @@ def nginx(directory: Path, text: str, port: int) -> Iterator[Server]:
         ],
         stdin=subprocess.DEVNULL,
     )
-    scheme = "https" if "ssl_certificate " in text else "http"
+    url = f"{'https' if 'ssl_certificate ' in text else 'http'}://127.0.0.1:{port}"
     try:
-        assert takes_writes(f"{scheme}://127.0.0.1:{port}"), (directory / "errors").read_text()
-        yield Server(port, Wire(port), directory)
+        assert eventually(lambda: takes_writes(url)), (directory / "errors").read_text()
+        yield Server(Endpoint(url), directory)
     finally:
         process.terminate()
         process.wait()

@@ -16,7 +16,9 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta, timezone
 from typing import Any, NamedTuple
 
-from tests.support.nodes import ROOT_USER, VERSIONING, Nodes, Response, Texts, must
+from tests.support.endpoint import ROOT_USER
+from tests.support.nodes import Nodes
+from tests.support.s3 import VERSIONING, Response, Texts, must
 from tests.support.server import Server, running
 from tests.support.waiting import eventually, until
 
@@ -275,7 +277,7 @@ def with_tier(nodes: Nodes, seconds: float = 120) -> Iterator[Driver]:
         with running(directory) as tier:
             tier.boto3().create_bucket(Bucket="cold")
             account = ("--access-key", ROOT_USER[0], "--secret-key", ROOT_USER[1])
-            target = ("--endpoint", tier.direct, "--bucket", "cold")
+            target = ("--endpoint", tier.url, "--bucket", "cold")
             nodes.mc(1, "ilm", "tier", "add", "minio", "s3", "COLD", *target, *account)
             yield Driver(nodes, tier, seconds)
     finally:

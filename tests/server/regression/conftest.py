@@ -1,0 +1,8 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Fixtures of the regression tests."""
+
+from __future__ import annotations
+
+from tests.support.fixtures import directory, second  # noqa: F401
