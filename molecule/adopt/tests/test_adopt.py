@@ -24,12 +24,14 @@ import pytest
 import yaml
 from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
-from conftest import LAB, NODES, ROOT, STATE, Run, environment, interrupt, play, ssh
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
+from tests.support import ROOT
 from tests.support.collection.credentials import CLUSTER, USER
 from tests.support.load import Load
+from tests.support.scenario.hosts import LAB, NODES, STATE, ssh
+from tests.support.scenario.playbooks import Run, environment, interrupt, play
 
 OCR = ("ocr", "a-secret-of-the-application")
 

@@ -7,9 +7,9 @@ import os
 import re
 
 import pytest
-from conftest import BALANCER, NODES, node_url, ssh
 
 from tests.releases import installed
+from tests.support.scenario.hosts import BALANCER, NODES, node_url, ssh
 
 # The bytes of e_machine in the ELF header of an arm64 binary: EM_AARCH64 (183), little-endian.
 AARCH64 = ["183", "0"]

@@ -6,8 +6,10 @@ import contextlib
 import json
 import subprocess
 
-from changes import MACHINES, VIP, clients, holders, inventory, succeeds
-from conftest import GROUPS, LAB, NODES, play, ssh, wait_until
+from tests.support.scenario.changes import MACHINES, VIP, clients, holders, inventory
+from tests.support.scenario.health import wait_until
+from tests.support.scenario.hosts import GROUPS, LAB, NODES, ssh
+from tests.support.scenario.playbooks import play, succeeds
 
 
 @contextlib.contextmanager

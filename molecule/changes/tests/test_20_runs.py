@@ -6,8 +6,11 @@ import os
 import signal
 import subprocess
 
-from changes import MACHINES, succeeds
-from conftest import ROOT, command, environment, play, ssh, wait_until
+from tests.support import ROOT
+from tests.support.scenario.changes import MACHINES
+from tests.support.scenario.health import wait_until
+from tests.support.scenario.hosts import ssh
+from tests.support.scenario.playbooks import command, environment, play, succeeds
 
 
 def test_second_playbook_run_is_rejected_while_another_run_holds_the_cluster_lock(tmp_path):

@@ -5,8 +5,10 @@ from __future__ import annotations
 import json
 
 import pytest
-from changes import MACHINES, clients, succeeds, switched_off
-from conftest import play, ssh
+
+from tests.support.scenario.changes import MACHINES, clients, switched_off
+from tests.support.scenario.hosts import ssh
+from tests.support.scenario.playbooks import play, succeeds
 
 DEAD = "minio3"
 LIMITS = pytest.mark.parametrize("limit", [(), ("--limit", f"!{DEAD}")], ids=["all", "limit"])

@@ -5,8 +5,12 @@ from __future__ import annotations
 import json
 
 import pytest
-from changes import clients, footprint, holders, inventory, succeeds, switched_off
-from conftest import GROUPS, LAB, NODES, play, secret, ssh, wait_until
+
+from tests.support.collection.credentials import secret
+from tests.support.scenario.changes import clients, footprint, holders, inventory, switched_off
+from tests.support.scenario.health import wait_until
+from tests.support.scenario.hosts import GROUPS, LAB, NODES, ssh
+from tests.support.scenario.playbooks import play, succeeds
 
 BALANCERS = [*GROUPS["minio_lb"], "util4"]
 # Playbook arguments that skip Grafana. Only the original monitoring host can install it, from its local mock package repository.

@@ -6,11 +6,14 @@ import json
 
 import pytest
 import yaml
-from conftest import NODES, VARIABLES, Cluster, drained, play, ssh, wait_until, whole
 from testinfra.host import Host
 
 from tests.releases import installed
 from tests.support.load import Load
+from tests.support.scenario.cluster import Cluster
+from tests.support.scenario.health import drained, wait_until, whole
+from tests.support.scenario.hosts import NODES, VARIABLES, ssh
+from tests.support.scenario.playbooks import play
 
 
 @pytest.mark.parametrize("name", ["minio", "minio-watchdog", "nginx", "minio-lb-address"])

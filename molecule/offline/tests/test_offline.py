@@ -7,7 +7,11 @@ import subprocess
 import sys
 import tarfile
 
-from conftest import GROUPS, LAB, MASTER, NODES, ROOT, SCENARIO
+import bundle
+
+from tests.support import ROOT
+from tests.support.collection.credentials import MASTER
+from tests.support.scenario.hosts import GROUPS, LAB, NODES, SCENARIO
 
 FILE = ROOT / "build/oracle1-minio.tar"
 CONTROLLER = f"molecule-{SCENARIO}-controller"
@@ -40,9 +44,6 @@ def inside(*argv: str, ok: bool = True) -> str:
 
 
 def test_offline_bundle_has_packages_for_each_requested_architecture(tmp_path):
-    sys.path.insert(0, str(ROOT / "lab"))
-    import bundle
-
     bundle.packages(tmp_path, ["amd64", "arm64"])
     with tarfile.open(tmp_path / "packages.tar") as archive:
         names = [name.rpartition("_") for name in archive.getnames() if name.startswith("nginx_")]

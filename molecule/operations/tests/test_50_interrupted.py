@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import pytest
-from conftest import NODES, drained, interrupt, play, ssh
+
+from tests.support.scenario.health import drained
+from tests.support.scenario.hosts import NODES, ssh
+from tests.support.scenario.playbooks import interrupt, play
 
 # The moments at which the test kills the playbook: description -> (end of a task's title, which occurrence of that title).
 POINTS = {

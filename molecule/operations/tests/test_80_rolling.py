@@ -10,22 +10,12 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from conftest import (
-    BALANCER,
-    LAB,
-    NODES,
-    ROOT,
-    SCENARIO,
-    drained,
-    environment,
-    play,
-    settled,
-    ssh,
-    wait_until,
-)
-
 from tests.releases import installed
+from tests.support import ROOT
 from tests.support.load import Load
+from tests.support.scenario.health import drained, settled, wait_until
+from tests.support.scenario.hosts import BALANCER, LAB, NODES, SCENARIO, ssh
+from tests.support.scenario.playbooks import environment, play
 
 LOG = "/var/log/nginx/minio_access.log"
 OLD, NEW = "RELEASE.2025-09-07T16-13-09Z", installed()

@@ -8,20 +8,10 @@ import os
 import subprocess
 import tempfile
 
-from conftest import (
-    NODES,
-    SCENARIO,
-    drift,
-    node_url,
-    play,
-    repaired,
-    secret,
-    settled,
-    ssh,
-    wait_until,
-)
-
-from tests.support.collection.credentials import recipient_key
+from tests.support.collection.credentials import recipient_key, secret
+from tests.support.scenario.health import repaired, settled, wait_until
+from tests.support.scenario.hosts import NODES, SCENARIO, node_url, ssh
+from tests.support.scenario.playbooks import drift, play
 
 METRICS = "/var/lib/prometheus/node-exporter"
 

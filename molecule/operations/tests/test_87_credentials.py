@@ -8,7 +8,9 @@ from __future__ import annotations
 import json
 import ssl
 
-from conftest import API, LAB, NODES, interrupt, play, secret, ssh
+from tests.support.collection.credentials import secret
+from tests.support.scenario.hosts import API, LAB, NODES, ssh
+from tests.support.scenario.playbooks import interrupt, play
 
 ACCOUNTS = ["-e", '{"minio_accounts": [{"access_key": "device-1", "successor": "device-2"}]}']
 ROTATE = [

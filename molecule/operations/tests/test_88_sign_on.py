@@ -9,9 +9,11 @@ import json
 
 import pytest
 import requests
-from conftest import NODES, play, secret
 
+from tests.support.collection.credentials import secret
 from tests.support.ldap import GROUPS, Directory
+from tests.support.scenario.hosts import NODES
+from tests.support.scenario.playbooks import play
 
 
 @pytest.fixture

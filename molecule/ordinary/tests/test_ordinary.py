@@ -7,7 +7,10 @@ import re
 from collections.abc import Iterator
 
 import pytest
-from conftest import INVENTORIES, LAB, ROOT, Run, play, ssh
+
+from tests.support import ROOT
+from tests.support.scenario.hosts import INVENTORIES, LAB, ssh
+from tests.support.scenario.playbooks import Run, play
 
 HOSTS = (*INVENTORIES, ROOT / "molecule/ordinary/hosts.yml")
 

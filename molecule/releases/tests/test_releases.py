@@ -18,13 +18,15 @@ from typing import Any
 import pytest
 import yaml
 from botocore.exceptions import ClientError
-from conftest import INVENTORIES, LAB, ROOT, STATE, Run, play, ssh, wait_until
 
-sys.path.insert(0, str(ROOT))
-from tests.releases import check_out, installed  # noqa: E402
-from tests.resilience import rows  # noqa: E402
-from tests.resilience.cluster import Cluster as Machines  # noqa: E402
-from tests.support.load import Load  # noqa: E402
+from tests.releases import check_out, installed
+from tests.resilience import rows
+from tests.resilience.cluster import Cluster as Machines
+from tests.support import ROOT
+from tests.support.load import Load
+from tests.support.scenario.health import wait_until
+from tests.support.scenario.hosts import INVENTORIES, LAB, STATE, ssh
+from tests.support.scenario.playbooks import Run, play
 
 # The earlier collection releases to upgrade from, with their Git commit or tag. Add a line for each new release.
 RELEASES = {

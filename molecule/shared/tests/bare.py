@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from conftest import LAB, NODES, play, ssh
+from tests.support.scenario.hosts import LAB, NODES, ssh
+from tests.support.scenario.playbooks import play
 
 
 def test_check_mode_on_fresh_hosts_predicts_the_installation_without_changing_them():

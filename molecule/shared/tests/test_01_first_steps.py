@@ -14,10 +14,12 @@ from pathlib import Path
 
 import pytest
 import yaml
-from conftest import LAB, NODES, ROOT, SCENARIO, secret, ssh
 
-from tests.support.collection.credentials import MASTER
+from tests.support import ROOT
+from tests.support.collection.credentials import MASTER, secret
 from tests.support.load import Load
+from tests.support.scenario.hosts import LAB, NODES, SCENARIO, ssh
+from tests.support.scenario.playbooks import published
 
 GUIDE = (
     (ROOT / "README.md").read_text().partition("## Set up your cluster")[2].partition("\n## ")[0]
@@ -50,36 +52,6 @@ FURTHER = {
     **SCENARIO_VARIABLES,
     **{key: value for key, value in LAB[NODES[0]].items() if key != "ansible_host"},
 }
-
-
-def published(to: Path) -> Path:
-    """Create a git repository from this working tree, including uncommitted changes."""
-    listed = subprocess.run(
-        ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"],
-        cwd=ROOT,
-        check=True,
-        capture_output=True,
-        text=True,
-    )
-    for path in filter(None, listed.stdout.split("\0")):
-        if os.path.lexists(ROOT / path):
-            (to / path).parent.mkdir(parents=True, exist_ok=True)
-            shutil.copy2(ROOT / path, to / path, follow_symlinks=False)
-    for command in (
-        ["init", "-q"],
-        ["add", "--all"],
-        [
-            "-c",
-            "user.name=test",
-            "-c",
-            "user.email=test@example.com",
-            "commit",
-            "-qm",
-            "As it is here",
-        ],
-    ):
-        subprocess.run(["git", *command], cwd=to, check=True)
-    return to
 
 
 class Controller:

@@ -7,7 +7,8 @@ import http.client
 import ssl
 
 import pytest
-from conftest import API, PATIENCE
+
+from tests.support.scenario.hosts import API, PATIENCE
 
 pytestmark = pytest.mark.nightly
 

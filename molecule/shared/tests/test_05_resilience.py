@@ -3,36 +3,26 @@
 from __future__ import annotations
 
 import dataclasses
-import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 
 import pytest
-from conftest import NODES, ROOT, SCENARIO, STATE, interrupt, play, wait_until
 
-sys.path.insert(0, str(ROOT))
-
-from tests.resilience.cluster import Cluster  # noqa: E402
-from tests.resilience.rows import NEW, OLD, ROWS  # noqa: E402
-from tests.resilience.runner import run  # noqa: E402
+from tests.resilience.rows import NEW, OLD, ROWS
+from tests.resilience.runner import run
+from tests.support.scenario.changes import MACHINES
+from tests.support.scenario.health import wait_until
+from tests.support.scenario.hosts import NODES
+from tests.support.scenario.playbooks import interrupt, play
 
 # The faults that this file injects: "kill" kills a MinIO server, and "wipe" empties a drive.
 SHORT = ["kill", "wipe"]
-# The scenario's cluster. Its clients send a third of the default request rate, because the final check reads each object four
-# times.
-LAB = Cluster(
-    f"molecule-{SCENARIO}",
-    (str(ROOT / "molecule/inventory"),),
-    (f"@{ROOT / 'molecule' / SCENARIO / 'vars.yml'}",),
-    STATE,
-    rate=20,
-)
 
 
 def releases() -> list[str]:
     """Return the release that each node is running."""
-    return [LAB.release(node) for node in NODES]
+    return [MACHINES.release(node) for node in NODES]
 
 
 @pytest.mark.nightly
@@ -42,15 +32,15 @@ def test_upgrade_under_load_causes_no_failed_requests():
     # three, the upgrade must delete only "2020".
     for year in ("2020", "2021"):
         plant = f"mkdir /opt/minio/{year} && touch -d {year}-01-01 /opt/minio/{year}/minio.sha256"
-        LAB.on(NODES[0], "sh", "-c", f"{plant} && mkdir -p /opt/minio/theirs")
+        MACHINES.on(NODES[0], "sh", "-c", f"{plant} && mkdir -p /opt/minio/theirs")
     if set(releases()) == {NEW}:
         # Scenarios other than `full` already run the new release, so downgrade first.
-        LAB.move(OLD)
+        MACHINES.move(OLD)
     before = releases()[0]
-    LAB.wait_whole()
+    MACHINES.wait_whole()
     wanted = ["-e", f"minio_release={NEW}"]
     # Send only 15 requests per second, because more would take CPU from the playbook. `make resilience` tests higher rates.
-    with LAB.load(rate=15) as load:
+    with MACHINES.load(rate=15) as load:
         began = time.time()
         interrupt(
             "upgrade",
@@ -61,8 +51,8 @@ def test_upgrade_under_load_causes_no_failed_requests():
         last = play("upgrade", *wanted)
     assert last.status == 0, last.text[-3000:]
     assert releases() == [NEW] * 3
-    installed = set(LAB.on(NODES[0], "ls", "/opt/minio").split())
-    LAB.on(NODES[0], "rm", "-rf", "/opt/minio/2021", "/opt/minio/theirs")
+    installed = set(MACHINES.on(NODES[0], "ls", "/opt/minio").split())
+    MACHINES.on(NODES[0], "rm", "-rf", "/opt/minio/2021", "/opt/minio/theirs")
     assert {before, "2021", "theirs"} <= installed and "2020" not in installed
     # The upgrade must not change which nodes are drained. It must also not reload nginx before the last node has restarted,
     # because unpatched nodes still need nginx's rules that block exploits.
@@ -86,8 +76,8 @@ def test_upgrade_under_load_causes_no_failed_requests():
     # Collect the load balancers' logs for the failure message: they show whether nginx exited or a host lost the VIP.
     journals = (
         [
-            LAB.on(node, "journalctl", "-n", "40", "-u", "nginx", "-u", "minio-lb*", ok=False)
-            for node in LAB.nodes
+            MACHINES.on(node, "journalctl", "-n", "40", "-u", "nginx", "-u", "minio-lb*", ok=False)
+            for node in MACHINES.nodes
         ]
         if problems
         else []
@@ -99,8 +89,8 @@ def test_upgrade_under_load_causes_no_failed_requests():
 @pytest.mark.nightly
 def test_frozen_host_does_not_commit_stale_writes_when_it_resumes():
     """A paused host still has unfinished writes. If it completed them after resuming, objects that were deleted in the meantime would reappear."""
-    load, keys = LAB.load(workers=12), [f"write-{number}" for number in range(24)]
-    victim = next(node for node in reversed(LAB.nodes) if node != LAB.balancer)
+    load, keys = MACHINES.load(workers=12), [f"write-{number}" for number in range(24)]
+    victim = next(node for node in reversed(MACHINES.nodes) if node != MACHINES.balancer)
 
     def write() -> None:
         with ThreadPoolExecutor(12) as pool:
@@ -114,26 +104,26 @@ def test_frozen_host_does_not_commit_stale_writes_when_it_resumes():
             )
 
     load.client.create_bucket(Bucket=load.bucket)
-    with LAB.fencing():
-        LAB.wait_whole()
+    with MACHINES.fencing():
+        MACHINES.wait_whole()
         # Write first, so that the load balancer has open connections to all nodes.
         write()
-        LAB.docker("pause", victim)
+        MACHINES.docker("pause", victim)
         try:
             write()
             for key in keys:
                 load.client.delete_object(Bucket=load.bucket, Key=key)
         finally:
-            LAB.docker("unpause", victim)
+            MACHINES.docker("unpause", victim)
         wait_until(
             "the host's own watchdog has ended its server",
             lambda: (
                 "may have old writes"
-                in LAB.on(victim, "journalctl", "-u", "minio-watchdog", "--since", "-60s")
+                in MACHINES.on(victim, "journalctl", "-u", "minio-watchdog", "--since", "-60s")
             ),
             30,
         )
-        LAB.wait_whole()
+        MACHINES.wait_whole()
     assert load.client.list_objects_v2(Bucket=load.bucket)["KeyCount"] == 0
     load.remove()
 
@@ -143,4 +133,4 @@ def test_frozen_host_does_not_commit_stale_writes_when_it_resumes():
     "row", [row for row in ROWS if row.name in SHORT], ids=lambda row: row.name
 )
 def test_fault_loses_no_data_and_stays_within_its_limit_of_failed_requests(row):
-    assert run(LAB, dataclasses.replace(row, failed=row.known))["problems"] == []
+    assert run(MACHINES, dataclasses.replace(row, failed=row.known))["problems"] == []

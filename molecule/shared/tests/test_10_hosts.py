@@ -5,7 +5,8 @@ from __future__ import annotations
 import json
 
 import pytest
-from conftest import BALANCER, NODES, ssh
+
+from tests.support.scenario.hosts import BALANCER, NODES, ssh
 
 
 @pytest.mark.parametrize("node", NODES)

@@ -13,7 +13,8 @@ from urllib.parse import quote
 
 import pytest
 from botocore.exceptions import ClientError
-from conftest import DOMAIN, NODES, PATIENCE, node_url
+
+from tests.support.scenario.hosts import DOMAIN, NODES, PATIENCE, node_url
 
 ODD_KEYS = [
     "with space",

@@ -9,8 +9,9 @@ import time
 import pytest
 import requests
 from botocore.exceptions import ClientError
-from conftest import ssh
 from minio.commonconfig import SnowballObject
+
+from tests.support.scenario.hosts import ssh
 
 
 def test_nginx_rules_against_exploits_do_not_block_legitimate_requests(cluster, s3, bucket):

@@ -6,7 +6,19 @@ import subprocess
 import sys
 
 import pytest
-from conftest import API, BALANCER, LAB, NODES, PATIENCE, SCENARIO, container, play, ssh, wait_until
+
+from tests.support.scenario.health import wait_until
+from tests.support.scenario.hosts import (
+    API,
+    BALANCER,
+    LAB,
+    NODES,
+    PATIENCE,
+    SCENARIO,
+    container,
+    ssh,
+)
+from tests.support.scenario.playbooks import play
 
 SUBNET = LAB[NODES[0]]["ansible_host"].rpartition(".")[0]
 STRANGER = f"{SUBNET}.250"

@@ -6,10 +6,15 @@ import time
 
 import pytest
 import yaml
-from conftest import GROUPS, ROOT, SCENARIO, play, ssh, wait_until
-from test_05_resilience import LAB, ROWS, run  # noqa: E402
 
+from tests.resilience.rows import ROWS
+from tests.resilience.runner import run
+from tests.support import ROOT
 from tests.support.load import Load
+from tests.support.scenario.changes import MACHINES
+from tests.support.scenario.health import wait_until
+from tests.support.scenario.hosts import GROUPS, SCENARIO, ssh
+from tests.support.scenario.playbooks import play
 
 ADDRESS = (yaml.safe_load((ROOT / "molecule" / SCENARIO / "vars.yml").read_text()) or {}).get(
     "minio_lb_address", ""
@@ -60,11 +65,11 @@ def test_host_that_pauses_for_a_second_keeps_the_vip():
     A needless failover would fail the in-flight requests.
     """
     (first,) = holders()
-    with LAB.load() as load:
+    with MACHINES.load() as load:
         for _time in range(5):
-            LAB.docker("pause", first)
+            MACHINES.docker("pause", first)
             time.sleep(1)
-            LAB.docker("unpause", first)
+            MACHINES.docker("unpause", first)
             time.sleep(3)
             assert holders() == [first]
     assert load.report().problems() == []
@@ -110,7 +115,7 @@ def test_systemd_services_that_manage_the_vip_are_hardened(unit):
     "row", [row for row in ROWS if row.name in ("entrance", "reboots")], ids=lambda row: row.name
 )
 def test_clients_with_retries_survive_the_loss_of_any_host(row):
-    assert run(LAB, row, retries=True)["problems"] == []
+    assert run(MACHINES, row, retries=True)["problems"] == []
 
 
 @pytest.mark.nightly

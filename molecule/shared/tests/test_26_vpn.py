@@ -5,7 +5,7 @@ from __future__ import annotations
 import ipaddress
 import json
 
-from conftest import NODES, ssh
+from tests.support.scenario.hosts import NODES, ssh
 
 
 def test_nodes_and_load_balancers_connect_only_through_the_wireguard_tunnel():

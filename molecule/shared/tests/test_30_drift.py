@@ -5,7 +5,9 @@ from __future__ import annotations
 import json
 
 import pytest
-from conftest import NODES, play, ssh
+
+from tests.support.scenario.hosts import NODES, ssh
+from tests.support.scenario.playbooks import play
 
 TASK = "Reconcile the manifest"
 FOREIGN_RULE = "ilm rule add --expire-days 3 --prefix theirs/ oracle1/oracle1-cache".split()

@@ -8,19 +8,20 @@ import contextlib
 import json
 import socket
 import ssl
-import threading
 import time
 import warnings
 from unittest import mock
 
 import pytest
 import requests
-from botocore.exceptions import BotoCoreError, ClientError
-from conftest import API, BALANCER, LAB, MONITOR, NODES, PATIENCE, play, ssh, wait_until
+from botocore.exceptions import ClientError
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca, schedule
 from tests.support.collection.credentials import CLUSTER, MASTER, secret
-from tests.support.load import Load
+from tests.support.load import Load, repeating
+from tests.support.scenario.health import wait_until
+from tests.support.scenario.hosts import API, BALANCER, LAB, MONITOR, NODES, PATIENCE, ssh
+from tests.support.scenario.playbooks import play
 
 
 def process(node: str) -> str:
@@ -216,37 +217,21 @@ def test_wrong_master_secret_is_rejected_before_any_change():
     assert run.changed() == []
 
 
-class Reader(threading.Thread):
-    """Reads one object in a loop through the load balancer and records the errors."""
-
-    def __init__(self, client, bucket: str) -> None:
-        super().__init__(daemon=True)
-        self.client, self.bucket, self.good, self.bad, self.stop = (
-            client,
-            bucket,
-            0,
-            [],
-            threading.Event(),
-        )
-
-    def run(self) -> None:
-        while not self.stop.wait(0.2):
-            try:
-                assert (
-                    self.client.get_object(Bucket=self.bucket, Key="kept")["Body"].read()
-                    == b"served"
-                )
-                self.good += 1
-            except (AssertionError, BotoCoreError, ClientError) as error:
-                self.bad.append(repr(error))
+@pytest.fixture
+def reading(s3, bucket):
+    """Read an object in a loop through the load balancer. Any error fails the test."""
+    s3.put_object(Bucket=bucket, Key="kept", Body=b"served")
+    bodies = set()
+    with repeating(
+        lambda _: bodies.add(s3.get_object(Bucket=bucket, Key="kept")["Body"].read()), pause=0.2
+    ):
+        yield
+    assert bodies == {b"served"}
 
 
 @pytest.mark.nightly
-def test_invalid_server_setting_fails_the_run_before_any_node_restarts(s3, bucket):
-    s3.put_object(Bucket=bucket, Key="kept", Body=b"served")
+def test_invalid_server_setting_fails_the_run_before_any_node_restarts(reading):
     processes = [process(node) for node in NODES]
-    reader = Reader(s3, bucket)
-    reader.start()
     try:
         # Deploy an invalid setting for which MinIO logs an error but still starts. tests/modules/test_trial.py covers
         # settings that make it exit.
@@ -272,8 +257,5 @@ def test_invalid_server_setting_fails_the_run_before_any_node_restarts(s3, bucke
         assert left == ["", "", ""]
     finally:
         back = play("deploy", "--tags", "server")
-        reader.stop.set()
-        reader.join()
     assert back.status == 0, back.text[-3000:]
     assert [process(node) for node in NODES] == processes
-    assert reader.good and reader.bad == []

@@ -16,7 +16,11 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from conftest import MASTER, NODES, PATIENCE, PLAN, ROOT, SCENARIO, STATE, command, secret
+
+from tests.support import ROOT
+from tests.support.collection.credentials import MASTER, secret
+from tests.support.scenario.hosts import NODES, PATIENCE, PLAN, SCENARIO, STATE
+from tests.support.scenario.playbooks import command
 
 # The ansible-core and Python versions to test, chosen by the scenario's Debian release: the oldest supported on Debian 12, the
 # newest on 13.

@@ -15,10 +15,12 @@ from pathlib import Path
 
 import pytest
 import yaml
-from conftest import LAB, MASTER, NODES, ROOT, SCENARIO, command, environment, ssh
-from test_01_first_steps import published
 
+from tests.support import ROOT
 from tests.support.collection.awx import JOB, write_script
+from tests.support.collection.credentials import MASTER
+from tests.support.scenario.hosts import LAB, NODES, SCENARIO, ssh
+from tests.support.scenario.playbooks import command, environment, published
 
 TEMPLATES = {
     template["name"]: template

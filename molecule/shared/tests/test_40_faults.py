@@ -7,7 +7,6 @@ import hashlib
 import os
 import re
 import tarfile
-import threading
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -16,19 +15,13 @@ from dataclasses import dataclass
 import pytest
 import urllib3
 from botocore.exceptions import BotoCoreError, ClientError
-from conftest import (
-    BALANCER,
-    NODES,
-    PATIENCE,
-    STATE,
-    new_bucket,
-    node_url,
-    play,
-    ssh,
-    wait_until,
-    whole,
-)
-from downloads import long_download
+
+from tests.support.load import repeating
+from tests.support.scenario.cluster import new_bucket
+from tests.support.scenario.downloads import long_download
+from tests.support.scenario.health import wait_until, whole
+from tests.support.scenario.hosts import BALANCER, NODES, PATIENCE, STATE, node_url, ssh
+from tests.support.scenario.playbooks import play
 
 AWAY, SLOW, ARCHIVE = NODES[1], NODES[2], STATE / "diagnosis.tar.gz"
 
@@ -246,22 +239,14 @@ def stalled(cluster) -> Iterator[None]:
     wait_until("the drive is online", lambda: logged("its writes have resumed"))
 
 
-@contextlib.contextmanager
-def overloaded(cluster) -> Iterator[None]:
+def overloaded(cluster):
     """Overload the node with 64 clients that send requests as fast as they can."""
-    ended = threading.Event()
 
-    def ask() -> None:
-        client = cluster.boto3(node_url(SLOW))
-        while not ended.is_set():
-            with contextlib.suppress(BotoCoreError, ClientError):
-                client.list_buckets()
+    def ask(client) -> None:
+        with contextlib.suppress(BotoCoreError, ClientError):
+            client.list_buckets()
 
-    with ThreadPoolExecutor(64) as pool:
-        for _client in range(64):
-            pool.submit(ask)
-        yield
-        ended.set()
+    return repeating(ask, [cluster.boto3(node_url(SLOW)) for _client in range(64)])
 
 
 @pytest.mark.nightly

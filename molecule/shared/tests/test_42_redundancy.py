@@ -5,8 +5,11 @@ from __future__ import annotations
 import json
 
 import pytest
-from conftest import MONITOR, NODES, node_url, play, repaired, ssh, wait_until, whole
-from test_05_resilience import LAB
+
+from tests.support.scenario.changes import MACHINES
+from tests.support.scenario.health import repaired, wait_until, whole
+from tests.support.scenario.hosts import MONITOR, NODES, node_url, ssh
+from tests.support.scenario.playbooks import play
 
 AWAY = NODES[-1]
 METRICS = "/var/lib/prometheus/node-exporter/oracle1_minio_host.prom"
@@ -36,7 +39,7 @@ def test_verify_and_status_playbooks_fail_after_an_outage_until_all_objects_are_
     client = cluster.boto3(node_url(NODES[0]))
     keys = [f"deep/{number}" for number in range(100)]
     wait_until("the cluster is healthy", lambda: whole() and repaired())
-    with LAB.without(AWAY):
+    with MACHINES.without(AWAY):
         for key in keys:
             client.put_object(Bucket=bucket, Key=key, Body=key.encode())
         if MONITOR:
@@ -49,7 +52,7 @@ def test_verify_and_status_playbooks_fail_after_an_outage_until_all_objects_are_
     verified = play("verify")
     assert verified.status == 0, verified.text[-3000:]
     assert play("status").status == 0
-    with LAB.without(NODES[1]):
+    with MACHINES.without(NODES[1]):
         for key in keys:
             assert client.get_object(Bucket=bucket, Key=key)["Body"].read() == key.encode()
     if MONITOR:
@@ -63,7 +66,7 @@ def test_periodic_background_scan_repairs_an_object_with_bit_rot(s3, bucket):
     good = ssh(AWAY, "sha256sum", part).stdout
     ssh(AWAY, "dd", "if=/dev/urandom", f"of={part}", "bs=64", "seek=20", "count=1", "conv=notrunc")
     assert ssh(AWAY, "sha256sum", part).stdout != good
-    LAB.make_scrub_due()
+    MACHINES.make_scrub_due()
     wait_until(
         "the scrub has repaired the part", lambda: ssh(AWAY, "sha256sum", part).stdout == good, 300
     )
@@ -81,4 +84,4 @@ def test_heal_playbook_repairs_outdated_bucket_settings(s3, bucket, tmp_path):
     assert ssh(AWAY, "sha256sum", f"{copy}/xl.meta").stdout != outdated
     report = json.loads((tmp_path / "heal.json").read_text())
     assert bucket in [item["bucket"] for item in report["buckets"]]
-    assert bool(report["not_checked"]) == (LAB.journal(AWAY) is None)
+    assert bool(report["not_checked"]) == (MACHINES.journal(AWAY) is None)

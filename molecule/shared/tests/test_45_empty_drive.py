@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-import sys
 import time
 
 import pytest
-from conftest import NODES, PATIENCE, ROOT, node_url, ssh, wait_until, whole
 
-sys.path.insert(0, str(ROOT))
-
-from tests.resilience.settings import Settings  # noqa: E402
+from tests.resilience.settings import Settings
+from tests.support.scenario.health import wait_until, whole
+from tests.support.scenario.hosts import NODES, PATIENCE, node_url, ssh
 
 DRIVE = "/mnt/minio/drive1"
 

@@ -7,7 +7,10 @@ import subprocess
 import sys
 
 import pytest
-from conftest import IS_LOOKALIKE, NODES, ROOT, secret, ssh
+
+from tests.support import ROOT
+from tests.support.collection.credentials import secret
+from tests.support.scenario.hosts import IS_LOOKALIKE, NODES, ssh
 
 GUIDE = (ROOT / "docs/getting_started.md").read_text()
 PYTHON = re.findall(r"```python\n(.*?)```", GUIDE, re.S)

@@ -12,8 +12,16 @@ import boto3
 import pytest
 from botocore.config import Config
 from botocore.exceptions import ClientError
-from conftest import LAB, MONITOR, play, secret, ssh, wait_until
-from monitoring import dashboards, load, prometheus  # noqa: F401 fixtures
+
+from docs import dashboards
+from tests.support.collection.credentials import secret
+from tests.support.scenario.health import wait_until
+from tests.support.scenario.hosts import LAB, MONITOR, ssh
+from tests.support.scenario.monitoring import (
+    load,  # noqa: F401 fixtures
+    prometheus,  # noqa: F401 fixtures
+)
+from tests.support.scenario.playbooks import play
 
 TARGETS = {
     "minio-cluster": 1,

@@ -10,7 +10,10 @@ import urllib.request
 from typing import Any
 
 import pytest
-from conftest import IMAGE, LAB, MONITOR, authority_file, play, secret, ssh
+
+from tests.support.collection.credentials import authority_file, secret
+from tests.support.scenario.hosts import IMAGE, LAB, MONITOR, ssh
+from tests.support.scenario.playbooks import play
 
 ADDRESS = (LAB[MONITOR]["ansible_host"], 3001)
 GRAFANA = ("--limit", MONITOR, "--tags", "grafana")

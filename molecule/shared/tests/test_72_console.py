@@ -5,7 +5,9 @@ from __future__ import annotations
 import pytest
 import requests
 import yaml
-from conftest import NODES, PATIENCE, VARIABLES, wait_until, whole
+
+from tests.support.scenario.health import wait_until, whole
+from tests.support.scenario.hosts import NODES, PATIENCE, VARIABLES
 
 
 class Console:

@@ -7,8 +7,17 @@ from __future__ import annotations
 import json
 
 import pytest
-from changes import MACHINES, clients, footprint, holders, inventory, succeeds, switched_off
-from conftest import GROUPS, play, ssh
+
+from tests.support.scenario.changes import (
+    MACHINES,
+    clients,
+    footprint,
+    holders,
+    inventory,
+    switched_off,
+)
+from tests.support.scenario.hosts import GROUPS, ssh
+from tests.support.scenario.playbooks import play, succeeds
 
 
 @pytest.mark.nightly

@@ -9,10 +9,12 @@ import time
 
 import pytest
 import urllib3
-from changes import MACHINES, switched_off
-from conftest import GROUPS, LAB, MONITOR, NODES, drained, play, ssh, wait_until
 
 from tests.support.collection.credentials import secret
+from tests.support.scenario.changes import MACHINES, switched_off
+from tests.support.scenario.health import drained, wait_until
+from tests.support.scenario.hosts import GROUPS, LAB, MONITOR, NODES, ssh
+from tests.support.scenario.playbooks import play
 
 pytestmark = pytest.mark.nightly
 

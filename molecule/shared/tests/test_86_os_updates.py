@@ -11,10 +11,12 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 import yaml
-from conftest import IMAGE, NODES, VARIABLES, drift, play, ssh, wait_until
-from downloads import long_download
 
 from tests.support.load import Load
+from tests.support.scenario.downloads import long_download
+from tests.support.scenario.health import wait_until
+from tests.support.scenario.hosts import IMAGE, NODES, VARIABLES, ssh
+from tests.support.scenario.playbooks import drift, play
 
 VIP = yaml.safe_load(VARIABLES)["minio_lb_address"]
 KEEPALIVED = "minio-lb-address"

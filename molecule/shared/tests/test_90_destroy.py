@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import pytest
-from conftest import BALANCER, LAB, MONITOR, NODES, play, ssh
+
+from tests.support.scenario.hosts import BALANCER, LAB, MONITOR, NODES, ssh
+from tests.support.scenario.playbooks import play
 
 
 def test_destroy_with_the_wrong_cluster_name_changes_nothing():

@@ -6,7 +6,9 @@ The last test uninstalls the cluster.
 from __future__ import annotations
 
 import pytest
-from conftest import IMAGE, NODES, play, ssh
+
+from tests.support.scenario.hosts import IMAGE, NODES, ssh
+from tests.support.scenario.playbooks import play
 
 SUDO = ("runuser", "-u", "ansible", "--", "sudo")
 

@@ -6,7 +6,6 @@ import base64
 import io
 import json
 import re
-import sys
 import time
 from datetime import datetime, timezone
 from pathlib import Path
@@ -14,12 +13,15 @@ from pathlib import Path
 import pytest
 import yaml
 from botocore.exceptions import ClientError
-from conftest import LAB, MASTER, ROOT, Run, play, ssh, wait_until
 
-sys.path.insert(0, str(ROOT))
-from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive  # noqa: E402
-from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca  # noqa: E402
-from tests.support.load import Load  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
+from tests.support import ROOT
+from tests.support.collection.credentials import MASTER
+from tests.support.load import Load
+from tests.support.scenario.health import wait_until
+from tests.support.scenario.hosts import LAB, ssh
+from tests.support.scenario.playbooks import Run, play
 
 GUIDE = (ROOT / "docs/replication.md").read_text()
 REPLICA, OFFSITE, _COMPARISON, TRUST, LINK, STANDBY = re.findall(

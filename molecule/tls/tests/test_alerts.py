@@ -5,14 +5,21 @@ from __future__ import annotations
 import contextlib
 import json
 import subprocess
-import threading
 import time
 from collections.abc import Iterator
 
 import pytest
 from botocore.exceptions import BotoCoreError, ClientError
-from conftest import BALANCER, LAB, MONITOR, NODES, node_url, secret, settled, ssh
-from monitoring import load, prometheus, receiver  # noqa: F401 fixtures
+
+from tests.support.collection.credentials import secret
+from tests.support.load import repeating
+from tests.support.scenario.health import settled
+from tests.support.scenario.hosts import BALANCER, LAB, MONITOR, NODES, node_url, ssh
+from tests.support.scenario.monitoring import (
+    load,  # noqa: F401 fixtures
+    prometheus,  # noqa: F401 fixtures
+    receiver,  # noqa: F401 fixtures
+)
 
 DRIVE = "/mnt/minio/drive1"
 PORT, USER, ACCOUNT, PASSWORD = 19000, "elsewhere", "the-cluster", "a-second-server-of-the-tests"
@@ -116,23 +123,14 @@ def eventually(what: str, true, seconds: float = 60) -> None:
         time.sleep(1)
 
 
-@contextlib.contextmanager
-def writing(cluster, bucket: str) -> Iterator[None]:
+def writing(cluster, bucket: str):
     """Write to a bucket continuously and ignore errors."""
-    client, stop = cluster.boto3(read_timeout=10), threading.Event()
 
-    def write() -> None:
-        while not stop.wait(0.5):
-            with contextlib.suppress(BotoCoreError, ClientError):
-                client.put_object(Bucket=bucket, Key="written", Body=bytes(1000))
+    def write(client) -> None:
+        with contextlib.suppress(BotoCoreError, ClientError):
+            client.put_object(Bucket=bucket, Key="written", Body=bytes(1000))
 
-    thread = threading.Thread(target=write, daemon=True)
-    thread.start()
-    try:
-        yield
-    finally:
-        stop.set()
-        thread.join()
+    return repeating(write, [cluster.boto3(read_timeout=10)], 0.5)
 
 
 @pytest.fixture(scope="module")

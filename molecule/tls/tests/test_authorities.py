@@ -12,23 +12,13 @@ import time
 from pathlib import Path
 
 import pytest
-from conftest import (
-    API,
-    BALANCER,
-    LAB,
-    MONITOR,
-    NODES,
-    ROOT,
-    command,
-    environment,
-    healthy,
-    play,
-    ssh,
-    wait_until,
-)
 
+from tests.support import ROOT
 from tests.support.collection.credentials import authority
 from tests.support.load import Load
+from tests.support.scenario.health import healthy, wait_until
+from tests.support.scenario.hosts import API, BALANCER, LAB, MONITOR, NODES, ssh
+from tests.support.scenario.playbooks import command, environment, play
 
 SERVICES = [*((node, API) for node in NODES), (BALANCER, 9000), (MONITOR, 9090), (MONITOR, 9093)]
 OLD, NEW, NEWEST = (authority(generation) for generation in (1, 2, 3))

@@ -17,13 +17,14 @@ from typing import Any
 from urllib.parse import urlsplit
 
 import pytest
-from conftest import ROOT, SCENARIO, STATE, Run, play, ssh
 
-sys.path.insert(0, str(ROOT))
-from tests.resilience import results  # noqa: E402
-from tests.resilience.cluster import Cluster  # noqa: E402
-from tests.resilience.rows import ROWS  # noqa: E402
-from tests.support.load import READING, Load  # noqa: E402
+from tests.resilience import results
+from tests.resilience.cluster import Cluster
+from tests.resilience.rows import ROWS
+from tests.support import ROOT
+from tests.support.load import READING, Load
+from tests.support.scenario.hosts import SCENARIO, STATE, ssh
+from tests.support.scenario.playbooks import Run, play
 
 HERE = Path(__file__).parent / "inventories"
 EXPANDED, SHRUNK, REPLACED = (

@@ -2,31 +2,18 @@
 
 from __future__ import annotations
 
-import sys
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
 import pytest
-from conftest import (
-    LAB,
-    NODES,
-    PATIENCE,
-    PLAN,
-    ROOT,
-    SCENARIO,
-    node_url,
-    play,
-    ssh,
-    wait_until,
-    whole,
-)
+from machines import Machines
 
-sys.path[:0] = [str(ROOT), str(ROOT / "lab")]
-from machines import Machines  # noqa: E402
-
-from tests.resilience.settings import Settings  # noqa: E402
-from tests.support.load import Load  # noqa: E402
+from tests.resilience.settings import Settings
+from tests.support.load import Load
+from tests.support.scenario.health import wait_until, whole
+from tests.support.scenario.hosts import LAB, NODES, PATIENCE, PLAN, SCENARIO, node_url, ssh
+from tests.support.scenario.playbooks import play
 
 MACHINES = Machines(f"molecule-{SCENARIO}", PLAN)
 VICTIM = "minio3"

@@ -1,38 +1,30 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
 """Test helpers that move hosts between inventory groups, power hosts off, and count failed client requests."""
 
 from __future__ import annotations
 
 import contextlib
 import json
-import sys
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 import yaml
-from conftest import (
-    GROUPS,
-    INVENTORIES,
-    LAB,
-    ROOT,
-    SCENARIO,
-    STATE,
-    VARIABLES,
-    Run,
-    play,
-    ssh,
-    wait_until,
-)
 
-sys.path.insert(0, str(ROOT))
-
-from tests.resilience.cluster import Cluster  # noqa: E402
+from tests.resilience.cluster import Cluster
+from tests.support import ROOT
+from tests.support.scenario.health import wait_until
+from tests.support.scenario.hosts import GROUPS, INVENTORIES, LAB, SCENARIO, STATE, VARIABLES, ssh
 
 VIP = (yaml.safe_load(VARIABLES) or {}).get("minio_lb_address", "")
+# The clients send a third of the default request rate, because the final check reads each object four times.
 MACHINES = Cluster(
     f"molecule-{SCENARIO}",
     (str(ROOT / "molecule/inventory"),),
     (f"@{ROOT / 'molecule' / SCENARIO / 'vars.yml'}",),
     STATE,
+    rate=20,
 )
 
 
@@ -50,12 +42,6 @@ def inventory(
     path = folder / f"hosts-{len(list(folder.iterdir()))}.json"
     path.write_text(json.dumps({"all": {"hosts": hosts, "children": children}}))
     return INVENTORIES[0], path
-
-
-def succeeds(playbook: str, *arguments: str, **options: object) -> Run:
-    run = play(playbook, *arguments, **options)
-    assert run.status == 0, run.text[-3000:]
-    return run
 
 
 def holders() -> list[str]:

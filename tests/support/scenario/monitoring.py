@@ -1,18 +1,22 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
 """Fixtures for the monitoring tests: a Prometheus API client and a webhook receiver for Alertmanager."""
 
 from __future__ import annotations
 
+import contextlib
 import json
-import sys
 import threading
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
-from conftest import BALANCER, LAB, MONITOR, ROOT, authority_file, secret
 
-sys.path.insert(0, str(ROOT / "docs"))
-import dashboards  # noqa: E402
+from docs import dashboards
+from tests.support.collection.credentials import authority_file, secret
+from tests.support.load import repeating
+from tests.support.scenario.hosts import BALANCER, LAB, MONITOR
 
 # Alerts that are ignored because earlier tests can leave them firing: a drive still heals, or the webhook was not yet listening.
 QUIET = {"", "MinioDriveHealing", "AlertmanagerNotDelivering"}
@@ -108,19 +112,13 @@ def receiver():
 @pytest.fixture(scope="module", autouse=True)
 def load(cluster):
     """Send a few requests per second, so that the metrics of each S3 API have data."""
-    client, stop = cluster.boto3(), threading.Event()
 
-    def work() -> None:
-        while not stop.wait(0.3):
-            try:
-                client.put_object(Bucket="oracle1-cache", Key="monitoring", Body=b"x" * 1000)
-                client.get_object(Bucket="oracle1-cache", Key="monitoring")["Body"].read()
-                client.list_objects_v2(Bucket="oracle1-cache", MaxKeys=1)
-            except Exception:  # noqa: BLE001 requests may fail while a node is down; other tests count them
-                pass
+    def work(client) -> None:
+        # Requests may fail while a node is down. Other tests count them.
+        with contextlib.suppress(Exception):
+            client.put_object(Bucket="oracle1-cache", Key="monitoring", Body=b"x" * 1000)
+            client.get_object(Bucket="oracle1-cache", Key="monitoring")["Body"].read()
+            client.list_objects_v2(Bucket="oracle1-cache", MaxKeys=1)
 
-    thread = threading.Thread(target=work, daemon=True)
-    thread.start()
-    yield
-    stop.set()
-    thread.join()
+    with repeating(work, [cluster.boto3()], 0.3):
+        yield
