@@ -5,7 +5,7 @@ SCENARIO ?= default
 # CI images often set this. .venv is installed without bytecode, so Ansible would recompile on every start.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help demo demo-down test test-nightly test-fast lint sanity unit meta integration clients sso checker server-tree server-patches server-check server-race upstream arm64 molecule resilience tools lab docs reference module release certify lock bundle execution-environment venv
+.PHONY: help demo demo-down test test-release test-nightly test-status test-fast lint sanity unit meta integration clients sso checker server-tree server-patches server-check server-race upstream arm64 molecule resilience tools lab docs reference module release certify lock bundle execution-environment venv
 
 help:  ## Show the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 16
@@ -17,28 +17,32 @@ demo-down:  ## Remove everything that `make demo` created
 	@$(PYTHON3) lab/demo.py down
 
 test: lab  ## Run the tests that every change must pass, as CI does: all except those marked `nightly`
-	@$(RUN) PYTEST_ADDOPTS='-m "gate or not nightly" --no-cov' python tests/run.py unit+meta binaries \
+	@$(RUN) PYTEST_ADDOPTS='-m "gate or not nightly" --no-cov' python -m tests.run unit+meta binaries \
 		regression modules clients checker+sanity-short molecule-default+lint+server-short
 
-test-nightly: tools  ## Run all tests, including the long scenarios (many hours); resumes after an interruption
-	@$(RUN) python tests/run.py --resume lint+docs+sanity+unit+meta binaries molecule-default server regression modules clients sso checker molecule-full molecule-ordinary upstream arm64 \
-		molecule-debian13 molecule-tls molecule-operations molecule-topology molecule-adopt molecule-offline molecule-releases molecule-sites molecule-changes molecule-vm \
-		molecule-rocky9 molecule-ubuntu2404 molecule-rocky10 molecule-ubuntu2204 molecule-ubuntu2604 molecule-arm64
+test-release: tools  ## Run the suites that a release must pass, except those that have passed on today's inputs (hours)
+	@$(RUN) python -m tests.run --pending release
+
+test-nightly: tools  ## Run test-release, and then the extended suites in turn (many hours), or only SUITES="NAME.."
+	@$(RUN) python -m tests.run $(if $(SUITES),binaries $(SUITES),--pending release extended)
+
+test-status: venv  ## List the suites that have not passed on today's inputs, and the minutes of each suite
+	@$(RUN) python -m tests.results
 
 test-fast: venv  ## Run the lint, unit and meta tests (a few minutes)
-	@$(RUN) python tests/run.py lint+unit+meta
+	@$(RUN) python -m tests.run lint+unit+meta
 
 lint sanity unit meta: venv  ## Run a single suite
-	@$(RUN) python tests/run.py $@
+	@$(RUN) python -m tests.run $@
 
 integration: tools
-	@$(RUN) python tests/run.py binaries regression modules
+	@$(RUN) python -m tests.run binaries regression modules
 
 clients sso upstream arm64: tools
-	@$(RUN) python tests/run.py binaries $@
+	@$(RUN) python -m tests.run binaries $@
 
-checker: lab  ## Check linearizability and availability under random faults (2 minutes, plus hours of nightly tests)
-	@$(RUN) python tests/run.py binaries $@
+checker: lab  ## Check linearizability and availability under random faults
+	@$(RUN) python -m tests.run binaries $@
 
 server-tree: venv  ## Create build/server: MinIO's source as a git work tree, with a commit for each patch
 	@$(RUN) python -m patches.tools tree
@@ -54,7 +58,7 @@ server-race: lab  ## Build build/minio-race, the patched server with Go's race d
 
 # `images` is an earlier name of the default scenario.
 molecule: $(if $(filter default images rocky% ubuntu%,$(SCENARIO)),lab,tools)  ## Run one Molecule scenario: make molecule SCENARIO=default
-	@$(RUN) python tests/run.py molecule-$(SCENARIO:images=default)
+	@$(RUN) python -m tests.run molecule-$(SCENARIO:images=default)
 
 resilience: lab  ## Measure the client impact of faults and maintenance for docs/resilience.md (hours; resumable)
 	@$(RUN) python lab/lab.py up resilience tests/resilience/lab.json
@@ -75,7 +79,7 @@ certify: lab  ## Run the certification tests for a MinIO release: make certify R
 	@$(RUN) python -m tests.certify $(RELEASE) $(PARTS)
 
 docs: venv  ## Build the documentation as a site with search: build/site/README.html
-	@$(RUN) python tests/run.py docs
+	@$(RUN) python -m tests.run docs
 
 bundle: lab  ## Pack everything that site.yml needs into one file for air-gapped networks (ARCH="amd64 arm64")
 	@$(RUN) python lab/bundle.py make build/oracle1-minio.tar $(ARCH)

@@ -111,7 +111,7 @@ def main() -> None:
     # Set up the environment as `make` does: .venv's tools on PATH, and Python's bytecode cache enabled.
     os.environ["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
-    run(sys.executable, str(ROOT / "tests/run.py"), "binaries")
+    run(sys.executable, "-m", "tests.run", "binaries")
     print(f"{platform.machine()}, {os.cpu_count()} cores\n")
     print("| hosts | version | first run, s | no changes, s | controller's CPU for that, s |")
     print("|---|---|---|---|---|")

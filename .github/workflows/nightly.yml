@@ -13,34 +13,39 @@ jobs:
       fail-fast: false
       matrix:
         machine: [ubuntu-24.04]
-        target:
-          - lint docs sanity unit meta
-          - integration clients
-          - sso
-          - server-check checker
+        suites:
+          - lint docs meta sanity unit
+          - server regression checker
           - upstream
           - arm64
-          - molecule SCENARIO=full
-          - molecule SCENARIO=ordinary
-          - molecule SCENARIO=default
-          - molecule SCENARIO=debian13
-          - molecule SCENARIO=rocky9
-          - molecule SCENARIO=rocky10
-          - molecule SCENARIO=ubuntu2204
-          - molecule SCENARIO=ubuntu2404
-          - molecule SCENARIO=ubuntu2604
-          - molecule SCENARIO=tls
-          - molecule SCENARIO=operations
-          - molecule SCENARIO=topology
-          - molecule SCENARIO=adopt
-          - molecule SCENARIO=offline
-          - molecule SCENARIO=releases
-          - molecule SCENARIO=sites
-          - molecule SCENARIO=changes
-          - molecule SCENARIO=vm
+          - modules clients
+          - sso
+          - molecule-default
+          - molecule-full
+          - molecule-operations
+          - molecule-tls
+          - molecule-changes
+          - molecule-ordinary
+          - molecule-debian13
+          - molecule-topology
+          - molecule-adopt
+          - molecule-sites
+          - molecule-offline
+          - molecule-releases
+          - molecule-rocky9
+          - molecule-ubuntu2404
+          - regression-extended
+          - checker-extended
+          - molecule-releases-extended
+          - modules-extended
+          - molecule-vm
+          - molecule-arm64
+          - molecule-rocky10
+          - molecule-ubuntu2204
+          - molecule-ubuntu2604
         include:
-          - {machine: ubuntu-24.04-arm, target: molecule SCENARIO=full}
-          - {machine: ubuntu-24.04-arm, target: molecule SCENARIO=arm64}
+          - {machine: ubuntu-24.04-arm, suites: molecule-full}
+          - {machine: ubuntu-24.04-arm, suites: molecule-arm64}
     runs-on: ${{ matrix.machine }}
     timeout-minutes: 240
     steps:
@@ -55,7 +60,4 @@ jobs:
             ~/.cache/go-build
             ~/go/pkg/mod
           key: binaries-${{ runner.arch }}-${{ hashFiles('roles/minio_cluster/files/releases.yml', 'patches/**') }}
-      - run: sudo --preserve-env=HOME make --keep-going ${{ matrix.target }}
-      - name: Show which suites passed on this commit
-        if: always()
-        run: sed 's/^/    /' build/suites.tsv >> "$GITHUB_STEP_SUMMARY"
+      - run: sudo --preserve-env=HOME make test-nightly SUITES="${{ matrix.suites }}"

@@ -8,12 +8,14 @@ from __future__ import annotations
 import ast
 import os
 import re
-import runpy
 import subprocess
 import sys
 from pathlib import PurePosixPath
 
+import yaml
+
 from tests.meta import repository
+from tests.suites import RECORDED
 
 # The functions of tests/modules that run the module named in their first argument.
 RUNNERS = {"run", "converge", "execute"}
@@ -57,9 +59,9 @@ def test_gate_runs_a_rolling_restart_under_load() -> None:
     assert "test_rolling_restart_under_load_causes_no_failed_requests" in names
 
 
-def test_nightly_target_and_workflow_run_every_scenario() -> None:
-    suites = runpy.run_path(str(repository.ROOT / "tests/run.py"))["SUITES"]
-    scenarios = {name.partition("-")[2] for name in suites if name.startswith("molecule-")}
-    workflow = repository.text(".github/workflows/nightly.yml")
-    assert set(re.findall(r"molecule-(\w+)", recipe("test-nightly"))) == scenarios
-    assert set(re.findall(r"SCENARIO=(\w+)", workflow)) == scenarios
+def test_nightly_workflow_runs_every_suite_and_scenario() -> None:
+    workflow = yaml.safe_load(repository.text(".github/workflows/nightly.yml"))
+    matrix = workflow["jobs"]["suite"]["strategy"]["matrix"]
+    assert sorted(" ".join(matrix["suites"]).split()) == sorted(RECORDED)
+    folders = {path.parent.name for path in repository.ROOT.glob("molecule/*/molecule.yml")}
+    assert folders == {suite.scenario for suite in RECORDED.values()} - {""}

@@ -1,53 +1,59 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""tests/run.py records each suite's result with its commit, and resumes an interrupted run."""
+"""The runner records each suite's result with its inputs, and repeats only the suites whose inputs have changed."""
 
 from __future__ import annotations
 
+import json
 import os
 import shutil
 import signal
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
-RUNNER = Path(__file__).resolve().parents[2] / "run.py"
+from tests.support import ROOT
+
+SUITES = """
+RELEASE = {f"molecule-{name}": scenario(name) for name in ("one", "two", "three")}
+EXTENDED = {f"molecule-{name}": scenario(name) for name in ("four", "five")}
+SUITES = RECORDED = RELEASE | EXTENDED
+"""
 # Stands in for Molecule: logs the scenario's name, then runs the shell command in the variable of that name.
 MOLECULE = '#!/bin/sh\necho "$3" >> build/ran\neval "$(printenv "$3")"\n'
 SCENARIOS = ["one", "two", "three"]
 
 
-def commit(checkout: Path) -> str:
-    git = ["git", "-C", str(checkout), "-c", "user.name=test", "-c", "user.email=test@example.com"]
-    for arguments in (["init", "-q"], ["add", "."], ["commit", "-qm", "Test", "--allow-empty"]):
-        subprocess.run([*git, *arguments], check=True)
-    return subprocess.check_output([*git, "rev-parse", "HEAD"], text=True).strip()
-
-
 @pytest.fixture(name="checkout")
-def fixture_checkout(tmp_path: Path) -> Path:
-    for name in SCENARIOS:
-        (tmp_path / "molecule" / name).mkdir(parents=True)
-        (tmp_path / "molecule" / name / "molecule.yml").touch()
-    for name in ("tests", "build"):
-        (tmp_path / name).mkdir()
-    shutil.copy(RUNNER, tmp_path / "tests")
-    (tmp_path / ".gitignore").write_text("build\n")
+def fixture_checkout(tmp_path):
+    for name in ("tests", "build", "roles", "docs", "molecule/one"):
+        (tmp_path / name).mkdir(parents=True)
+    for name in ("__init__", "run", "suites", "inputs", "results"):
+        shutil.copy(ROOT / f"tests/{name}.py", tmp_path / "tests")
+    with (tmp_path / "tests/suites.py").open("a") as file:
+        file.write(SUITES)
+    (tmp_path / "roles/main.yml").touch()
+    (tmp_path / "molecule/one/test_one.py").write_text(
+        'from tests import helper\nPAGE = "docs/guide.md"\n'
+    )
+    (tmp_path / "tests/helper.py").write_text("from . import deeper\n")
+    (tmp_path / "tests/deeper.py").touch()
+    (tmp_path / "docs/guide.md").write_text("Run this:\n\n    make\n")
+    (tmp_path / ".gitignore").write_text("build\n__pycache__\n")
     (tmp_path / "build/molecule").write_text(MOLECULE)
     (tmp_path / "build/molecule").chmod(0o755)
-    commit(tmp_path)
+    subprocess.run(["git", "init", "-q", tmp_path], check=True)
     return tmp_path
 
 
-def night(checkout: Path, resume: bool = True, **variables: str) -> tuple[int, list[str]]:
-    """Run all scenarios. Return the exit status and the scenarios that started."""
+def run(checkout, *arguments, **variables):
+    """Run the suites, by default the release's pending ones. Return the exit status and the scenarios that started."""
     (checkout / "build/ran").write_text("")
-    arguments = ["--resume"] * resume + [f"molecule-{name}" for name in SCENARIOS]
     done = subprocess.run(
-        [sys.executable, checkout / "tests/run.py", *arguments],
+        [sys.executable, "-m", "tests.run", *(arguments or ["--pending", "release"])],
+        cwd=checkout,
         env={"PATH": f"{checkout}/build:{os.environ['PATH']}", **variables},
         # A job in the background ignores SIGINT, and so would the runner.
         preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
@@ -56,51 +62,103 @@ def night(checkout: Path, resume: bool = True, **variables: str) -> tuple[int, l
     return done.returncode, (checkout / "build/ran").read_text().split()
 
 
-@pytest.mark.parametrize(("name", "status"), [("INT", 130), ("KILL", -9)])
-def test_run_resumes_at_the_interrupted_suite(checkout: Path, name: str, status: int) -> None:
-    assert night(checkout, two=f"kill -{name} $PPID $$") == (status, ["one", "two"])
-    assert night(checkout) == (0, ["two", "three"])
-    assert night(checkout) == (0, [])
+def status(checkout):
+    command = [sys.executable, "-m", "tests.results"]
+    done = subprocess.run(command, cwd=checkout, capture_output=True, text=True, check=False)
+    return done.returncode, " ".join(done.stdout.split())
 
 
-def test_results_are_recorded_with_their_commit(checkout: Path) -> None:
-    tested = commit(checkout)
-    night(checkout, two="false")
-    lines = (checkout / "build/suites.tsv").read_text().splitlines()
-    assert [line.split("\t")[:3] for line in lines] == [
-        [tested, "molecule-one", "passed"],
-        [tested, "molecule-two", "failed"],
-        [tested, "molecule-three", "passed"],
-    ]
+def junit(cases):
+    return f"echo '<testsuite>{cases}</testsuite>' > build/reports/molecule-one.xml"
 
 
-def test_later_failure_overrides_a_pass(checkout: Path) -> None:
-    night(checkout)
-    assert night(checkout, resume=False, two="false") == (1, SCENARIOS)
-    assert night(checkout) == (0, ["two"])
+@pytest.mark.parametrize(("name", "code"), [("INT", 130), ("KILL", -9)])
+def test_run_resumes_at_the_interrupted_suite(checkout, name, code):
+    assert run(checkout, two=f"kill -{name} $PPID $$") == (code, ["one", "two"])
+    assert run(checkout) == (0, ["two", "three"])
+    assert run(checkout) == (0, [])
 
 
-@pytest.mark.parametrize("path", ["untracked", "molecule/one/molecule.yml"])
-def test_every_change_repeats_all_suites(checkout: Path, path: str) -> None:
-    night(checkout)
-    for text in ("a", "b"):
-        (checkout / path).write_text(text)
-        assert night(checkout) == (0, SCENARIOS)
-    commit(checkout)
-    assert night(checkout) == (0, SCENARIOS)
+def test_status_fails_until_the_releases_suites_have_passed_on_todays_inputs(checkout):
+    run(checkout, "molecule-one", "molecule-two", two="false")
+    (checkout / "tests/deeper.py").write_text("changed = True")
+    code, said = status(checkout)
+    assert code == 1
+    for line in ("one inputs changed", "two failed", "three has not run"):
+        assert f"molecule-{line}" in said
+    run(checkout)
+    assert status(checkout)[0] == 0
 
 
-def test_suite_is_not_recorded_if_files_change_while_it_runs(checkout: Path) -> None:
-    night(checkout, three="touch new")
-    (checkout / "new").unlink()
-    assert night(checkout) == (0, ["three"])
+def test_later_failure_overrides_a_pass(checkout):
+    run(checkout)
+    assert run(checkout, "molecule-two", two="false") == (1, ["two"])
+    assert run(checkout) == (0, ["two"])
 
 
-def test_selection_of_tests_does_not_count_as_the_whole_suite(checkout: Path) -> None:
-    night(checkout, PYTEST_ADDOPTS="-k one")
-    assert night(checkout) == (0, SCENARIOS)
+@pytest.mark.parametrize(
+    ("path", "text", "repeated"),
+    [
+        ("roles/main.yml", "changed", SCENARIOS),
+        ("roles/untracked.yml", "", SCENARIOS),
+        ("roles/README.md", "Prose.", []),
+        ("molecule/one/vars.yml", "", ["one"]),
+        ("molecule/conftest.py", "", ["one"]),
+        ("tests/deeper.py", "changed = True", ["one"]),
+        ("tests/unused.py", "", []),
+        ("docs/guide.md", "Run that:\n\n    make\n\nMore prose.\n", []),
+        ("docs/guide.md", "Run this:\n\n    make all\n", ["one"]),
+        ("docs/guide.md", "Run this:\n\n    make\n\n```sh\nls\n```\n", ["one"]),
+        ("docs/other.md", "    make\n", []),
+    ],
+)
+def test_change_repeats_the_suites_that_depend_on_it(checkout, path, text, repeated):
+    run(checkout)
+    (checkout / path).write_text(text)
+    assert run(checkout) == (0, repeated)
 
 
-def test_skipped_test_fails_its_scenario(checkout: Path) -> None:
-    report = "echo '<testcase><skipped/></testcase>' > build/reports/molecule-one.xml"
-    assert night(checkout, one=report) == (1, SCENARIOS)
+def test_record_is_valid_in_a_clone_at_another_path(checkout, tmp_path_factory):
+    run(checkout)
+    clone = tmp_path_factory.mktemp("other") / "clone"
+    git = ["git", "-C", checkout, "-c", "user.name=test", "-c", "user.email=test@example.com"]
+    for arguments in (["add", "."], ["commit", "-qm", "Test"], ["clone", "-q", ".", clone]):
+        subprocess.run([*git, *arguments], check=True)
+    assert status(clone)[0] == 0
+
+
+def test_tree_without_git_has_no_passed_suite(checkout):
+    shutil.rmtree(checkout / ".git")
+    run(checkout)
+    assert run(checkout) == (0, SCENARIOS)
+
+
+def test_extended_suite_that_has_waited_longest_runs_first(checkout):
+    run(checkout, "molecule-four")
+    (checkout / "roles/main.yml").write_text("changed")
+    assert run(checkout, "--pending", "extended") == (0, ["five", "four"])
+
+
+def test_suite_is_not_recorded_if_its_inputs_change_while_it_runs(checkout):
+    run(checkout, three="touch roles/new")
+    (checkout / "roles/new").unlink()
+    assert run(checkout) == (0, ["three"])
+
+
+def test_selection_of_tests_does_not_count_as_the_whole_suite(checkout):
+    run(checkout, PYTEST_ADDOPTS="-k one")
+    assert run(checkout) == (0, SCENARIOS)
+
+
+@pytest.mark.parametrize(
+    "command", [junit("<testcase><skipped/></testcase>"), junit("<testcase/>") + "; false"]
+)
+def test_skipped_test_or_failed_step_fails_its_scenario(checkout, command):
+    assert run(checkout, one=command) == (1, SCENARIOS)
+
+
+def test_record_has_the_seconds_of_each_test_file(checkout):
+    case = '<testcase classname="molecule.one.test_one%s" time="2.5"/>'
+    run(checkout, one=junit(case % "" + case % ".TestInAClass"))
+    record = json.loads((checkout / "tests/results.json").read_text())
+    assert record["molecule-one"]["files"] == {"molecule/one/test_one.py": 5}
