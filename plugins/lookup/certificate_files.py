@@ -73,7 +73,7 @@ class LookupModule(LookupBase):
         from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import certificates
 
         files = {}
-        for name in (certificates.CERTIFICATE, certificates.KEY, certificates.AUTHORITIES):
+        for name in (certificates.CERTIFICATE, certificates.KEY, certificates.CA_BUNDLE):
             path = str(self._templar.template(given.get(name)) or "")
             files[name] = path, self._read(path)
         shared, endpoints, floating, domain, directory, shown = (

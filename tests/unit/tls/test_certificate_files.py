@@ -310,7 +310,7 @@ def test_load_balancer_certificate_must_cover_minio_domain_and_its_wildcard(cove
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("playbook", ["preflight", "role"])
+@pytest.mark.parametrize("playbook", ["preflight", pytest.param("role", marks=pytest.mark.gate)])
 def test_expired_certificate_is_rejected_before_anything_is_installed(playbook, tmp_path):
     """Both preflight and the role minio_tls on its own reject an expired certificate, without connecting to the hosts."""
     made = Signed("minio1", ROOT_CA, ["minio1"], (-200, -100))
