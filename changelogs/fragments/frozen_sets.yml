@@ -1,3 +1,3 @@
 ---
 minor_changes:
-  - minio_release_corrections - a pinned collection version keeps its Go version and libraries. If they change for the default build, that build gets a new name.
+  - minio_release_corrections - a pinned collection version keeps its Go version and libraries. A change of them gives the default build a new name.

@@ -24,7 +24,6 @@ from tests.support import ROOT
 HERE = Path(__file__).resolve().parent
 
 REPORTS = ROOT / "build/reports"
-COMMIT_1_1_0 = "1d08348"
 ARCH = catalogue.architecture(platform.machine())
 CACHE = Path(
     yaml.safe_load((ROOT / "roles/minio_server/defaults/main.yml").read_text(encoding="utf-8"))[
@@ -98,7 +97,7 @@ def server() -> Path:
 def server_1_1_0(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The MinIO binary that version 1.1.0 of this collection installed, built from a checkout of that version."""
     folder = tmp_path_factory.mktemp("1.1.0")
-    releases.check_out(COMMIT_1_1_0, folder)
+    releases.check_out(releases.COMMITS["1.1.0"], folder)
     environment = {**os.environ, "PYTHONPATH": str(folder / "collections")}
     name = subprocess.check_output(
         [sys.executable, "-c", "from tests.releases import installed; print(installed())"],
