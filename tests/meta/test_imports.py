@@ -6,8 +6,18 @@ import subprocess
 import sys
 from pathlib import PurePosixPath
 
-from tests.meta import repository
-from tests.meta.repository import agree
+from tests.meta import repository, rules
+from tests.meta.repository import agree, faults
+
+# The files that still break the rule. Do not add entries.
+LEFT = {"tests/compat/interface.py", "tests/releases.py"}
+
+
+def test_no_file_edits_the_import_path_or_imports_from_conftest() -> None:
+    paths = sorted(set(repository.under("", suffix=".py")) - LEFT)
+    agree(faults(paths, rules.order_dependent_imports))
+    clean = [path for path in LEFT if not faults([path], rules.order_dependent_imports)]
+    agree([f"{path} follows the rule: remove it from LEFT" for path in clean])
 
 
 def test_folders_of_unit_and_meta_tests_are_packages() -> None:
