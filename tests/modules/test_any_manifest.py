@@ -19,8 +19,8 @@ pytestmark = pytest.mark.nightly
 )
 def test_invalid_manifest_gets_a_readable_error_not_a_python_exception(server, count, seed):
     for number, manifest in manifests(count, seed, {**OBJECTS, **SETTINGS}):
-        wish = {**server.connection, "retries": 0, "manifest": manifest}
-        answer = execute("apply", wish, check=True)
+        desired = {**server.connection, "retries": 0, "manifest": manifest}
+        answer = execute("apply", desired, check=True)
         assert not PYTHON.search(answer.get("msg", "")), (number, answer["msg"])
 
 
@@ -29,8 +29,8 @@ def test_every_accepted_manifest_is_idempotent(tmp_path, count, seed):
     taken = []
     with running(tmp_path) as server:
         for number, manifest in manifests(count, seed, OBJECTS):
-            wish = {**server.connection, "manifest": manifest}
-            first, second = (execute("apply", wish, check=False) for _time in range(2))
+            desired = {**server.connection, "manifest": manifest}
+            first, second = (execute("apply", desired, check=False) for _time in range(2))
             said = first.get("msg", "")
             assert not PYTHON.search(said) and "still shows" not in said, (number, said)
             if not first.get("failed"):

@@ -86,8 +86,8 @@ def test_apply_sets_an_accounts_secret_key_only_if_it_differs_from_the_manifest(
     name, owner = server.new("acc"), server.new("user")
     assert not run("user", {"name": owner, "user_secret_key": SECRET}).get("failed")
     account = {"user": {"name": name}, "service_account": {"access_key": name, "user": owner}}[kind]
-    wish = {"manifest": {f"{kind}s": [{**account, "secret_key": SECRET}]}}
-    assert run("apply", wish)["counts"]["created"] == 1
+    desired = {"manifest": {f"{kind}s": [{**account, "secret_key": SECRET}]}}
+    assert run("apply", desired)["counts"]["created"] == 1
     other = {
         "manifest": {
             f"{kind}s": [
@@ -125,8 +125,8 @@ def test_failed_manifest_entry_does_not_stop_the_other_entries(run, server):
     manifest["users"].append(
         {"name": server.new("user"), "secret_key": SECRET, "policies": ["nowhere"]}
     )
-    wish = {"manifest": manifest}
-    result = run("apply", wish)
+    desired = {"manifest": manifest}
+    result = run("apply", desired)
     assert result["failed"] and result["changed"]
     assert result["counts"]["failed"] == 2 and result["counts"]["created"] == 6
     failed = {
@@ -138,7 +138,7 @@ def test_failed_manifest_entry_does_not_stop_the_other_entries(run, server):
         and "policy nowhere does not exist" in failed[manifest["users"][1]["name"]]
     )
     assert all(error in result["msg"] for error in failed.values())
-    again = run("apply", wish)
+    again = run("apply", desired)
     assert (
         again["changed"] is False
         and again["counts"]["unchanged"] == 6
@@ -192,15 +192,15 @@ def test_apply_removes_accounts_and_policies_that_depend_on_each_other_in_one_ru
     converge, run, server
 ):
     manifest = small(server)
-    wish = {"manifest": manifest}
-    run("apply", wish)
+    desired = {"manifest": manifest}
+    run("apply", desired)
     for key, entries in manifest.items():
         manifest[key] = [
             {name: entry[name] for name in ("name", "access_key") if name in entry}
             | {"state": "absent"}
             for entry in entries
         ]
-    result = converge("apply", wish)
+    result = converge("apply", desired)
     assert set(actions(result)) == {"removed"}
     assert all(diff["after"] == {} for diff in result["diff"])
 
@@ -265,7 +265,7 @@ def test_unreachable_cluster_is_assumed_empty_only_in_check_mode(server, tmp_pat
     from tests.support.collection.modules import execute
     from tests.support.network import free_port
 
-    wish = {
+    desired = {
         "endpoint": f"http://127.0.0.1:{free_port()}",
         "access_key": "a" * 8,
         "secret_key": "b" * 12,
@@ -273,20 +273,20 @@ def test_unreachable_cluster_is_assumed_empty_only_in_check_mode(server, tmp_pat
         "manifest": small(server),
         "assume_empty_if_unreachable": True,
     }
-    checked = execute("apply", wish, check=True)
+    checked = execute("apply", desired, check=True)
     assert (
         checked["changed"]
         and checked["counts"]["created"] == 5
         and checked["observation"]["buckets"] == "assumed_empty"
     )
     assert "check mode assumes a new, empty server" in str(checked["warnings"])
-    real = execute("apply", wish, check=False)
+    real = execute("apply", desired, check=False)
     assert real["failed"] and "no answer from" in real["msg"]
-    strict = execute("apply", {**wish, "assume_empty_if_unreachable": False}, check=True)
+    strict = execute("apply", {**desired, "assume_empty_if_unreachable": False}, check=True)
     assert strict["failed"] and "no answer from" in strict["msg"]
     tls = {
-        **wish,
-        "endpoint": wish["endpoint"].replace("http", "https"),
+        **desired,
+        "endpoint": desired["endpoint"].replace("http", "https"),
         "ca_path": str(tmp_path / "not-made-yet.crt"),
     }
     assert execute("apply", tls, check=True)["counts"]["created"] == 5

@@ -84,7 +84,7 @@ def run(
     environment: dict[str, str] | None = None,
     **variables: object,
 ) -> subprocess.CompletedProcess[str]:
-    key = awx.authority.with_name("key")
+    key = awx.ca.with_name("key")
     key.write_text("PRIVATE\n")
     given = {**SECRETS, "minio_awx_ssh_key_file": str(key), **variables}
     done = subprocess.run(
@@ -99,13 +99,13 @@ def run(
             json.dumps(given),
             *options,
         ],
-        cwd=awx.authority.with_name("repository"),
+        cwd=awx.ca.with_name("repository"),
         text=True,
         capture_output=True,
         check=False,
         env={
             **{name: value for name, value in os.environ.items() if name != "PYTHONPATH"},
-            "SSL_CERT_FILE": str(awx.authority),
+            "SSL_CERT_FILE": str(awx.ca),
             "CONTROLLER_HOST": awx.url,
             "CONTROLLER_OAUTH_TOKEN": TOKEN,
             "no_proxy": "127.0.0.1",
@@ -119,7 +119,7 @@ def run(
 
 def encrypt(awx: Awx, path: Path, content: str) -> tuple[str, str]:
     """Encrypt a file with ansible-vault, and return the command-line options that decrypt it."""
-    password = awx.authority.with_name("password")
+    password = awx.ca.with_name("password")
     password.write_text("of the vault")
     path.write_text(content)
     options = "--vault-password-file", str(password)
@@ -203,8 +203,8 @@ def test_invalid_awx_settings_are_reported_before_anything_is_created(awx):
         "projects",
         {"name": NAME, "organization": awx.add("organizations", {"name": "Storage"})["id"]},
     )
-    outside = awx.authority.with_name("outside")
-    shutil.copytree(awx.authority.with_name("repository") / "inventories/staging", outside)
+    outside = awx.ca.with_name("outside")
+    shutil.copytree(awx.ca.with_name("repository") / "inventories/staging", outside)
     done = run(
         awx,
         inventory=str(outside),

@@ -216,11 +216,11 @@ def test_restore_into_an_empty_cluster_recreates_the_original(
 ):
     done = save(settings)
     assert done.returncode == 0, done.stderr
-    wish = opening(recipient, archive=str(archive(settings)))
+    desired = opening(recipient, archive=str(archive(settings)))
     with running(tmp_path / "empty") as empty:
         run = runner(empty)
-        checked = run("restore", wish, check=True)
-        result = run("restore", wish)
+        checked = run("restore", desired, check=True)
+        result = run("restore", desired)
         assert not result.get("failed"), result["msg"]
         assert result["restore"] == checked["restore"] and result["restore"]["problems"] == []
         assert result["restore"]["replication"] == ["sent"]
@@ -235,14 +235,14 @@ def test_restore_into_an_empty_cluster_recreates_the_original(
             run("config", {"name": "api", "settings": {"requests_max": "77"}})["changed"] is False
         )
         # A second restore fails, because the cluster is no longer empty.
-        again = run("restore", wish)
+        again = run("restore", desired)
         assert again["failed"] and "it has 3 buckets, 3 users, 2 groups" in again["msg"]
         # An unpatched MinIO re-enables disabled accounts when it imports IAM data. Interrupt the restore right after that import,
         # to check that the next run disables them again.
         with monkeypatch.context() as patch:
             patch.setattr(restore, "_statuses", interrupted)
-            assert run("restore", {**wish, "overwrite": True})["failed"]
-        assert run("restore", {**wish, "overwrite": True})["restore"]["problems"] == []
+            assert run("restore", {**desired, "overwrite": True})["failed"]
+        assert run("restore", {**desired, "overwrite": True})["restore"]["problems"] == []
         assert exported(empty) == exported(original)
 
 
@@ -268,14 +268,14 @@ def test_restore_rejects_an_archive_that_is_undecryptable_or_from_another_cluste
     bad.write_bytes(content[:-40] + bytes([content[-40] ^ 1]) + content[-39:])
     other = tmp_path / "other.key"
     subprocess.run(["openssl", "genrsa", "-out", other, "2048"], check=True, capture_output=True)
-    for wish, words in (
+    for desired, words in (
         ({"cluster": "other"}, "from the cluster oracle1, but the option cluster is other"),
         ({"archive": str(bad)}, "the archive was altered"),
         ({"key": other.read_text()}, "the key is wrong"),
         ({"key_passphrase": "not-the-passphrase"}, "the key is wrong"),
         ({"archive": "/nowhere"}, "there is no file /nowhere"),
     ):
-        result = runner(original)("restore", {**opening(recipient, archive=str(good)), **wish})
+        result = runner(original)("restore", {**opening(recipient, archive=str(good)), **desired})
         assert result["failed"] and words in result["msg"], result
         assert PASSPHRASE not in json.dumps(result)
 

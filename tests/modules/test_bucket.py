@@ -166,8 +166,8 @@ def test_check_mode_predicts_each_change_of_a_bucket_setting(
     converge, run, spare, facet, first, second
 ):
     run("bucket", named(STATES[facet][first], spare[facet]))
-    wish = named(STATES[facet][second], spare[facet])
-    result = converge("bucket", wish)
+    desired = named(STATES[facet][second], spare[facet])
+    result = converge("bucket", desired)
     assert result["changed"] == (result["diff"]["before"] != result["diff"]["after"])
     assert result["bucket"] == result["diff"]["after"]
     assert result["diff"]["before_header"] == f"bucket {spare[facet]}"
@@ -190,9 +190,9 @@ def test_new_bucket_can_be_created_with_each_supported_setting(converge, server,
 def test_passing_the_bucket_modules_result_back_as_options_changes_nothing(
     run, server, facet, number
 ):
-    wish = named(STATES[facet][number], server.new())
-    run("bucket", wish)
-    there = run("bucket", wish, check=True)["bucket"]
+    desired = named(STATES[facet][number], server.new())
+    run("bucket", desired)
+    there = run("bucket", desired, check=True)["bucket"]
     result = run("bucket", there, check=True)
     assert result["changed"] is False and result["bucket"] == there
 
@@ -259,12 +259,12 @@ def test_unlisted_tags_and_lifecycle_rules_are_removed_only_in_authoritative_mod
     server.mc("ilm", "rule", "add", "--expire-days", "3", "--prefix", "theirs/", f"s3/{name}")
     theirs = run("bucket", {"name": name, "lifecycle": []}, check=True)["bucket"]["lifecycle"]
     assert len(theirs) == 1 and theirs[0]["prefix"] == "theirs/"
-    wish = {"name": name, "tags": {"ours": "2"}, "lifecycle": [{"id": "ours", "expire_days": 1}]}
-    after = converge("bucket", wish)["bucket"]
+    desired = {"name": name, "tags": {"ours": "2"}, "lifecycle": [{"id": "ours", "expire_days": 1}]}
+    after = converge("bucket", desired)["bucket"]
     assert after["tags"] == {"theirs": "1", "ours": "2"}
     assert theirs[0] in after["lifecycle"] and len(after["lifecycle"]) == 2
     after = converge(
-        "bucket", {**wish, "tags_authoritative": True, "lifecycle_authoritative": True}
+        "bucket", {**desired, "tags_authoritative": True, "lifecycle_authoritative": True}
     )["bucket"]
     assert after["tags"] == {"ours": "2"} and [rule["id"] for rule in after["lifecycle"]] == [
         "ours"
@@ -387,14 +387,14 @@ def test_changing_a_bucket_quota_does_not_revalidate_its_notification_target_or_
 ):
     """The module validates a notification target or KMS key only when it is newly set, so an outdated one cannot block other changes."""
     name = server.new()
-    wish = {
+    desired = {
         "name": name,
         "notification": [{"id": "a", "arn": NOTIFICATION_TARGET, "events": ["s3:ObjectCreated:*"]}],
         "encryption": {"algorithm": "sse-s3"},
     }
-    run("bucket", wish)
+    run("bucket", desired)
     before = len(server.wire.requests)
-    converge("bucket", {**wish, "quota": "1GiB"})
+    converge("bucket", {**desired, "quota": "1GiB"})
     asked = [target for _method, target in server.wire.requests[before:]]
     assert not any(b"/info" in target or b"/kms/" in target for target in asked)
 
@@ -408,7 +408,7 @@ def test_object_lock_cannot_be_switched_on_or_off_for_an_existing_bucket(converg
         is True
     )
     converge("bucket", {"name": plain, "object_lock": False})
-    for wish, words in (
+    for desired, words in (
         ({"name": plain, "object_lock": True}, "can only be set at creation"),
         ({"name": locked, "object_lock": False}, "can only be set at creation"),
         ({"name": locked, "versioning": "suspended"}, "cannot be suspended"),
@@ -437,7 +437,7 @@ def test_object_lock_cannot_be_switched_on_or_off_for_an_existing_bucket(converg
         ),
     ):
         for check in (True, False):
-            result = run("bucket", wish, check=check)
+            result = run("bucket", desired, check=check)
             assert result["failed"] and words in result["msg"], result
 
 
@@ -535,12 +535,12 @@ REFUSED = [
 
 
 @pytest.mark.parametrize(
-    ("wish", "words"), REFUSED, ids=lambda value: value if isinstance(value, str) else None
+    ("desired", "words"), REFUSED, ids=lambda value: value if isinstance(value, str) else None
 )
-def test_invalid_bucket_options_are_rejected_before_any_write(run, server, wish, words):
+def test_invalid_bucket_options_are_rejected_before_any_write(run, server, desired, words):
     name = server.new()
     for check in refusing(words):
-        result = run("bucket", {"name": name, **wish}, check=check)
+        result = run("bucket", {"name": name, **desired}, check=check)
         assert result["failed"] and words in result["msg"] and f"bucket {name}" in result["msg"], (
             result
         )

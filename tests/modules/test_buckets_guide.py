@@ -29,16 +29,14 @@ def site(tmp_path_factory, second):
     folder = tmp_path_factory.mktemp("buckets")
     second.boto3().create_bucket(Bucket="oracle1-cold")
     examples = "".join(re.findall(r"^```yaml\n(.*?)^```", GUIDE, re.M | re.S))
-    parts = yaml.safe_load(
-        SAMPLE + examples.replace("https://cold.example.com:9000", second.direct)
-    )
+    parts = yaml.safe_load(SAMPLE + examples.replace("https://cold.example.com:9000", second.url))
     with running(folder, MINIO_SCANNER_SPEED="fastest") as server:
         play(
             folder,
             [{"ansible.builtin.import_role": {"name": "oracle1.minio.minio_configure"}}],
             server,
             environment={},
-            minio_api_endpoint=server.direct,
+            minio_api_endpoint=server.url,
             minio_api_access_key=server.connection["access_key"],
             minio_api_secret_key=server.connection["secret_key"],
             minio_tls_source="none",
@@ -61,7 +59,7 @@ def put(server, bucket, key, body=b"content", days_ago=0):
 
 
 def anonymous(server, method, path, **headers):
-    return requests.request(method, f"{server.direct}/{path}", headers=headers, timeout=60)
+    return requests.request(method, f"{server.url}/{path}", headers=headers, timeout=60)
 
 
 def test_public_bucket_serves_an_object_without_credentials(site):

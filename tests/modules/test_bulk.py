@@ -72,9 +72,9 @@ def all_of(kind: str, name: str) -> Wanted:
 def test_bulk_export_of_bucket_settings_matches_reading_each_bucket_separately(
     run, server, client, facet, number
 ):
-    wish = named(STATES[facet][number], server.new())
-    assert not run("bucket", wish).get("failed")
-    wanted = all_of("bucket", wish["name"])
+    desired = named(STATES[facet][number], server.new())
+    assert not run("bucket", desired).get("failed")
+    wanted = all_of("bucket", desired["name"])
     at_once, single = observe(everything(client), wanted), observe(client, wanted)
     assert at_once.values == single.values
     assert set(at_once.values) == {item.name for item in BUCKET.fields}

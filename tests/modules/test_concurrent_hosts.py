@@ -193,7 +193,7 @@ def test_same_manifest_applied_by_all_hosts_concurrently_succeeds_for_all(run, s
         "groups": [{"name": group, "state": "absent", "force": True}],
         "users": [{"name": user, "state": "absent"}],
     }
-    for wish in (manifest, gone):
-        done = together(server, "apply", [{"manifest": wish} for _host in HOSTS], places)
+    for desired in (manifest, gone):
+        done = together(server, "apply", [{"manifest": desired} for _host in HOSTS], places)
         assert not [result["msg"] for result in done if result.get("failed")]
-        assert run("apply", {"manifest": wish}, check=True)["changed"] is False
+        assert run("apply", {"manifest": desired}, check=True)["changed"] is False

@@ -124,7 +124,7 @@ def test_rotated_service_account_keeps_working_beside_its_replacement_until_it_i
     )
 
     def replace(successor="gate-2", **more):
-        wish = {
+        desired = {
             "minio_api_endpoint": server.connection["endpoint"],
             "minio_api_access_key": ACCESS_KEY,
             "minio_api_secret_key": SECRET_KEY,
@@ -140,7 +140,7 @@ def test_rotated_service_account_keeps_working_beside_its_replacement_until_it_i
                 str(tmp_path / "hosts.yml"),
                 str(tmp_path / "play.yml"),
                 "-e",
-                json.dumps(wish),
+                json.dumps(desired),
                 "-vvv",
                 "--diff",
             ],

@@ -319,19 +319,19 @@ def provisioned(
 
 
 def test_existing_grafana_gets_the_data_source_and_dashboards(tmp_path: Path) -> None:
-    authority = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"
-    wishes = {
+    ca = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"
+    variables = {
         "minio_grafana_prometheus_url": "https://prometheus.example.com:9090",
         "minio_prometheus_web_user": "grafana",
         "minio_prometheus_web_password": "pa$s: word",
-        "minio_grafana_prometheus_authority": authority,
+        "minio_grafana_prometheus_authority": ca,
     }
     for part in ("dashboards", "datasources"):
         # Create the provisioning directories, as Grafana's package would.
         (tmp_path / "provisioning" / part).mkdir(parents=True)
-    foreseen = provisioned(tmp_path, "--check", **wishes)
+    foreseen = provisioned(tmp_path, "--check", **variables)
     assert foreseen["failures"] == 0 and not (tmp_path / "dashboards").exists(), foreseen["text"]
-    first = provisioned(tmp_path, **wishes)
+    first = provisioned(tmp_path, **variables)
     assert first["failures"] == 0 and first["changed"] > 0 and "pa$s" not in first["text"], first[
         "text"
     ]
@@ -340,7 +340,7 @@ def test_existing_grafana_gets_the_data_source_and_dashboards(tmp_path: Path) ->
         "datasources"
     ]
     # The password's dollar sign must be doubled, because Grafana expands $ in provisioning files.
-    assert source["secureJsonData"] == {"basicAuthPassword": "pa$$s: word", "tlsCACert": authority}
+    assert source["secureJsonData"] == {"basicAuthPassword": "pa$$s: word", "tlsCACert": ca}
     assert (source["type"], source["basicAuth"], source["basicAuthUser"]) == (
         "prometheus",
         True,
@@ -351,7 +351,7 @@ def test_existing_grafana_gets_the_data_source_and_dashboards(tmp_path: Path) ->
         "providers"
     ]
     assert provider["options"]["path"] == f"{tmp_path}/dashboards"
-    assert provisioned(tmp_path, **wishes)["changed"] == 0
+    assert provisioned(tmp_path, **variables)["changed"] == 0
 
 
 @pytest.mark.parametrize(

@@ -92,8 +92,8 @@ def test_encryption_at_rest_key_can_be_recovered_from_the_master_secret(tmp_path
     key.unlink()
     with running(tmp_path, **told(tmp_path, "buckets")) as server:
         assert read(server, "before") == read(server, "all") == TEXT * 10_000
-        wish = {"name": "wanted", "encryption": {"algorithm": "sse-s3"}}
-        assert execute("bucket", {**server.connection, **wish}, False)["changed"]
+        desired = {"name": "wanted", "encryption": {"algorithm": "sse-s3"}}
+        assert execute("bucket", {**server.connection, **desired}, False)["changed"]
         write(server, "wanted")
         write(server, "others")
     assert (readable(tmp_path, "wanted"), readable(tmp_path, "others")) == (False, True)

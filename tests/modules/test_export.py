@@ -197,7 +197,7 @@ def test_applying_an_export_to_an_empty_cluster_clones_the_original(
     ]
     manifest["tiers"] = []
     # The exported manifest has no secret keys, so add them for the accounts.
-    wish = {
+    desired = {
         **manifest,
         **{
             kind: [{**entry, "secret_key": "of-the-other-cluster"} for entry in manifest[kind]]
@@ -205,6 +205,6 @@ def test_applying_an_export_to_an_empty_cluster_clones_the_original(
         },
     }
     with running(tmp_path / "other", **server.receiver.equipment) as other:
-        done = execute("apply", {**other.connection, "manifest": wish}, check=False)
+        done = execute("apply", {**other.connection, "manifest": desired}, check=False)
         assert not done.get("failed"), done["msg"]
         assert execute("manifest_info", other.connection, check=False)["manifest"] == manifest

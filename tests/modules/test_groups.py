@@ -67,22 +67,22 @@ def test_iam_group_reaches_the_desired_state_from_any_initial_state(
 ):
     name = server.new("group")
     before = run("group", {"name": name, **GROUPS[first]})["group"]
-    wish = GROUPS[second]
+    desired = GROUPS[second]
     stays_disabled = (
-        before.get("status") == "disabled" and wish.get("status", "disabled") == "disabled"
+        before.get("status") == "disabled" and desired.get("status", "disabled") == "disabled"
     )
-    if stays_disabled and "policies" in wish:
+    if stays_disabled and "policies" in desired:
         assert (
             "cannot change the policies of a disabled group"
-            in run("group", {"name": name, **wish})["msg"]
+            in run("group", {"name": name, **desired})["msg"]
         )
         return
-    assert converge("group", {"name": name, **wish})["changed"] is True
+    assert converge("group", {"name": name, **desired})["changed"] is True
     shown = group_of(server, name)
-    expected = set(wish.get("members", [])) | (
-        set() if wish.get("members_authoritative") else set(before.get("members", []))
+    expected = set(desired.get("members", [])) | (
+        set() if desired.get("members_authoritative") else set(before.get("members", []))
     )
-    assert set(shown["members"]) == expected and shown["status"] == wish.get(
+    assert set(shown["members"]) == expected and shown["status"] == desired.get(
         "status", before.get("status")
     )
 
@@ -252,10 +252,12 @@ def test_policy_attachment_reaches_the_desired_state_from_any_initial_state(
     there = run("policy_attachment", {**entity, **ATTACHMENTS[first]})["policy_attachment"].get(
         "policies", []
     )
-    wish = ATTACHMENTS[second]
-    result = converge("policy_attachment", {**entity, **wish})
-    if wish.get("state") != "absent":
-        expected = set(wish["policies"]) | (set() if wish.get("authoritative") else set(there))
+    desired = ATTACHMENTS[second]
+    result = converge("policy_attachment", {**entity, **desired})
+    if desired.get("state") != "absent":
+        expected = set(desired["policies"]) | (
+            set() if desired.get("authoritative") else set(there)
+        )
         assert set(result["policy_attachment"]["policies"]) == expected
     else:
         assert result["policy_attachment"] == {}
@@ -358,7 +360,7 @@ def test_built_in_minio_policy_cannot_be_removed(run, name):
 
 NAMES = st.lists(st.sampled_from(PEOPLE), unique=True)
 POLICIES = st.lists(st.sampled_from(["readonly", "readwrite", "writeonly"]), unique=True)
-WISHES = st.one_of(
+DESIRED = st.one_of(
     st.tuples(
         st.just("group"),
         st.fixed_dictionaries(
@@ -402,9 +404,9 @@ WISHES = st.one_of(
     derandomize=True,
     suppress_health_check=list(HealthCheck),
 )
-@given(wishes=st.lists(WISHES, min_size=3, max_size=5))
+@given(states=st.lists(DESIRED, min_size=3, max_size=5))
 def test_random_task_sequence_changes_only_the_requested_policy_attachments(
-    run, server, people, wishes
+    run, server, people, states
 ):
     """The test tracks which policies each user and group should have, and compares that with the server after each task."""
     model: dict[str, set[str]] = {}
@@ -412,25 +414,25 @@ def test_random_task_sequence_changes_only_the_requested_policy_attachments(
         run("policy_attachment", {"entity": f"user:{name}", "state": "absent"})
         model[name] = set()
     run("group", {"name": "random", "state": "absent", "force": True})
-    for module, wish in wishes:
-        predicted, real = run(module, wish, check=True), run(module, wish)
+    for module, desired in states:
+        predicted, real = run(module, desired, check=True), run(module, desired)
         assert not real.get("failed"), real
         assert (predicted["changed"], predicted[module]) == (real["changed"], real[module])
-        assert run(module, wish)["changed"] is False
-        holder = wish.get("entity", f"{module}:{wish['name']}" if "name" in wish else "").partition(
-            ":"
-        )[2]
-        wished, only = (
-            set(wish.get("policies", [])),
-            wish.get("authoritative") or wish.get("policies_authoritative"),
+        assert run(module, desired)["changed"] is False
+        holder = desired.get(
+            "entity", f"{module}:{desired['name']}" if "name" in desired else ""
+        ).partition(":")[2]
+        named, only = (
+            set(desired.get("policies", [])),
+            desired.get("authoritative") or desired.get("policies_authoritative"),
         )
-        if module == "group" and wish.get("state") == "absent":
+        if module == "group" and desired.get("state") == "absent":
             model.pop(holder, None)
-        elif wish.get("state") == "absent":
-            model[holder] -= wished
+        elif desired.get("state") == "absent":
+            model[holder] -= named
         else:
             model[holder] = (
-                wished if only and "policies" in wish else model.get(holder, set()) | wished
+                named if only and "policies" in desired else model.get(holder, set()) | named
             )
     shown = {
         name: server.mc("admin", "user", "info", "s3", name).get("policyName", "")

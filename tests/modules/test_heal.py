@@ -159,9 +159,9 @@ def left(tmp_path_factory):
         yield server
 
 
-def leave(server, **wish):
+def leave(server, **desired):
     """Start a heal and never read its results. MinIO then keeps it running, stalled after 1000 objects."""
-    assert runner(server)("heal", {"wait": False, **wish})["heal"]["state"] == "running"
+    assert runner(server)("heal", {"wait": False, **desired})["heal"]["state"] == "running"
     time.sleep(1)
 
 
@@ -247,11 +247,11 @@ def test_healing_accepts_bucket_names_as_a_comma_separated_string(server, tmp_pa
             ]
         )
     )
-    wish = {
+    desired = {
         f"minio_api_{name}": server.connection[name]
         for name in ("endpoint", "access_key", "secret_key")
     }
-    wish |= {
+    desired |= {
         "minio_tls_source": "none",
         "minio_heal_report": str(tmp_path / "report"),
         "minio_heal_buckets": f"{names[0]}, {names[1]}",
@@ -263,7 +263,7 @@ def test_healing_accepts_bucket_names_as_a_comma_separated_string(server, tmp_pa
             "localhost,",
             tmp_path / "play.yml",
             "-e",
-            json.dumps(wish),
+            json.dumps(desired),
         ],
         cwd=ROOT,
         capture_output=True,

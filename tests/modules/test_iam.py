@@ -228,11 +228,11 @@ def test_iam_policy_with_a_principal_is_rejected(run, server):
 @pytest.mark.parametrize(("first", "second"), pairs(USERS))
 def test_iam_user_reaches_the_desired_state_from_any_initial_state(converge, run, first, second):
     run("user", {"name": "a-user", "user_secret_key": SECRET, **USERS[first]})
-    wish = {"name": "a-user", "user_secret_key": SECRET, **USERS[second]}
-    always = "update_secret" in wish
+    desired = {"name": "a-user", "user_secret_key": SECRET, **USERS[second]}
+    always = "update_secret" in desired
     if (first, second) == (0, 2):
         run("user", {"name": "a-user", "state": "absent"})
-    result = converge("user", wish, repeats=not always)
+    result = converge("user", desired, repeats=not always)
     assert SECRET not in str(result) and "secret_key" not in result["user"]
     if always:
         assert (
@@ -260,8 +260,8 @@ def test_policies_of_a_disabled_user_cannot_be_changed(converge, run, server):
 @pytest.mark.parametrize("number", range(len(USERS)))
 def test_user_module_creates_and_removes_a_user(converge, server, number):
     name = server.new("user")
-    wish = {"name": name, "user_secret_key": SECRET, **USERS[number]}
-    assert converge("user", wish, repeats="update_secret" not in wish)["changed"] is True
+    desired = {"name": name, "user_secret_key": SECRET, **USERS[number]}
+    assert converge("user", desired, repeats="update_secret" not in desired)["changed"] is True
     assert converge("user", {"name": name, "state": "absent"})["changed"] is True
 
 
@@ -322,9 +322,11 @@ def test_service_account_reaches_the_desired_state_from_any_initial_state(
 @pytest.mark.parametrize("number", [1, 2])
 def test_service_account_module_creates_and_removes_an_account(converge, parent, number):
     key = {"account_access_key": f"account-{number}"}
-    wish = {**key, "account_secret_key": SECRET, "user": parent, **ACCOUNTS[number]}
+    desired = {**key, "account_secret_key": SECRET, "user": parent, **ACCOUNTS[number]}
     assert (
-        converge("service_account", wish, repeats="update_secret" not in wish)["diff"]["before"]
+        converge("service_account", desired, repeats="update_secret" not in desired)["diff"][
+            "before"
+        ]
         == {}
     )
     assert converge("service_account", {**key, "state": "absent"})["service_account"] == {}

@@ -178,25 +178,25 @@ def test_module_reports_no_change_for_equivalent_ldap_settings_made_by_mc(
 ):
     run("ldap", {"state": "absent"})
     server.restart()
-    wish = directory.settings
+    desired = directory.settings
     server.mc(
         "idp",
         "ldap",
         "add",
         "s3",
-        f"server_addr={wish['server_addr']}",
+        f"server_addr={desired['server_addr']}",
         "server_insecure=on",
-        f"lookup_bind_dn={wish['lookup_bind_dn']}",
+        f"lookup_bind_dn={desired['lookup_bind_dn']}",
         f"lookup_bind_password={directory.password}",
-        f"user_dn_search_base_dn={wish['user_dn_search_base_dn'][0]}",
+        f"user_dn_search_base_dn={desired['user_dn_search_base_dn'][0]}",
         "user_dn_search_filter=(uid=%s)",
-        f"group_search_base_dn={wish['group_search_base_dn'][0]}",
-        f"group_search_filter={wish['group_search_filter']}",
+        f"group_search_base_dn={desired['group_search_base_dn'][0]}",
+        f"group_search_filter={desired['group_search_filter']}",
     )
     if restarted:
         server.restart()
     for check in (True, False):
-        result = run("ldap", {**wish, "enabled": True, "tls_skip_verify": False}, check=check)
+        result = run("ldap", {**desired, "enabled": True, "tls_skip_verify": False}, check=check)
         assert (result["changed"], result["restart_needed"]) == (False, not restarted)
     run("ldap", {"state": "absent"})
     server.restart()
@@ -243,7 +243,7 @@ def test_module_reports_no_change_for_equivalent_openid_settings_made_by_mc(
 def test_identity_provider_settings_changed_with_the_mc_client_are_reverted(
     converge, run, server, provider
 ):
-    wish = {
+    desired = {
         "name": "drift",
         "config_url": provider,
         "client_id": "drift",
@@ -251,20 +251,20 @@ def test_identity_provider_settings_changed_with_the_mc_client_are_reverted(
         "role_policy": ["readonly"],
         "enabled": True,
     }
-    run("openid", wish)
+    run("openid", desired)
     server.restart()
     server.mc(
         "idp", "openid", "update", "s3", "drift", "role_policy=readwrite", "display_name=Theirs"
     )
     server.mc("idp", "openid", "disable", "s3", "drift")
-    diff = converge("openid", wish)["diff"]
+    diff = converge("openid", desired)["diff"]
     assert (diff["before"]["role_policy"], diff["after"]["role_policy"]) == (
         ["readwrite"],
         ["readonly"],
     )
     assert (diff["before"]["enabled"], diff["after"]["enabled"]) == (False, True)
     server.restart()
-    assert run("openid", {**wish, "display_name": "Theirs"})["changed"] is False
+    assert run("openid", {**desired, "display_name": "Theirs"})["changed"] is False
 
 
 def test_unreachable_identity_provider_is_named_in_the_error(run, directory):
@@ -362,9 +362,9 @@ def test_openid_settings_from_the_servers_environment_cannot_be_changed(director
             False,
         )
         assert seen["changed"] is False
-        for wish in ({"display_name": "From inside"}, {"state": "absent"}):
+        for desired in ({"display_name": "From inside"}, {"state": "absent"}):
             for check in (True, False):
-                result = execute("openid", {**server.connection, "name": "staff", **wish}, check)
+                result = execute("openid", {**server.connection, "name": "staff", **desired}, check)
                 assert (
                     "display_name" in result["msg"]
                     and "is set in the server's environment" in result["msg"]

@@ -93,13 +93,13 @@ def test_ldap_policy_attachment_reaches_the_desired_state_from_any_initial_state
     there = run("policy_attachment", {**entity, **ATTACHMENTS[first]})["policy_attachment"].get(
         "policies", []
     )
-    wish = ATTACHMENTS[second]
-    converge("policy_attachment", {**entity, **wish})
-    if wish.get("state") == "absent":
-        assert mapped(server, kind, name) == set(there) - set(wish["policies"])
+    desired = ATTACHMENTS[second]
+    converge("policy_attachment", {**entity, **desired})
+    if desired.get("state") == "absent":
+        assert mapped(server, kind, name) == set(there) - set(desired["policies"])
     else:
-        assert mapped(server, kind, name) == set(wish["policies"]) | (
-            set() if wish.get("authoritative") else set(there)
+        assert mapped(server, kind, name) == set(desired["policies"]) | (
+            set() if desired.get("authoritative") else set(there)
         )
 
 

@@ -133,7 +133,7 @@ LIMITS = {
 }
 CASES = [
     (name, size, size + step)
-    for name, (_module, _wish, most) in LIMITS.items()
+    for name, (_module, _desired, most) in LIMITS.items()
     for size, step in zip(most if isinstance(most, tuple) else (None, most), (-1, 1))
     if size is not None
 ]
@@ -143,13 +143,13 @@ CASES = [
 def test_modules_enforce_the_same_size_limits_as_the_minio_server(
     run, server, monkeypatch, name, fits, refused
 ):
-    module, wish, _most = LIMITS[name]
+    module, desired, _most = LIMITS[name]
 
     def params(size):
         new = {"name": server.new(), **({"user_secret_key": SECRET} if module == "user" else {})}
         if module == "service_account":
             new = {"account_access_key": server.new("key"), "account_secret_key": SECRET}
-        return {**new, **wish(size)}
+        return {**new, **desired(size)}
 
     for check in (True, False):
         assert run(module, params(fits), check=check).get("changed") is True

@@ -67,10 +67,10 @@ def test_prune_keeps_listed_users_and_policies_whose_names_have_extra_slashes(
         "policy_attachments": [{"entity": "group:team/a", "policies": ["/team-readers"]}],
         "service_accounts": [{"access_key": "a//key", "secret_key": SECRET, "user": "/app"}],
     }
-    wish = {"manifest": manifest, "prune": ["policies", "users", "groups", "service_accounts"]}
-    converge("apply", wish)
+    desired = {"manifest": manifest, "prune": ["policies", "users", "groups", "service_accounts"]}
+    converge("apply", desired)
     server.restart()
-    again = run("apply", wish)
+    again = run("apply", desired)
     assert again["counts"]["unchanged"] == again["counts"]["total"] == 5, again
     assert server.signs("/app", SECRET) and server.signs("a//key", SECRET)
 
@@ -100,12 +100,14 @@ def test_notification_rule_waits_for_a_restart_but_other_bucket_settings_apply_a
         rule = {"id": "new", "arn": arn, "events": ["s3:ObjectCreated:*"]}
         config = {"name": f"notify_webhook:{target}", "settings": {"endpoint": webhook.url}}
         bucket = {"name": "inbox", "tags": {"target": target}, "notification": [rule]}
-        wish = {"manifest": {"config": [config, *gone], "buckets": [bucket]}}
-        *_targets, inbox = converge("apply", wish)["results"]
+        desired = {"manifest": {"config": [config, *gone], "buckets": [bucket]}}
+        *_targets, inbox = converge("apply", desired)["results"]
         assert inbox["changed"] and inbox["restart_needed"]
         assert server.boto3().get_bucket_tagging(Bucket="inbox")["TagSet"][0]["Value"] == target
         server.restart()
-        assert not any(entry.get("restart_needed") for entry in converge("apply", wish)["results"])
+        assert not any(
+            entry.get("restart_needed") for entry in converge("apply", desired)["results"]
+        )
         stored = server.boto3().get_bucket_notification_configuration(Bucket="inbox")
         assert [queue["QueueArn"] for queue in stored["QueueConfigurations"]] == [arn]
         gone = [{"name": config["name"], "state": "absent"}]

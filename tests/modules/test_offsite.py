@@ -123,11 +123,11 @@ def test_resync_restores_the_objects_that_the_target_has_lost(run, server, away)
 def test_resync_fails_for_a_bucket_without_replication(run, server):
     bucket = server.new()
     server.boto3().create_bucket(Bucket=bucket)
-    for wish, words in (
+    for desired, words in (
         ({"buckets": [bucket]}, "has no replication target"),
         ({"buckets": ["nowhere"]}, "bucket nowhere does not exist"),
     ):
-        result = run("replication_resync", wish)
+        result = run("replication_resync", desired)
         assert result["failed"] and words in result["msg"], result
 
 

@@ -196,7 +196,7 @@ def test_notification_rule_without_an_id_is_matched_by_its_content(converge, run
         "--suffix",
         ".pdf",
     )
-    wish = {
+    desired = {
         "id": "pdf",
         "arn": NOTIFICATION_TARGET,
         "events": ["s3:ObjectRemoved:*", "s3:ObjectCreated:*"],
@@ -207,14 +207,14 @@ def test_notification_rule_without_an_id_is_matched_by_its_content(converge, run
         unchanged(
             run,
             "bucket",
-            {"name": name, "notification": [wish], "notification_authoritative": authoritative},
+            {"name": name, "notification": [desired], "notification_authoritative": authoritative},
         )
     unchanged(
         run,
         "bucket",
-        {"name": name, "notification": [{**wish, "id": ""}], "notification_authoritative": True},
+        {"name": name, "notification": [{**desired, "id": ""}], "notification_authoritative": True},
     )
-    after = converge("bucket", {"name": name, "notification": [{**wish, "prefix": "out/"}]})[
+    after = converge("bucket", {"name": name, "notification": [{**desired, "prefix": "out/"}]})[
         "bucket"
     ]["notification"]
     assert [(rule["id"], rule["prefix"]) for rule in after] == [("", "in/"), ("pdf", "out/")]
@@ -526,7 +526,7 @@ def test_modules_report_no_change_for_an_equivalent_group_and_its_policies_made_
 
 def test_modules_show_and_revert_changes_made_with_the_mc_client(converge, run, server):
     bucket, user = server.new("drift"), server.new("user")
-    wish = {
+    desired = {
         "manifest": {
             "buckets": [
                 {
@@ -541,7 +541,7 @@ def test_modules_show_and_revert_changes_made_with_the_mc_client(converge, run, 
             "users": [{"name": user, "secret_key": "the-secret-of-it", "policies": ["readonly"]}],
         }
     }
-    run("apply", wish)
+    run("apply", desired)
     server.mc("version", "suspend", f"s3/{bucket}")
     server.mc("anonymous", "set", "private", f"s3/{bucket}")
     server.mc("tag", "set", f"s3/{bucket}", "team=theirs")
@@ -549,7 +549,7 @@ def test_modules_show_and_revert_changes_made_with_the_mc_client(converge, run, 
     server.mc("admin", "policy", "detach", "s3", "readonly", "--user", user)
     diffs = {
         diff["before_header"]: (diff["before"], diff["after"])
-        for diff in converge("apply", wish)["diff"]
+        for diff in converge("apply", desired)["diff"]
     }
     assert set(diffs) == {f"bucket {bucket}", f"user {user}"}
     before, after = diffs[f"bucket {bucket}"]

@@ -108,23 +108,23 @@ HISTORIES = some.one_of(
 )
 
 
-def expected(before, wish):
+def expected(before, desired):
     """Return the bucket settings that boto3 should read after a task, computed without the module's code."""
     after = dict(before)
-    if "versioning" in wish:
-        after["versioning"] = wish["versioning"]
-    if "tags" in wish:
+    if "versioning" in desired:
+        after["versioning"] = desired["versioning"]
+    if "tags" in desired:
         after["tags"] = {
-            **({} if wish.get("tags_authoritative") else before["tags"]),
-            **wish["tags"],
+            **({} if desired.get("tags_authoritative") else before["tags"]),
+            **desired["tags"],
         }
     for facet in ("lifecycle", "notification"):
-        if facet in wish:
-            kept = {} if wish.get(f"{facet}_authoritative") else before[facet]
-            after[facet] = {**kept, **{rule["id"]: brief(rule) for rule in wish[facet]}}
+        if facet in desired:
+            kept = {} if desired.get(f"{facet}_authoritative") else before[facet]
+            after[facet] = {**kept, **{rule["id"]: brief(rule) for rule in desired[facet]}}
     for facet in ("access", "encryption", "default_retention"):
-        if facet in wish:
-            after[facet] = wish[facet]
+        if facet in desired:
+            after[facet] = desired[facet]
     return after
 
 
@@ -238,12 +238,12 @@ def expiry(rule):
 def test_random_sequence_of_bucket_tasks_leaves_the_bucket_with_the_expected_settings(
     converge, server, history
 ):
-    made, wishes = history
+    made, states = history
     name, s3 = server.new("any"), server.boto3()
     converge("bucket", {"name": name, **made})
     before = seen(s3, name)
-    for wish in wishes:
-        converge("bucket", {"name": name, **wish})
+    for desired in states:
+        converge("bucket", {"name": name, **desired})
         after = seen(s3, name)
-        assert after == expected(before, wish)
+        assert after == expected(before, desired)
         before = after

@@ -128,8 +128,8 @@ def test_prune_removes_only_the_selected_resource_types(converge, run):
 @pytest.mark.nightly
 def test_user_excluded_from_pruning_is_kept_with_its_policies(converge, run):
     run("apply", {"manifest": STRANGERS})
-    wish = {"manifest": MANIFEST, "prune": ["policies", "users"], "prune_keep": ["stray"]}
-    assert removed(converge("apply", wish)) == set()
+    desired = {"manifest": MANIFEST, "prune": ["policies", "users"], "prune_keep": ["stray"]}
+    assert removed(converge("apply", desired)) == set()
 
 
 @pytest.mark.nightly
@@ -172,11 +172,13 @@ def test_prune_removes_an_unlisted_policy_that_the_same_run_detaches(converge, r
             }
         },
     )
-    wish = {
+    desired = {
         "policies": [{"name": "new", "policy": READ}],
         "users": [user("ours", policies=["new"], policies_authoritative=True)],
     }
-    assert removed(converge("apply", {"manifest": wish, "prune": ["policies"]})) == {"policy old"}
+    assert removed(converge("apply", {"manifest": desired, "prune": ["policies"]})) == {
+        "policy old"
+    }
 
 
 @pytest.mark.parametrize("by", ["user", "service_account"])
@@ -239,9 +241,9 @@ def test_non_empty_bucket_is_pruned_only_when_forced(converge, run, server):
     for bucket in ("full", "old-versions"):
         s3.put_object(Bucket=bucket, Key="key", Body=b"content")
     s3.delete_object(Bucket="old-versions", Key="key")
-    wish = {"manifest": {"buckets": [{"name": "ours"}]}, "prune": ["buckets"]}
+    desired = {"manifest": {"buckets": [{"name": "ours"}]}, "prune": ["buckets"]}
     for check in (True, False):
-        result = run("apply", wish, check=check)
+        result = run("apply", desired, check=check)
         assert removed(result) == {"bucket bare"}
         for bucket in ("full", "old-versions"):
             assert (
@@ -249,7 +251,7 @@ def test_non_empty_bucket_is_pruned_only_when_forced(converge, run, server):
                 in result["msg"]
             )
     assert s3.get_object(Bucket="full", Key="key")["Body"].read() == b"content"
-    assert removed(converge("apply", {**wish, "prune_force": True})) == {
+    assert removed(converge("apply", {**desired, "prune_force": True})) == {
         "bucket full",
         "bucket old-versions",
     }
@@ -272,12 +274,14 @@ def test_tier_is_not_pruned_while_a_lifecycle_rule_uses_it(converge, run, server
     ]
     rule = {"lifecycle": [{"id": "move", "transition_days": 30, "transition_tier": "USED"}]}
     run("apply", {"manifest": {"tiers": tiers, "buckets": [{"name": "user-of-it", **rule}]}})
-    wish = {"manifest": {"tiers": tiers[:1]}, "prune": ["tiers"]}
-    result = converge("apply", wish)
+    desired = {"manifest": {"tiers": tiers[:1]}, "prune": ["tiers"]}
+    result = converge("apply", desired)
     assert removed(result) == {"tier STRAY"} and kept(result) == {
         "tier USED": "bucket user-of-it needs it"
     }
-    result = converge("apply", {**wish, "prune": ["tiers", "buckets"], "prune_empty": ["buckets"]})
+    result = converge(
+        "apply", {**desired, "prune": ["tiers", "buckets"], "prune_empty": ["buckets"]}
+    )
     assert removed(result) == {"tier USED", "bucket user-of-it"} and kept(result) == {}
 
 
@@ -352,8 +356,12 @@ def test_prune_removes_unlisted_ldap_policy_attachments(directory, tmp_path):
         assert removed(result) == set() and kept(result) == {
             "policy theirs": f"policy_attachment {readers} needs it"
         }
-        wish = {"manifest": manifest, "prune": ["policies", "policy_attachments"]}
-        predicted, done, again = call("apply", wish, True), call("apply", wish), call("apply", wish)
+        desired = {"manifest": manifest, "prune": ["policies", "policy_attachments"]}
+        predicted, done, again = (
+            call("apply", desired, True),
+            call("apply", desired),
+            call("apply", desired),
+        )
         assert (
             removed(predicted) == removed(done) == {f"policy_attachment {readers}", "policy theirs"}
             and again["changed"] is False

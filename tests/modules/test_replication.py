@@ -97,7 +97,7 @@ def backups(second):
 @pytest.fixture
 def located(second):
     """Return a function that replaces PORT in module options with the second server's port."""
-    return lambda wish: json.loads(json.dumps(wish).replace("PORT", str(second.port)))
+    return lambda desired: json.loads(json.dumps(desired).replace("PORT", str(second.port)))
 
 
 def targets(server, bucket):
@@ -157,9 +157,9 @@ def test_passing_returned_replication_rules_back_as_options_changes_nothing(
     run, server, located, number
 ):
     """The module's result lacks the target's secret key. Passing it back must still work, because an existing target needs no secret key."""
-    wish = {"name": server.new("replicated"), **located(STATES[number])}
-    run("bucket", wish)
-    there = run("bucket", wish, check=True)["bucket"]
+    desired = {"name": server.new("replicated"), **located(STATES[number])}
+    run("bucket", desired)
+    there = run("bucket", desired, check=True)["bucket"]
     result = run("bucket", {**there, "replication_authoritative": True}, check=True)
     assert result["changed"] is False and result["bucket"] == there
 
@@ -246,7 +246,7 @@ def test_module_reports_no_change_for_equivalent_replication_rules_made_by_mc(
         "--disable-proxy",
     )
     target = {"endpoint": second.url, "bucket": "one"}
-    wishes = [
+    states = [
         {"id": "plain", "priority": 3, "target": target},
         {
             "id": "plain",
@@ -275,7 +275,7 @@ def test_module_reports_no_change_for_equivalent_replication_rules_made_by_mc(
             ),
         },
     ]
-    for rules in ([wishes[0]], [wishes[1], wishes[2]]):
+    for rules in ([states[0]], [states[1], states[2]]):
         result = run(
             "bucket",
             {"name": name, "replication": rules, "replication_authoritative": len(rules) == 2},
@@ -423,7 +423,7 @@ def test_replication_target_secret_is_sent_only_for_a_new_access_key_or_on_reque
         second.mc("admin", "user", "add", "s3", user, secret)
         second.mc("admin", "policy", "attach", "s3", "readwrite", "--user", user)
 
-    def wish(user, secret, **more):
+    def desired(user, secret, **more):
         return located(
             {
                 "name": name,
@@ -436,11 +436,11 @@ def test_replication_target_secret_is_sent_only_for_a_new_access_key_or_on_reque
             }
         )
 
-    converge("bucket", wish("replica-1", "first-secret-of-it"))
+    converge("bucket", desired("replica-1", "first-secret-of-it"))
     second.mc("admin", "user", "add", "s3", "replica-1", "second-secret-of-it")
     # Changing only the target's secret key must report no change, because MinIO never returns that key for comparison.
-    assert run("bucket", wish("replica-1", "second-secret-of-it"))["changed"] is False
-    always = wish("replica-1", "second-secret-of-it", update_secret="always")
+    assert run("bucket", desired("replica-1", "second-secret-of-it"))["changed"] is False
+    always = desired("replica-1", "second-secret-of-it", update_secret="always")
     for _run in range(2):
         result = converge("bucket", always, repeats=False)
         assert result["changed"] is True
@@ -448,13 +448,13 @@ def test_replication_target_secret_is_sent_only_for_a_new_access_key_or_on_reque
         assert "secret_key" not in result["diff"]["before"]["replication"][0]["target"]
     server.boto3().put_object(Bucket=name, Key=f"{name}/b", Body=b"again")
     assert arrives(second, "one", f"{name}/b", b"again")
-    result = run("bucket", wish("replica-1", "a-wrong-secret-of-it", update_secret="always"))
+    result = run("bucket", desired("replica-1", "a-wrong-secret-of-it", update_secret="always"))
     assert (
         result["failed"]
         and "update the target" in result["msg"]
         and "a-wrong-secret-of-it" not in result["msg"]
     )
-    result = converge("bucket", wish("replica-2", "secret-of-the-other"))
+    result = converge("bucket", desired("replica-2", "secret-of-the-other"))
     assert [
         result["diff"][side]["replication"][0]["target"]["access_key"]
         for side in ("before", "after")
@@ -463,8 +463,8 @@ def test_replication_target_secret_is_sent_only_for_a_new_access_key_or_on_reque
 
 def test_replication_rules_work_in_a_manifest(converge, server, located):
     name = server.new("replicated")
-    wish = {"manifest": {"buckets": [located({"name": name, **STATES[1]})]}}
-    made = converge("apply", wish)
+    desired = {"manifest": {"buckets": [located({"name": name, **STATES[1]})]}}
+    made = converge("apply", desired)
     assert made["counts"]["created"] == 1 and SENT in json.dumps(made["diff"])
     assert SECRET_KEY not in json.dumps(made)
 
@@ -516,14 +516,14 @@ REFUSED = [
 
 
 @pytest.mark.parametrize(
-    ("wish", "words"), REFUSED, ids=lambda value: value if isinstance(value, str) else None
+    ("desired", "words"), REFUSED, ids=lambda value: value if isinstance(value, str) else None
 )
 def test_invalid_replication_options_are_rejected_before_any_write(
-    run, server, located, wish, words
+    run, server, located, desired, words
 ):
     name = server.new("refused")
     for check in (True, False):
-        result = run("bucket", {"name": name, **located(wish)}, check=check)
+        result = run("bucket", {"name": name, **located(desired)}, check=check)
         assert result["failed"] and words in result["msg"] and f"bucket {name}" in result["msg"], (
             result
         )
@@ -592,8 +592,8 @@ def test_replication_rules_stay_unchanged_if_the_server_rejects_a_new_target(
     run("bucket", located({"name": name, **STATES[1]}))
     before = server.boto3().get_bucket_replication(Bucket=name)["ReplicationConfiguration"]
     further = {"id": "more", "priority": 2, "target": to("two", "localhost")}
-    wish = state(further, {**RULE, "target": target})
-    assert run("bucket", located({"name": name, **wish}))["failed"]
+    desired = state(further, {**RULE, "target": target})
+    assert run("bucket", located({"name": name, **desired}))["failed"]
     assert server.boto3().get_bucket_replication(Bucket=name)["ReplicationConfiguration"] == before
     assert targets(server, name) == [("127.0.0.1", "one")]
 
@@ -640,7 +640,7 @@ def test_missing_or_unversioned_target_bucket_is_reported(run, server, second, l
 def test_1000_replication_rules_are_accepted_and_1001_are_rejected(
     run, server, located, monkeypatch
 ):
-    def wish(number):
+    def desired(number):
         return {
             "name": name,
             **located(
@@ -650,10 +650,10 @@ def test_1000_replication_rules_are_accepted_and_1001_are_rejected(
 
     name = server.new()
     for check in (True, False):
-        assert run("bucket", wish(1000), check=check).get("changed") is True
+        assert run("bucket", desired(1000), check=check).get("changed") is True
         assert (
             "a replication configuration must have at most 1000 rules, not 1001"
-            in run("bucket", wish(1001), check=check)["msg"]
+            in run("bucket", desired(1001), check=check)["msg"]
         )
     monkeypatch.setattr(Limit, "problem", lambda limit, measured: None)
-    assert ", HTTP 4" in run("bucket", wish(1001))["msg"]
+    assert ", HTTP 4" in run("bucket", desired(1001))["msg"]

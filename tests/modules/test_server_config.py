@@ -235,23 +235,25 @@ def test_secret_server_setting_is_sent_only_if_it_is_missing_or_on_request(
     converge, run, server, client
 ):
     name = f"audit_webhook:{server.new('secret')}"
-    wish = {"name": name, "settings": {"enable": "off", "endpoint": "https://a.example.com/"}}
-    run("config", wish)
-    first = converge("config", {**wish, "secrets": {"auth_token": TOKEN}})
+    desired = {"name": name, "settings": {"enable": "off", "endpoint": "https://a.example.com/"}}
+    run("config", desired)
+    first = converge("config", {**desired, "secrets": {"auth_token": TOKEN}})
     assert (
         first["changed"] is True
         and first["diff"]["after"]["secrets"] == "(not shown, newly set)"
         and TOKEN not in str(first)
     )
     assert f"auth_token={TOKEN} " in exported(client)
-    assert run("config", {**wish, "secrets": {"auth_token": "another-token"}})["changed"] is False
+    assert (
+        run("config", {**desired, "secrets": {"auth_token": "another-token"}})["changed"] is False
+    )
     result = converge(
         "config",
-        {**wish, "secrets": {"auth_token": "another-token"}, "update_secret": "always"},
+        {**desired, "secrets": {"auth_token": "another-token"}, "update_secret": "always"},
         repeats=False,
     )
     assert result["changed"] is True and "auth_token=another-token " in exported(client)
-    assert converge("config", {**wish, "secrets": {"auth_token": None}})["changed"] is True
+    assert converge("config", {**desired, "secrets": {"auth_token": None}})["changed"] is True
     assert "another-token" not in exported(client)
 
 
@@ -259,12 +261,12 @@ def test_changed_password_in_a_postgresql_connection_string_is_detected_and_upda
     converge, run, server
 ):
     name = f"notify_postgres:{server.new('db')}"
-    wish = {"name": name, "settings": {"enable": False, "table": "events"}}
+    desired = {"name": name, "settings": {"enable": False, "table": "events"}}
     for password in ("first-password", "second-password"):
         result = converge(
             "config",
             {
-                **wish,
+                **desired,
                 "secrets": {
                     "connection_string": f"host=192.0.2.1 password={password} sslmode=disable"
                 },
@@ -282,16 +284,16 @@ def test_stored_setting_that_still_needs_a_restart_is_not_reported_as_changed_ag
     converge, run, server, client, receiver
 ):
     name = f"notify_webhook:{server.new('hook')}"
-    wish = {
+    desired = {
         "name": name,
         "settings": {"endpoint": f"{receiver}/ours", "queue_limit": 10},
         "secrets": {"auth_token": TOKEN},
     }
-    assert converge("config", wish)["restart_needed"] is True
-    again = run("config", wish)
+    assert converge("config", desired)["restart_needed"] is True
+    again = run("config", desired)
     assert (again["changed"], again["restart_needed"]) == (False, True)
     server.restart()
-    again = run("config", wish)
+    again = run("config", desired)
     assert (again["changed"], again["restart_needed"]) == (False, False)
     server.mc("admin", "config", "set", "s3", name, f"endpoint={receiver}/theirs")
     again = run("config", {"name": name, "settings": {"endpoint": f"{receiver}/theirs"}})
@@ -299,7 +301,7 @@ def test_stored_setting_that_still_needs_a_restart_is_not_reported_as_changed_ag
         "a changed endpoint must report restart_needed, though the health report omits it"
     )
     server.mc("admin", "config", "set", "s3", name, "queue_limit=3")
-    result = converge("config", wish)
+    result = converge("config", desired)
     assert result["diff"]["before"]["settings"] == {
         "endpoint": f"{receiver}/theirs",
         "queue_limit": "3",

@@ -84,7 +84,7 @@ def test_tier_location_changes_only_by_removing_and_recreating_the_tier(
 
 
 @pytest.mark.parametrize(
-    ("arguments", "wish"),
+    ("arguments", "desired"),
     [
         (("minio", "--prefix", "of-mc/"), {"type": "minio", "prefix": "of-mc"}),
         (
@@ -99,7 +99,7 @@ def test_tier_location_changes_only_by_removing_and_recreating_the_tier(
     ],
 )
 def test_module_reports_no_change_for_an_equivalent_remote_tier_added_by_mc(
-    run, server, remote, arguments, wish
+    run, server, remote, arguments, desired
 ):
     theirs, ours = server.new("mc").upper(), server.new("ours").upper()
     kind, *rest = arguments
@@ -121,9 +121,9 @@ def test_module_reports_no_change_for_an_equivalent_remote_tier_added_by_mc(
         *rest,
     )
     for check in (True, False):
-        result = run("tier", {"name": theirs, **on(remote, bucket="warm", **wish)}, check=check)
+        result = run("tier", {"name": theirs, **on(remote, bucket="warm", **desired)}, check=check)
         assert result["changed"] is False, result
-    made = run("tier", {"name": ours, **on(remote, bucket="warm", **wish)})
+    made = run("tier", {"name": ours, **on(remote, bucket="warm", **desired)})
     assert made["changed"] is True, made
     described = [document(server, name) for name in (theirs, ours)]
     for found, section in itertools.product(described, ("MinIO", "S3")):
@@ -135,15 +135,15 @@ def test_module_reports_no_change_for_an_equivalent_remote_tier_added_by_mc(
 
 def test_remote_tier_credentials_are_overwritten_only_on_request(converge, run, server, remote):
     name = server.new("tier").upper()
-    wish = {
+    desired = {
         "name": name,
         "type": "minio",
         "bucket": "cold",
         "prefix": "creds",
         "tier_endpoint": remote.url,
     }
-    first = {**wish, "tier_access_key": "first", "tier_secret_key": SECRET + "first"}
-    second = {**wish, "tier_access_key": "second", "tier_secret_key": SECRET + "second"}
+    first = {**desired, "tier_access_key": "first", "tier_secret_key": SECRET + "first"}
+    second = {**desired, "tier_access_key": "second", "tier_secret_key": SECRET + "second"}
     converge("tier", first)
     assert "give the secret and set update_secret: always" in run("tier", second)["msg"]
     wrong = run(
@@ -167,14 +167,14 @@ def test_remote_tier_credentials_are_overwritten_only_on_request(converge, run, 
 def test_non_empty_tier_is_added_and_removed_only_with_force(converge, run, server, remote):
     remote.boto3().put_object(Bucket="warm", Key="used/object", Body=b"x")
     name = server.new("tier").upper()
-    wish = {"name": name, **on(remote, type="minio", bucket="warm", prefix="used")}
-    refused = run("tier", wish)
+    desired = {"name": name, **on(remote, type="minio", bucket="warm", prefix="used")}
+    refused = run("tier", desired)
     assert (
         refused["failed"]
         and refused["msg"].startswith(f"tier {name}: cannot create it: ")
         and "XMinioAdminTierBackendInUse" in refused["msg"]
     )
-    converge("tier", {**wish, "force": True})
+    converge("tier", {**desired, "force": True})
     refused = run("tier", {"name": name, "state": "absent"})
     assert (
         refused["failed"]
@@ -220,7 +220,7 @@ def test_documented_examples_of_the_tier_module_run_without_printing_secrets(
 
 
 @pytest.mark.parametrize(
-    ("wish", "words"),
+    ("desired", "words"),
     [
         ({"name": "lower"}, "a tier name must be uppercase"),
         ({"name": "STANDARD"}, "a tier name must be uppercase"),
@@ -256,12 +256,12 @@ def test_documented_examples_of_the_tier_module_run_without_printing_secrets(
         ),
     ],
 )
-def test_invalid_tier_options_are_rejected_before_any_write(run, server, remote, wish, words):
+def test_invalid_tier_options_are_rejected_before_any_write(run, server, remote, desired, words):
     params = {
         "name": "REFUSED",
         **on(remote, type="minio", bucket="cold"),
         "tier_secret_key": SECRET,
-        **wish,
+        **desired,
     }
     for check in (True, False):
         before = len(server.wire.writes)
@@ -275,15 +275,15 @@ def test_invalid_tier_options_are_rejected_before_any_write(run, server, remote,
 
 
 @pytest.mark.parametrize(
-    ("wish", "words"),
+    ("desired", "words"),
     [
         ({"bucket": "nowhere"}, "Bucket not found: nowhere"),
         ({"tier_access_key": "nobody"}, "XMinioAdmin"),
         ({"tier_endpoint": "http://127.0.0.1:9"}, "connection refused"),
     ],
 )
-def test_tier_module_reports_an_error_from_the_remote_storage(run, remote, wish, words):
-    result = run("tier", {"name": "FAILING", **on(remote, type="s3", bucket="cold"), **wish})
+def test_tier_module_reports_an_error_from_the_remote_storage(run, remote, desired, words):
+    result = run("tier", {"name": "FAILING", **on(remote, type="s3", bucket="cold"), **desired})
     assert (
         result["failed"]
         and result["msg"].startswith("tier FAILING: cannot create it: ")
@@ -384,7 +384,7 @@ def test_azure_tier_is_created_updated_and_removed(converge, run, server, stand_
     """The mock Azure accepts any request, so this test shows what MinIO sends, but not that the real Azure would accept it."""
     name = server.new("azure").upper()
     key = base64.b64encode(b"an-account-key-nobody-may-see").decode()
-    wish = {
+    desired = {
         "name": name,
         "type": "azure",
         "tier_endpoint": f"{stand_in.address}/store",
@@ -394,7 +394,7 @@ def test_azure_tier_is_created_updated_and_removed(converge, run, server, stand_
         "account_name": "store",
         "account_key": key,
     }
-    result = converge("tier", wish)
+    result = converge("tier", desired)
     assert result["tier"] == {
         "name": name,
         "type": "azure",
@@ -413,9 +413,9 @@ def test_azure_tier_is_created_updated_and_removed(converge, run, server, stand_
     assert headers["authorization"].startswith("SharedKey store:")
     other = base64.b64encode(b"another-account-key").decode()
     assert (
-        converge("tier", {**wish, "account_key": other, "update_secret": "always"}, repeats=False)[
-            "changed"
-        ]
+        converge(
+            "tier", {**desired, "account_key": other, "update_secret": "always"}, repeats=False
+        )["changed"]
         is True
     )
     assert key not in str(result)

@@ -77,7 +77,7 @@ def site(sites, name, **more):
     }
 
 
-def wish(sites, *names, **more):
+def desired(sites, *names, **more):
     return {"name": "berlin", "sites": [site(sites, name) for name in names], **more}
 
 
@@ -95,7 +95,7 @@ def told(server):
 def test_site_replication_module_adds_and_removes_sites(sites):
     converge = converger(runner(sites["berlin"]))
     sites["berlin"].boto3().create_bucket(Bucket="before")
-    linked = converge("site_replication", wish(sites, "berlin", "paris"))
+    linked = converge("site_replication", desired(sites, "berlin", "paris"))
     assert linked["changed"] is True and SECRET_KEY not in json.dumps(linked)
     both = {name: sites[name].url for name in ("berlin", "paris")}
     assert told(sites["berlin"]) == told(sites["paris"]) == both
@@ -142,7 +142,7 @@ def test_site_replication_module_adds_and_removes_sites(sites):
         ("before", 1)
     ]
 
-    extended = converge("site_replication", wish(sites, *NAMES, replicate_ilm_expiry=True))
+    extended = converge("site_replication", desired(sites, *NAMES, replicate_ilm_expiry=True))
     assert (
         set(told(sites["rome"])) == set(NAMES)
         and extended["site_replication"]["replicate_ilm_expiry"] is True
@@ -170,7 +170,7 @@ def test_site_replication_module_adds_and_removes_sites(sites):
 
 def test_verify_playbook_leaves_no_test_bucket_behind_on_replicated_sites(sites):
     """Site replication makes every bucket versioned, so verify.yml's test bucket is not empty until all sites have deleted its object versions."""
-    runner(sites["berlin"])("site_replication", wish(sites, "berlin", "paris"))
+    runner(sites["berlin"])("site_replication", desired(sites, "berlin", "paris"))
     for name in ("berlin", "paris"):
         checked = verify.round_trip(
             Client(Connection([sites[name].url], ACCESS_KEY, SECRET_KEY)), "made-by-verify"
@@ -187,7 +187,7 @@ def test_verify_playbook_leaves_no_test_bucket_behind_on_replicated_sites(sites)
 
 def test_replication_metrics_used_by_alerts_and_panels_exist_with_site_replication(sites):
     """With site replication, MinIO reports its replication metrics per site instead of per bucket."""
-    runner(sites["berlin"])("site_replication", wish(sites, "berlin", "paris"))
+    runner(sites["berlin"])("site_replication", desired(sites, "berlin", "paris"))
     for name in ("berlin", "paris"):
         sites[name].boto3().create_bucket(Bucket=f"from-{name}")
     sites["berlin"].boto3().put_object(Bucket="from-berlin", Key="key", Body=b"content")
@@ -228,7 +228,7 @@ def test_module_takes_over_site_replication_that_the_mc_client_set_up(sites, mon
     sites["berlin"].mc("admin", "replicate", "add", "berlin", "paris", "--replicate-ilm-expiry")
     converge = converger(runner(sites["berlin"]))
     assert (
-        converge("site_replication", wish(sites, "berlin", "paris", replicate_ilm_expiry=True))[
+        converge("site_replication", desired(sites, "berlin", "paris", replicate_ilm_expiry=True))[
             "changed"
         ]
         is False
@@ -255,8 +255,8 @@ def test_module_takes_over_site_replication_that_the_mc_client_set_up(sites, mon
 
 def test_unlisted_sites_are_removed_from_replication_in_authoritative_mode(sites):
     converge = converger(runner(sites["berlin"]))
-    converge("site_replication", wish(sites, "berlin", "paris"))
-    converge("site_replication", wish(sites, "berlin", "rome", sites_authoritative=True))
+    converge("site_replication", desired(sites, "berlin", "paris"))
+    converge("site_replication", desired(sites, "berlin", "rome", sites_authoritative=True))
     assert set(told(sites["berlin"])) == {"berlin", "rome"} and told(sites["paris"]) == {}
 
 
@@ -264,9 +264,9 @@ def test_invalid_or_unsafe_site_replication_options_are_rejected_before_any_writ
     berlin, before = runner(sites["berlin"]), len(sites["berlin"].wire.writes)
     sites["rome"].boto3().create_bucket(Bucket="occupied")
     table = [
-        (wish(sites, "berlin", "rome"), "site rome has 1 buckets"),
-        (wish(sites, "berlin"), "at least two sites are required"),
-        (wish(sites, "paris"), "sites must include this cluster, berlin"),
+        (desired(sites, "berlin", "rome"), "site rome has 1 buckets"),
+        (desired(sites, "berlin"), "at least two sites are required"),
+        (desired(sites, "paris"), "sites must include this cluster, berlin"),
         (
             {
                 "name": "berlin",
@@ -314,7 +314,7 @@ def test_removing_site_replication_also_removes_its_bucket_replication_rules(
 ):
     """MinIO's background heal can recreate a bucket's replication rules while site replication is being removed. The test simulates that."""
     berlin, paris = runner(sites["berlin"]), runner(sites["paris"])
-    berlin("site_replication", wish(sites, "berlin", "paris"))
+    berlin("site_replication", desired(sites, "berlin", "paris"))
     sites["berlin"].boto3().create_bucket(Bucket="kept")
 
     def put_back(name, to):
@@ -378,7 +378,7 @@ def test_removing_site_replication_also_removes_its_bucket_replication_rules(
 
 
 def test_replicated_site_cannot_be_added_to_a_second_site_replication_setup(sites):
-    runner(sites["berlin"])("site_replication", wish(sites, "berlin", "paris"))
+    runner(sites["berlin"])("site_replication", desired(sites, "berlin", "paris"))
     paris, rome = runner(sites["paris"]), runner(sites["rome"])
     assert (
         "is the site paris"
@@ -410,8 +410,8 @@ def test_unreachable_site_fails_the_task_without_leaking_its_secret_key(sites):
 
 def test_failure_to_add_a_site_names_the_sites_that_were_already_removed(sites):
     berlin = runner(sites["berlin"])
-    assert not berlin("site_replication", wish(sites, "berlin", "paris")).get("failed")
-    swapped = wish(sites, "berlin", sites_authoritative=True)
+    assert not berlin("site_replication", desired(sites, "berlin", "paris")).get("failed")
+    swapped = desired(sites, "berlin", sites_authoritative=True)
     swapped["sites"].append(site(sites, "rome", endpoint=f"http://127.0.0.1:{free_port()}"))
     result = berlin("site_replication", swapped)
     assert result["failed"] and "these sites were removed: paris" in result["msg"]
@@ -420,7 +420,7 @@ def test_failure_to_add_a_site_names_the_sites_that_were_already_removed(sites):
 def test_site_replication_is_exported_without_credentials(sites):
     berlin = runner(sites["berlin"])
     assert round_trip(berlin, kinds=["site_replication"])["manifest"]["site_replication"] == []
-    berlin("site_replication", wish(sites, "berlin", "paris", replicate_ilm_expiry=True))
+    berlin("site_replication", desired(sites, "berlin", "paris", replicate_ilm_expiry=True))
     exported = round_trip(berlin, SECRET_KEY)
     assert exported["manifest"]["site_replication"] == [
         {

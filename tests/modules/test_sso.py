@@ -108,9 +108,9 @@ def applied(server: Server, manifest: dict[str, Any]) -> list[dict[str, Any]]:
 def with_directory(tmp_path_factory, directory) -> Iterator[Server]:
     """A server that has a local application user, and is then switched to LDAPS."""
     folder, console = tmp_path_factory.mktemp("with-directory"), free_port()
-    authorities = folder / "none/CAs"
-    authorities.mkdir(parents=True)
-    shutil.copy(directory.folder / "ca.crt", authorities)
+    trusted = folder / ".minio/certs/CAs"
+    trusted.mkdir(parents=True)
+    shutil.copy(directory.folder / "ca.crt", trusted)
     options = {"MINIO_BROWSER": "on", "MINIO_CONSOLE_ADDRESS": f"127.0.0.1:{console}"}
     with running(folder, **options) as server:
         server.console = f"http://127.0.0.1:{console}"
@@ -270,7 +270,7 @@ class Provider:
         self.process = process
         self.config_url = f"http://localhost:{port}/.well-known/openid-configuration"
 
-    def signed_on(self, browser: requests.Session, address: str, name: str) -> requests.Response:
+    def logged_in(self, browser: requests.Session, address: str, name: str) -> requests.Response:
         """Open the URL, submit the user name and password, and follow the redirect back."""
         asked = browser.get(address, timeout=30)
         asked = browser.post(asked.url, data={"login": name}, timeout=30)
@@ -342,7 +342,7 @@ def test_oidc_token_grants_the_policies_in_its_groups_claim(with_provider, provi
         browser = requests.Session()
         # Read the authorization code from the URL of the failed redirect. It fails because nothing listens at the redirect URI.
         with pytest.raises(requests.ConnectionError) as gone:
-            provider.signed_on(browser, f"{known['authorization_endpoint']}?{query}", name)
+            provider.logged_in(browser, f"{known['authorization_endpoint']}?{query}", name)
         code = re.search(r"code=([^&]+)", gone.value.request.url)[1]
         grant = {"grant_type": "authorization_code", "code": code, "redirect_uri": back}
         answer = requests.post(
@@ -368,11 +368,11 @@ def test_oidc_user_logs_in_to_the_console_through_the_load_balancer(
         (button,) = requests.get(f"{address}/api/v1/login", timeout=30).json()["redirectRules"]
         link = button["redirect"]
         browser = requests.Session()
-        arrived = provider.signed_on(browser, address + link, "alice")
+        arrived = provider.logged_in(browser, address + link, "alice")
         assert arrived.url == f"{address}/", arrived.text
         listed = browser.get(f"{address}/api/v1/buckets/reports/objects", timeout=30)
         assert [item["name"] for item in listed.json()["objects"]] == ["a"]
-        refused = provider.signed_on(requests.Session(), address + link, "carol")
+        refused = provider.logged_in(requests.Session(), address + link, "carol")
         assert refused.status_code == 403 and "None of the given policies" in refused.text
         # Open the OIDC callback URL without the cookies of the browser that started the login. The console must reject it.
         stolen = requests.get(refused.url, timeout=30)
@@ -395,8 +395,8 @@ def test_console_verifies_the_certificate_of_the_oidc_provider(
         return requests.get(f"http://{address}/sign-on?with=_", allow_redirects=False, timeout=30)
 
     new_certificate()
-    (tmp_path / "none/CAs").mkdir(parents=True)
-    shutil.copy(tmp_path / "ca.crt", tmp_path / "none/CAs")
+    (tmp_path / ".minio/certs/CAs").mkdir(parents=True)
+    shutil.copy(tmp_path / "ca.crt", tmp_path / ".minio/certs/CAs")
     with http.server.ThreadingHTTPServer(("127.0.0.1", free_port()), handler) as front:
         front.socket = context.wrap_socket(front.socket, server_side=True)
         threading.Thread(target=front.serve_forever, daemon=True).start()

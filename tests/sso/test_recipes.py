@@ -48,8 +48,8 @@ def recipe(heading: str, printed_host: str, host: str) -> dict[str, Any]:
 
 @contextlib.contextmanager
 def configured(folder: Path, ca: Path, manifest: dict[str, Any], **more: str) -> Iterator[Server]:
-    (folder / "none/CAs").mkdir(parents=True)
-    shutil.copy(ca / "ca.crt", folder / "none/CAs")
+    (folder / ".minio/certs/CAs").mkdir(parents=True)
+    shutil.copy(ca / "ca.crt", folder / ".minio/certs/CAs")
     with running(folder, **more) as server:
         fill(server)
         applied(server, manifest)

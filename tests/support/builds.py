@@ -19,7 +19,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.releases import DEFAULTS, installed
+from tests.releases import DEFAULTS, FROZEN, installed
 from tests.support import ROOT
 
 Test = Callable[..., None]
@@ -78,9 +78,7 @@ def built(*patches: str, arch: str = ARCH) -> str:
 
 def earlier_sets() -> list[str]:
     """Return the released sets of patches that differ from the default build, oldest first."""
-    versions = [path.parent.name for path in ROOT.glob("patches/[0-9]*/series")]
-    versions.sort(key=lambda version: [int(number) for number in version.split(".")])
-    return [version for version in versions if _build_name(version) != _build_name("all")]
+    return [version for version in FROZEN if _build_name(version) != _build_name("all")]
 
 
 def update_marks(version: str) -> list[pytest.MarkDecorator]:

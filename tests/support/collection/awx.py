@@ -101,7 +101,7 @@ class Awx(http.server.ThreadingHTTPServer):
 
     def __init__(self, folder: Path) -> None:
         super().__init__(("127.0.0.1", 0), Handler)
-        self.authority = folder / "awx.pem"
+        self.ca = folder / "awx.pem"
         subprocess.run(
             [
                 "openssl",
@@ -119,13 +119,13 @@ class Awx(http.server.ThreadingHTTPServer):
                 "-keyout",
                 str(folder / "awx.key"),
                 "-out",
-                str(self.authority),
+                str(self.ca),
             ],
             check=True,
             capture_output=True,
         )
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        context.load_cert_chain(self.authority, folder / "awx.key")
+        context.load_cert_chain(self.ca, folder / "awx.key")
         self.socket = context.wrap_socket(self.socket, server_side=True)
         self.repository: Path | None = ROOT
         # Whether the fake AWX can download collections from Ansible Galaxy. True by default, as in a new AWX organization.
@@ -484,7 +484,7 @@ class Awx(http.server.ThreadingHTTPServer):
             for group in self.items["groups"].values()
             if group["inventory"] == found["inventory"]
         }
-        runner = Path(tempfile.mkdtemp(dir=self.authority.parent))
+        runner = Path(tempfile.mkdtemp(dir=self.ca.parent))
         shutil.copytree(self.repository, runner / "project", symlinks=True)
         script = write_script(runner, {**self.imported[found["inventory"]], **groups})
         for number in self.links[f"job_templates/{found['id']}/credentials"]:
