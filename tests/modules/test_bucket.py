@@ -333,7 +333,9 @@ def test_only_matching_events_reach_the_notification_target(converge, run, serve
 
     def arrived():
         return [
-            event["Key"] for event in server.receiver.events if event["Key"].startswith(f"{name}/")
+            event["Key"]
+            for event in server.receiver.events
+            if event.get("Key", "").startswith(f"{name}/")
         ]
 
     for _attempt in range(100):

@@ -1,12 +1,11 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fixtures that build and run the consistency checker, and build the servers under test."""
+"""Fixtures that build and run the consistency checker."""
 
 from __future__ import annotations
 
 import os
-import platform
 import re
 import subprocess
 import sys
@@ -14,26 +13,16 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-import yaml
 
 from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue
 from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
 from tests import releases
 from tests.support import ROOT
+from tests.support.builds import ARCH, CACHE, patched
 
 HERE = Path(__file__).resolve().parent
 
 REPORTS = ROOT / "build/reports"
-ARCH = catalogue.architecture(platform.machine())
-CACHE = Path(
-    yaml.safe_load((ROOT / "roles/minio_server/defaults/main.yml").read_text(encoding="utf-8"))[
-        "minio_release_cache_dir"
-    ]
-).expanduser()
-
-
-def cached_server(name: str) -> Path:
-    return CACHE / "artifacts/server" / name / ARCH / "minio"
 
 
 @pytest.fixture(scope="session")
@@ -65,7 +54,7 @@ def check(checker: Path, request: pytest.FixtureRequest) -> Callable[..., str]:
     """Run the checker, assert its exit status and return its output. The log is kept in build/reports."""
     log = REPORTS / f"checker-{re.sub(r'[^a-z0-9]+', '-', request.node.name).strip('-')}.log"
 
-    def run(binary: Path, *options: str, status: int = 0) -> str:
+    def run(binary: Path | str, *options: str, status: int = 0) -> str:
         REPORTS.mkdir(parents=True, exist_ok=True)
         with log.open("w") as stream:
             done = subprocess.run(
@@ -86,44 +75,14 @@ def check(checker: Path, request: pytest.FixtureRequest) -> Callable[..., str]:
 
 
 @pytest.fixture(scope="session")
-def server() -> Path:
-    path = Path(os.environ.get("MINIO_BINARY") or cached_server(releases.installed()))
-    if not os.access(path, os.X_OK):
-        pytest.exit("minio is missing: run tests/binaries.py, or set MINIO_BINARY", 2)
-    return path
-
-
-@pytest.fixture(scope="session")
-def server_1_1_0(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The MinIO binary that version 1.1.0 of this collection installed, built from a checkout of that version."""
-    folder = tmp_path_factory.mktemp("1.1.0")
-    releases.check_out(releases.COMMITS["1.1.0"], folder)
-    environment = {**os.environ, "PYTHONPATH": str(folder / "collections")}
-    name = subprocess.check_output(
-        [sys.executable, "-c", "from tests.releases import installed; print(installed())"],
-        cwd=folder,
-        env=environment,
-        text=True,
-    )
-    path = cached_server(name.strip())
-    if not path.exists():
-        subprocess.run(
-            [sys.executable, "tests/binaries.py"], cwd=folder, env=environment, check=True
-        )
-    return path
-
-
-@pytest.fixture(scope="session")
-def server_1_2_0() -> Path:
-    """The server with the frozen patch set 1.2.0."""
-    path = cached_server(releases.installed(corrections=["1.2.0"]))
-    if not path.exists():
-        patches = '{"minio_release_corrections": ["1.2.0"]}'
-        subprocess.run([sys.executable, "tests/binaries.py", patches], cwd=ROOT, check=True)
-    return path
+def server() -> str:
+    return patched()
 
 
 @pytest.fixture(scope="session")
 def server_with_race_detector() -> Path:
-    subprocess.run(["make", "server-race"], cwd=ROOT, check=True)
+    environment = {**os.environ, "PYTHONPATH": str(ROOT / "collections")}
+    subprocess.run(
+        [sys.executable, "-m", "patches.tools", "race"], cwd=ROOT, env=environment, check=True
+    )
     return ROOT / "build/minio-race"

@@ -12,10 +12,23 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.builds import built, earlier_sets, update_marks
+
 # The checker's exit status if it finds violations.
 VIOLATIONS = 1
 # "outages" includes "kill" and "restart", and "lost-host" includes "empty-drive".
 SHORT_FAULTS = "disconnect,freeze,full-drives,lost-host,outages,partition,power-loss,power-loss-all,single-outage"
+# One fault of each kind. A round of all faults takes more than three minutes.
+LAYOUT_FAULTS = "disconnect,lost-host,outages,partition,power-loss-all"
+LAYOUTS = [
+    "-layout=3x1",
+    "-layout=3x1 -tls -encrypt -inline=false",
+    "-layout=4x2 -tls",
+    "-layout=4x2 -parity=2 -encrypt",
+    "-layout=2sets",
+    "-layout=6hosts",
+    "-layout=2pools -tls -encrypt",
+]
 
 
 def test_consistency_checker_passes_its_own_go_unit_tests(go: Callable[..., None]) -> None:
@@ -25,66 +38,71 @@ def test_consistency_checker_passes_its_own_go_unit_tests(go: Callable[..., None
 
 
 def test_default_minio_build_loses_no_write_and_stays_available_in_each_short_fault(
-    check, server: Path
+    check, server: str
 ) -> None:
     skew = ",clock-skew" if platform.machine() == "x86_64" else ""
-    # With this seed the new drive heals during other faults, which saves a wait. The nightly tests
+    # With this seed the new drive heals during other faults, which saves a wait. The extended tests
     # of the default build use random seeds.
     output = check(server, f"-faults={SHORT_FAULTS}{skew}", "-duration=90s", "-seed=243631")
     assert "writes while no fault was active" in output
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize(
-    "options",
-    [
-        "-layout=3x1",
-        "-layout=3x1 -tls -encrypt -inline=false",
-        "-layout=4x2 -tls",
-        "-layout=4x2 -parity=2 -encrypt",
-        "-layout=2sets",
-        "-layout=6hosts",
-        "-layout=2pools -tls -encrypt",
-    ],
-)
+@pytest.mark.parametrize("options", LAYOUTS)
+def test_each_cluster_layout_loses_no_write_in_one_round_of_faults(
+    check, server: str, options: str
+) -> None:
+    check(server, f"-faults={LAYOUT_FAULTS}", "-duration=0", "-seed=1", *options.split())
+
+
+@pytest.mark.nightly
+def test_long_partition_and_old_snapshots_lose_no_write(check, server: str) -> None:
+    check(server, "-faults=long-partition,rollback,rollback-most", "-duration=0", "-seed=1")
+
+
+@pytest.mark.nightly
+@pytest.mark.extended
+@pytest.mark.parametrize("options", LAYOUTS)
 def test_each_cluster_layout_loses_no_write_in_ten_minutes_of_fault_injection(
-    check, server: Path, options: str
+    check, server: str, options: str
 ) -> None:
     check(server, "-duration=10m", *options.split())
 
 
 @pytest.mark.nightly
-def test_unchanged_keys_survive_more_failures_than_the_parity_covers(check, server: Path) -> None:
+def test_unchanged_keys_survive_more_failures_than_the_parity_covers(check, server: str) -> None:
     check(server, "-faults=second-failure", "-duration=3m")
 
 
 @pytest.mark.nightly
+@pytest.mark.extended
 def test_race_detector_reports_nothing_under_faults(check, server_with_race_detector: Path) -> None:
     # This build is several times slower, so more clients would only cause timeouts.
     faults = f"-faults={SHORT_FAULTS},rollback,rollback-most"
     check(server_with_race_detector, faults, "-clients=2", "-duration=5m")
 
 
-@pytest.mark.nightly
-@pytest.mark.parametrize("old", ["server_1_1_0", "server_1_2_0"])
+@pytest.mark.parametrize(
+    "old", [pytest.param(old, marks=update_marks(old)) for old in earlier_sets()]
+)
 def test_rolling_update_between_old_and_current_minio_builds_loses_no_write(
-    check, server: Path, old: str, request: pytest.FixtureRequest
+    check, server: str, old: str
 ) -> None:
-    check(server, f"-old={request.getfixturevalue(old)}", "-faults=update", "-duration=0")
+    check(server, f"-old={built(old)}", "-faults=update", "-duration=0")
 
 
 @pytest.mark.nightly
-def test_checker_detects_the_known_write_loss_of_the_old_minio_build(
-    check, server_1_1_0: Path, tmp_path: Path
-) -> None:
+@pytest.mark.extended
+def test_checker_detects_the_known_write_loss_of_the_old_minio_build(check, tmp_path: Path) -> None:
     # Ordinary outages only. After old snapshots that build may not start, and then every read fails.
     options = ("-faults=outages", "-duration=2m", "-seed=1", f"-dir={tmp_path}")
-    output = check(server_1_1_0, *options, status=VIOLATIONS)
+    output = check(built("1.1.0"), *options, status=VIOLATIONS)
     assert "an acknowledged write is lost (object)" in output
     assert "a read returned a wrong or stale answer (object)" in output
 
 
 @pytest.mark.nightly
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("fault", "violation"),
     [
@@ -95,7 +113,7 @@ def test_checker_detects_the_known_write_loss_of_the_old_minio_build(
     ids=["listings", "deletes", "snapshots"],
 )
 def test_checker_detects_the_known_faults_of_patch_set_1_2_0(
-    check, server_1_2_0: Path, tmp_path: Path, fault: str, violation: str
+    check, tmp_path: Path, fault: str, violation: str
 ) -> None:
     options = (f"-faults={fault}", "-duration=1m", "-seed=1", f"-dir={tmp_path}")
-    assert re.search(violation, check(server_1_2_0, *options, status=VIOLATIONS))
+    assert re.search(violation, check(built("1.2.0"), *options, status=VIOLATIONS))
