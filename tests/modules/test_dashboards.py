@@ -66,7 +66,8 @@ def scraping(
             "web_tls": False,
             "web_user": "",
             "web_password_file": "",
-            "buckets": ["photos", "backups"],
+            # The harness writes to `probe`.
+            "buckets": ["photos", "backups", "probe"],
             "remote_write": [],
             "rule_files": list(rules),
             "extra_scrape_configs": [],

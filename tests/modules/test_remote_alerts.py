@@ -114,3 +114,16 @@ def test_alerts_fire_survive_a_restart_and_end_with_their_faults(tmp_path: Path)
         assert eventually(lambda: "MinioReplicationLate" not in firing(), 120)
         assert set(version_ids(site, bucket)) == written
         assert eventually(lambda: not firing(), 120)
+
+
+def test_status_reports_the_size_and_age_of_a_replication_backlog(tmp_path: Path) -> None:
+    def backlog() -> list[tuple[str, int, bool]]:
+        status = module(nodes, "cluster_info", gather=["replication"])["info"]["replication"]
+        return [(one["bucket"], one["versions"], one["age"] > 0) for one in status["backlog"]]
+
+    with Nodes(tmp_path, 1, 2, environment=NO_SCANNER) as nodes:
+        with other_site(nodes) as site:
+            bucket = replicate(nodes, site)
+        for number in range(3):
+            must(nodes.put(1, f"{bucket}/{number}", b"x"))
+        assert eventually(lambda: backlog() == [(bucket[1:], 3, True)], 60), backlog()
