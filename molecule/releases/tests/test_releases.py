@@ -19,22 +19,22 @@ import pytest
 import yaml
 from botocore.exceptions import ClientError
 
-from tests.releases import check_out, installed
+from tests.releases import COMMITS, FROZEN, check_out, installed
 from tests.resilience import rows
 from tests.resilience.cluster import Cluster as Machines
 from tests.support import ROOT
+from tests.support.builds import EXTENDED
 from tests.support.load import Load
 from tests.support.scenario.health import wait_until
 from tests.support.scenario.hosts import INVENTORIES, LAB, STATE, ssh
 from tests.support.scenario.playbooks import Run, play
 
-# The earlier collection releases to upgrade from, with their Git commit or tag. Add a line for each new release.
-RELEASES = {
-    "1.2.0": "c434987d",
-    "1.1.0": "1d08348",
-    "1.0.0": "7be67a1",
-    "0.1.0": "5cc2ea1",
-}
+# The releases to update from, newest first. `make release` lists a version before its tag exists.
+RELEASES = [
+    version
+    for version, commit in reversed(COMMITS.items())
+    if commit != version or subprocess.check_output(["git", "tag", "--list", version], cwd=ROOT)
+]
 # For each old collection release, the variables that must be added to its inventory before the upgrade. preflight.yml asks for
 # them over several runs, so there is one dict per run.
 ASKED: dict[str, list[dict[str, object]]] = {
@@ -66,7 +66,7 @@ class Cluster:
         self.version, self.checkout = version, folder
         # The expected content of each key in the bucket "filled", or None if the key was deleted.
         self.held: dict[str, bytes | None] = {}
-        check_out(RELEASES[version], folder)
+        check_out(COMMITS[version], folder)
         self.inventory = folder / "inventories" / "prod"
         vault = self.inventory / "group_vars" / "all" / "vault.yml"
         vault.write_text(re.sub(r"(\w+): CHANGE_ME\w*", self._secret, vault.read_text()))
@@ -166,7 +166,12 @@ def restarted() -> list[str]:
     ]
 
 
-@pytest.fixture(scope="module", params=RELEASES)
+def case(version: str) -> Any:
+    """The release's tests update from the previous release. The older ones are extended."""
+    return pytest.param(version, marks=[] if version == RELEASES[0] else EXTENDED)
+
+
+@pytest.fixture(scope="module", params=[case(version) for version in RELEASES])
 def cluster(request, tmp_path_factory) -> Iterator[Cluster]:
     """Start fresh hosts for each release."""
     lab = [sys.executable, str(ROOT / "lab/lab.py")]
@@ -297,7 +302,9 @@ def test_rebooting_two_hosts_a_minute_apart_loses_no_data(cluster: Cluster) -> N
     assert report.wrong == {} and report.unreadable_at_first == 0
 
 
-@pytest.mark.parametrize("cluster", ["1.2.0", "1.1.0"], indirect=True)
+@pytest.mark.parametrize(
+    "cluster", [case(version) for version in RELEASES if version in FROZEN], indirect=True
+)
 def test_rollback_to_the_old_minio_build_loses_no_data_under_load(
     cluster: Cluster,
 ) -> None:
