@@ -35,7 +35,7 @@ def files() -> set[str]:
 
 @cache
 def _references(path: str, source: bytes) -> tuple[set[str], set[str]]:
-    """Return the modules that a Python file imports, as paths without a suffix, and the pages that it names."""
+    """Return the files that may be loaded with a Python file, and the pages that it names."""
     modules, pages = set(), set()
     for node in ast.walk(ast.parse(source, path)):
         if isinstance(node, ast.Import):
@@ -48,7 +48,8 @@ def _references(path: str, source: bytes) -> tuple[set[str], set[str]]:
             if re.fullmatch(r"[\w*/]+\.md", str(node.value)):
                 pages.add(str(node.value))
     prefix = "ansible_collections.oracle1.minio."
-    return {name.removeprefix(prefix).replace(".", "/") for name in modules}, pages
+    stems = {name.removeprefix(prefix).replace(".", "/") for name in modules}
+    return set(_loaded_with(path, stems)), pages
 
 
 def _loaded_with(path: str, modules: set[str]) -> Iterator[str]:
@@ -69,12 +70,16 @@ def of(suite: Suite) -> dict[str, bytes]:
     folders = tuple(f"{name}/" for name in suite.inputs)
     todo = {path for path in present if f"{path}/".startswith(folders) and path[-3:] != ".md"}
     found: dict[str, bytes] = {}
+    for name in suite.inputs:
+        path, _mark, start = name.partition("#")
+        if start and path in present:
+            found[name] = b"".join(re.findall(b"(?m)^%s.*" % start.encode(), _content(path)))
     while todo:
         path = todo.pop()
         found[path] = _content(path)
         if path.endswith(".py"):
-            modules, pages = _references(path, (ROOT / path).read_bytes())
-            todo |= present.intersection(_loaded_with(path, modules)) - found.keys()
+            loaded, pages = _references(path, (ROOT / path).read_bytes())
+            todo |= (present & loaded) - found.keys()
             for page in {page for name in pages for page in fnmatch.filter(present, name)}:
                 found[page] = b"\n".join(CODE_BLOCK.findall((ROOT / page).read_bytes()))
     return found

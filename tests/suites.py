@@ -15,7 +15,8 @@ ROOT = Path(__file__).resolve().parent.parent
 class Suite:
     """Commands that run in parallel.
 
-    `inputs` are folders and files. tests/inputs.py adds what their tests import, and their examples from the manual.
+    `inputs` are folders, files, and FILE#TEXT for the lines that begin with TEXT.
+    tests/inputs.py adds what their tests import, and their examples from the manual.
     `marks` selects the tests, and `needs` names the suites that must run first. A `background` suite
     has no timeouts, and gets the lowest CPU priority.
     """
@@ -34,9 +35,9 @@ TOOLS = (".config/requirements.lock", ".pytest.ini")
 SERVER = (
     *TOOLS,
     "patches/current",
-    "roles/minio_cluster/defaults",
+    "roles/minio_cluster/defaults/main.yml#minio_release",
     "roles/minio_cluster/files/releases.yml",
-    "roles/minio_server/defaults",
+    "roles/minio_server/defaults/main.yml#minio_release",
     "tests/binaries.py",
     "tests/releases.py",
 )
