@@ -64,6 +64,9 @@ def _walk(items: list[Data], role: str, outer: tuple[Data, ...]) -> Iterator[Tas
         if any(item is parent for parent in outer):
             continue
         path = (*outer, item)
+        if "hosts" in item:
+            # Among the imports of a playbook, the outermost one's variables win.
+            path += tuple({"vars": step["vars"]} for step in reversed(outer) if "vars" in step)
         key = next((key for key in item if "." in key), "")
         module, args = key.rpartition(".")[2], item.get(key) or {}
         args = {"file": args} if isinstance(args, str) else args

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Iterator
-from functools import cache
 from itertools import tee
 from types import SimpleNamespace
 from typing import Any, NamedTuple
@@ -14,17 +13,14 @@ from unittest import mock
 import pytest
 import yaml
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible.plugins.loader import action_loader, filter_loader, lookup_loader, test_loader
+from ansible.plugins.loader import action_loader, lookup_loader
 from ansible.template import Templar
-from ansible.utils.vars import merge_hash
-from jinja2 import Environment
 
 from tests.meta import dry_run, repository
 from tests.meta.dry_run import Data, Task, evaluate, holds, render
 from tests.meta.repository import ROOT
-from tests.unit.preflight.cluster import facts
+from tests.meta.sample import cluster, fast_templating  # noqa: F401 a fixture
 
-SAMPLE = repository.load("tests/meta/effects_cluster.yml")
 TABLE = yaml.load(
     repository.text("tests/meta/effects.yml").replace("$PWD", str(ROOT)), repository.Loader
 )
@@ -46,50 +42,6 @@ class Row(NamedTuple):
 
 
 ROWS = [Row(*section.split(), *row) for section, rows in TABLE.items() for row in rows]
-
-
-@pytest.fixture(scope="module", autouse=True)
-def _ansible() -> Iterator[None]:
-    compile_anew, compiled = Environment.compile, {}
-
-    def compile_once(environment: Environment, *args: Any) -> Any:
-        """Ansible compiles a template at each use, which would take most of the time."""
-        key = repr(args)
-        if key not in compiled:
-            compiled[key] = compile_anew(environment, *args)
-        return compiled[key]
-
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(Environment, "compile", compile_once)
-        for loader in (filter_loader, test_loader):
-            patch.setattr(loader, "get", cache(loader.get))
-        patch.chdir(ROOT)
-        yield
-
-
-@cache
-def default_builds() -> Data:
-    """Evaluated once, because it reads all patches."""
-    return evaluate("__minio_release_builds", dry_run.role_variables(dry_run.SHARED))
-
-
-def cluster(situation: str, variables: Data) -> dry_run.Run:
-    """The sample cluster in the named situations, with `variables` in its inventory."""
-    sample = SAMPLE["usual"]
-    for name in situation.split():
-        sample = merge_hash(sample, SAMPLE[name])
-    if not any(name.startswith("minio_release") for name in {**sample["vars"], **variables}):
-        variables = {"__minio_release_builds": default_builds(), **variables}
-    hosts, results = {}, {}
-    for host, own in sample["hosts"].items():
-        names = {"inventory_hostname": host, "inventory_hostname_short": host}
-        hosts[host] = {**names, **sample["vars"], **own["vars"], **variables}
-        usual = merge_hash(
-            {"host_facts": {"facts": facts(host, len(hosts[host]["minio_server_drives"]))}},
-            sample["results"],
-        )
-        results[host] = merge_hash(usual, own.get("results", {}))
-    return dry_run.Run(hosts, results)
 
 
 def written(task: Task, variables: Data, path: str) -> Iterator[Any]:
