@@ -28,23 +28,23 @@ from tests.support.scenario.hosts import (
 RESULTS = ROOT / f"build/reports/molecule-{SCENARIO}.log"
 # Maps a test file in molecule/shared/tests to whether it runs in the current Molecule scenario. Unlisted files always run.
 APPLIES = {
-    # test_01_first_steps.py installs the cluster by following the README. Scenarios other than
-    # `full` install it in Molecule's converge step instead.
-    "test_01_first_steps.py": SCENARIO == "full",
-    "test_04_rules.py": SCENARIO == "full",
-    "test_37_awx.py": SCENARIO == "full",
     "test_25_address.py": "minio_lb_address" in VARIABLES,
-    "test_75_changes.py": SCENARIO == "full",
     "test_26_vpn.py": "minio_vpn" in VARIABLES,
     "test_36_ansible_versions.py": SCENARIO in ("full", "debian13"),
-    # Skip the next two files in the scenario `debian13` to save time: their results depend on neither the distribution nor the network.
-    "test_35_operations.py": SCENARIO != "debian13",
-    "test_82_power.py": SCENARIO != "debian13",
     "test_70_monitoring.py": bool(MONITOR),
     "test_71_grafana.py": bool(MONITOR),
     "test_72_console.py": bool(MONITOR),
     "test_86_os_updates.py": IS_LOOKALIKE,
     "test_95_life.py": IS_LOOKALIKE,
+}
+# The scenario `debian13` runs the nightly tests of these files only. The others depend on neither the distribution nor the network.
+NIGHTLY_ON_DEBIAN_13 = {
+    "test_10_hosts.py",
+    "test_21_rules.py",
+    "test_22_firewall.py",
+    "test_36_ansible_versions.py",
+    "test_70_monitoring.py",
+    "test_90_destroy.py",
 }
 collect_ignore = [
     str(path)
@@ -63,8 +63,14 @@ def pytest_sessionstart(session: pytest.Session) -> None:
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    # This file uninstalls the cluster, so it must follow the scenario's own tests, too.
-    items.sort(key=lambda item: item.path.name == "test_95_life.py")
+    if SCENARIO == "debian13":
+        items[:] = [
+            item
+            for item in items
+            if item.path.name in NIGHTLY_ON_DEBIAN_13 or not item.get_closest_marker("nightly")
+        ]
+    # The numbers in the files' names give one order to the shared tests and the scenario's own.
+    items.sort(key=lambda item: item.path.name)
 
 
 def pytest_runtest_logreport(report: pytest.TestReport) -> None:

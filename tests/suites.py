@@ -116,7 +116,7 @@ RELEASE = {
     "clients": tests(PYTEST, "tests/clients", *COLLECTION),
     "sso": tests(PYTEST, "tests/sso", *COLLECTION),
     "molecule-default": scenario("default"),
-    **{f"molecule-{name}": scenario(name) for name in ("full", "operations", "tls", "changes")},
+    **{f"molecule-{name}": scenario(name) for name in ("full", "operations")},
     **{f"molecule-{name}": scenario(name) for name in ("ordinary", "debian13", "topology")},
     **{f"molecule-{name}": scenario(name) for name in ("adopt", "sites")},
     "molecule-offline": scenario("offline", "galaxy.yml"),
@@ -140,6 +140,10 @@ EXTENDED = {
 RECORDED = RELEASE | EXTENDED
 SUITES = {
     **RECORDED,
+    # Names that `make molecule` promises, and the scenarios that have their tests.
+    "molecule-changes": RELEASE["molecule-full"],
+    "molecule-tls": RELEASE["molecule-operations"],
+    "molecule-images": RELEASE["molecule-default"],
     # In sequence, so that the unpatched build reuses the Go packages that the default build compiled.
     "binaries": Suite([["sh", "-c", f"{BUILD % 'all'} && {BUILD % ''}"]], ()),
     # The shorter forms that `make test` runs. `import` is slow, and `lint` covers most of the other two.

@@ -23,8 +23,6 @@ jobs:
           - molecule-default
           - molecule-full
           - molecule-operations
-          - molecule-tls
-          - molecule-changes
           - molecule-ordinary
           - molecule-debian13
           - molecule-topology

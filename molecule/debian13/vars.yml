@@ -6,3 +6,4 @@ minio_vpn: true
 __molecule_needs_archives: true
 __minio_prometheus_packages: {}
 __minio_prometheus_archives: "{{ lookup('ansible.builtin.file', __molecule_state ~ '/archives.json') | from_json }}"
+__molecule_tests: [molecule/shared]

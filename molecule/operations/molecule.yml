@@ -1,6 +1,6 @@
 ---
-# Maintenance under load, backups and drift detection on Debian 12: three nodes with one drive each, TLS and one load
-# balancer.
+# Alerts, maintenance under load, backups, and the rotation of credentials and the CA. Three Debian 12 nodes have one drive each.
+# The load balancer and monitoring have their own hosts.
 scenario:
-  # Skip Molecule's check and idempotence steps, because other scenarios run them.
-  test_sequence: [destroy, create, converge, verify, destroy]
+  # No idempotence step: test_80_ca_rotation.py repeats site.yml.
+  test_sequence: [destroy, create, prepare, converge, verify, destroy]

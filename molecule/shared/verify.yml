@@ -6,16 +6,16 @@
   tasks:
     - name: Run the scenario's pytest suite
       ansible.builtin.command:
-        argv:
+        argv: "{{ __molecule_pytest + __molecule_tests | default(['molecule/' ~ __molecule_scenario]) }}"
+        chdir: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
+      vars:
+        __molecule_scenario: "{{ lookup('env', 'MOLECULE_SCENARIO_NAME') }}"
+        __molecule_pytest:
           - "{{ ansible_playbook_python }}"
           - -m
           - pytest
           - -v
           - -p
           - no:cacheprovider
-          - --junitxml={{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/reports/molecule-{{ lookup('env', 'MOLECULE_SCENARIO_NAME') }}.xml
-          - "{{ __molecule_own_tests if __molecule_own_tests is directory else lookup('env', 'MOLECULE_PROJECT_DIRECTORY') ~ '/molecule/shared/tests' }}"
-      vars:
-        # A scenario with its own tests folder runs those tests instead of the shared ones.
-        __molecule_own_tests: "{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests"
+          - --junitxml=build/reports/molecule-{{ __molecule_scenario }}.xml
       changed_when: false

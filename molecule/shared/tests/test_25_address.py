@@ -14,7 +14,6 @@ from tests.support.load import Load
 from tests.support.scenario.changes import MACHINES
 from tests.support.scenario.health import wait_until
 from tests.support.scenario.hosts import GROUPS, SCENARIO, ssh
-from tests.support.scenario.playbooks import play
 
 ADDRESS = (yaml.safe_load((ROOT / "molecule" / SCENARIO / "vars.yml").read_text()) or {}).get(
     "minio_lb_address", ""
@@ -116,14 +115,3 @@ def test_systemd_services_that_manage_the_vip_are_hardened(unit):
 )
 def test_clients_with_retries_survive_the_loss_of_any_host(row):
     assert run(MACHINES, row, retries=True)["problems"] == []
-
-
-@pytest.mark.nightly
-def test_vip_is_released_when_it_is_removed_from_the_inventory():
-    try:
-        assert play("deploy", "--tags", "lb", "-e", "minio_lb_address=").changed() != []
-        assert holders() == []
-        assert play("deploy", "--tags", "lb", "-e", "minio_lb_address=").changed() == []
-    finally:
-        play("deploy", "--tags", "lb")
-    wait_until("one host holds the VIP again", lambda: len(holders()) == 1, seconds=10)

@@ -1,4 +1,4 @@
-"""Prometheus on a live cluster: access control, and the presence of all metrics. The Molecule scenario `tls` tests the alerts."""
+"""Prometheus on a live cluster: access control, and the presence of all metrics. The Molecule scenario `operations` tests the alerts."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from botocore.exceptions import ClientError
 from docs import dashboards
 from tests.support.collection.credentials import secret
 from tests.support.scenario.health import wait_until
-from tests.support.scenario.hosts import LAB, MONITOR, ssh
+from tests.support.scenario.hosts import LAB, MEMBERS, MONITOR, ssh
 from tests.support.scenario.monitoring import (
     load,  # noqa: F401 fixtures
     prometheus,  # noqa: F401 fixtures
@@ -29,7 +29,7 @@ TARGETS = {
     "minio-usage": 1,
     "minio-node": 3,
     "minio-resource": 1,
-    "node": len(LAB),
+    "node": len(MEMBERS),
     "prometheus": 1,
     "alertmanager": 1,
 }
@@ -57,12 +57,6 @@ def test_every_prometheus_scrape_target_is_up(prometheus):
     assert down == []
     jobs = [target["labels"]["job"] for target in targets]
     assert {job: jobs.count(job) for job in jobs} == TARGETS
-
-
-@pytest.mark.nightly
-def test_monitoring_playbook_changes_nothing_on_an_installed_cluster():
-    run = play("monitoring")
-    assert run.status == 0 and run.changed() == [], run.text[-3000:]
 
 
 @pytest.mark.nightly

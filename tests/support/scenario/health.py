@@ -92,3 +92,10 @@ def wait_until(what: str, condition: Callable[[], bool], seconds: float = 90 * P
     while not condition():
         assert time.monotonic() < deadline, f"timed out after {seconds} s waiting until {what}"
         time.sleep(1)
+
+
+def invocation(node: str) -> str:
+    """Return systemd's ID of the node's running MinIO. Each start gets a new ID."""
+    done = ssh(node, "systemctl", "show", "minio", "-p", "InvocationID", "--value")
+    assert done.returncode == 0, done.stderr
+    return done.stdout.strip()

@@ -11,7 +11,7 @@ from testinfra.host import Host
 from tests.releases import installed
 from tests.support.load import Load
 from tests.support.scenario.cluster import Cluster
-from tests.support.scenario.health import drained, wait_until, whole
+from tests.support.scenario.health import drained, invocation, wait_until, whole
 from tests.support.scenario.hosts import NODES, VARIABLES, ssh
 from tests.support.scenario.playbooks import play
 
@@ -38,20 +38,15 @@ def test_change_log_names_the_account_and_the_client_behind_nginx(
     assert (entry["account"], entry["address"]) == (cluster.access_key, "198.18.20.1")
 
 
-def invocations() -> set[str]:
-    """Return systemd's IDs of the running MinIO servers. Each start gets a new ID."""
-    return {ssh(node, "systemctl", "show", "minio", "-p", "InvocationID").stdout for node in NODES}
-
-
 def test_rolling_restart_under_load_causes_no_failed_requests(cluster: Cluster) -> None:
     """The clients use the VIP, and do not retry."""
     wait_until("the cluster is healthy", whole)
-    before = invocations()
+    before = set(map(invocation, NODES))
     endpoint = f"https://{yaml.safe_load(VARIABLES)['minio_lb_address']}:9000"
     with Load(endpoint, cluster.access_key, cluster.secret_key, ca=cluster.ca, rate=15) as load:
         run = play("restart")
     assert run.status == 0, run.text[-3000:]
-    assert len(invocations() - before) == len(NODES)
+    assert len(set(map(invocation, NODES)) - before) == len(NODES)
     assert load.report().problems() == []
     assert not drained()
     load.remove()

@@ -6,11 +6,15 @@ import os
 import signal
 import subprocess
 
+import pytest
+
 from tests.support import ROOT
 from tests.support.scenario.changes import MACHINES
-from tests.support.scenario.health import wait_until
+from tests.support.scenario.health import invocation, wait_until
 from tests.support.scenario.hosts import ssh
 from tests.support.scenario.playbooks import command, environment, play, succeeds
+
+pytestmark = pytest.mark.nightly
 
 
 def test_second_playbook_run_is_rejected_while_another_run_holds_the_cluster_lock(tmp_path):
@@ -44,13 +48,13 @@ def test_rolling_restart_does_not_reboot_a_host_if_another_node_has_just_failed(
     (tmp_path / "fail.yml").write_text(
         "- ansible.builtin.command: systemctl stop minio\n  delegate_to: minio3\n"
     )
-    before = ssh("minio1", "systemctl", "show", "minio", "-p", "InvocationID").stdout
+    before = invocation("minio1")
     run = play(
         "restart",
         *("-e", f"minio_server_maintenance_tasks={tmp_path}/fail.yml"),
         *("-e", "minio_server_reboot=true", "-e", "__minio_server_guard_timeout=5"),
     )
-    after = ssh("minio1", "systemctl", "show", "minio", "-p", "InvocationID").stdout
+    after = invocation("minio1")
     succeeds("deploy")
     MACHINES.wait_whole()
     assert run.status != 0 and "restarting minio1 would lose write quorum" in run.text

@@ -9,7 +9,7 @@ from datetime import datetime
 
 import pytest
 
-from tests.resilience.rows import NEW, OLD, ROWS
+from tests.resilience.rows import NEW, ROWS
 from tests.resilience.runner import run
 from tests.support.scenario.changes import MACHINES
 from tests.support.scenario.health import wait_until
@@ -33,10 +33,8 @@ def test_upgrade_under_load_causes_no_failed_requests():
     for year in ("2020", "2021"):
         plant = f"mkdir /opt/minio/{year} && touch -d {year}-01-01 /opt/minio/{year}/minio.sha256"
         MACHINES.on(NODES[0], "sh", "-c", f"{plant} && mkdir -p /opt/minio/theirs")
-    if set(releases()) == {NEW}:
-        # Scenarios other than `full` already run the new release, so downgrade first.
-        MACHINES.move(OLD)
     before = releases()[0]
+    assert before != NEW, "test_01_first_steps.py must install the unpatched build"
     MACHINES.wait_whole()
     wanted = ["-e", f"minio_release={NEW}"]
     # Send only 15 requests per second, because more would take CPU from the playbook. `make resilience` tests higher rates.

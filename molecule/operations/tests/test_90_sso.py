@@ -10,9 +10,9 @@ import json
 import pytest
 import requests
 
-from tests.support.collection.credentials import secret
+from tests.support.collection.credentials import authority, secret
 from tests.support.ldap import GROUPS, Directory
-from tests.support.scenario.hosts import NODES
+from tests.support.scenario.hosts import NODES, ssh
 from tests.support.scenario.playbooks import play
 
 
@@ -23,25 +23,26 @@ def directory(cluster, tmp_path):
         yield started
 
 
-def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(cluster, directory):
+def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(
+    cluster, directory, tmp_path
+):
     part = {
-        "ldap": [directory.wish],
+        "ldap": [directory.settings],
         "policy_attachments": [
             {"entity": f"ldap_group:cn=readers,{GROUPS}", "policies": ["readonly"]}
         ],
     }
-    # Find out whether the cluster uses version 1 or 2 of its derived passwords, because an earlier test may have rotated them.
-    generation = 1 if cluster.secret_key == secret("root") else 2
-    generations = {"root": generation, "user:edge": generation}
-    inventory = {
-        "minio_configure_manifest_sign_on": part,
-        "minio_secret_generations": generations,
-    }
-    wished = ["-e", json.dumps(inventory)]
+    # An earlier test may have rotated the CA.
+    trusted = ssh(NODES[0], "cat", "/etc/minio/certs/CAs/ca.crt").stdout
+    (generation,) = (number for number in (1, 2, 3) if authority(number) == trusted)
+    (tmp_path / "cluster.crt").write_text(trusted)
+    cluster.ca = str(tmp_path / "cluster.crt")
+    inventory = {"minio_configure_manifest_sign_on": part, "minio_tls_ca_generation": generation}
+    variables = ["-e", json.dumps(inventory)]
     # Remove the accounts that earlier tests created outside the manifest, because enabling LDAP would lock them out.
     cluster.mc("admin", "user", "svcacct", "rm", "oracle1", "device-2", ok=False)
     cluster.mc("admin", "user", "rm", "oracle1", "by-hand", ok=False)
-    run = play("configure", *wished)
+    run = play("configure", *variables)
     assert run.status == 0, run.text[-3000:]
     assert directory.password not in run.text
     # Collect the hosts that each restart task changed, to check that the nodes restarted one at a time.
@@ -51,7 +52,7 @@ def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(
         if task["task"]["name"].endswith("Restart MinIO once the node is safe to stop")
     ]
     assert [names for names in restarts if names] == [{node} for node in NODES]
-    assert cluster.refusals("edge", secret("user:edge", generation)) == {""}
+    assert cluster.refusals("edge", secret("user:edge")) == {""}
     for name, status in (("alice", 200), ("carol", 400)):
         answer = requests.post(
             cluster.endpoint,
@@ -65,5 +66,5 @@ def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(
             timeout=30,
         )
         assert answer.status_code == status, answer.text
-    again = play("configure", *wished)
+    again = play("configure", *variables)
     assert again.status == 0 and not again.changed(), again.text[-3000:]

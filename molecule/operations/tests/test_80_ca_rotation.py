@@ -16,7 +16,7 @@ import pytest
 from tests.support import ROOT
 from tests.support.collection.credentials import authority
 from tests.support.load import Load
-from tests.support.scenario.health import healthy, wait_until
+from tests.support.scenario.health import healthy, invocation, wait_until
 from tests.support.scenario.hosts import API, BALANCER, LAB, MONITOR, NODES, ssh
 from tests.support.scenario.playbooks import command, environment, play
 
@@ -59,10 +59,6 @@ def verified(certificates: str) -> set[tuple[str, int]]:
     return found
 
 
-def started(node: str) -> str:
-    return ssh(node, "systemctl", "show", "minio", "-p", "InvocationID", "--value").stdout.strip()
-
-
 def trusted(host: str) -> str:
     return ssh(host, "cat", "/etc/minio/certs/CAs/ca.crt").stdout
 
@@ -70,7 +66,7 @@ def trusted(host: str) -> str:
 def clients(cluster, tmp_path: Path, certificates: str) -> Load:
     bundle = tmp_path / "given.crt"
     bundle.write_text(certificates)
-    return Load(cluster.endpoint, cluster.access_key, cluster.secret_key, ca=str(bundle))
+    return Load(cluster.endpoint, cluster.access_key, cluster.secret_key, ca=str(bundle), rate=15)
 
 
 def noticed(load: Load) -> list[str]:
@@ -108,7 +104,7 @@ def test_deploy_playbook_does_not_rotate_the_ca():
 
 
 def test_first_run_of_a_ca_rotation_does_not_break_clients_of_the_old_ca(cluster, tmp_path):
-    before = {node: started(node) for node in NODES}
+    before = {node: invocation(node) for node in NODES}
     with clients(cluster, tmp_path, OLD) as load:
         run = play("rotate_ca", *SECOND, *DOCUMENTED[0])
     assert run.status == 0, run.text[-3000:]
@@ -126,7 +122,7 @@ def test_first_run_of_a_ca_rotation_does_not_break_clients_of_the_old_ca(cluster
     assert (
         verified(OLD) == set(SERVICES)
         and verified(NEW) == set()
-        and all(started(node) != before[node] for node in NODES)
+        and all(invocation(node) != before[node] for node in NODES)
     )
 
 
@@ -190,8 +186,10 @@ def test_ca_rotation_completes_after_repeated_interruptions():
             lambda: all(healthy(node) for node in NODES),
             30,
         )
-    before = {node: started(node) for node in NODES}
+    before = {node: invocation(node) for node in NODES}
     run = play("rotate_ca", *third, *QUICK)
     assert run.status == 0, run.text[-3000:]
     assert {trusted(host) for host in LAB} == {NEWEST} and verified(NEWEST) == set(SERVICES)
-    assert all(started(node) != before[node] for node in NODES), "a server still trusts the old CA"
+    assert all(invocation(node) != before[node] for node in NODES), (
+        "a server still trusts the old CA"
+    )

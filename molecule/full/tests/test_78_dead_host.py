@@ -7,11 +7,15 @@ import json
 import pytest
 
 from tests.support.scenario.changes import MACHINES, clients, switched_off
+from tests.support.scenario.health import invocation
 from tests.support.scenario.hosts import ssh
 from tests.support.scenario.playbooks import play, succeeds
 
+pytestmark = pytest.mark.nightly
+
 DEAD = "minio3"
-LIMITS = pytest.mark.parametrize("limit", [(), ("--limit", f"!{DEAD}")], ids=["all", "limit"])
+WITHOUT = ("--limit", f"!{DEAD}")
+LIMITS = pytest.mark.parametrize("limit", [(), WITHOUT], ids=["all", "limit"])
 NEW = json.dumps({"minio_server_settings": {"MINIO_SITE_NAME": "after-the-outage"}})
 
 
@@ -32,8 +36,15 @@ def dead(backup):
 
 @pytest.mark.usefixtures("dead")
 class TestWhileAHostIsDead:
-    @LIMITS
-    @pytest.mark.parametrize("playbook", ["site", "configure", "monitoring", "rotate_credentials"])
+    # With --limit, site.yml stands for monitoring.yml and rotate_credentials.yml, which run the same plays.
+    @pytest.mark.parametrize(
+        ("playbook", "limit"),
+        [
+            *((name, ()) for name in ("site", "configure", "monitoring", "rotate_credentials")),
+            *((name, WITHOUT) for name in ("site", "configure")),
+        ],
+        ids=lambda value: {(): "all", WITHOUT: "limit"}.get(value),
+    )
     def test_playbook_reports_the_work_on_an_unreachable_host_as_pending(self, playbook, limit):
         with clients():
             run = play(playbook, *limit)
@@ -55,17 +66,8 @@ class TestWhileAHostIsDead:
         succeeds("diagnose", *limit, "-e", f"minio_diagnose_path={tmp_path}/made.tar.gz")
         assert (tmp_path / "made.tar.gz").exists()
 
-    @pytest.mark.parametrize(
-        "words",
-        [
-            *"restart upgrade migrate_to_silo rotate_ca move move_live".split(),
-            *"expand decommission rebalance remove_pool".split(),
-            "destroy -e minio_destroy_confirm=oracle1",
-            "replace_node -e minio_topology_host=minio2",
-            "replace_drive -e minio_topology_host=minio2 -e minio_topology_drive=/mnt/minio/drive1",
-        ],
-        ids=lambda words: words.split()[0],
-    )
+    # One playbook with preflight, and one without. tests/meta/test_dead_host.py has the others.
+    @pytest.mark.parametrize("words", ["restart", "destroy -e minio_destroy_confirm=oracle1"])
     def test_playbook_that_needs_all_hosts_fails_before_any_change_if_one_is_down(self, words):
         run = play(*words.split())
         assert run.status != 0 and run.changed() == []
@@ -74,15 +76,21 @@ class TestWhileAHostIsDead:
     # destroy.yml is left out of this test, because it does accept --limit: it then uninstalls the hosts that are up.
     @pytest.mark.parametrize("playbook", ["restart", "rotate_ca", "expand"])
     def test_limit_does_not_bypass_the_check_that_all_hosts_are_up(self, playbook):
-        run = play(playbook, "--limit", f"!{DEAD}")
+        run = play(playbook, *WITHOUT)
         assert run.status != 0 and run.changed() == [] and DEAD in run.text
 
     @LIMITS
-    @pytest.mark.parametrize("playbook", ["heal", "resync", "status", "report"])
-    def test_api_only_playbook_succeeds_or_names_the_host_that_is_down(self, playbook, limit):
+    @pytest.mark.parametrize("playbook", ["heal", "resync", "status"])
+    def test_api_only_playbook_fails_and_leads_to_the_host_that_is_down(self, playbook, limit):
         run = play(playbook, *limit)
         errors = run.text.partition("\nFAILED ")[2]
-        assert run.status == 0 or DEAD in errors or "verify.yml shows" in errors, run.text[-3000:]
+        assert run.status != 0, run.text[-3000:]
+        assert DEAD in errors or "verify.yml shows" in errors, run.text[-3000:]
+
+    @LIMITS
+    def test_report_counts_the_host_that_is_down(self, limit, tmp_path):
+        play("report", *limit, "-e", f"minio_report_path={tmp_path}/report.html")
+        assert "2 of 3 servers online" in (tmp_path / "report.html").read_text()
 
     @LIMITS
     def test_backup_is_made_while_another_host_is_down(self, limit):
@@ -132,8 +140,16 @@ class TestWhileAHostIsDead:
         gone = {"config": [{"name": config["name"], "state": "absent"}]}
         succeeds("configure", "-e", json.dumps({"minio_configure_manifest_more": gone}))
 
-    def test_change_to_minios_environment_file_is_postponed_while_a_host_is_down(self):
-        assert "Pending: minio1 gets /etc/default/minio" in play("deploy", "-e", NEW).text
+    def test_site_playbook_creates_buckets_but_postpones_restarts(self, s3):
+        bucket = {"minio_configure_manifest_more": {"buckets": [{"name": "made-meanwhile"}]}}
+        before = invocation("minio1")
+        run = play("site", "--skip-tags", "monitoring", "-e", NEW, "-e", json.dumps(bucket))
+        assert run.status != 0 and f"health: {DEAD}: not reached" in run.text, run.text[-3000:]
+        assert f"Pending: {DEAD} is down" in run.text
+        assert "Pending: minio1 gets /etc/default/minio" in run.text
+        s3.head_bucket(Bucket="made-meanwhile")
+        assert invocation("minio1") == before
+        assert "after-the-outage" not in ssh("minio1", "cat", "/etc/default/minio").stdout
 
 
 def test_changes_postponed_while_a_host_was_down_are_applied_once_it_is_back():

@@ -6,10 +6,14 @@ import contextlib
 import json
 import subprocess
 
+import pytest
+
 from tests.support.scenario.changes import MACHINES, VIP, clients, holders, inventory
 from tests.support.scenario.health import wait_until
 from tests.support.scenario.hosts import GROUPS, LAB, NODES, ssh
 from tests.support.scenario.playbooks import play, succeeds
+
+pytestmark = pytest.mark.nightly
 
 
 @contextlib.contextmanager
@@ -28,15 +32,16 @@ def failures():
     return "\n".join(row for row in run.result("Show the result")["msg"] if "FAILED" in row)
 
 
-def test_verify_playbook_reports_a_node_left_drained_on_a_load_balancer():
+def test_verify_playbook_reports_a_node_left_drained_and_a_second_holder_of_the_vip():
+    (holder,) = holders()
     mark = "/etc/nginx/minio_lb_drained/minio2"
-    with by_hand("minio3", f"touch {mark}", f"rm {mark}"):
-        assert "minio3 sends no requests to minio2" in failures()
-
-
-def test_verify_playbook_reports_when_two_hosts_hold_the_vip():
-    with by_hand("util4", f"ip address add {VIP}/32 dev eth0", f"ip address del {VIP}/32 dev eth0"):
-        assert f"{holders()[0]} holds the VIP, and so does" in failures()
+    with (
+        by_hand("minio3", f"touch {mark}", f"rm {mark}"),
+        by_hand("util4", f"ip address add {VIP}/32 dev eth0", f"ip address del {VIP}/32 dev eth0"),
+    ):
+        found = failures()
+    assert "minio3 sends no requests to minio2" in found
+    assert f"{holder} holds the VIP, and so does" in found
 
 
 def test_verify_playbook_reports_a_wrong_node_address_in_etc_hosts():
@@ -56,36 +61,32 @@ def test_erasure_coding_parity_cannot_be_changed_with_the_mc_client(cluster):
     assert info["backend"]["standardSCParity"] == 1
 
 
-def test_drift_report_shows_manual_changes_to_the_load_balancer_with_their_diff(tmp_path):
+def test_drift_report_shows_drained_nodes_foreign_drop_ins_and_changed_units(tmp_path):
     mark, unit = "/etc/nginx/minio_lb_drained/minio2", "/etc/systemd/system/minio-lb-hold.service"
-    with by_hand(
-        "minio1",
-        f"touch {mark}; sed -i s/=10$/=11/ {unit}",
-        f"rm {mark}; sed -i s/=11$/=10/ {unit}",
-    ):
-        play("drift", "--check", "--diff", "--tags", "lb", ORACLE1_MINIO_DRIFT_DIR=str(tmp_path))
-    found = json.loads((tmp_path / "drift.json").read_text())["drift"]
-    differences = {entry["object"]: entry["differences"] for entry in found}
-    assert differences["load balancer"]["drained"] == {"before": ["minio2"], "after": []}
-    assert differences[unit]["missing lines"]["after"] == ["TimeoutStopSec=10"]
-
-
-def test_drift_report_shows_foreign_drop_ins_and_disabled_or_masked_units(tmp_path):
     folders = [
         f"/etc/systemd/system/{name}.service.d"
         for name in ("minio", "nginx", "minio-watchdog", "minio-firewall")
     ]
     drop_ins = [f"{folder}/theirs.conf" for folder in folders]
-    with by_hand(
-        "minio1",
-        f"mkdir -p {' '.join(folders)}; printf '[Service]\\nRestart=no\\n' | tee {' '.join(drop_ins)};"
-        "systemctl disable minio minio-firewall; systemctl mask nginx",
-        f"rm {' '.join(drop_ins)}; systemctl enable minio minio-firewall; systemctl unmask nginx",
+    with (
+        by_hand(
+            "minio1",
+            f"mkdir -p {' '.join(folders)}; printf '[Service]\\nRestart=no\\n' | tee {' '.join(drop_ins)};"
+            "systemctl disable minio minio-firewall; systemctl mask nginx",
+            f"rm {' '.join(drop_ins)}; systemctl enable minio minio-firewall; systemctl unmask nginx",
+        ),
+        by_hand(
+            "minio1",
+            f"touch {mark}; sed -i s/=10$/=11/ {unit}",
+            f"rm {mark}; sed -i s/=11$/=10/ {unit}",
+        ),
     ):
         play("drift", "--check", "--diff", ORACLE1_MINIO_DRIFT_DIR=str(tmp_path))
     report = json.loads((tmp_path / "drift.json").read_text())
     differences = {entry["object"]: entry["differences"] for entry in report["drift"]}
     assert report["status"] == "drift"
+    assert differences["load balancer"]["drained"] == {"before": ["minio2"], "after": []}
+    assert differences[unit]["missing lines"]["after"] == ["TimeoutStopSec=10"]
     assert {differences[path]["systemd"]["before"] for path in drop_ins} == {"overrides Restart"}
     assert differences["/etc/systemd/system/nginx.service"]["systemd"]["before"] == "is masked"
     assert "minio-firewall.service" in differences
@@ -148,7 +149,7 @@ def test_drives_can_be_enlarged_while_clients_write(cluster):
     for node in NODES:
         loop = "/dev/loop" + ssh(node, "stat", "-c", "%Lr", "/dev/vdb").stdout.strip()
         image = subprocess.check_output(["losetup", "-nO", "BACK-FILE", loop], text=True).strip()
-        assert "molecule-changes" in image
+        assert "molecule-full" in image
         subprocess.run(["truncate", "--size=+2G", image], check=True)
         subprocess.run(["losetup", "--set-capacity", loop], check=True)
     assert "xfs_growfs" in succeeds("preflight").text

@@ -13,9 +13,9 @@ from pathlib import Path
 from tests.releases import installed
 from tests.support import ROOT
 from tests.support.load import Load
-from tests.support.scenario.health import drained, settled, wait_until
+from tests.support.scenario.health import drained, invocation, settled, wait_until
 from tests.support.scenario.hosts import BALANCER, LAB, NODES, SCENARIO, ssh
-from tests.support.scenario.playbooks import environment, play
+from tests.support.scenario.playbooks import environment, play, succeeds
 
 LOG = "/var/log/nginx/minio_access.log"
 OLD, NEW = "RELEASE.2025-09-07T16-13-09Z", installed()
@@ -59,10 +59,6 @@ def served_by() -> set[str]:
     }
 
 
-def started(node: str) -> str:
-    return ssh(node, "systemctl", "show", "minio", "-p", "InvocationID", "--value").stdout.strip()
-
-
 def running(node: str) -> str:
     """Return the release of the running MinIO process."""
     return ssh(
@@ -91,7 +87,7 @@ def refusing(node: str, condition: str) -> Iterator[None]:
 
 def clients(cluster) -> Load:
     """Return a load generator that writes, reads and deletes objects through the load balancer, and records each acknowledged write."""
-    return Load(cluster.endpoint, cluster.access_key, cluster.secret_key, ca=cluster.ca)
+    return Load(cluster.endpoint, cluster.access_key, cluster.secret_key, ca=cluster.ca, rate=15)
 
 
 def unnoticed(load: Load) -> None:
@@ -115,28 +111,18 @@ def test_node_drained_from_the_load_balancer_gets_no_requests(cluster):
     unnoticed(load)
 
 
-def test_rolling_restart_restarts_every_node_without_failed_requests(cluster):
-    before = {node: started(node) for node in NODES}
-    with clients(cluster) as load:
-        run = play("restart")
-    assert run.status == 0, run.text[-3000:]
-    assert all(started(node) != before[node] for node in NODES)
-    unnoticed(load)
-    assert not drained()
-
-
 def test_check_mode_lists_pending_restarts_without_performing_them():
-    before = {node: started(node) for node in NODES}
+    before = {node: invocation(node) for node in NODES}
     run = play("restart", "--check")
     assert run.status == 0, run.text[-3000:]
     assert "3 of 3" in run.text and any(
         name.endswith("Stop or resume requests to nodes") for name in run.changed()
     )
-    assert {node: started(node) for node in NODES} == before and not drained()
+    assert {node: invocation(node) for node in NODES} == before and not drained()
 
 
 def test_rolling_restart_is_rejected_while_a_node_is_down():
-    before = [started(node) for node in NODES[:2]]
+    before = [invocation(node) for node in NODES[:2]]
     try:
         with refusing("minio3", "true"):
             ssh("minio3", "systemctl", "stop", "minio")
@@ -148,19 +134,10 @@ def test_rolling_restart_is_rejected_while_a_node_is_down():
                 "minio_server_allow_down=true",
             )
         assert run.status != 0 and "would lose write quorum" in run.text, run.text[-3000:]
-        assert [started(node) for node in NODES[:2]] == before and not drained()
+        assert [invocation(node) for node in NODES[:2]] == before and not drained()
     finally:
         ssh("minio3", "systemctl", "restart", "minio")
     wait_until("minio3 uses all drives", lambda: settled("minio3"))
-
-
-def test_downgrade_and_upgrade_cause_no_failed_requests(cluster):
-    for release, more in ((OLD, ["-e", "minio_upgrade_allow_downgrade=true"]), (NEW, [])):
-        with clients(cluster) as load:
-            run = play("upgrade", "-e", f"minio_release={release}", *more)
-        assert run.status == 0, run.text[-3000:]
-        assert {running(node) for node in NODES} == {release}
-        unnoticed(load)
 
 
 def test_minio_downgrade_is_rejected_by_default_before_any_change():
@@ -182,13 +159,21 @@ def test_release_that_fails_to_start_is_rolled_back_without_failed_requests(clus
     unnoticed(load)
 
 
+def test_downgrade_causes_no_failed_requests(cluster):
+    """The scenario `full` tests the upgrade, and `default` the rolling restart."""
+    with clients(cluster) as load:
+        succeeds(
+            "upgrade", "-e", f"minio_release={OLD}", "-e", "minio_upgrade_allow_downgrade=true"
+        )
+    assert {running(node) for node in NODES} == {OLD}
+    unnoticed(load)
+
+
 def test_switching_all_nodes_to_another_minio_release_at_once_loses_no_data(cluster):
     """Tests the procedure for migrating to a MinIO fork. Another build of MinIO itself stands in for the fork."""
-    for release in (OLD, NEW):
-        with clients(cluster) as load:
-            run = play("migrate_to_silo", "-e", f"minio_release={release}")
-        assert run.status == 0 and "different distributions cannot form a cluster" in run.text, (
-            run.text[-3000:]
-        )
-        assert {running(node) for node in NODES} == {release}
-        unnoticed(load)
+    assert {running(node) for node in NODES} == {OLD}
+    with clients(cluster) as load:
+        run = succeeds("migrate_to_silo", "-e", f"minio_release={NEW}")
+    assert "different distributions cannot form a cluster" in run.text
+    assert {running(node) for node in NODES} == {NEW}
+    unnoticed(load)

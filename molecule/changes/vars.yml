@@ -1,3 +1,0 @@
----
-minio_lb_address: 198.18.27.10
-minio_server_manage_hosts_file: true

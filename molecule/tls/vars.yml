@@ -1,2 +1,0 @@
----
-minio_tls_source: private_ca
