@@ -12,3 +12,4 @@ bugfixes:
   - minio_lb - under SELinux, nginx can read the marker for a nearly full disk.
   - minio_preflight - on Red Hat's family, a second run no longer fails because of the sample configuration in keepalived's package.
   - minio_preflight - a disabled ufw, as on Ubuntu, no longer hides a closed port.
+  - restart.yml - names the nodes that got neither ``minio_server_maintenance_tasks`` nor a reboot, because they were down or restarted together.

@@ -136,6 +136,8 @@ restart minio_server:
   - [minio_server_allow_outage, true, failure, not minio_server_allow_outage, no_parity]
   - [minio_server_maintenance_tasks, site.yml, include_tasks.file, $PWD/site.yml]
   - [minio_server_reboot, true, reboot.reboot_command, systemctl reboot]
+  - [minio_server_reboot, true, debug.msg, "Pending: ... skipped on minio1, minio2, minio3, ... stop.yml", no_parity]
+  - [minio_server_maintenance_tasks, site.yml, debug.msg, "Pending: ... skipped on minio2, ... restart.yml again", node_stopped]
 
 destroy playbook:
   - [minio_destroy_confirm, oracle1, failure, not Nothing was changed]

@@ -70,6 +70,7 @@ skewed: {hosts: {minio2: {results: {host_facts: {facts: {time: {start: 1010.5, e
 other_kms: {results: {host_facts: {facts: {encryption: {service: KES}}}}}
 newer: {vars: {minio_release: RELEASE.2025-09-07T16-13-09Z}, results: {server_info: {running_release: RELEASE.2026-02-12T20-18-48Z}}}
 unknown: {results: {server_info: {running_release: RELEASE.2020-01-01T00-00-00Z}}}
+node_stopped: {hosts: {minio2: {results: {server_info: {running: false, active_state: inactive}}}}}
 installed: {results: {member_info: {member: {installed: true}}}}
 host_gone:
   results:

@@ -55,6 +55,18 @@
     - inventory_hostname in __minio_server_round.nodes
     - minio_server_maintenance_tasks | length > 0
 
+- name: round | Name the nodes that get neither your tasks nor a reboot
+  ansible.builtin.debug:
+    msg: >-
+      Pending: minio_server_maintenance_tasks and minio_server_reboot were skipped on {{ __minio_server_round.nodes | join(', ') }},
+      {{ 'where MinIO was not running. Run restart.yml again' if __minio_server_round.kind == 'start'
+      else 'because this is no rolling restart. Run stop.yml, update or reboot the hosts, and run start.yml' }}.
+  run_once: true # noqa: run-once[task] one step for all hosts
+  when:
+    - __minio_server_round.kind != 'alone'
+    - __minio_server_restart_all | default(false)
+    - minio_server_maintenance_tasks | length > 0 or minio_server_reboot | bool
+
 # Repeat the quorum check before a reboot. Draining and the user's maintenance tasks can take long, and another node might have failed since.
 - name: round | Check again that the node is safe to stop
   ansible.builtin.import_tasks: node.yml
