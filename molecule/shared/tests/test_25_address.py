@@ -14,6 +14,7 @@ from tests.support.load import Load
 from tests.support.scenario.changes import MACHINES
 from tests.support.scenario.health import wait_until
 from tests.support.scenario.hosts import GROUPS, SCENARIO, ssh
+from tests.support.scenario.playbooks import play
 
 ADDRESS = (yaml.safe_load((ROOT / "molecule" / SCENARIO / "vars.yml").read_text()) or {}).get(
     "minio_lb_address", ""
@@ -115,3 +116,22 @@ def test_systemd_services_that_manage_the_vip_are_hardened(unit):
 )
 def test_clients_with_retries_survive_the_loss_of_any_host(row):
     assert run(MACHINES, row, retries=True)["problems"] == []
+
+
+@pytest.mark.nightly
+def test_verify_playbook_names_both_holders_of_the_vip_if_a_firewall_drops_vrrp():
+    (first,) = holders()
+    deaf = next(host for host in GROUPS["minio_lb"] if host != first)
+    chains = (
+        f"chain {hook} {{ type filter hook {hook} priority 0; ip protocol 112 drop; }};"
+        for hook in ("input", "output")
+    )
+    assert ssh(deaf, "nft", f"table inet cloud {{ {' '.join(chains)} }}").returncode == 0
+    try:
+        wait_until("two hosts hold the VIP", lambda: len(holders()) == 2, seconds=30)
+        run = play("verify")
+    finally:
+        ssh(deaf, "nft", "delete table inet cloud")
+    wait_until("one host holds the VIP again", lambda: len(holders()) == 1, seconds=30)
+    both = " and ".join(sorted((first, deaf)))
+    assert run.status != 0 and f"{both} hold the VIP at the same time; allow VRRP" in run.text
