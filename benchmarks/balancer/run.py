@@ -30,7 +30,7 @@ from pathlib import Path
 from typing import Any, Callable
 
 from tests.support import ROOT
-from tests.support.collection.credentials import MASTER, authority_file
+from tests.support.collection.credentials import MASTER, ca_file
 
 LAB = "balancer-bench"
 HERE = Path(__file__).resolve().parent
@@ -132,7 +132,7 @@ def answers(url: str) -> bool:
             "--max-time",
             "15",
             "--cacert",
-            authority_file(),
+            ca_file(),
             url,
         ],
         check=False,
@@ -153,7 +153,7 @@ def fill(scheme: str, workers: int) -> None:
     import urllib3
     from minio import Minio
 
-    pool = urllib3.PoolManager(ca_certs=authority_file(), cert_reqs="CERT_REQUIRED")
+    pool = urllib3.PoolManager(ca_certs=ca_file(), cert_reqs="CERT_REQUIRED")
     client = Minio(
         f"{next(iter(NODES.values()))}:9000",
         USER,
@@ -312,7 +312,7 @@ def load(
             "-seconds",
             str(seconds),
             "-ca",
-            authority_file(),
+            ca_file(),
         )
     )
     result["balancer_cpu"] = balancer_cpu() - before

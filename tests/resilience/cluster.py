@@ -23,7 +23,7 @@ import yaml
 from tests.resilience import clock
 from tests.resilience.settings import Settings
 from tests.support import ROOT
-from tests.support.collection.credentials import USER, authority_file, secret
+from tests.support.collection.credentials import USER, ca_file, secret
 from tests.support.endpoint import Endpoint
 from tests.support.load import Load
 
@@ -131,7 +131,7 @@ class Cluster:
             with urllib.request.urlopen(
                 f"https://{self.address(node)}:9001/minio/health/{check}",
                 timeout=5,
-                context=ssl.create_default_context(cafile=authority_file()),
+                context=ssl.create_default_context(cafile=ca_file()),
             ) as answer:
                 return answer.headers
         except OSError:
@@ -270,7 +270,7 @@ class Cluster:
     def endpoint(self, node: str = "") -> Endpoint:
         """Return the load balancer's endpoint, or that of one node."""
         address = f"{self.address(node)}:9001" if node else f"{self.entrance}:9000"
-        return Endpoint(f"https://{address}", USER, secret("root"), authority_file())
+        return Endpoint(f"https://{address}", USER, secret("root"), ca_file())
 
     def load(self, node: str = "", **options: Any) -> Load:
         at = self.endpoint(node)

@@ -28,7 +28,7 @@ GUIDE = (
 STEPS = re.findall(r"^ {7}(\S.*)$", re.sub(r"```.*?```", "", GUIDE, flags=re.S), re.M)
 PLAN, RESULT = re.findall(r"```text\n(.*?)```", GUIDE, re.S)
 START = (ROOT / "docs/getting_started.md").read_text()
-CONNECT, AUTHORITY = re.findall(r"^ {4}(ansible-playbook playbooks/credentials.*)$", START, re.M)
+CONNECT, FETCH_CA = re.findall(r"^ {4}(ansible-playbook playbooks/credentials.*)$", START, re.M)
 (ASK,) = re.findall(r"^curl .*/health$", START, re.M)
 SCENARIO_VARIABLES = yaml.safe_load((ROOT / "molecule" / SCENARIO / "vars.yml").read_text())
 ADDRESS = SCENARIO_VARIABLES["minio_lb_address"]
@@ -195,7 +195,7 @@ def test_following_the_readme_steps_produces_a_working_cluster(first, request):
 
 def test_credentials_playbook_provides_an_applications_secret_key_and_the_ca_certificate(first):
     assert secret("user:ocr") in first.type(CONNECT)
-    first.type(AUTHORITY)
+    first.type(FETCH_CA)
     assert '"status":"serving"' in first.type(ASK.replace("192.0.2.10", ADDRESS))
 
 

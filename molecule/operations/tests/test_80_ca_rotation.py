@@ -14,14 +14,14 @@ from pathlib import Path
 import pytest
 
 from tests.support import ROOT
-from tests.support.collection.credentials import authority
+from tests.support.collection.credentials import ca_certificate
 from tests.support.load import Load
 from tests.support.scenario.health import healthy, invocation, wait_until
 from tests.support.scenario.hosts import API, BALANCER, LAB, MONITOR, NODES, ssh
 from tests.support.scenario.playbooks import command, environment, play
 
 SERVICES = [*((node, API) for node in NODES), (BALANCER, 9000), (MONITOR, 9090), (MONITOR, 9093)]
-OLD, NEW, NEWEST = (authority(generation) for generation in (1, 2, 3))
+OLD, NEW, NEWEST = (ca_certificate(generation) for generation in (1, 2, 3))
 # The command-line arguments of the two rotate_ca.yml runs that docs/tls.md shows.
 DOCUMENTED = [
     line.split()

@@ -10,7 +10,7 @@ import json
 import pytest
 import requests
 
-from tests.support.collection.credentials import authority, secret
+from tests.support.collection.credentials import ca_certificate, secret
 from tests.support.ldap import GROUPS, Directory
 from tests.support.scenario.hosts import NODES, ssh
 from tests.support.scenario.playbooks import play
@@ -34,7 +34,7 @@ def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(
     }
     # An earlier test may have rotated the CA.
     trusted = ssh(NODES[0], "cat", "/etc/minio/certs/CAs/ca.crt").stdout
-    (generation,) = (number for number in (1, 2, 3) if authority(number) == trusted)
+    (generation,) = (number for number in (1, 2, 3) if ca_certificate(number) == trusted)
     (tmp_path / "cluster.crt").write_text(trusted)
     cluster.ca = str(tmp_path / "cluster.crt")
     inventory = {"minio_configure_manifest_sign_on": part, "minio_tls_ca_generation": generation}

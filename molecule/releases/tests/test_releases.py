@@ -104,9 +104,9 @@ class Cluster:
         return told["MINIO_ROOT_USER"], told["MINIO_ROOT_PASSWORD"]
 
     def load(self) -> Load:
-        authority = self.checkout / "ca.crt"
-        authority.write_text(ssh("minio1", "cat", "/etc/minio/certs/CAs/ca.crt").stdout)
-        return Load(f"https://{self.address}:9000", *self.root(), ca=str(authority), rate=20)
+        ca = self.checkout / "ca.crt"
+        ca.write_text(ssh("minio1", "cat", "/etc/minio/certs/CAs/ca.crt").stdout)
+        return Load(f"https://{self.address}:9000", *self.root(), ca=str(ca), rate=20)
 
     def write(self, client: Any, kind: str) -> None:
         """Write 100 objects with random content under a prefix of the bucket "filled"."""

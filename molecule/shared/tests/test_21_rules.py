@@ -90,17 +90,17 @@ OTHER_CLIENTS = {
 @pytest.mark.nightly
 @pytest.mark.parametrize("client", OTHER_CLIENTS)
 def test_s3_clients_packaged_by_debian_work_through_the_load_balancer(cluster, bucket, client):
-    authority = "/etc/minio/certs/CAs/ca.crt"
+    ca = "/etc/minio/certs/CAs/ca.crt"
     settings = {
         "BUCKET": bucket,
         "AWS_ACCESS_KEY_ID": cluster.access_key,
         "AWS_SECRET_ACCESS_KEY": cluster.secret_key,
         "AWS_DEFAULT_REGION": "us-east-1",
-        "AWS_CA_BUNDLE": authority,
+        "AWS_CA_BUNDLE": ca,
         "AWS": f"aws --endpoint-url {cluster.endpoint}",
         "RESTIC_PASSWORD": "restic",
         "RESTIC_REPOSITORY": f"s3:{cluster.endpoint}/{bucket}",
-        "RCLONE_CA_CERT": authority,
+        "RCLONE_CA_CERT": ca,
         "RCLONE_S3_PROVIDER": "Minio",
         "RCLONE_S3_ENDPOINT": cluster.endpoint,
         "RCLONE_S3_ENV_AUTH": "true",

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from tests.support.collection.credentials import authority_file, secret
+from tests.support.collection.credentials import ca_file, secret
 from tests.support.scenario.hosts import IMAGE, LAB, MONITOR, ssh
 from tests.support.scenario.playbooks import play
 
@@ -28,7 +28,7 @@ def ask(path: str, password: str = "") -> Any:
     request = urllib.request.Request(
         "https://{}:{}/api/{}".format(*ADDRESS, path), headers={"Authorization": f"Basic {given}"}
     )
-    context = ssl.create_default_context(cafile=authority_file())
+    context = ssl.create_default_context(cafile=ca_file())
     with urllib.request.urlopen(request, timeout=20, context=context) as answer:
         return json.load(answer)
 

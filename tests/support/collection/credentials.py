@@ -22,17 +22,17 @@ def secret(name: str, generation: int = 1) -> str:
     return derive.secret(MASTER, CLUSTER, name, generation)
 
 
-def authority(generation: int = 1) -> str:
+def ca_certificate(generation: int = 1) -> str:
     """The certificate of the private CA."""
     return private_ca.derived(MASTER, CLUSTER, generation).certificate
 
 
-def authority_file() -> str:
+def ca_file() -> str:
     """Return the path of a file with the CA certificate."""
     path = ROOT / "build/lab/ca.crt"
     path.parent.mkdir(parents=True, exist_ok=True)
-    if not path.exists() or path.read_text() != authority():
-        path.write_text(authority())
+    if not path.exists() or path.read_text() != ca_certificate():
+        path.write_text(ca_certificate())
     return str(path)
 
 

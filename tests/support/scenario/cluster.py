@@ -13,7 +13,7 @@ import minio
 import urllib3
 from botocore.exceptions import ClientError
 
-from tests.support.collection.credentials import USER, authority_file, secret
+from tests.support.collection.credentials import USER, ca_file, secret
 from tests.support.endpoint import Endpoint
 from tests.support.scenario.hosts import BALANCER, LAB, NODES, PATIENCE, node_url, ssh
 
@@ -24,7 +24,7 @@ class Cluster:
     def __init__(self) -> None:
         self.address = LAB[BALANCER]["ansible_host"]
         self.endpoint = f"https://{self.address}:9000"
-        self.access_key, self.secret_key, self.ca = USER, secret("root"), authority_file()
+        self.access_key, self.secret_key, self.ca = USER, secret("root"), ca_file()
 
     def boto3(self, endpoint: str = "", account: tuple[str, str] = ("", ""), **config):
         # Disable retries, so that the client cannot hide failures of the load balancer or the cluster.

@@ -14,7 +14,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 
 from docs import dashboards
-from tests.support.collection.credentials import authority_file, secret
+from tests.support.collection.credentials import ca_file, secret
 from tests.support.load import repeating
 from tests.support.scenario.hosts import BALANCER, LAB, MONITOR
 
@@ -97,7 +97,7 @@ def prometheus() -> Prometheus:
         f"https://{LAB[MONITOR]['ansible_host']}:9090",
         "oracle1",
         secret("prometheus"),
-        authority_file(),
+        ca_file(),
     )
 
 
