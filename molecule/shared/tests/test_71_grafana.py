@@ -150,7 +150,7 @@ def test_grafana_gets_its_new_password_and_certificate_even_if_the_previous_run_
         ),
     )
     # Stop the package repository, to check that reconfiguring an installed Grafana does not need it.
-    ssh(MONITOR, "systemctl", "stop", "grafana-packages")
+    ssh(MONITOR, "systemctl", "stop", "stand-in-packages")
     ssh(MONITOR, "chmod", "0400", "/var/lib/grafana/password")
     failed = play("monitoring", *GRAFANA, *new)
     ssh(MONITOR, "chmod", "0600", "/var/lib/grafana/password")
