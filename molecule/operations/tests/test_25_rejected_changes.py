@@ -14,7 +14,7 @@ from tests.support.scenario.playbooks import play
 
 def test_wrong_master_secret_is_rejected_before_any_change():
     """The CA is derived from the master secret. With a wrong secret, nodes would get certificates that the other nodes do not trust."""
-    run = play("deploy", "-e", "minio_master_secret=the-secret-of-somebody-else-entirely-0815")
+    run = play("deploy", "-e", "minio_master_secret=the-secret-of-another-cluster-entirely-0815")
     assert (
         run.status != 0
         and "trust another CA than this inventory's" in run.text
