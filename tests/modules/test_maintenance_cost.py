@@ -124,10 +124,8 @@ def test_stall_timeout_ends_only_a_heal_without_progress(nodes: Nodes, monkeypat
         found = module(nodes, "heal", **params)["heal"]
     assert found["scanned"] == STORED and found["seconds"] > stall
 
-    # A download that its client does not read holds the lock for which the heal waits.
-    must(nodes.put(1, f"{bucket}/a-locked-one", bytes(2**26)))
-    with nodes.send(1, "GET", f"{bucket}/a-locked-one"):
-        nodes.await_lock(f"{bucket}/a-locked-one")
+    must(nodes.put(1, f"{bucket}/a-locked-one", b"x"))
+    with nodes.hold_lock(f"{bucket}/a-locked-one"):
         result = execute("heal", params, False)
     assert result["failed"] and f"no progress for {stall} seconds" in result["msg"]
 

@@ -12,12 +12,14 @@ import contextlib
 import os
 import re
 import shutil
+import subprocess
 import tempfile
 import uuid
 from collections.abc import Iterator
 from pathlib import Path
 
 from tests.support.nodes import Nodes
+from tests.support.packages import program
 from tests.support.s3 import must
 
 # Maps the type byte of each MessagePack binary format to the size of its length field, in bytes.
@@ -118,3 +120,19 @@ def stored_bucket(nodes: Nodes) -> str:
     nodes.await_repairs()
     fill(nodes, bucket, range(STORED))
     return bucket
+
+
+@contextlib.contextmanager
+def injected(nodes: Nodes, node: int, rule: str, *files: Path) -> Iterator[Path]:
+    """Apply a rule of strace, such as read:error=EIO, to a server's calls on these files. Yield the trace."""
+    trace = nodes.directory / "trace"
+    command = [program("strace", "strace"), "-f", f"-o{trace}", f"-p{nodes.processes[node].pid}"]
+    command += [f"-etrace={rule.partition(':')[0]}", f"-einject={rule}"]
+    with subprocess.Popen(
+        [*command, *(f"-P{file}" for file in files)], stderr=subprocess.PIPE
+    ) as tracer:
+        try:
+            tracer.stderr.readline()  # It has attached.
+            yield trace
+        finally:
+            tracer.terminate()

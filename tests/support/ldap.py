@@ -21,6 +21,9 @@ PEOPLE, GROUPS = f"ou=people,{BASE}", f"ou=groups,{BASE}"
 ODD = (r"Sales\, Europe", r"R&D \+ QA/Test", r"a\,region=north", "Büro")
 MEMBERS = {"readers": ("alice", "bob"), "writers": ("alice", "bob"), "staff": ("carol",)}
 MEMBERS |= dict.fromkeys(ODD, ("dave",))
+# MinIO escapes each of these bytes to three, which is too long for a file name.
+LONG_NAME = "бухгалтерия" * 4
+MEMBERS["accounting"] = (LONG_NAME,)
 
 
 def entries(password: str) -> str:
@@ -37,7 +40,7 @@ def entries(password: str) -> str:
             "objectClass": "inetOrgPerson",
             "cn": name,
             "sn": name,
-            "mail": f"{name}@example.com",
+            "mail": f"{name if name.isascii() else 'accounting'}@example.com",
             "userPassword": password,
         }
     for group, members in MEMBERS.items():

@@ -22,7 +22,7 @@ import subprocess
 import time
 import urllib.request
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlencode
@@ -228,6 +228,12 @@ class Nodes:
     def kill(self, *nodes: int) -> None:
         self._end(nodes, signal.SIGKILL)
 
+    def restart(self, executable: str = "") -> None:
+        """Stop the running nodes, and start all nodes, perhaps with another build."""
+        self.stop(*self.processes)
+        self.executable = executable or self.executable
+        self.start(*self.all)
+
     def freeze(self, node: int) -> None:
         self.processes[node].send_signal(signal.SIGSTOP)
 
@@ -342,6 +348,15 @@ class Nodes:
         body = f"<CompleteMultipartUpload>{parts}</CompleteMultipartUpload>".encode()
         return self.request(node, "POST", path, {"uploadId": upload}, body=body)
 
+    def delete_all(self, node: int, bucket: str, targets: Iterable[tuple[str, str]]) -> Response:
+        """Send DeleteObjects for pairs of key and version ID, which may be empty."""
+        named = "".join(
+            f"<Object><Key>{k}</Key><VersionId>{v}</VersionId></Object>" for k, v in targets
+        )
+        return self.request(
+            node, "POST", bucket, {"delete": ""}, body=f"<Delete>{named}</Delete>".encode()
+        )
+
     def file(self, node: int, path: str) -> Path:
         """Return the path of a bucket or object on the node's first drive."""
         return self.drive(node) / path.lstrip("/")
@@ -370,6 +385,13 @@ class Nodes:
                 break
             time.sleep(0.1)
         raise SetupError(f"the heal did not finish: {state.get('Detail')}")
+
+    def hold_lock(self, key: str) -> socket.socket:
+        """Lock an object until the connection closes, by a conditional PUT without its body."""
+        condition = {"If-Match": self.request(1, "HEAD", key).etag}
+        writer = self.send(1, "PUT", key, None, condition, b"never whole", only=1)
+        self.await_lock(key)
+        return writer
 
     def await_lock(self, path: str) -> None:
         """Wait until a request has held the lock of an object for a second."""

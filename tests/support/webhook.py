@@ -9,6 +9,7 @@ import base64
 import http.server
 import json
 import threading
+from collections.abc import Callable
 from typing import Any
 
 # The name of the only key in the test server's KMS, and the ARN of the server's only notification target.
@@ -19,18 +20,21 @@ class Receiver:
     """A webhook endpoint that stores the JSON events it receives.
 
     `equipment` has the environment variables that give a server a KMS key and this webhook target.
+    `answer` chooses the status for an event.
     """
 
     def __init__(self) -> None:
         self.events: list[dict[str, Any]] = []
+        self.answer: Callable[[dict[str, Any]], int] = lambda _event: 200
         receiver = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
             def do_POST(self) -> None:
                 body = self.rfile.read(int(self.headers["Content-Length"]))
-                if body:
+                status = receiver.answer(json.loads(body)) if body else 200
+                if body and status == 200:
                     receiver.events.append(json.loads(body))
-                self.send_response(200)
+                self.send_response(status)
                 self.send_header("Content-Length", "0")
                 self.end_headers()
 
@@ -45,3 +49,7 @@ class Receiver:
             "MINIO_NOTIFY_WEBHOOK_ENABLE_PRIMARY": "on",
             "MINIO_NOTIFY_WEBHOOK_ENDPOINT_PRIMARY": self.url,
         }
+
+    def objects(self) -> set[str]:
+        """Return /BUCKET/KEY of the bucket notifications."""
+        return {f"/{event['Key']}" for event in self.events}

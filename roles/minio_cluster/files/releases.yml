@@ -24,9 +24,10 @@ catalogue:
         github.com/apache/thrift: v0.24.0
         github.com/buger/jsonparser: v1.1.2
         github.com/eclipse/paho.mqtt.golang: v1.5.2
-        github.com/go-jose/go-jose/v4: v4.1.4
+        github.com/go-jose/go-jose/v4: v4.1.9
         github.com/golang-jwt/jwt/v4: v4.5.2
         github.com/klauspost/compress: v1.20.2
+        github.com/pkg/sftp: v1.13.13
         github.com/prometheus/prometheus: v0.311.3
         github.com/rabbitmq/amqp091-go: v1.14.0
         go.etcd.io/etcd/client/pkg/v3: v3.5.33
@@ -72,8 +73,12 @@ catalogue:
       - ORACLE1-2026-003
       - ORACLE1-2026-004
       - ORACLE1-2026-005
+      - ORACLE1-2026-006
+      - ORACLE1-2026-007
+      - ORACLE1-2026-008
+      - ORACLE1-2026-009
       - CVE-2025-68470
-    fixed_faults: [DATA-33, DATA-55, DATA-57]
+    fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77]
 
   - component: server
     distribution: minio
@@ -135,8 +140,12 @@ catalogue:
       - ORACLE1-2026-003
       - ORACLE1-2026-004
       - ORACLE1-2026-005
+      - ORACLE1-2026-006
+      - ORACLE1-2026-007
+      - ORACLE1-2026-008
+      - ORACLE1-2026-009
       - CVE-2025-68470
-    fixed_faults: [DATA-33, DATA-55, DATA-57]
+    fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77]
 
   - component: server
     distribution: silo
@@ -168,7 +177,7 @@ catalogue:
       - SN-2026-023
       - SN-2026-024
       - SN-2026-025
-    fixed_faults: [DATA-12, DATA-15, DATA-33, DATA-55, DATA-57]
+    fixed_faults: [DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77]
 
   - component: server
     distribution: silo
@@ -189,7 +198,7 @@ catalogue:
         sha256: ae4b1aec3481751fb50980b8074773bcc64e2ce388eb150fa10336ad808a62f3
         member: silo
     advisories: []
-    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57]
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77]
 
   - component: client
     distribution: minio
@@ -498,6 +507,30 @@ advisories:
     aliases: []
     severity: high
     title: A bulk delete of a//b deletes a/b, even if a policy denies that
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2026-006
+    aliases: []
+    severity: high
+    title: A policy with NotAction is accepted and not enforced
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2026-007
+    aliases: []
+    severity: medium
+    title: A Deny is ignored while a node starts, or if its file is unreadable
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2026-008
+    aliases: []
+    severity: medium
+    title: Revoked STS tokens stay valid on other nodes
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2026-009
+    aliases: []
+    severity: medium
+    title: A batch job ignores the permissions of its caller on the bucket
     fixed_in: []
     covered_by: []
   - id: CVE-2025-68470
@@ -873,5 +906,50 @@ integrity_faults:
   - id: DATA-72
     severity: high
     title: Site replication destroys a bucket's objects and locked versions if another site has deleted its own empty copy
+    fixed_in: []
+    covered_by: []
+  - id: DATA-73
+    severity: critical
+    title: A failed check of a part counts as a finished repair
+    fixed_in: []
+    covered_by: []
+  - id: DATA-74
+    severity: high
+    title: A deep heal reports an unreadable shard as ok
+    fixed_in: []
+    covered_by: []
+  - id: DATA-75
+    severity: high
+    title: After a rollback and a second update, the old journal hides missed writes
+    fixed_in: []
+    covered_by: []
+  - id: DATA-76
+    severity: high
+    title: After hosts ran from old snapshots, versions under a newer lock are destroyed
+    fixed_in: []
+    covered_by: []
+  - id: DATA-77
+    severity: high
+    title: DeleteBucket on hosts that run from old snapshots removes newer objects, also locked ones
+    fixed_in: []
+    covered_by: []
+  - id: DATA-78
+    severity: high
+    title: A stop, crash or power loss loses bucket notifications despite a queue_dir
+    fixed_in: []
+    covered_by: []
+  - id: DATA-79
+    severity: medium
+    title: One damaged queue file stops a node, and one receiver or event blocks the others
+    fixed_in: []
+    covered_by: []
+  - id: DATA-80
+    severity: low
+    title: An object that fails its decryption gets the status 206
+    fixed_in: []
+    covered_by: []
+  - id: DATA-81
+    severity: medium
+    title: S3 Select returns wrong rows for CSV with quoted line breaks
     fixed_in: []
     covered_by: []

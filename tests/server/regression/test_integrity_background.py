@@ -6,14 +6,13 @@
 from __future__ import annotations
 
 import os
-import subprocess
 import threading
 
 import pytest
 
+from tests.support.drives import injected
 from tests.support.integrity import fixed_by
 from tests.support.nodes import Nodes
-from tests.support.packages import program
 from tests.support.s3 import must
 from tests.support.waiting import eventually, until
 from tests.support.webhook import Receiver
@@ -57,20 +56,13 @@ def test_object_is_readable_while_a_deep_heal_waits_for_its_shard(nodes: Nodes) 
     bucket = nodes.bucket()
     must(nodes.put(1, f"{bucket}/large", os.urandom(8 << 20)))
     (part,) = nodes.file(3, f"{bucket}/large").glob("*/part.1")
-    # A delayed open stands for the read of a huge shard.
-    trace = nodes.directory / "trace"
-    delay = ["-f", f"-o{trace}", f"-P{part}", "-etrace=openat", "-einject=openat:delay_exit=12s"]
     heal = threading.Thread(target=nodes.heal, args=(bucket, True))
-    command = [program("strace", "strace"), *delay, f"-p{nodes.processes[3].pid}"]
-    with subprocess.Popen(command, stderr=subprocess.PIPE) as tracer:
-        try:
-            tracer.stderr.readline()  # It has attached.
-            heal.start()
-            until("the heal to open the shard", lambda: part.name in trace.read_text(), 30)
-            status = nodes.request(2, "HEAD", f"{bucket}/large", timeout=5).status
-            waiting = heal.is_alive()
-        finally:
-            tracer.terminate()
+    # A delayed open stands for the read of a huge shard.
+    with injected(nodes, 3, "openat:delay_exit=12s", part) as trace:
+        heal.start()
+        until("the heal to open the shard", lambda: part.name in trace.read_text(), 30)
+        status = nodes.request(2, "HEAD", f"{bucket}/large", timeout=5).status
+        waiting = heal.is_alive()
     heal.join()
     until("a heal that was still waiting", lambda: waiting, 1)
     assert status == 200

@@ -192,19 +192,18 @@ def test_expiry_keeps_a_delete_marker_whose_version_is_in_another_pool(nodes: No
     },
 )
 def test_queued_expiry_keeps_versions_that_are_no_longer_due(nodes: Nodes) -> None:
-    """An open download blocks the only expiry worker, while the scanner queues the other keys."""
+    """A lock blocks the only expiry worker, while the scanner queues the other keys."""
     bucket, old, new = nodes.bucket(locked=True), {}, {}
     for key in ("blocker", "current", "due", "held", "retagged"):
         tagged = nodes.put(1, f"{bucket}/{key}", b"x", x_amz_tagging="tag=old", **LONG_AGO)
         old[key] = must(tagged).version
-        new[key] = must(nodes.put(1, f"{bucket}/{key}", bytes(16 << 20), **LATER)).version
+        new[key] = must(nodes.put(1, f"{bucket}/{key}", PROBE, **LATER)).version
 
     def queued() -> int:
         metrics = must(nodes.request(1, "GET", "/minio/metrics/v3/ilm", keys=None)).body
         return sum(map(int, re.findall(rb"expiry_pending_tasks\{.*\} (\d+)", metrics)))
 
-    with nodes.send(1, "GET", f"{bucket}/blocker") as download:
-        download.recv(1)
+    with nodes.hold_lock(f"{bucket}/blocker"):
         set_rule(nodes, bucket, "<Filter><Prefix>blocker</Prefix></Filter>" + EXPIRE_NONCURRENT)
         until("a blocked worker", lambda: entries(nodes, bucket, "Key") and queued())
         tag = "<Filter><Tag><Key>tag</Key><Value>old</Value></Tag></Filter>"
@@ -241,12 +240,6 @@ def test_version_below_a_deleted_tiered_version_is_current(nodes: Nodes, second:
     assert entries(nodes, bucket, "VersionId") == [version]
 
 
-def restart_with(nodes: Nodes, executable: str) -> None:
-    nodes.stop(*nodes.all)
-    nodes.executable = executable
-    nodes.start(*nodes.all)
-
-
 @updates_from("1.2.0")
 @pytest.mark.parametrize("removal", ["delete", "bulk delete", "expiry"])
 @fixed_by("tier-follows-version", fails_on="1.2.0", environment=FAST_SCANNER)
@@ -254,7 +247,7 @@ def test_tier_object_shared_before_the_update_stays_until_its_last_version_goes(
     nodes: Nodes, second: Server, removal: str
 ) -> None:
     updated = nodes.executable
-    restart_with(nodes, built("1.2.0"))
+    nodes.restart(built("1.2.0"))
     bucket = nodes.bucket(versioned=True)
     key = f"{bucket}/key"
     tiered = add_cold_tier(nodes, bucket, second)
@@ -268,7 +261,7 @@ def test_tier_object_shared_before_the_update_stays_until_its_last_version_goes(
         lambda: "STANDARD" not in entries(nodes, bucket, "StorageClass") and tiered() == 1,
         10,
     )
-    restart_with(nodes, updated)
+    nodes.restart(updated)
     until("the tier", lambda: all(nodes.get(node, key).body == PROBE for node in nodes.all))
 
     if removal == "delete":
@@ -422,15 +415,14 @@ def test_decommission_keeps_encrypted_and_tiered_versions_unchanged(
 @pytest.mark.nightly
 @fixed_by("verified-moves", environment={**NO_SCANNER, **ONE_WORKER})
 def test_new_drive_receives_versions_whose_expiry_is_due(nodes: Nodes) -> None:
-    """An open download blocks the only expiry worker, whose reads would trigger a repair."""
+    """A lock blocks the only expiry worker, whose reads would trigger a repair."""
     bucket = nodes.bucket(versioned=True)
-    must(nodes.put(1, f"{bucket}/blocker", bytes(16 << 20), **LONG_AGO))
+    must(nodes.put(1, f"{bucket}/blocker", PROBE, **LONG_AGO))
     keys = [f"{bucket}/due{number}" for number in range(8)]
     for key in keys:
         must(nodes.put(1, key, PROBE, **LONG_AGO))
     must(nodes.put(1, f"{bucket}/new", PROBE))
-    with nodes.send(1, "GET", f"{bucket}/blocker") as download:
-        download.recv(1)
+    with nodes.hold_lock(f"{bucket}/blocker"):
         set_rule(nodes, bucket, EXPIRE)
         # Swap the drive of a running node. An unpatched node that starts may heal without the rule.
         nodes.drive(3).rename(nodes.directory / "pool-removed-drive")

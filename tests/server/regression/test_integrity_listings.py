@@ -311,20 +311,18 @@ def test_lifecycle_expiry_of_an_object_keeps_objects_that_have_its_key_as_prefix
 @pytest.mark.nightly
 @fixed_by("expire-exact-key", environment=NO_SCANNER)
 def test_lifecycle_expiry_keeps_a_version_written_after_the_expiry_was_queued(nodes: Nodes) -> None:
-    """The test keeps a download open, which locks the object. The lifecycle expiry and a new PUT then both queue for that lock."""
-    bucket, body = nodes.bucket(versioned=True), bytes(16 << 20)
+    """The test locks the object. The lifecycle expiry and a new PUT then both queue for that lock."""
+    bucket = nodes.bucket(versioned=True)
     keys = [f"{bucket}/{number}" for number in range(10)]
     for key in keys:
-        must(nodes.put(1, key, body, x_amz_tagging="old=yes", **LONG_AGO))
-    downloads = [nodes.send(1, "GET", key) for key in keys]
-    for download in downloads:
-        download.recv(1)
+        must(nodes.put(1, key, b"old", x_amz_tagging="old=yes", **LONG_AGO))
+    locks = [nodes.hold_lock(key) for key in keys]
     must(nodes.set(1, bucket, "lifecycle", EXPIRE_TAGGED))
     must(nodes.get(1, bucket, versions=""))
     with ThreadPoolExecutor(len(keys)) as pool:
         puts = [pool.submit(nodes.put, 2, key, b"new") for key in keys]
-        for download in downloads:
-            download.close()
+        for lock in locks:
+            lock.close()
     for put in puts:
         must(put.result())
     assert not eventually(lambda: len(listed(nodes, bucket)) < len(keys), 5)

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import glob
+import itertools
 import os
 import shutil
 from pathlib import Path
@@ -137,3 +138,48 @@ def test_heal_of_a_new_drive_continues_after_the_outage_of_a_peer(nodes: Nodes) 
     healed = int(nodes.log(3).partition("is finished (healed: ")[2].partition(",")[0])
     assert STORED < healed < STORED + 100
     assert differing(nodes, f"{bucket}/stored") == []
+
+
+def catch_up(nodes: Nodes) -> int:
+    """Start node 3. Return the bytes that all nodes write to drives and sockets until it is repaired."""
+    before = nodes.work()["written_bytes"]
+    nodes.start(3, wait=False)
+    nodes.await_repairs(300)
+    return nodes.work()["written_bytes"] - before
+
+
+@fixed_by("set-aside", fails_on="1.3.0", environment=NO_SCANNER)
+def test_full_deletion_records_do_not_raise_the_traffic_of_a_repair(nodes: Nodes) -> None:
+    costs = []
+    for size in (0, 120 << 10):
+        bucket = nodes.bucket()
+        nodes.await_repairs()
+        nodes.stop(3)
+        for node, number, end in itertools.product(nodes.all, range(256), ("", ".old")):
+            records = nodes.file(node, f".minio.sys/deletions/versions/{number:02x}{end}")
+            records.parent.mkdir(parents=True, exist_ok=True)
+            records.write_bytes(os.urandom(size))
+        for number in range(300):
+            must(nodes.put(1, f"{bucket}/{number}", bytes(1000)))
+        costs.append(catch_up(nodes) // 300)
+        assert differing(nodes, bucket) == []
+        nodes.settle()
+    print(f"bytes for each missed object, without and with records: {costs}")
+    assert costs[1] <= 2 * costs[0]
+
+
+@fixed_by("repair-journal", fails_on="1.3.0", environment=NO_SCANNER)
+def test_traffic_for_missed_deletes_of_versions_is_linear(nodes: Nodes) -> None:
+    costs = []
+    for count in (100, 400):
+        bucket = nodes.bucket(versioned=True)
+        kept, *others = (must(nodes.put(1, f"{bucket}/key", b"x")).version for _ in range(count))
+        nodes.await_repairs()
+        nodes.stop(3)
+        must(nodes.delete_all(1, bucket, [("key", version) for version in others]))
+        costs.append(catch_up(nodes))
+        assert differing(nodes, bucket) == []
+        nodes.settle()
+        assert nodes.get(3, bucket, versions="").all("VersionId") == [kept]
+    print(f"bytes for 100 and 400 missed deletes: {costs}")
+    assert costs[1] <= 5 * costs[0]

@@ -103,3 +103,12 @@ def module(nodes: Nodes, name: str, /, **params: Any) -> dict[str, Any]:
     if result.get("failed"):
         raise SetupError(result["msg"])
     return result
+
+
+@pytest.fixture(autouse=True)
+def own_queue(monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.TempPathFactory) -> str:
+    """Keep the default queue of new notification targets out of this machine's /var/lib."""
+    from ansible_collections.oracle1.minio.plugins.module_utils._resources.config import resource
+
+    monkeypatch.setattr(resource, "QUEUE_DIR", str(tmp_path_factory.getbasetemp() / "events"))
+    return resource.QUEUE_DIR

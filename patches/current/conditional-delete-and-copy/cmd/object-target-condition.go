@@ -42,7 +42,7 @@ func (opts *ObjectOptions) setCondition(match, noneMatch, size, modified string)
 		if _, encrypted := crypto.IsEncrypted(oi.UserDefined); encrypted && len(etag) > 32 {
 			etag = getDecryptedETag(http.Header{}, oi, false)
 		}
-		return match != "" && !isETagEqual(etag, match) || noneMatch != "" && isETagEqual(etag, noneMatch)
+		return match != "" && !isETagEqual(etag, match) || noneMatch != "" && isETagEqual(etag, noneMatch) && !hasExpired(oi)
 	}
 }
 

@@ -168,6 +168,9 @@ func (z *erasureServerPools) prepareNewBucket(ctx context.Context, bucket string
 // closeEmptyBucket comes between DeleteBucket's look for objects and its forced removal. It removes empty
 // directories, so that a commit either fails or makes this fail. Leftovers make it fail, too, so it looks again.
 func (z *erasureServerPools) closeEmptyBucket(ctx context.Context, bucket string, opts DeleteBucketOptions) error {
+	if err := z.saveLockedRemains(ctx, bucket); err != nil {
+		return err
+	}
 	if z.s3Peer.DeleteBucket(context.WithoutCancel(ctx), bucket, opts) == nil {
 		return nil
 	}

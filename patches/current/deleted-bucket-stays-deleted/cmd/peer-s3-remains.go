@@ -74,10 +74,10 @@ func (t bucketTraces) deleted(ctx context.Context, bucket string, exists bool) b
 }
 
 // recordBucketDeletion follows an acknowledged DeleteBucket.
-func (z *erasureServerPools) recordBucketDeletion(ctx context.Context, bucket string) {
+func (z *erasureServerPools) recordBucketDeletion(ctx context.Context, bucket string, forced bool) {
 	ctx = context.WithoutCancel(ctx)
 	// The caller still holds the bucket's lock, so every write until now belongs to the deleted bucket.
-	deletion := treeDeletion{Began: time.Now().UnixNano()}
+	deletion := treeDeletion{Began: time.Now().UnixNano(), Empty: !forced}
 	lacking := z.bucketTraces(ctx, bucket).lacking
 	deletion.record(ctx, lacking, bucket, make([]error, len(lacking)))
 }
@@ -118,10 +118,20 @@ func (z *erasureServerPools) settleBucket(ctx context.Context, bucket string, ex
 		return exists, nil
 	}
 	t := z.bucketTraces(ctx, bucket)
+	content := contentKept
+	if len(t.holders) > 0 && t.deleted(ctx, bucket, exists) {
+		var err error
+		if content, err = z.judgeRemains(ctx, t, bucket); err != nil {
+			return false, err
+		}
+	}
 	switch {
 	case len(t.holders) == 0:
 		exists = false // Another node may have just removed it.
-	case t.deleted(ctx, bucket, exists):
+	case content != contentKept:
+		if content == contentDeleted && len(t.holders) <= len(t.lacking) {
+			healingLogIf(ctx, z.eraseDeleted(ctx, t, bucket))
+		}
 		if err := t.setAside(ctx, bucket); err != nil {
 			return false, err
 		}
@@ -136,7 +146,7 @@ func (z *erasureServerPools) settleBucket(ctx context.Context, bucket string, ex
 	}), isSilence):
 	default:
 		if _, known := strayDirectories.Swap(bucket, time.Now()); !known {
-			healingLogEvent(ctx, "the directory %s is set aside where it is, on %v: too few drives have such a bucket, and no deletion is recorded", bucket, t.holders)
+			healingLogEvent(ctx, "the directory %s is set aside where it is, on %v: too few drives have such a bucket, and no deletion is recorded for some of its content, or a version is locked", bucket, t.holders)
 		}
 		if z.anyDriveHasObject(ctx, bucket) {
 			hiddenBuckets.Store(bucket, true)
@@ -150,6 +160,7 @@ func (z *erasureServerPools) settleBucket(ctx context.Context, bucket string, ex
 func forgetStray(name string) {
 	strayDirectories.Delete(name)
 	hiddenBuckets.Delete(name)
+	keptRemains.Delete(name)
 }
 
 // recentlyStray keeps each ListBuckets from queueing a repair that has nothing to do.

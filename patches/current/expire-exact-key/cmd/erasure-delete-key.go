@@ -18,6 +18,9 @@ func (z *erasureServerPools) deleteKey(ctx context.Context, bucket, object strin
 		return err
 	}
 	for _, pool := range z.serverPools {
+		if err := pool.getHashedSet(object).saveLockedCopies(ctx, bucket, object); err != nil {
+			return err
+		}
 		err := pool.getHashedSet(object).deleteChosenVersions(ctx, bucket, object, func(version xlMetaV2VersionHeader) bool {
 			// The scanner needs free versions to clean up the remote tier.
 			return !version.FreeVersion() && (until.IsZero() || version.ModTime <= until.UnixNano())

@@ -81,6 +81,17 @@ func expiryHides(action lifecycle.Action, read ObjectOptions) bool {
 	return !staysBelowMarker && !action.DeleteRestored()
 }
 
+// hasExpired says whether reads already miss a current version. If-None-Match must then miss it, too.
+func hasExpired(current ObjectInfo) bool {
+	rules, err := globalLifecycleSys.Get(current.Bucket)
+	if err != nil || !current.IsLatest {
+		return false
+	}
+	retention, err := globalBucketObjectLockSys.Get(current.Bucket)
+	action := evalActionFromLifecycle(GlobalContext, *rules, retention, nil, current).Action
+	return err == nil && action.Delete() && expiryHides(action, ObjectOptions{})
+}
+
 func expiryRules(ctx context.Context, bucket string) (*lifecycle.Evaluator, error) {
 	rules, err := globalLifecycleSys.Get(bucket)
 	if err != nil {

@@ -101,7 +101,6 @@ func (er *erasureObjects) listByQuorum(ctx context.Context, askDisks string, lat
 }
 
 // commonCopy returns the copy of a key that half of the drives have, or nil if half of them lack the key.
-// An acknowledged change is on more than half, so the other drives cannot hold one alone.
 func commonCopy(copies metaCacheEntries, answered int) (entry *metaCacheEntry, certain bool) {
 	// Signatures are compared first, since tags change nothing else.
 	for _, strict := range []bool{true, false} {
@@ -115,7 +114,7 @@ func commonCopy(copies metaCacheEntries, answered int) (entry *metaCacheEntry, c
 					count++
 				}
 			}
-			if 2*count >= len(copies) {
+			if decides(count, len(copies)) {
 				return &copies[i], true
 			}
 		}
@@ -126,7 +125,7 @@ func commonCopy(copies metaCacheEntries, answered int) (entry *metaCacheEntry, c
 			absent--
 		}
 	}
-	return nil, 2*absent >= len(copies)
+	return nil, decides(absent, len(copies))
 }
 
 // rereadKey resolves a key on which the drives disagreed. Mostly a write was in flight.

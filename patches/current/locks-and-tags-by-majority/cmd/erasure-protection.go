@@ -49,7 +49,7 @@ func protectionUndecided(metas []FileInfo, errs []error) bool {
 		if err == nil {
 			vote := metas[i].protection()
 			vote.restore = "" // Either status gives the right data.
-			if votes[vote]++; 2*votes[vote] >= len(errs) {
+			if votes[vote]++; decides(votes[vote], len(errs)) {
 				return false
 			}
 		}

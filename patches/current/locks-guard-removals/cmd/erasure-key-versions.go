@@ -60,7 +60,7 @@ func (er *erasureObjects) readVersions(ctx context.Context, bucket, object strin
 			answers = append(answers, meta)
 		}
 	}
-	if 2*len(answers) < len(files) {
+	if !decides(len(answers), len(files)) {
 		return nil, toObjectErr(errErasureReadQuorum, bucket, object)
 	}
 
@@ -102,12 +102,12 @@ func countVersionVotes(answers []*xlMetaV2, drives int) (votes []*versionVote) {
 				byID[header.VersionID], votes = vote, append(votes, vote)
 			}
 			vote.holders++
-			if equal[header]++; equal[header] >= max(drives/2+1, int(header.EcM)) {
+			if equal[header]++; isWriteQuorum(int(header.EcM), equal[header], drives) {
 				vote.header, vote.agreed, vote.index = header, meta, i
 			}
 		}
 	}
-	votes = slices.DeleteFunc(votes, func(vote *versionVote) bool { return len(answers)-vote.holders > drives/2 })
+	votes = slices.DeleteFunc(votes, func(vote *versionVote) bool { return isMajority(len(answers)-vote.holders, drives) })
 	slices.SortStableFunc(votes, func(a, b *versionVote) int {
 		return cmp.Or(cmp.Compare(b.header.ModTime, a.header.ModTime), cmp.Compare(a.index, b.index))
 	})
@@ -153,6 +153,13 @@ func removeCopies(ctx context.Context, bucket, object string, copies []storedVer
 	}
 	opts.NoAuditLog = true
 	for _, set := range slices.Backward(sets) {
+		var ids []string
+		for _, version := range bySet[set] {
+			ids = append(ids, version.VersionID)
+		}
+		if err := set.saveLockedCopies(ctx, bucket, object, ids...); err != nil {
+			return err
+		}
 		_, errs := set.DeleteObjects(ctx, bucket, bySet[set], opts)
 		for _, err := range errs {
 			if err != nil {

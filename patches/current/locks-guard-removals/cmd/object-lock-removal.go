@@ -116,13 +116,21 @@ func (er *erasureObjects) checkStoredRemoval(ctx context.Context, bucket, object
 	if err != nil {
 		return err
 	}
-	return checkRemoval(fi.ToObjectInfo(bucket, object, true), opts.BypassGovernance)
+	return er.prepareRemoval(ctx, bucket, object, fi.ToObjectInfo(bucket, object, true), opts)
+}
+
+// prepareRemoval checks the version that opts names, and saves its copies that have a newer lock.
+func (er *erasureObjects) prepareRemoval(ctx context.Context, bucket, object string, version ObjectInfo, opts ObjectOptions) error {
+	if err := checkRemoval(version, opts.BypassGovernance); err != nil {
+		return err
+	}
+	return er.saveLockedCopies(ctx, bucket, object, opts.VersionID)
 }
 
 // checkDelete checks a single delete. found is the version that the caller has read, if any.
 func (er *erasureObjects) checkDelete(ctx context.Context, bucket, object string, found ObjectInfo, opts ObjectOptions) error {
 	if opts.VersionID != "" && found.Name != "" {
-		return checkRemoval(found, opts.BypassGovernance)
+		return er.prepareRemoval(ctx, bucket, object, found, opts)
 	}
 	return er.checkStoredRemoval(ctx, bucket, object, opts.VersionID, opts)
 }

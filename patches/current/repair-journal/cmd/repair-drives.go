@@ -123,8 +123,8 @@ func (z *erasureServerPools) repairInSet(ctx context.Context, set *erasureObject
 		return nil
 	}
 	if len(versions) >= repairBatchLeast {
-		added := set.addMissedVersions(ctx, key.bucket, key.object)
-		versions = slices.DeleteFunc(versions, func(version string) bool { return added[version] && version != key.version })
+		removed, added := set.removeDeletedVersions(ctx, key.bucket, key.object), set.addMissedVersions(ctx, key.bucket, key.object)
+		versions = slices.DeleteFunc(versions, func(version string) bool { return (removed[version] || added[version]) && version != key.version })
 	}
 	var errs []error
 	for _, version := range versions {
@@ -216,6 +216,9 @@ func (er *erasureObjects) repairVersion(ctx context.Context, key repairKey, vers
 	sameDrives := slices.EqualFunc(answers, before, func(a, b error) bool { return isAway(a) == isAway(b) })
 	switch {
 	case sameDrives && isAbsence(err) && !slices.Contains(left, version):
+		if slices.Contains(er.readVersionCopies(ctx, key.bucket, key.object, version).errs, nil) {
+			return fmt.Errorf("version %s: a shard was not found during the heal", version)
+		}
 		return nil
 	case !sameDrives || slices.ContainsFunc(answers, isAway):
 		return errRepairWaits

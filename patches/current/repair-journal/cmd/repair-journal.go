@@ -18,6 +18,9 @@ import (
 
 const (
 	repairJournalFile = minioMetaBucket + "/repair/journal"
+	// Every build empties this directory when it starts, and only ours keeps the file. So without it,
+	// another build has made changes that the journal lacks. The name's prefix keeps it from expiring.
+	repairSealFile = minioMetaTmpBucket + "/.trash-journal-seal"
 	// Records overwrite zeros, so that a sync has no file size to update.
 	repairJournalRoom = 256 << 10
 	// A change waits no longer for a slow or dead drive.
@@ -80,13 +83,16 @@ func newRepairJournal(drives []string, all func() []byte) *repairJournal {
 	return j
 }
 
-// load reads the journals of all drives, and says whether there is one and none is damaged.
+// load reads the journals of all drives, and says whether there is one and none is damaged or outdated.
 func (j *repairJournal) load(found func(repairKey, time.Time)) bool {
 	some, damaged := false, false
 	for _, drive := range j.drives {
 		if records, err := os.ReadFile(filepath.Join(drive, repairJournalFile)); err == nil {
 			some = true
-			damaged = !readRepairRecords(records, found) || damaged
+			_, unsealed := os.Stat(filepath.Join(drive, repairSealFile))
+			damaged = !readRepairRecords(records, found) || unsealed != nil || damaged
+		} else if !os.IsNotExist(err) {
+			damaged = true
 		}
 	}
 	return some && !damaged
@@ -240,11 +246,18 @@ func replaceRepairJournal(drive, name string, records []byte) error {
 	if err = os.Rename(file.Name(), name); err != nil {
 		return err
 	}
+	// If this fails, the next start compares all objects.
+	os.WriteFile(filepath.Join(drive, repairSealFile), nil, 0o666)
 	dir, err := os.Open(filepath.Dir(name))
 	if err != nil {
 		return err
 	}
 	return errors.Join(dir.Sync(), dir.Close())
+}
+
+// keepRepairSeal takes the seal out of the temporary directory of the previous process.
+func keepRepairSeal(drive, oldTemporary string) {
+	os.Rename(filepath.Join(oldTemporary, filepath.Base(repairSealFile)), filepath.Join(drive, repairSealFile))
 }
 
 // repairMarker is an object in the cluster. It says that this node made changes that its journal

@@ -33,7 +33,7 @@ func journalKeys(records []byte) (keys []repairKey, whole bool) {
 // journalDrive returns a formatted drive, with that journal unless it is nil.
 func journalDrive(t *testing.T, journal []byte) string {
 	drive := t.TempDir()
-	for name, content := range map[string][]byte{pathJoin(minioMetaBucket, formatConfigFile): {}, repairJournalFile: journal} {
+	for name, content := range map[string][]byte{pathJoin(minioMetaBucket, formatConfigFile): {}, repairJournalFile: journal, repairSealFile: {}} {
 		if name = filepath.Join(drive, name); content != nil {
 			os.MkdirAll(filepath.Dir(name), 0o700)
 			if err := os.WriteFile(name, content, 0o600); err != nil {

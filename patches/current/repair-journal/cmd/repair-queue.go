@@ -129,12 +129,13 @@ func openRepairQueue(drives []string) *repairQueue {
 		}
 	})
 	if !found {
+		if everything := (repairKey{scope: repairPrefix}); q.entries[everything] == nil {
+			q.entries[everything] = &repairEntry{since: time.Now()}
+			q.setState(q.entries[everything], repairPending)
+		}
 		if q.blank = drivesLack(drives, formatConfigFile); !q.blank {
 			globalBacklog.searchAll()
 		}
-		everything := &repairEntry{since: time.Now()}
-		q.entries[repairKey{scope: repairPrefix}] = everything
-		q.setState(everything, repairPending)
 	}
 	return q
 }

@@ -210,7 +210,7 @@ func (b *versionBatch) agreedCopy(ctx context.Context, version string) (c versio
 			holders++
 		}
 	}
-	if !isWriteQuorum(fi, holders, len(b.disks)) {
+	if !isWriteQuorum(fi.ReadQuorum(0), holders, len(b.disks)) {
 		return c, fi, false
 	}
 	revived, err := c.revived(ctx, fi, len(globalEndpoints))

@@ -11,6 +11,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -26,8 +27,9 @@ import (
 
 const (
 	// Below .minio.sys: 256 files of 8-byte hashes, and one file of JSON lines for each bucket.
-	deletedVersionsDir = "deletions/versions"
-	deletedTreesDir    = "deletions/buckets"
+	deletedVersionsDir  = "deletions/versions"
+	deletedTreesDir     = "deletions/buckets"
+	deletionQueryPrefix = "deletions/query-"
 	// A full file replaces its predecessor. So a drive knows its last 4 million deletions, in 64 MiB.
 	deletionFileSize    = 128 << 10
 	deletionPredecessor = ".old"
@@ -153,15 +155,43 @@ func (s *xlStorage) recordOverwrite(ctx context.Context, bucket, dir string, opt
 	}
 }
 
-// deletionWitnesses counts the drives that have deleted or overwritten this write.
+// query is a name that no file has. A drive answers a read of it with "true" or "false".
+func (id writeID) query() string { return deletionQueryPrefix + hex.EncodeToString(id[:]) }
+
+func parseDeletionQuery(volume, name string) (id writeID, ok bool) {
+	digits, ok := strings.CutPrefix(name, deletionQueryPrefix)
+	if !ok || volume != minioMetaBucket || len(digits) != 2*len(id) {
+		return id, false
+	}
+	_, err := hex.Decode(id[:], []byte(digits))
+	return id, err == nil
+}
+
+func searchDeletions(ctx context.Context, disk StorageAPI, id writeID) (found bool, failure error) {
+	for _, name := range []string{id.file(), id.file() + deletionPredecessor} {
+		records, err := disk.ReadAll(ctx, minioMetaBucket, name)
+		if bytes.Contains(records, id.record()) {
+			return true, nil
+		} else if isSilence(err) {
+			failure = err
+		}
+	}
+	return false, failure
+}
+
+// deletionWitnesses counts the drives that have deleted or overwritten this write. A drive that
+// does not answer is no witness, so the data stays.
 func deletionWitnesses(ctx context.Context, disks []StorageAPI, id writeID) int {
 	return countErrs(onDrives(disks, func(_ int, disk StorageAPI) error {
-		for _, name := range []string{id.file(), id.file() + deletionPredecessor} {
-			if records, _ := disk.ReadAll(ctx, minioMetaBucket, name); bytes.Contains(records, id.record()) {
-				return nil
-			}
+		answer, err := disk.ReadAll(ctx, minioMetaBucket, id.query())
+		found := string(answer) == "true"
+		if isAbsence(err) {
+			found, _ = searchDeletions(ctx, disk, id) // An older build sends its files.
 		}
-		return errFileNotFound
+		if !found {
+			return errFileNotFound
+		}
+		return nil
 	}), nil)
 }
 
@@ -181,11 +211,13 @@ func anyDeletionWitness(ctx context.Context, disks []StorageAPI, id writeID) boo
 type treeDeletion struct {
 	Prefix string `json:"prefix"`
 	Began  int64  `json:"began"` // Unix time in nanoseconds.
+	// A DeleteBucket without force proves only that the bucket looked empty. It covers no object.
+	Empty bool `json:"empty,omitempty"`
 }
 
 func (d treeDeletion) covers(object string, written time.Time) bool {
 	below := d.Prefix == "" || object == d.Prefix || strings.HasPrefix(decodeDirObject(object), retainSlash(d.Prefix))
-	return below && written.UnixNano() < d.Began
+	return below && (!d.Empty || object == "") && written.UnixNano() < d.Began
 }
 
 // record writes the deletion to the drives that have carried it out.
@@ -238,7 +270,11 @@ func owningBucket(bucket, object string) (owner, name string) {
 func deletedWithTree(ctx context.Context, holders, others []StorageAPI, bucket, object string, fi FileInfo) (bool, error) {
 	owner, name := owningBucket(bucket, object)
 	ofOthers, _ := readTreeDeletions(ctx, others, owner)
-	if hasObjectLock(fi) || !missedDeletion(ofOthers, nil, name, fi.ModTime) {
+	if len(holders) >= len(others) {
+		// If the bucket was not empty after all, it needs its settings. Otherwise they go with it.
+		ofOthers = slices.DeleteFunc(ofOthers, func(d treeDeletion) bool { return d.Empty })
+	}
+	if isLocked(fi) || !missedDeletion(ofOthers, nil, name, fi.ModTime) {
 		return false, nil
 	}
 	ofHolders, complete := readTreeDeletions(ctx, holders, owner)

@@ -20,13 +20,13 @@ import (
 	"time"
 
 	"github.com/minio/minio/internal/disk"
+	"github.com/minio/pkg/v3/env"
 )
 
 const (
 	setAsideHeader  = "X-Minio-Set-Aside"
 	leftoversHeader = "X-Minio-Leftovers"
 
-	setAsideLifetime     = 7 * 24 * time.Hour
 	treeDeletionLifetime = 90 * 24 * time.Hour
 	setAsideTick         = 2 * time.Second
 )
@@ -46,16 +46,25 @@ func setSetAsideHeaders(header http.Header) {
 	header.Set(leftoversHeader, strconv.FormatInt(leftoverCount.Load(), 10))
 }
 
-// deleteSetAside applies requested deletes to the versions that this drive has set aside.
-func (s *xlStorage) deleteSetAside(ctx context.Context, bucket, object string, versions ...FileInfo) {
+// deleteSetAside applies requested deletes to the versions that this drive has set aside. It returns
+// the versions whose deletion the drive may record: all but those of which it keeps a locked copy.
+func (s *xlStorage) deleteSetAside(ctx context.Context, bucket, object string, versions ...FileInfo) ([]FileInfo, error) {
+	recordable := versions
 	for _, record := range readAsideRecords(ctx, s, asideDirOf(setAsideDir, bucket, object)) {
-		if !hasObjectLock(record.fi) && slices.ContainsFunc(versions, func(fi FileInfo) bool {
-			return cmp.Or(fi.VersionID, nullVersionID) == record.Version && (bucket == minioMetaBucket || fi.Metadata[requestedDeleteKey] != "")
-		}) {
+		named := func(fi FileInfo) bool { return cmp.Or(fi.VersionID, nullVersionID) == record.Version }
+		switch at := slices.IndexFunc(versions, named); {
+		case at < 0:
+		case isLocked(record.fi):
+			if err := s.keepData(record); err != nil {
+				return nil, err
+			}
+			recordable = slices.DeleteFunc(slices.Clone(recordable), named)
+		case bucket == minioMetaBucket || versions[at].Metadata[requestedDeleteKey] != "":
 			s.recordDeletion(bucket, object, record.fi)
 			record.drop(ctx, s)
 		}
 	}
+	return recordable, nil
 }
 
 // setAsideAbandoned takes away a data directory that the drive's xl.meta does not name.
@@ -79,8 +88,17 @@ func needsSpace(info disk.Info) bool {
 	return info.Free < info.Total/100*3 || info.Ffree < info.Files/100*3
 }
 
+func setAsideDays() int {
+	if days, err := env.GetInt("ORACLE1_SET_ASIDE_DAYS", 7); err == nil && days > 0 {
+		return days
+	}
+	return 7
+}
+
 // expireSetAside removes the entries of dir that are too old, and the oldest while full says so.
+// Locked copies stay.
 func expireSetAside(dir string, now time.Time, full func() bool) (kept, removed int) {
+	oldest := now.UTC().AddDate(0, 0, -setAsideDays())
 	entries, _ := os.ReadDir(dir)
 	var infos []os.FileInfo
 	for _, entry := range entries {
@@ -90,10 +108,10 @@ func expireSetAside(dir string, now time.Time, full func() bool) (kept, removed 
 	}
 	slices.SortFunc(infos, func(a, b os.FileInfo) int { return a.ModTime().Compare(b.ModTime()) })
 	for _, info := range infos {
-		if now.Sub(info.ModTime()) < setAsideLifetime && !full() {
+		if info.ModTime().After(oldest) && !full() {
 			break
 		}
-		if os.RemoveAll(pathJoin(dir, info.Name())) == nil {
+		if entry := pathJoin(dir, info.Name()); !mayHoldLockedCopy(entry) && os.RemoveAll(entry) == nil {
 			removed++
 		}
 	}
@@ -129,21 +147,23 @@ func tendDrive(ctx context.Context, drive string) {
 		count int
 	}{{dir: leftoversDir, total: &leftoverCount}, {dir: setAsideDir, total: &setAsideCount}}
 	var due, trimmed time.Time
+	var stayedFull bool
 	for ; ctx.Err() == nil; time.Sleep(setAsideTick) {
 		began := time.Now()
-		if began.Before(due) && !full() {
+		// If the drive stayed full, only locked copies were left.
+		if began.Before(due) && (stayedFull || !full()) {
 			continue
 		}
 		for _, area := range areas {
 			dir := path.Join(drive, minioMetaBucket, area.dir)
 			kept, removed := expireSetAside(dir, began, full)
 			if removed > 0 {
-				healingLogEvent(ctx, "%d entries of %s are deleted: they were set aside seven days ago, or the drive needs the space", removed, dir)
+				healingLogEvent(ctx, "%d entries of %s are deleted: they were set aside %d days ago, or the drive needs the space", removed, dir, setAsideDays())
 			}
 			area.total.Add(int64(kept - area.count))
 			area.count = kept
 		}
-		due = began.Add(min(100*time.Since(began), time.Hour))
+		due, stayedFull = began.Add(min(100*time.Since(began), time.Hour)), full()
 		if began.Sub(trimmed) > time.Hour {
 			trimmed = began
 			trimTreeDeletions(path.Join(drive, minioMetaBucket, deletedTreesDir))
@@ -189,7 +209,7 @@ func (z *erasureServerPools) tendSetAside(ctx context.Context) {
 
 func (r asideRecord) supersededBy(current FileInfo) bool {
 	if order := compareCopies(current, r.fi); order >= 0 {
-		return order > 0 && !hasObjectLock(r.fi)
+		return order > 0 && !isLocked(r.fi)
 	}
 	// The server has written a settings file again, with the same content.
 	return r.Bucket == minioMetaBucket && r.fi.Metadata["etag"] != "" && r.fi.Metadata["etag"] == current.Metadata["etag"]

@@ -75,10 +75,6 @@ func (r asideRecord) drop(ctx context.Context, disk StorageAPI) {
 	}
 }
 
-func hasObjectLock(fi FileInfo) bool {
-	return fi.protection().hold == "ON" || fi.protection().mode != ""
-}
-
 // protectionChanged is when tags, retention or legal hold were last set, which leaves the version's time alone.
 func protectionChanged(fi FileInfo) (latest int64) {
 	for _, name := range []string{TaggingTimestamp, ObjectLockRetentionTimestamp, ObjectLockLegalHoldTimestamp} {
@@ -99,11 +95,6 @@ func compareCopies(a, b FileInfo) int {
 
 func sameCopy(a, b FileInfo) bool {
 	return compareCopies(a, b) == 0 && a.DataDir == b.DataDir
-}
-
-// isWriteQuorum says whether a write that so many drives have can have been acknowledged.
-func isWriteQuorum(fi FileInfo, holders, drives int) bool {
-	return 2*holders > drives && holders >= fi.ReadQuorum(0)
 }
 
 // versionCopies is what the drives of a set have of one version. Its users hold the object's lock.
@@ -152,7 +143,7 @@ func (c versionCopies) split(fi FileInfo) (holders, lacking []StorageAPI) {
 // current returns the copy that a write quorum has.
 func (c versionCopies) current() (FileInfo, bool) {
 	for _, fi := range c.metas {
-		if holders, _ := c.split(fi); isWriteQuorum(fi, len(holders), len(c.disks)) {
+		if holders, _ := c.split(fi); isWriteQuorum(fi.ReadQuorum(0), len(holders), len(c.disks)) {
 			return fi, true
 		}
 	}
@@ -182,7 +173,7 @@ func (c versionCopies) moveAside(ctx context.Context, i int, area, reason, inUse
 	switch {
 	case err == nil:
 		healingLogEvent(ctx, "%s is set aside in %s/%s/%s: %s", c, disk, minioMetaBucket, dir, reason)
-	case errors.Is(err, errDiskFull) || strings.Contains(err.Error(), "no space left"):
+	case !isLocked(fi) && (errors.Is(err, errDiskFull) || strings.Contains(err.Error(), "no space left")):
 		healingLogEvent(ctx, "%s cannot be set aside and is deleted, because %s is full: %s", c, disk, reason)
 	default:
 		return fmt.Errorf("%s cannot be set aside on %s: %v", c, disk, err)
@@ -229,12 +220,15 @@ func (c versionCopies) each(ctx context.Context, do func(ctx context.Context, i 
 }
 
 // setAside removes a version that cannot be read. It destroys only the copies whose deletion is
-// recorded. The caller holds the object's lock.
+// recorded, and that no lock protects. The caller holds the object's lock.
 func (er erasureObjects) setAside(ctx context.Context, bucket, object, version, reason string) error {
 	if staysWithBucket(ctx, bucket, object) {
 		return nil
 	}
 	c := er.readVersionCopies(ctx, bucket, object, version)
+	if silent := slices.IndexFunc(c.errs, isSilence); silent >= 0 {
+		return c.errs[silent]
+	}
 	deleted := make(map[writeID]bool)
 	freeID := mustGetUUID()
 	return c.each(ctx, func(ctx context.Context, i int) error {
@@ -248,7 +242,7 @@ func (er erasureObjects) setAside(ctx context.Context, bucket, object, version, 
 				deleted[id], _ = deletedWithTree(ctx, holders, lacking, bucket, object, fi)
 			}
 		}
-		if !deleted[id] {
+		if !deleted[id] || isLocked(fi) {
 			return c.moveAside(ctx, i, setAsideDir, reason, "")
 		}
 		removed := FileInfo{VersionID: fi.VersionID}
@@ -320,7 +314,7 @@ func (c versionCopies) putBack(ctx context.Context) (bool, error) {
 				inPlace++
 			}
 		}
-		if len(chosen) > 0 && isWriteQuorum(candidate.fi, inPlace+len(chosen), len(c.disks)) && !c.deletedSince(ctx, candidate) {
+		if len(chosen) > 0 && isWriteQuorum(candidate.fi.ReadQuorum(0), inPlace+len(chosen), len(c.disks)) && !c.deletedSince(ctx, candidate) {
 			return true, c.restore(ctx, chosen)
 		}
 	}
@@ -328,9 +322,14 @@ func (c versionCopies) putBack(ctx context.Context) (bool, error) {
 }
 
 func (c versionCopies) deletedSince(ctx context.Context, record asideRecord) bool {
+	witnesses := deletionWitnesses(ctx, c.disks, writeIDOf(c.bucket, c.object, record.fi))
+	if isLocked(record.fi) {
+		// Fewer records come from a time in which most hosts ran from snapshots without the lock.
+		return isMajority(witnesses, len(c.disks))
+	}
 	owner, name := owningBucket(c.bucket, c.object)
 	deletions, _ := readTreeDeletions(ctx, c.disks, owner)
-	return missedDeletion(deletions, nil, name, record.At) || deletionWitnesses(ctx, c.disks, writeIDOf(c.bucket, c.object, record.fi)) > 0
+	return missedDeletion(deletions, nil, name, record.At) || witnesses > 0
 }
 
 func (c versionCopies) restore(ctx context.Context, chosen map[int]asideRecord) error {
@@ -429,10 +428,13 @@ func (er erasureObjects) undoRollback(ctx context.Context, bucket, object, versi
 			if !sameCopy(c.metas[i], newest) {
 				return nil
 			}
+			if isLocked(c.metas[i]) {
+				return c.moveAside(ctx, i, setAsideDir, "its deletion is recorded, but this copy is locked", "")
+			}
 			return c.moveAside(ctx, i, leftoversDir, "its deletion is recorded", "")
 		})
 	}
-	if holders, _ := seen.split(newest); isWriteQuorum(newest, len(holders), len(disks)) {
+	if holders, _ := seen.split(newest); isWriteQuorum(newest.ReadQuorum(0), len(holders), len(disks)) {
 		return false, nil
 	}
 	return er.readVersionCopies(ctx, bucket, object, version).putBack(ctx)

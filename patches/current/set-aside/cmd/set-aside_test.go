@@ -29,7 +29,7 @@ func TestSetAsideTreeDeletionCovers(t *testing.T) {
 		{"1/", encodeDirObject("1/"), 99, true},
 		{"1/", "", 99, false},
 	} {
-		if got := (treeDeletion{c.prefix, 100}).covers(c.object, time.Unix(0, c.written)); got != c.want {
+		if got := (treeDeletion{Prefix: c.prefix, Began: 100}).covers(c.object, time.Unix(0, c.written)); got != c.want {
 			t.Errorf("%+v: got %v", c, got)
 		}
 	}
@@ -43,17 +43,6 @@ func TestSetAsideSparesSettingsButNotCaches(t *testing.T) {
 	} {
 		if disposable(minioMetaBucket, object) != want || disposable("data", object) {
 			t.Errorf("%s: want %v", object, want)
-		}
-	}
-}
-
-func TestSetAsideWriteQuorum(t *testing.T) {
-	for _, c := range []struct{ drives, data, least int }{{3, 2, 2}, {4, 2, 3}, {4, 3, 3}, {16, 12, 12}, {16, 0, 9}} {
-		fi := FileInfo{Deleted: c.data == 0, Erasure: ErasureInfo{DataBlocks: c.data}}
-		for holders := range c.drives + 1 {
-			if isWriteQuorum(fi, holders, c.drives) != (holders >= c.least) {
-				t.Errorf("%+v: wrong for %d holders", c, holders)
-			}
 		}
 	}
 }

@@ -106,10 +106,10 @@ const (
 
 func (c driveCopies) judgeSettings(permanent bool) settingsVerdict {
 	drives := c.drives()
-	mayBeDeleted := !permanent && c.absent > 0 && 2*len(c.sound) < drives
+	mayBeDeleted := !permanent && c.absent > 0 && !decides(len(c.sound), drives)
 	usable := wholeCopy(c.newest()) != nil
 	switch {
-	case 2*c.absent >= drives && !(permanent && usable):
+	case decides(c.absent, drives) && !(permanent && usable):
 		return settingsAsRead
 	case !c.mostAnswer():
 		return settingsOffline
@@ -117,7 +117,7 @@ func (c driveCopies) judgeSettings(permanent bool) settingsVerdict {
 		return settingsUndecided
 	case mayBeDeleted || !usable:
 		return settingsLost
-	case c.silent > 0 && 2*len(c.sound) < drives:
+	case c.silent > 0 && !decides(len(c.sound), drives):
 		return settingsUsable
 	}
 	return settingsRestorable
@@ -335,10 +335,12 @@ func readConfigWithMetadata(ctx context.Context, store objectIO, name string, op
 	case (worst == settingsLost || worst == settingsUndecided && firstLoad) && strings.HasPrefix(name, iamConfigPoliciesPrefix):
 		storageLogOnceIf(ctx, fmt.Errorf("the policy %s cannot be read, and denies everything meanwhile", name), name)
 		suspectSettings.Store(name, nil)
-		return []byte(denyEverything), info, nil
-	case worst == settingsUndecided && (firstLoad || name == getIAMFormatFilePath()):
-		// One account must not keep the others from loading. A later load fails, and keeps what is in memory.
+		return nil, info, errRecordUnreadable
+	case worst == settingsUndecided && name == getIAMFormatFilePath():
 		return nil, info, errConfigNotFound
+	case worst == settingsUndecided && firstLoad:
+		// One account must not keep the others from loading. A later load fails, and keeps what is in memory.
+		return nil, info, errRecordUnreadable
 	case worst == settingsLost && (name == poolMetaName || name == rebalMetaName || name == getIAMFormatFilePath()):
 		storageLogOnceIf(ctx, fmt.Errorf("the settings file %s is lost and starts empty: check the state of any decommission or rebalance", name), name)
 		return nil, info, errConfigNotFound
@@ -346,7 +348,7 @@ func readConfigWithMetadata(ctx context.Context, store objectIO, name string, op
 		storageLogOnceIf(ctx, fmt.Errorf("the settings file %s is lost: no drive has a usable copy", name), name)
 		suspectSettings.Store(name, nil)
 		if loading {
-			return nil, info, errConfigNotFound
+			return nil, info, errRecordUnreadable
 		}
 	}
 	return nil, info, toObjectErr(errErasureReadQuorum, minioMetaBucket, name)

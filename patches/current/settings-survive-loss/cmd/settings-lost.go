@@ -178,6 +178,8 @@ func (a adminAPIHandlers) LostSettingsHandler(w http.ResponseWriter, r *http.Req
 		writeErrorResponseJSON(ctx, w, toAdminAPIErr(ctx, toObjectErr(err)), r.URL)
 		return
 	}
-	body, _ := json.Marshal(map[string][]lostFile{"lost": files})
+	forgetRemovedRecords(ctx, z)
+	// A reset leaves an unreadable file that is not lost: the right key or build may still read it.
+	body, _ := json.Marshal(map[string]any{"lost": files, "unreadable": unreadableNames()})
 	writeSuccessResponseJSON(w, body)
 }

@@ -22,8 +22,7 @@ type driveVote struct {
 	failure error
 }
 
-// halfAgree says whether half of the drives have the same. That decides: an acknowledged change
-// is on more than half of the drives, so the others cannot hold one alone.
+// halfAgree says whether half of the drives have the same.
 func halfAgree(errs []error, has func(drive int) driveVote) bool {
 	votes := make(map[driveVote]int, 2)
 	for i, err := range errs {
@@ -36,7 +35,7 @@ func halfAgree(errs []error, has func(drive int) driveVote) bool {
 		case isSilence(err):
 			vote.failure = err // Such as a name that is too long: callers report it.
 		}
-		if votes[vote]++; 2*votes[vote] >= len(errs) {
+		if votes[vote]++; decides(votes[vote], len(errs)) {
 			return true
 		}
 	}

@@ -30,6 +30,8 @@ type keyMove struct {
 
 	intact map[string]bool // Versions whose data in another pool this move has written or read.
 	freed  bool            // Whether the source has free versions.
+
+	incomplete []storedVersion // The new copies that a drive lacked at the last check.
 }
 
 // replaces says whether other, a copy of the same version ID in another pool, makes the source's copy needless.
@@ -122,6 +124,7 @@ func (m *keyMove) run(ctx context.Context) (versions []movingVersion, err error)
 		if ctx.Err() != nil || isDataMovementOverWriteErr(err) {
 			break
 		}
+		m.healIncomplete(ctx)
 	}
 	return nil, fmt.Errorf("cannot move %s/%s: %w", m.bucket, decodeDirObject(m.object), err)
 }
@@ -239,6 +242,9 @@ func (m *keyMove) finish(ctx context.Context) ([]movingVersion, error) {
 		default: // The replacement does not use the tier's object.
 			released, m.freed = append(released, version.storedVersion), true
 		}
+	}
+	if err := m.checkReplacements(ctx, versions); err != nil {
+		return versions, err
 	}
 	if err := removeCopies(ctx, m.bucket, m.object, released, ObjectOptions{DataMovement: true}); err != nil {
 		return versions, err
