@@ -12,6 +12,7 @@ import (
 
 // A dataBucket is a bucket in which the test clients store objects. It exists for the whole run.
 type dataBucket struct {
+	notifies   bool
 	name       string
 	weight     int
 	versioning string
@@ -20,10 +21,10 @@ type dataBucket struct {
 }
 
 var dataBuckets = []*dataBucket{
-	{name: "plain", weight: 26},
+	{name: "plain", weight: 26, notifies: true},
 	{name: "suspended", weight: 6, versioning: "Suspended"},
 	{name: "versioned", weight: 16, versioning: "Enabled", Semantics: Semantics{Versioned: true}},
-	{name: "locked", weight: 16, versioning: "Enabled", locked: true, Semantics: Semantics{Versioned: true}},
+	{name: "locked", weight: 16, notifies: true, versioning: "Enabled", locked: true, Semantics: Semantics{Versioned: true}},
 	{name: "retained", weight: 5, versioning: "Enabled", locked: true, Semantics: Semantics{Versioned: true, DefaultRetention: true}},
 }
 
@@ -33,6 +34,12 @@ func (l *load) createBucket(b *dataBucket) {
 	r := request{method: "PUT", path: "/" + b.name, header: map[string]string{"x-amz-bucket-object-lock-enabled": fmt.Sprint(b.locked)}}
 	if answer := l.cluster.client.send(l.cluster.nodes[0], r); !answer.ok() {
 		abort("cannot create the bucket %s: %s", b.name, answer.complaint())
+	}
+	if b.notifies {
+		r = request{method: "PUT", path: r.path, query: query("notification", ""), body: []byte(eventRule)}
+		if answer := l.cluster.client.send(l.cluster.nodes[0], r); !answer.ok() {
+			abort("cannot set the notification of %s: %s", b.name, answer.complaint())
+		}
 	}
 	for _, s := range settingsOf(b) {
 		k := l.add("bucket setting", b.name+"?"+s.parameter, Semantics{}, s)

@@ -26,6 +26,7 @@ const (
 	noWayOut      = "a listing or a delete kept failing"
 	wrongStatus   = "a request failed with another status than 503"
 	leakedLock    = "a lock outlasted its request"
+	lostEvent     = "the event of an acknowledged change did not arrive"
 	crashInLog    = "a server logged a panic or a data race"
 	noRedundancy  = "redundancy did not come back"
 	serverFailed  = "a server crashed or did not start"

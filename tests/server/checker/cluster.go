@@ -43,6 +43,7 @@ type node struct {
 	url     string
 	binary  string
 	drives  []drive
+	system  drive // has the queue of events; only a power loss affects it
 	skew    time.Duration
 	process *process // nil while the node is down
 }
@@ -57,6 +58,7 @@ type cluster struct {
 	nodes        []*node
 	client       *client
 	history      *History
+	receiver     receiver
 	directory    string
 	arguments    []string
 	environment  []string
@@ -73,6 +75,7 @@ func newCluster(o options, directory string, history *History) *cluster {
 		scheme = "https"
 	}
 	createBridge()
+	c.receiver.listen()
 	pools := make([][]string, o.layout.pools)
 	for pool := range pools {
 		if pool == 0 || o.layout.ownHosts {
@@ -80,6 +83,9 @@ func newCluster(o options, directory string, history *History) *cluster {
 				id := len(c.nodes) + 1
 				n := &node{host: newHost(id), id: id, binary: o.binary}
 				n.url = fmt.Sprintf("%s://%s:9000", scheme, n.address)
+				n.system = drive(fmt.Sprintf("%s/node%d-system", directory, id))
+				n.system.format()
+				n.system.mount()
 				c.nodes = append(c.nodes, n)
 			}
 		}
@@ -121,6 +127,7 @@ func newCluster(o options, directory string, history *History) *cluster {
 		fmt.Sprintf("MINIO_ERASURE_SET_DRIVE_COUNT=%d", o.layout.nodes*o.layout.drives),
 		"AWS_EC2_METADATA_DISABLED=true",
 	}
+	c.environment = append(c.environment, receiverSettings...)
 	if o.inline {
 		c.environment = append(c.environment, "ORACLE1_INLINE_OBJECTS=on")
 	}
@@ -138,7 +145,7 @@ func (c *cluster) start(nodes ...*node) {
 		must(err)
 		fmt.Fprintf(log, "=== %.1f s (%s): the checker starts %s\n", now().Seconds(), time.Now().UTC().Format(time.TimeOnly), n.binary)
 		command := exec.Command(n.binary, c.arguments...)
-		command.Env, command.Stdout, command.Stderr = c.environment, log, log
+		command.Dir, command.Env, command.Stdout, command.Stderr = string(n.system), c.environment, log, log
 		n.inside(func() { must(command.Start()) })
 		log.Close()
 		p := &process{Process: command.Process, ended: make(chan struct{})}
@@ -190,10 +197,18 @@ func (c *cluster) stop(signal syscall.Signal, nodes ...*node) {
 func (c *cluster) cutPower(nodes ...*node) {
 	// Freeze the servers first, so that none can react to its drive's shutdown, as in a real power loss.
 	c.signal(syscall.SIGSTOP, nodes...)
-	eachDrive(nodes, drive.cutPower)
+	eachDisk(nodes, drive.cutPower)
 	c.stop(syscall.SIGKILL, nodes...)
-	eachDrive(nodes, drive.unmount)
-	eachDrive(nodes, drive.mount)
+	eachDisk(nodes, drive.unmount)
+	eachDisk(nodes, drive.mount)
+}
+
+// eachDisk is eachDrive, and includes the system disks.
+func eachDisk(nodes []*node, action func(drive)) {
+	eachDrive(nodes, action)
+	for _, n := range nodes {
+		action(n.system)
+	}
 }
 
 func ids(nodes []*node) (numbers []int) {

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"runtime"
 	"slices"
+	"strconv"
 	"syscall"
 	"time"
 )
@@ -21,6 +22,7 @@ var faultsByName = map[string]func(*nemesis){
 	"kill":           func(m *nemesis) { m.outage(m.anyNode(), syscall.SIGKILL) },
 	"restart":        func(m *nemesis) { m.outage(m.anyNode(), syscall.SIGTERM) },
 	"outages":        (*nemesis).outages,
+	"kill-in-repair": (*nemesis).killInRepair,
 	"single-outage":  (*nemesis).singleOutage,
 	"partition":      func(m *nemesis) { m.partition(m.coin(), 3, 8) },
 	"long-partition": func(m *nemesis) { m.partition(false, 35, 40) },
@@ -92,6 +94,27 @@ func (m *nemesis) outages() {
 	for _, n := range []*node{first, pick(m.random, m.cluster.except(first))} {
 		m.outage(n, pick(m.random, []syscall.Signal{syscall.SIGKILL, syscall.SIGTERM}))
 	}
+}
+
+// killInRepair kills a node again each time that its peers have begun to repair what it has missed.
+func (m *nemesis) killInRepair() {
+	n := m.anyNode()
+	defer m.begin([]*node{n}, "node %d is killed, and twice more during its repair", n.id)()
+	m.cluster.stop(syscall.SIGKILL, n)
+	for range 2 {
+		m.serveWithout(n, 2, 4)
+		m.cluster.start(n)
+		most := 0
+		for end := now() + 30*time.Second; now() < end; time.Sleep(10 * time.Millisecond) {
+			pending, _ := strconv.Atoi(m.cluster.health(m.cluster.except(n)[0], "live").header.Get("X-Minio-Repair-Pending"))
+			if most = max(most, pending); pending < most*3/4 {
+				logf("node %d is killed with %d of %d repairs left on a peer", n.id, pending, most)
+				break
+			}
+		}
+		m.cluster.stop(syscall.SIGKILL, n)
+	}
+	m.revive(n)
 }
 
 // singleOutage stops one node of a fully healed cluster. The other nodes must keep serving all

@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"path/filepath"
 	"strings"
 	"time"
 )
@@ -62,6 +63,12 @@ func parseOptions() options {
 	if o.binary == "" {
 		abort("name the server with -binary or MINIO_BINARY")
 	}
+	// The servers run in directories of their own.
+	for _, path := range []*string{&o.binary, &o.oldBinary, &o.directory} {
+		if absolute, err := filepath.Abs(*path); err == nil && *path != "" {
+			*path = absolute
+		}
+	}
 	return o
 }
 
@@ -78,8 +85,9 @@ func main() {
 	load := newLoad(o, cluster, history)
 	nemesis := newNemesis(o, cluster, load, history)
 	nemesis.run()
+	cluster.awaitEvents()
 	nemesis.readWithEachNodeDown()
-	eachDrive(cluster.nodes, drive.unmount)
+	eachDisk(cluster.nodes, drive.unmount)
 	cluster.checkLogs()
 
 	violations := checkHistory(history)

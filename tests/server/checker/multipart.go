@@ -43,7 +43,7 @@ func prepareMultipart(l *load, k *key, op *Op, completion *request, size int, ra
 	id := string(uploadID.FindSubmatch(created.body)[1])
 
 	parts := [][]byte{content(k.Name, size)}
-	if random.IntN(20) == 0 {
+	if random.IntN(6) == 0 {
 		whole := content(k.Name, (partSize/valueLimit+1)*valueLimit+size)
 		parts = [][]byte{whole[:partSize], whole[partSize:]}
 	}

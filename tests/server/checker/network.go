@@ -10,7 +10,7 @@ import (
 	"syscall"
 )
 
-const bridge = "switch"
+const bridge, bridgeAddress = "switch", "192.0.2.254"
 
 // A host is the network namespace in which one MinIO node runs. A bridge connects it to the other
 // hosts and to the clients.
@@ -23,7 +23,7 @@ func createBridge() {
 	run("ip", "link", "add", "name", bridge, "type", "bridge")
 	// Give the bridge a fixed MAC address, which would otherwise change whenever a host is attached.
 	run("ip", "link", "set", bridge, "address", "02:00:00:00:00:01", "up")
-	run("ip", "address", "add", "192.0.2.254/24", "dev", bridge)
+	run("ip", "address", "add", bridgeAddress+"/24", "dev", bridge)
 }
 
 func newHost(id int) *host {

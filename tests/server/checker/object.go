@@ -156,6 +156,7 @@ func (o *object) attempt(l *load, k *key, n *node, op Op) Op {
 	}
 	answer := l.send(n, &op, r)
 	o.interpret(k, &op, answer)
+	l.expectEvent(o, op, answer)
 	l.finish(k, op)
 	if op.indeterminate() && r.query.Has("uploadId") {
 		l.rememberUpload(k, r)
@@ -177,6 +178,7 @@ func (o *object) deleteInBatch(l *load, k *key, n *node, op Op) Op {
 		op.Outcome, op.Status, op.Detail = Failed, 0, string(failure[1])
 	}
 	op.Detail = strings.TrimSpace(op.Detail + " DeleteObjects")
+	l.expectEvent(o, op, answer)
 	l.finish(k, op)
 	return op
 }

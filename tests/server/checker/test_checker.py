@@ -19,7 +19,7 @@ VIOLATIONS = 1
 # "outages" includes "kill" and "restart", and "lost-host" includes "empty-drive".
 SHORT_FAULTS = "disconnect,freeze,full-drives,lost-host,outages,partition,power-loss,power-loss-all,single-outage"
 # One fault of each kind. A round of all faults takes more than three minutes.
-LAYOUT_FAULTS = "disconnect,lost-host,outages,partition,power-loss-all"
+LAYOUT_FAULTS = "disconnect,kill-in-repair,lost-host,outages,partition,power-loss-all"
 LAYOUTS = [
     "-layout=3x1",
     "-layout=3x1 -tls -encrypt -inline=false",
@@ -44,7 +44,7 @@ def test_default_minio_build_loses_no_write_and_stays_available_in_each_short_fa
     # With this seed the new drive heals during other faults, which saves a wait. The extended tests
     # of the default build use random seeds.
     output = check(server, f"-faults={SHORT_FAULTS}{skew}", "-duration=90s", "-seed=243631")
-    assert "writes while no fault was active" in output
+    assert "writes while no fault was active" in output and "expected event" in output
 
 
 @pytest.mark.nightly
@@ -117,3 +117,10 @@ def test_checker_detects_the_known_faults_of_patch_set_1_2_0(
 ) -> None:
     options = (f"-faults={fault}", "-duration=1m", "-seed=1", f"-dir={tmp_path}")
     assert re.search(violation, check(built("1.2.0"), *options, status=VIOLATIONS))
+
+
+@pytest.mark.nightly
+@pytest.mark.extended
+def test_checker_detects_the_lost_events_of_patch_set_1_3_0(check, tmp_path: Path) -> None:
+    options = ("-faults=power-loss-all", "-duration=20s", "-seed=1", f"-dir={tmp_path}")
+    assert "change did not arrive" in check(built("1.3.0"), *options, status=VIOLATIONS)
