@@ -42,6 +42,8 @@ options:
       - Values are normalized before comparison, so V(true) equals V(on) and V(60m) equals V(1h).
         Lists are joined with commas.
       - As with C(mc), a new target is enabled unless C(enable) is set.
+      - A new notification target gets the C(queue_dir) C(/var/lib/minio-queue/events), if the
+        server can create it. MQTT then gets C(qos) 1. An empty C(queue_dir) means no queue.
       - Put credentials, such as C(auth_token) or a C(connection_string) with a password, in
         O(secrets).
     type: dict

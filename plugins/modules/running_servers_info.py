@@ -61,6 +61,11 @@ servers:
     console_port:
       description: Port of the console, 0 where the server chooses one.
       type: int
+    flags:
+      description: Names of the flags on the server's command line.
+      type: list
+      elements: str
+      version_added: 1.4.0
     tls:
       description: Whether the servers speak HTTPS.
       type: bool

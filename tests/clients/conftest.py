@@ -29,7 +29,10 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import deri
 from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
 from tests.releases import installed
 from tests.support import ROOT
-from tests.support.collection.modules import execute
+from tests.support.collection.modules import (
+    execute,
+    own_queue,  # noqa: F401
+)
 from tests.support.collection.nginx import nginx, rendered
 from tests.support.endpoint import ACCESS_KEY, SECRET_KEY, Endpoint
 from tests.support.network import free_port
@@ -42,11 +45,11 @@ REGION = "eu-central-1"
 # The version of the cluster's CA. Version 2 imitates a cluster after a CA rotation: clients trust
 # both CAs, and the newer CA signs the server certificate.
 CA_GENERATION = 2
-GUIDE = (ROOT / "docs/applications.md").read_text()
+GUIDE = (ROOT / "docs/applications.md").read_text() + (ROOT / "docs/notifications.md").read_text()
 
 
 def example(heading: str, language: str) -> str:
-    """Return the first code block in this language under a heading of docs/applications.md."""
+    """Return the first code block in this language under a heading of the guides."""
     section = re.split(r"\n#+ ", f"\n{GUIDE}".partition(f"# {heading}\n")[2])[0]
     return re.findall(rf"^```{language}\n(.*?)^```", section, re.M | re.S)[0]
 

@@ -25,7 +25,6 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-import yaml
 
 from tests.clients.conftest import Shell, example, output
 from tests.server.checker.conftest import go  # noqa: F401
@@ -39,8 +38,17 @@ from tests.support.webhook import Receiver
 HERE = Path(__file__).resolve().parent
 REPORT = "app/files/report.pdf"
 PYPI = ("awscli==1.46.3", "deltalake==1.7.0", "pyarrow==27.0.0")
+# s3fs needs another botocore than the AWS CLI.
+DATA_PYPI = (
+    "duckdb==1.5.5",
+    "duckdb-extension-httpfs==1.5.5",
+    "pandas==3.1.2",
+    "pyarrow==27.0.0",
+    "s3cmd==2.4.0",
+    "s3fs==2026.9.0",
+)
 # The AWS SDK for JavaScript, pinned to its last release that supports Debian 12's Node.js 18.
-NPM = "@aws-sdk/client-s3@3.967.0"
+NPM = ("@aws-sdk/client-s3@3.967.0", "minio@8.0.7")
 nightly = pytest.mark.nightly
 
 
@@ -52,14 +60,29 @@ def installed(name: str, *packages: str) -> str:
     return str(shutil.which(name))
 
 
-@pytest.fixture(scope="module")
-def pypi() -> Path:
-    """The Python of a virtual environment with the clients from PyPI."""
-    home = CACHE / "clients"
+def postgres_program(name: str) -> Path:
+    if not any(Path("/usr/lib/postgresql").glob("*/bin/initdb")):
+        installed("initdb", "postgresql")
+    return max(Path("/usr/lib/postgresql").glob(f"*/bin/{name}"))
+
+
+def python_with(name: str, *packages: str) -> Path:
+    """Return the Python of a virtual environment with these packages from PyPI."""
+    home = CACHE / name
     if not (home / "bin/pip").exists():
         output([sys.executable, "-m", "venv", "--clear", home], HERE)
-    output([home / "bin/pip", "install", "-q", *PYPI], HERE)
+    output([home / "bin/pip", "install", "-q", "--no-compile", *packages], HERE)
     return home / "bin/python"
+
+
+@pytest.fixture(scope="module")
+def pypi() -> Path:
+    return python_with("clients", *PYPI)
+
+
+@pytest.fixture(scope="module")
+def data_pypi() -> Path:
+    return python_with("data-clients", *DATA_PYPI)
 
 
 @contextlib.contextmanager
@@ -180,7 +203,7 @@ def test_go_sdk_uploads_an_object_larger_than_16_mib(site, shell, report, go_pro
 @pytest.fixture(scope="module")
 def node_modules(tmp_path_factory) -> Path:
     folder = tmp_path_factory.mktemp("npm")
-    output([installed("npm", "npm"), "install", "--prefix=.", "--ignore-scripts", NPM], folder)
+    output([installed("npm", "npm"), "install", "--prefix=.", "--ignore-scripts", *NPM], folder)
     return folder / "node_modules"
 
 
@@ -227,6 +250,63 @@ def test_pyarrow_adds_to_a_dataset_in_a_bucket_with_default_retention(site, tmp_
     assert shell.python(code.replace("format=", adding), pypi) == "6\n"
 
 
+AT_THE_FOLDER = """
+import pyarrow.dataset
+files = s3fs.S3FileSystem()
+print(pyarrow.dataset.dataset("s3://data/app").count_rows())
+def create():
+    with files.open("data/app/numbers.parquet", "xb") as file:
+        file.write(b"1")
+for call in (create, lambda: files.cat_file("data/app2"), lambda: files.ls("data/apple")):
+    try:
+        call()
+    except OSError as error:
+        print(type(error).__name__)
+"""
+
+
+@nightly
+def test_pandas_pyarrow_and_s3fs_work_at_the_granted_folder_and_not_beside_it(
+    site, tmp_path, data_pypi
+):
+    for key in ("app2", "apple/key"):
+        site.root.put_object(Bucket="data", Key=key, Body=b"x")
+    said = Shell(site.folder("prefix"), tmp_path).python(
+        example("pandas and s3fs", "python") + AT_THE_FOLDER, data_pypi
+    )
+    assert said.split() == [
+        "3",
+        "True",
+        "3",
+        "FileExistsError",
+        "PermissionError",
+        "PermissionError",
+    ]
+
+
+@nightly
+def test_duckdb_writes_and_reads_parquet(shell, data_pypi):
+    (extension,) = data_pypi.parents[1].glob("lib/**/httpfs.duckdb_extension")
+    offline = f"SET autoinstall_known_extensions = false; LOAD '{extension}'"
+    code = f"import duckdb; duckdb.execute({offline!r})\n" + example("DuckDB", "python")
+    assert shell.python(code, data_pypi) == "3\n"
+
+
+@nightly
+def test_s3cmd_copies_an_object(site, shell, report, data_pypi):
+    shell.run(example("s3cmd", "bash"), data_pypi)
+    assert_round_trip(site, shell, report)
+
+
+@nightly
+@pytest.mark.parametrize("account", ["prefix", "writer"])
+def test_minio_js_uploads_a_stream_of_unknown_size(site, tmp_path, node_modules, account):
+    (tmp_path / "node_modules").symlink_to(node_modules)
+    (tmp_path / "example.mjs").write_text(example("MinIO SDK for JavaScript", "javascript"))
+    Shell(site.folder(account), tmp_path).run("node example.mjs")
+    assert site.read("app/log.txt") == b"a line"
+
+
 @nightly
 def test_delta_lake_client_commits_two_versions_of_a_table(site, shell, pypi):
     versions = [shell.python(example("Delta Lake", "python"), pypi) for _commit in range(2)]
@@ -266,9 +346,7 @@ psql -Atc 'select text from kept'
 @nightly
 def test_pgbackrest_backs_up_and_restores_a_postgresql_database(site, tmp_path):
     installed("pgbackrest", "pgbackrest")
-    if not any(Path("/usr/lib/postgresql").glob("*/bin/initdb")):
-        installed("initdb", "postgresql")
-    initdb = max(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
+    initdb = postgres_program("initdb")
     # Use the account nobody if the tests run as root, because PostgreSQL does not run as root.
     account = pwd.getpwnam("nobody") if os.geteuid() == 0 else pwd.getpwuid(os.geteuid())
     with tempfile.TemporaryDirectory() as name:
@@ -368,21 +446,3 @@ def test_browser_uploads_to_a_presigned_url_from_another_origin(site, shell):
         pages.shutdown()
     assert results.events == [200]
     assert site.read("app/upload.txt") == b"from a browser"
-
-
-def test_webhook_configured_in_the_manifest_receives_bucket_events(site, report, tmp_path):
-    """The test does what the role minio_configure does: it applies the manifest, restarts MinIO, and applies the manifest again."""
-    webhook = Receiver()
-    text = example("Bucket notifications", "yaml").replace(
-        "https://app.example.com/events", webhook.url
-    )
-    parts = yaml.safe_load(text.replace("{{ vault_webhook_token }}", "a-token-of-this-test"))
-    assert all(result["restart_needed"] for result in site.apply(parts)["results"])
-    site.module("service", action="restart")
-    assert site.apply(parts)["counts"]["updated"] == 1
-    site.root.put_object(Bucket="data", Key="app/no-report.txt", Body=b"x")
-    Shell(site.folder("prefix"), tmp_path).python(example("boto3", "python"))
-    assert eventually(lambda: bool(webhook.events))
-    (event,) = webhook.events
-    assert event["Key"] == f"data/{REPORT}" and event["EventName"].startswith("s3:ObjectCreated:")
-    assert event["Records"][0]["s3"]["object"]["size"] == len(report)

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.support.collection.modules import Run, converger, runner
+from tests.support.collection.modules import Run, converger, own_queue, runner  # noqa: F401
 from tests.support.fixtures import directory, second  # noqa: F401
 from tests.support.server import Server, add_tier, equipped
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import json
 
 import pytest
 from botocore.exceptions import ClientError
@@ -161,3 +162,26 @@ def test_policy_generated_for_a_users_bucket_access_is_removed_with_the_user(con
         "removed buckets-user-pruned",
     }
     assert allowed(server, "stays", "data", "") == READ
+
+
+def test_service_account_with_many_folders_stays_within_the_size_limit(converge, server):
+    folders = {f"data/{number}{'x' * 110}": "read-only" for number in range(9)}
+    crowded = {"access_key": "crowded", "user": "owner", "buckets": folders}
+    converge(
+        "apply",
+        manifest(users=[{"name": "owner", "policies": ["readwrite"]}], service_accounts=[crowded]),
+    )
+    assert allowed(server, "crowded", "data", f"0{'x' * 110}/") == READ
+
+
+@pytest.mark.parametrize("effect", ["Allow", "Deny"])
+def test_policy_with_not_action_is_exported_as_it_is(run, server, tmp_path, effect):
+    statement = {"Effect": effect, "NotAction": ["s3:GetObject"], "Resource": ["arn:aws:s3:::*"]}
+    (file := tmp_path / "policy").write_text(
+        json.dumps({"Version": "2012-10-17", "Statement": [statement]})
+    )
+    server.mc("admin", "policy", "create", "s3", "inverse", str(file))
+    try:
+        assert json.dumps(statement) in json.dumps(run("manifest_info", {}))
+    finally:
+        server.mc("admin", "policy", "remove", "s3", "inverse")

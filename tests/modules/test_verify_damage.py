@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -16,7 +17,7 @@ from tests.modules.test_redundancy import play
 from tests.support.builds import EXTENDED, built, patched, updates_from
 from tests.support.collection.modules import execute
 from tests.support.damage import USER, add_user, damage, lose_drive_and_restart, remove, served
-from tests.support.drives import missed
+from tests.support.drives import injected, missed
 from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.nodes import Nodes
 from tests.support.s3 import DEFAULT_RETENTION, TAGS, must
@@ -129,3 +130,38 @@ def test_verify_names_stray_data_and_the_drive_that_rejects_a_repair(tmp_path: P
     assert not checks["redundancy"]["ok"] and checks["stray data"]["ok"]
     assert f"no bucket owns node1:{nodes.drive(1)}/fio." in checks["stray data"]["detail"]
     assert "set aside: 1 on node2" in checks["stray data"]["detail"]
+
+
+@pytest.mark.nightly
+def test_verify_names_an_account_that_cannot_be_read(tmp_path: Path) -> None:
+    record = f"config/iam/users/{USER[0]}/identity.json"
+    with Nodes(tmp_path) as nodes:
+        add_user(nodes)
+        must(nodes.put(1, "/probe/damage", b"{"))
+        nodes.stop(*nodes.all)
+        for n in nodes.all:
+            shutil.copy(
+                nodes.file(n, "/probe/damage/xl.meta"), nodes.file(n, f"/.minio.sys/{record}")
+            )
+        nodes.start(*nodes.all)
+        until("the accounts", lambda: nodes.get(1, "/minio/admin/v3/list-users").status == 200)
+        check = verify(nodes)["settings"]
+        assert not check["ok"] and f"cannot read {record}" in check["detail"]
+        add_user(nodes)
+        assert verify(nodes)["settings"]["ok"]
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(("call", "name"), [("newfstatat", "*/part.1"), ("openat", "xl.meta")])
+def test_heal_names_the_object_that_a_drive_cannot_check(
+    tmp_path: Path, call: str, name: str
+) -> None:
+    with Nodes(tmp_path) as nodes:
+        bucket = nodes.bucket()
+        must(nodes.put(1, f"{bucket}/key", bytes(600_000)))
+        nodes.await_repairs()
+        params = {"endpoint": nodes.url(1), **ADMINISTRATOR}
+        with injected(nodes, 3, f"{call}:error=EIO", *nodes.file(3, f"{bucket}/key").glob(name)):
+            (problem,) = execute("heal", params, False)["heal"]["problems"]
+        assert problem.startswith(f"{bucket[1:]}/key") and str(nodes.drive(3)) in problem
+        assert execute("heal", params, False)["heal"]["problems"] == []

@@ -174,13 +174,22 @@ def is_broken(item: Mapping[str, Any], when: str) -> bool:
 
 
 def skips_a_drive(item: Mapping[str, Any]) -> bool:
-    """Whether a heal result reports the object as healed although a drive was offline."""
-    return not item.get("detail") and "offline" in _states(item, "after")
+    """Whether a heal result reports the object as healed or gone although a drive was offline."""
+    detail = item.get("detail")
+    return (not detail or detail.startswith(GONE)) and "offline" in _states(item, "after")
 
 
 def failure(item: Mapping[str, Any], dry: bool = False) -> str:
     """Return why the object was not healed, or "" if it was healed or has been deleted."""
     detail = item.get("detail") or ""
+    # Callers handle an offline drive themselves, because it affects all objects.
+    unchecked = [
+        f"{drive.get('endpoint')} cannot check it: {drive['state']}"
+        for drive in (item.get("after") or {}).get("drives") or []
+        if drive.get("state") not in (None, "", "ok", "offline", *REPAIRABLE)
+    ]
+    if unchecked and (not detail or detail.startswith(GONE)):
+        return "; ".join(unchecked)
     if detail.startswith(GONE):
         return ""
     return detail or (

@@ -11,6 +11,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from datetime import date, datetime, timezone
 from decimal import Decimal
+from fnmatch import fnmatchcase
 from typing import Any, Callable
 
 from .._api import limits
@@ -240,12 +241,19 @@ def wanted_policy(document: Mapping[str, Any] | None, principals: bool) -> dict[
     return policy(fields, principals)
 
 
+def covers(statement: Mapping[str, Any], action: str) -> bool:
+    """Whether a normalized statement applies to an action, such as s3:GetObject."""
+    patterns = statement.get("NotAction") or statement.get("Action", ())
+    return any(fnmatchcase(action, one) for one in patterns) != ("NotAction" in statement)
+
+
 def _check(statement: Any, principals: bool) -> None:
     if not isinstance(statement, Mapping):
         raise NotPossible("each Statement of a policy must be a dictionary")
     if "NotAction" in statement:
         raise NotPossible(
-            "NotAction is not supported: the server would store the policy and then fail to read it"
+            "NotAction is not supported, because only the default build can read such a policy: "
+            "list the actions in Action"
         )
     if "Principal" in statement and not principals:
         raise NotPossible(
@@ -280,7 +288,8 @@ def _statement(statement: Mapping[str, Any], principals: bool) -> dict[str, Any]
     result["Effect"] = text(statement.get("Effect", ""))
     if principals:
         result["Principal"] = _principal(statement)
-    result["Action"] = _texts(statement, "Action")
+    actions = "NotAction" if statement.get("NotAction") else "Action"
+    result[actions] = _texts(statement, actions)
     for name in ("Resource", "NotResource"):
         if statement.get(name):
             result[name] = sorted({_resource(item) for item in _texts(statement, name)})

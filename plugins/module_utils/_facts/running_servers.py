@@ -66,6 +66,8 @@ def _describe(
     status = read_text(os.path.join(directory, "status"))
     flags, volumes = parse_arguments(arguments[arguments.index("server") + 1 :])
     volumes = volumes or environment.get("MINIO_VOLUMES", "").split()
+    # Global flags can stand before the command. Only the names are safe to show.
+    given = sorted({*flags, *parse_arguments(arguments[1 : arguments.index("server")])[0]})
     flags.setdefault("address", environment.get("MINIO_ADDRESS", ""))
     flags.setdefault("console-address", environment.get("MINIO_CONSOLE_ADDRESS", ""))
     port = int(flags.get("address", "").rpartition(":")[2] or 9000)
@@ -89,6 +91,7 @@ def _describe(
         "volumes": volumes,
         "port": port,
         "console_port": int(flags.get("console-address", "").rpartition(":")[2] or 0),
+        "flags": given,
         "tls": any(volume.startswith("https:") for volume in volumes),
         "user": _owner(status, "Uid", pwd.getpwuid),
         "group": _owner(status, "Gid", grp.getgrgid),

@@ -9,6 +9,7 @@ LDAP need no special handling. tests/clients runs real clients against these pol
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -73,6 +74,8 @@ LEVELS = {
 # Placeholder statement for an account that is granted no buckets, because a policy cannot be empty.
 # It denies only the object key "..", which this collection's policies deny anyway.
 _NO_BUCKETS = {"Sid": "NoBuckets", "Effect": "Deny", "Action": "s3:*", "Resource": f"{ARN}*/.."}
+# A longer policy of a service account needs its 4 KiB for the grants themselves.
+_CROWDED = 3500
 _BUCKET = re.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")
 
 
@@ -117,7 +120,7 @@ def _grant(place: str, level: Any) -> Grant:
     raise NotPossible(f"{OPTION}: {place!r}: {problem}")
 
 
-def document(grants: Sequence[Grant]) -> dict[str, Any]:
+def document(grants: Sequence[Grant], folder_keys: bool = True) -> dict[str, Any]:
     """Build one IAM policy that gives the listed access levels on buckets and folders.
 
     Resources with the same actions share a statement, because service account policies are limited
@@ -130,6 +133,9 @@ def document(grants: Sequence[Grant]) -> dict[str, Any]:
         if access.lists:
             further = () if grant.prefix else access.whole_bucket
             needed.append((("ListBucket", *further), grant.prefix, bucket))
+        if folder_keys and access.lists and grant.prefix:
+            # pyarrow and s3fs first ask whether the folder is a file, and give up on a 403.
+            needed.append((("GetObject",), "", f"{bucket}/{grant.prefix[:-1]}"))
         for actions, prefix, resource in needed:
             resources.setdefault((actions, prefix), []).append(resource)
     statements = [
@@ -155,6 +161,8 @@ def expand(
     if entry.get(OPTION) is None:
         return entry, None
     policy = document(parse(entry[OPTION]))
+    if key == "service_accounts" and len(json.dumps(policy)) > _CROWDED:
+        policy = document(parse(entry[OPTION]), folder_keys=False)
     if key in EMBEDDING:
         if entry.get("policy") is not None:
             raise NotPossible(f"policy and {OPTION} are mutually exclusive: remove one of them")

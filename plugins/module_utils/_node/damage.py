@@ -52,13 +52,15 @@ def find(node: Node, account: tuple[str, str], drives: Sequence[str]) -> dict[st
         return {}
     patient = Node(node.endpoint, node.ca_path, CHECK_TIMEOUT)
 
-    def listed(command: str, key: str) -> Any:
+    def told(command: str) -> dict[str, Any]:
         answer = patient.admin("GET", command, account)
-        return answer.json()[key] if answer.status == 200 else None
+        return answer.json() if answer.status == 200 else {}
 
+    settings = told("lost-settings")
     return {
-        "lost_settings": listed("lost-settings", "lost"),
-        "failures": listed("repair-failures", "failures"),
+        "lost_settings": settings.get("lost"),
+        "unreadable_accounts": settings.get("unreadable"),
+        "failures": told("repair-failures").get("failures"),
         "stray": stray_directories(node, account, drives),
         "set_aside": int(live.headers.get(SET_ASIDE, 0)),
     }

@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from .._api.errors import Problem
-from .._api.heals import Heal, Interrupted, retries
+from .._api.heals import Heal, Interrupted, failure, retries
 from . import bucket_settings, control, process, redundancy
 from .control import GUARD_INTERVAL, POLL_INTERVAL, NotServing, Order, is_whole, unsettled
 
@@ -324,9 +324,9 @@ def _follow(running: Heal, deadline: float, timeout: float) -> dict[str, str]:
         count += len(items)
         failed.update(
             {
-                f"{item.get('bucket')}/{item.get('object', '')}": item["detail"]
+                f"{item.get('bucket')}/{item.get('object', '')}": why
                 for item in items
-                if item.get("detail")
+                if (why := item.get("detail") or failure(item))
             }
         )
         if status["Summary"] == "finished":

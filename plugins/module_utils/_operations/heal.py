@@ -354,7 +354,7 @@ def count(
     """
     reason = failure(item, dry)
     counts["scanned"] += item.get("type") == "object"
-    if (item.get("detail") or "").startswith(GONE):
+    if not reason and (item.get("detail") or "").startswith(GONE):
         counts["removed"] += 1
     elif reason:
         counts["failed"] += 1

@@ -119,4 +119,10 @@ def _notifications(client: Client, info: Mapping[str, Any]) -> tuple[list[str], 
         for arn, settings in enabled.items()
         if not re.search(r" queue_dir=\S", settings)
     ]
+    warnings += [
+        f"WARNING: {arn} loses events when its broker restarts: set {setting}"
+        for arn, settings in enabled.items()
+        for setting in ("delivery_mode=2", "publisher_confirms=on")
+        if arn.endswith(":amqp") and setting not in settings.split()
+    ]
     return problems, "; ".join(warnings) or (f"{len(loaded)} targets online" if loaded else "")

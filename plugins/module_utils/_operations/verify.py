@@ -156,6 +156,14 @@ def check_damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> list[dict[str
         "put it back. Otherwise run heal.yml -e minio_heal_reset_settings=true, then configure.yml "
         "(docs/troubleshooting.md#settings-are-lost)"
     )
+    problems = [problem] if lost else []
+    unreadable = {name for d in damage.values() for name in d.get("unreadable_accounts") or ()}
+    if others := sorted(unreadable.difference(lost)):
+        problems.append(
+            f"MinIO cannot read {_first(others)}. It denies the affected requests, and backups "
+            "lack the file. Create it again, or run configure.yml "
+            "(docs/troubleshooting.md#an-account-or-policy-cannot-be-read)"
+        )
     warnings = []
     if stray := [f"{host}:{path}" for host, d in damage.items() for path in d.get("stray", ())]:
         warnings.append(
@@ -166,10 +174,10 @@ def check_damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> list[dict[str
         warnings.append(
             f"WARNING: versions that too few drives have are set aside: {_first(aside)}. "
             "`journalctl -u minio | grep 'set aside'` names them. If hosts run from old snapshots, "
-            "bring their current drives back within seven days and run heal.yml"
+            "bring their current drives back within minio_server_set_aside_days and run heal.yml"
         )
     return [
-        check("settings", [problem] if lost else [], "none is lost" if told else "not reported"),
+        check("settings", problems, "none is lost" if told else "not reported"),
         check("stray data", [], "; ".join(warnings) or "none found"),
     ]
 

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from fnmatch import fnmatchcase
 from typing import Any, Callable
 
 from .._api import limits
@@ -102,11 +101,11 @@ BEYOND, REPLICAS = canonical.policy(
 
 def _guard(statements: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
     """Return the Deny statements to add to this policy to block known vulnerabilities."""
-    allowed = [
-        action for item in statements if item["Effect"] == "Allow" for action in item["Action"]
-    ]
-    given = any(fnmatchcase("s3:ReplicateObject", action) for action in allowed)
-    named = any(action.startswith("s3:Replicate") for action in allowed)
+    allowed = [item for item in statements if item["Effect"] == "Allow"]
+    given = any(canonical.covers(item, "s3:ReplicateObject") for item in allowed)
+    named = any(
+        action.startswith("s3:Replicate") for item in allowed for action in item.get("Action", ())
+    )
     return [BEYOND, REPLICAS] if given and not named else [BEYOND]
 
 
@@ -306,7 +305,7 @@ def _deletes_in_some(statement: Mapping[str, Any]) -> bool:
     """Whether the statement allows deleting objects in some buckets, but not in all."""
     return (
         statement["Effect"] == "Allow"
-        and any(fnmatchcase("s3:DeleteObject", action) for action in statement.get("Action", []))
+        and canonical.covers(statement, "s3:DeleteObject")
         and "arn:aws:s3:::*" not in statement.get("Resource", [])
     )
 

@@ -109,7 +109,7 @@ class Policy(Resource):
     def describe(self, name: str, observed: Observed) -> Mapping[str, Any] | None:
         """Return the policy's manifest entry, or None for an unmodified built-in policy."""
         statements = observed.values["policy"].get("Statement", ())
-        actions = sorted(sorted(statement["Action"]) for statement in statements)
+        actions = sorted(sorted(statement.get("Action", ())) for statement in statements)
         if name in BUILT_IN and actions == sorted(map(sorted, BUILT_IN[name])):
             return None
         return without_guard(observed.values)

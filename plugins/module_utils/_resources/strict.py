@@ -23,7 +23,7 @@ _CHANGES = (
 
 
 def _allows(statement: Mapping[str, Any], action: str) -> bool:
-    return any(fnmatchcase(f"s3:{action}", pattern) for pattern in statement.get("Action", []))
+    return canonical.covers(statement, f"s3:{action}")
 
 
 def read_more_strictly(

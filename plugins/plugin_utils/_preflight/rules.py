@@ -89,6 +89,7 @@ RULES = (
     between(r"minio_prometheus_pace", 0.01, 100),
     between(r"minio_report_hours", 0.1),
     between(r"minio_(diagnose_hours|tls_validity_days|tls_ca_generation|backup_keep)", 1),
+    between(r"minio_server_set_aside_days", 1, 3650),
     Rule(
         r"minio_[\w.]+(?<!_parity)",
         lambda value: isinstance(value, bool) or not isinstance(value, (int, float)) or value >= 0,

@@ -44,6 +44,15 @@ _LEFT_OUT = {
     "MINIO_PROMETHEUS_JOB_ID": "it belongs to the old Prometheus",
     "MINIO_PROMETHEUS_AUTH_TYPE": "this collection's Prometheus scrapes metrics with a token",
 }
+# Flags whose effect the new servers keep, and why the others are dropped.
+_KEPT_FLAGS = ("address", "console-address", "json")
+_NO_FTP = "this collection serves neither FTP nor SFTP, so move those clients to S3 first"
+_DROPPED_FLAGS = {
+    "ftp": _NO_FTP,
+    "sftp": _NO_FTP,
+    **dict.fromkeys(("certs-dir", "S"), "minio_tls_source provides the certificates"),
+}
+_OTHER_FLAG = "if you need it, put its environment variable into minio_server_settings"
 # Former names of settings, each with the name that preflight accepts.
 _RENAMED = {
     "MINIO_REGION": "MINIO_SITE_REGION",
@@ -99,12 +108,12 @@ def adoption(
     Returns only `problems` if the cluster cannot be adopted. Otherwise also:
     - `nodes` in the cluster's drive order, with `name`, `address` and `source` (minio_move_from)
     - `live_only`: why the drives cannot be copied, so that only move_live.yml works, or ""
-    - `notices`: the accounts that will notice a change
+    - `notices`: the accounts that will notice a change, and the dropped flags
     - `drives`: the mount points on the new hosts
     - `machines`: the Ansible connection variables of each machine
     - `parity`: None for MinIO's default
     - `settings` and `secret_settings`: the environment variables to carry over
-    - `left_out`: the dropped environment variables, each with the reason
+    - `left_out`: the dropped environment variables and flags, each with the reason
     - `vault_names`: the Ansible variable for each secret setting
     - `root_user`, `root_name` (the same, escaped for a manifest) and `root_password`
     """
@@ -125,10 +134,17 @@ def adoption(
     settings = _settings(first["environment"])
     if live_only:
         settings = {name: value for name, value in settings.items() if name not in _LAYOUT}
+    flags = {
+        f"--{name}": _DROPPED_FLAGS.get(name, _OTHER_FLAG)
+        for server in servers
+        for name in server.get("flags", ())
+        if name not in _KEPT_FLAGS
+    }
     return {
         **(_new_layout(hosts) if live_only else _same_layout(servers, hosts, settings)),
         "live_only": live_only,
-        "notices": notices(manifest or {}, first["root_user"]),
+        "notices": notices(manifest or {}, first["root_user"])
+        + [f"the flag {flag} is left out: {why}" for flag, why in flags.items()],
         "machines": {
             machine: {
                 name: hostvars[machine][name]
@@ -141,7 +157,8 @@ def adoption(
         "secret_settings": {name: value for name, value in settings.items() if is_secret(name)},
         "vault_names": _vault_names(list(filter(is_secret, settings))),
         "root_name": escaped(first["root_user"]),
-        "left_out": {name: why for name in _own(first["environment"]) if (why := _dropped(name))},
+        "left_out": {name: why for name in _own(first["environment"]) if (why := _dropped(name))}
+        | flags,
         **{
             name: first[name]
             for name in (

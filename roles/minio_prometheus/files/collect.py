@@ -50,7 +50,7 @@ HELP = {
     "oracle1_minio_repair_pending_since_timestamp_seconds": "Unix timestamp of the oldest pending repair, or 0 if there is none.",
     "oracle1_minio_repair_failed": "Objects that this node cannot repair.",
     "oracle1_minio_set_aside": "Objects and buckets that this node keeps, although the other drives lack them and no deletion is recorded.",
-    "oracle1_minio_leftovers": "Remains of deleted buckets and unreferenced data directories that this node keeps for seven days.",
+    "oracle1_minio_leftovers": "Remains of deleted buckets and unreferenced data directories that this node still keeps.",
     "oracle1_minio_scrub_finished_timestamp_seconds": "End of the last deep scrub (a check of all objects for bit rot), as a Unix timestamp.",
     "oracle1_minio_scrub_deadline_timestamp_seconds": "Unix timestamp at which the deep scrub is overdue, or 0 on a node that runs none.",
     "nginx_up": "Whether nginx's stub_status page responds.",

@@ -24,6 +24,9 @@ minio_server_inline_objects: null
 # Size limit of each node's log of writes and deletes, in /var/log/minio-changes. 0 turns it off.
 minio_server_change_log_mib: 300
 
+# Days for which a drive keeps set-aside data and leftovers (docs/rare_failures.md).
+minio_server_set_aside_days: 7
+
 # --- Binaries (docs/releases.md) ---------------------------------------------------------------------------------------
 
 # How to get the MinIO binaries: `build`, `download`, `file` (from minio_release_files), or `auto` (your file if you give one, else a download, else a build).

@@ -92,6 +92,13 @@ argument_specs:
         type: int
         default: 300
         version_added: 1.3.0
+      minio_server_set_aside_days:
+        description:
+          - Days for which a drive keeps set-aside data and leftovers, from V(1) to V(3650). A locked version stays while its lock lasts.
+          - Only the default build reads this.
+        type: int
+        default: 7
+        version_added: 1.4.0
       minio_server_auto_heal:
         description: Whether the service C(minio-healer) heals the cluster after every outage. The patched server also does this by itself.
         type: bool

@@ -125,7 +125,9 @@ def test_running_minio_is_discovered_in_proc_with_its_credentials_and_drives(tmp
     (secrets / "secret_key").write_text("of-a-file\n")
     (secrets / "kms_key").write_text("old:KEY=\n")
     program = "/opt/minio.RELEASE.2024-01-01T00-00-00Z"
-    (process / "cmdline").write_text(f"{program}\0server\0http://m{{1...2}}:9000/data\0")
+    (process / "cmdline").write_text(
+        f"{program}\0--quiet\0server\0--sftp\0address=:8022\0http://m{{1...2}}:9000/data\0"
+    )
     (process / "environ").write_text(
         "PATH=/bin\0MINIO_ROOT_USER=admin\0MINIO_ROOT_PASSWORD_FILE=secret_key\0MINIO_SITE_REGION=eu\0"
         "MINIO_KMS_SECRET_KEY_FILE=kms_key\0"
@@ -146,3 +148,4 @@ def test_running_minio_is_discovered_in_proc_with_its_credentials_and_drives(tmp
         "MINIO_KMS_SECRET_KEY": "old:KEY=",
     }
     assert [drive["format_json"]["this"] for drive in server["drives"]] == ["a"]
+    assert server["flags"] == ["quiet", "sftp"]

@@ -209,3 +209,10 @@ def test_cluster_that_cannot_be_imported_on_its_existing_hosts_is_rejected_with_
     found, problem
 ):
     assert problem in adoption(found, [], VARS)["problems"][0]
+
+
+def test_import_names_each_dropped_flag_of_any_server():
+    servers = cluster(lambda servers: servers[2].update(flags=["address", "sftp", "memlimit"]))
+    found = adoption({"old": servers}, HOSTS, VARS)
+    assert list(found["left_out"]) == ["--sftp", "--memlimit"]
+    assert "--sftp is left out: this collection serves neither FTP nor SFTP" in found["notices"][1]

@@ -30,6 +30,8 @@ CONFIGURATION = "configuration"
 # Placeholder for a value that is set but not shown by the server.
 HIDDEN = "(hidden)"
 _REDACTED = "*redacted*"
+# minio.service may write here. MinIO gives each notification target a folder in it.
+QUEUE_DIR = "/var/lib/minio-queue/events"
 
 Values = Mapping[str, str]
 
@@ -99,11 +101,12 @@ class Config(Resource):
             # A new target, such as notify_webhook:app, has nothing to reset, so skip null values.
             # The target is enabled unless the user sets `enable`.
             given = {key: value for key, value in desired.items() if value is not None}
-            settings = {"enable": "on", **given} if desired else {}
+            settings = {"enable": "on", **_default_queue(wanted), **given} if desired else {}
         else:
             help_ = observed.facts["help"]
             if _enables(wanted.values, observed.facts):
                 settings["enable"] = "on"
+                settings |= {} if observed.facts["overridden"] else _default_queue(wanted)
             for key, value in desired.items():
                 asked = help_.default(key) if value is None else value
                 now = observed.values["settings"].get(key, "")
@@ -163,7 +166,7 @@ class Config(Resource):
                 # Resend the current value of `enable`: if a write omits that key, MinIO turns a
                 # disabled subsystem on.
                 setting["enable"] = there["enable"]
-            _send(client, "PUT", "set-config-kv", command(wanted.name, setting), attempt)
+            _set(client, wanted, setting, attempt)
         if observed is None:
             return
         help_ = observed.facts["help"]
@@ -428,6 +431,17 @@ def _enables(values: Mapping[str, Any], facts: Mapping[str, Any]) -> bool:
     return "enable" in facts["known"] and not facts["configured"]
 
 
+def _default_queue(wanted: Wanted) -> dict[str, str]:
+    """Return the settings that give a new notification target a queue, unless the user decides."""
+    subsystem, given = wanted.name.partition(":")[0], wanted.values.get("settings") or {}
+    if not subsystem.startswith("notify_") or "queue_dir" in given:
+        return {}
+    if subsystem == "notify_mqtt" and given.get("qos") not in ("1", "2"):
+        # MinIO rejects a queue with its default QoS, 0.
+        return {} if "qos" in given else {"queue_dir": QUEUE_DIR, "qos": "1"}
+    return {"queue_dir": QUEUE_DIR}
+
+
 def _refuse_overridden(settings: Values, facts: Mapping[str, Any]) -> str | None:
     for key, (variable, value) in facts["overridden"].items():
         if key in settings and not facts["help"].same(key, settings[key], value):
@@ -449,6 +463,17 @@ def _changes(
             reset = wanted.values["settings"].get(key, value) is None
             changes[key] = None if reset else value
     return {**changes, **texts(secret or {})}
+
+
+def _set(client: Client, wanted: Wanted, values: Values, attempt: str) -> None:
+    try:
+        _send(client, "PUT", "set-config-kv", command(wanted.name, values), attempt)
+    except Rejected as error:
+        # A server that this collection has not installed may be unable to create the default queue.
+        own = {key: value for key, value in values.items() if key not in _default_queue(wanted)}
+        if "queue store" not in error.reason or own == values:
+            raise
+        _send(client, "PUT", "set-config-kv", command(wanted.name, own), attempt)
 
 
 def _send(client: Client, method: str, path: str, text: str, attempt: str) -> None:

@@ -1,0 +1,26 @@
+---
+security_fixes:
+  - server - a policy with ``NotAction`` is enforced on every node, and no longer stops backups. A repeated key gets 400 (ORACLE1-2026-006).
+  - server - an unreadable account or policy stops no other, and denies the affected requests. ``verify.yml`` names it (ORACLE1-2026-007).
+  - server - revoking STS tokens reaches all nodes (ORACLE1-2026-008). A batch job needs permissions on its bucket (ORACLE1-2026-009).
+  - server - built with go-jose 4.1.9 and sftp 1.13.13.
+minor_changes:
+  - config - a new notification target gets a ``queue_dir``, unless you set one or an empty one.
+  - minio_server - ``minio_server_set_aside_days`` sets how long set-aside data stays.
+  - adopt.yml names each flag of the old servers that it leaves out, such as ``--sftp``.
+  - verify.yml warns of an AMQP target without ``delivery_mode=2`` or ``publisher_confirms``.
+  - server - a download delays a write of its key by five seconds at most. A download of several parts can then break off.
+  - server - repairs fetch no deletion records, and apply many missed deletes of versions in one write.
+bugfixes:
+  - server - a repair or heal is done only if each part was checked, and an unreadable shard is rewritten (DATA-73, DATA-74).
+    Run a deep ``heal.yml`` after the update.
+  - server - decommission and rebalance remove an object only when each drive of the target has it.
+  - server - after another build has run, a node compares all objects instead of trusting its journal (DATA-75).
+  - server - locked versions, and buckets that looked empty, survive hosts that ran from old snapshots (DATA-76, DATA-77).
+  - server - events in a ``queue_dir`` survive stops, crashes and power losses. No target, refused event or damaged file blocks others (DATA-78, DATA-79).
+  - server - ``s3cmd cp``, minio-js and exclusive writes of s3fs work with the grants. An expired key can be created with ``If-None-Match``.
+  - server - ListBuckets has pages, GetObjectAttributes reports parts as they were uploaded, and a failed decryption gets 500 (DATA-80).
+  - server - S3 Select keeps quoted line breaks (DATA-81).
+  - server - LDAP users with a long or non-Latin DN can log in.
+  - heal - an object that a drive cannot check counts as failed.
+  - A grant on a folder works with pyarrow, pandas and s3fs at that folder. It also allows reading the key with the folder's name.
