@@ -17,6 +17,12 @@ from tests.support.waiting import eventually
 pytestmark = pytest.mark.nightly
 
 
+@pytest.fixture
+def server(tmp_path):
+    with running(tmp_path) as started:
+        yield started
+
+
 def load(server, **options) -> Load:
     return Load(server.url, ACCESS_KEY, SECRET_KEY, rate=None, **options)
 

@@ -130,7 +130,10 @@ func (z *erasureServerPools) settleBucket(ctx context.Context, bucket string, ex
 		exists = false // Another node may have just removed it.
 	case content != contentKept:
 		if content == contentDeleted && len(t.holders) <= len(t.lacking) {
-			healingLogIf(ctx, z.eraseDeleted(ctx, t, bucket))
+			// A node that has returned takes deletes some seconds after it answers.
+			if err := z.eraseDeleted(ctx, t, bucket); err != nil {
+				return false, err
+			}
 		}
 		if err := t.setAside(ctx, bucket); err != nil {
 			return false, err

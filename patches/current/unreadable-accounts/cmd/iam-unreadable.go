@@ -143,7 +143,8 @@ func (sys *IAMSys) deniedByUnreadable(args policy.Args) bool {
 	args.DenyOnly = true
 	for _, name := range names {
 		if group, found := strings.CutPrefix(path.Dir(name), iamConfigGroupsPrefix); found {
-			if attached, err := sys.attachedToGroup(group); err == nil && !sys.GetCombinedPolicy(attached.toSlice()...).IsAllowed(args) {
+			attached, err := sys.attachedToGroup(group)
+			if !errors.Is(err, errNoSuchPolicy) && (err != nil || !sys.GetCombinedPolicy(attached.toSlice()...).IsAllowed(args)) {
 				return true
 			}
 		}

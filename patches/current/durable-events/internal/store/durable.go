@@ -39,7 +39,7 @@ func (store *QueueStore[I]) putDurably(item I) (Key, error) {
 		return Key{}, err
 	}
 	key, now := Key{Name: uuid.NewString(), Extension: store.fileExt, ItemCount: 1}, time.Now()
-	staged := filepath.Join(store.directory, stagingDir, key.String())
+	staged := filepath.Join(store.directory, stagingDir, key.Name)
 	if err := os.MkdirAll(filepath.Dir(staged), 0o770); err != nil {
 		return key, err
 	}
