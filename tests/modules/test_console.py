@@ -6,10 +6,14 @@
 from __future__ import annotations
 
 import json
+import os
 import re
+import time
 import urllib.parse
+import zipfile
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import datetime, timezone
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -182,6 +186,65 @@ def test_deleting_all_versions_spares_similar_names(browser: Browser, site: Site
 
     assert eventually(lambda: "1" not in versions(), 60)
     assert versions() == sorted(similar * 2)
+
+
+def test_zip_follows_rewind_and_shows_its_failure(
+    browser: Browser, site: Site, tmp_path: Path
+) -> None:
+    def download(*ticks: str) -> None:
+        for name in ticks:
+            browser.click(f'[type=checkbox][value="{name}"]')
+            time.sleep(1)
+        browser.click("Download")
+
+    def unzipped() -> dict[str, bytes]:
+        assert eventually(lambda: any(tmp_path.glob("*.zip")), 60), browser.text()
+        with zipfile.ZipFile(next(tmp_path.glob("*.zip")).replace(tmp_path / "opened")) as archive:
+            return {name: archive.read(name) for name in archive.namelist()}
+
+    s3, bucket, good = site.s3.boto3(), site.nodes.bucket(versioned=True)[1:], os.urandom(1 << 20)
+    versions = [
+        s3.put_object(Bucket=bucket, Key=key, Body=good) for key in ("a", "b", "old/c", "old/d")
+    ]
+    log_in(browser, site, *ROOT_USER)
+    browser.send("Page.setDownloadBehavior", behavior="allow", downloadPath=str(tmp_path))
+    browser.open(f"{site.console}/browser/{bucket}")
+    browser.click("#rewind-objects-list")  # The dialog offers this moment.
+    browser.wait("!!document.querySelector('#rewind-apply-button')")
+    time.sleep(2)
+    for key in ("a", "b", "old/c", "old/new"):
+        s3.put_object(Bucket=bucket, Key=key, Body=b"ruined")
+    s3.delete_object(Bucket=bucket, Key="old/d")
+    browser.click("#rewind-apply-button")
+    browser.shows("Object Date")
+    download("old/")
+    assert unzipped() == {"old/c": good, "old/d": good}
+    download("old/", "a", "b")
+    assert unzipped() == {"a": good, "b": good}
+    s3.delete_object(Bucket=bucket, Key="b", VersionId=versions[1]["VersionId"])
+    download()
+    browser.shows("One of them cannot be read")
+    browser.open(f"{site.console}/browser/{bucket}")
+    download("a", "old/")
+    assert unzipped() == dict.fromkeys(("a", "old/c", "old/new"), b"ruined")
+
+
+def test_retention_dialog_starts_with_the_mode_of_the_object(browser: Browser, site: Site) -> None:
+    bucket, end = site.nodes.bucket(locked=True)[1:], datetime(2099, 1, 1, tzinfo=timezone.utc)
+    default = {
+        "ObjectLockEnabled": "Enabled",
+        "Rule": {"DefaultRetention": {"Mode": "GOVERNANCE", "Days": 1}},
+    }
+    site.s3.boto3().put_object_lock_configuration(Bucket=bucket, ObjectLockConfiguration=default)
+    site.s3.boto3().put_object(
+        Bucket=bucket, Key="contract", ObjectLockMode="COMPLIANCE", ObjectLockRetainUntilDate=end
+    )
+    log_in(browser, site, *ROOT_USER)
+    browser.open(f"{site.console}/browser/{bucket}")
+    browser.click("contract")
+    browser.shows("Compliance")
+    browser.click("Retention")
+    browser.wait("!!document.querySelector('.checked[for=option-type-compliance]')")
 
 
 def test_share_link_opens_on_the_s3_port_without_a_login(browser: Browser, site: Site) -> None:

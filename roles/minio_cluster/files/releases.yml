@@ -274,6 +274,7 @@ catalogue:
 # Details of the security advisories that the releases above refer to. IDs that begin with SN come from the MinIO fork Silo, for vulnerabilities without a CVE.
 # This collection assigns the IDs that begin with ORACLE1. Silo was not checked for those, nor for the console's JavaScript libraries.
 # fixed_in: the first release known to have the fix. covered_by: this collection's mitigations, such as the nginx rules in roles/minio_lb/files/rules.yml.
+# no_patch: the default build has it, too, so the report does not ask for action.
 advisories:
   - id: CVE-2025-62506
     aliases: [GHSA-jjjj-jwhf-8rgr]
@@ -396,6 +397,7 @@ advisories:
     fixed_in: [silo RELEASE.2026-09-16T00-00-00Z]
     covered_by: []
   - id: SN-2026-013
+    no_patch: true
     aliases: []
     severity: unrated
     title: Delayed events can bring a revoked identity or grant back
@@ -534,6 +536,7 @@ advisories:
     fixed_in: []
     covered_by: []
   - id: CVE-2025-68470
+    no_patch: true
     aliases: [GHSA-9jcx-v3wj-wh4m, GHSA-wrjc-x8rr-h8h6]
     severity: medium
     title: In the console's React Router, a crafted link can lead to another site
@@ -951,5 +954,15 @@ integrity_faults:
   - id: DATA-81
     severity: medium
     title: S3 Select returns wrong rows for CSV with quoted line breaks
+    fixed_in: []
+    covered_by: []
+  - id: DATA-82
+    severity: medium
+    title: A zip from the console lacks objects, or has the current ones in Rewind
+    fixed_in: []
+    covered_by: []
+  - id: DATA-83
+    severity: high
+    title: Saving an unchanged dialog of the console removes a Deny, a token or a filter
     fixed_in: []
     covered_by: []

@@ -75,7 +75,14 @@ def test_every_security_advisory_has_all_required_fields(role):
     entries = builds(shipped(), role["defaults"]["minio_release"])["entries"]
     used = {name for raw in entries for name in raw["advisories"]}
     for item in role["releases"]["advisories"]:
-        assert set(item) == {"id", "aliases", "severity", "title", "fixed_in", "covered_by"}
+        assert set(item) - {"no_patch"} == {
+            "id",
+            "aliases",
+            "severity",
+            "title",
+            "fixed_in",
+            "covered_by",
+        }
         assert item["severity"] in ("critical", "high", "medium", "low", "unrated")
         assert len(item["title"]) <= 70, "the table must fit a terminal"
         assert re.fullmatch(r"(CVE-\d{4}-\d{4,}|(SN|ORACLE1)-\d{4}-\d{3})", item["id"])
