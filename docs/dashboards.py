@@ -46,7 +46,7 @@ SIZES = {"stat": (4, 4), "graph": (8, 8), "bars": (8, 9), "table": (12, 9)}
 VARIABLES = {
     "cluster": "label_values(up, cluster)",
     "node": 'label_values(up{job="minio-node",cluster=~"$cluster"}, node)',
-    "bucket": 'label_values(minio_bucket_usage_total_bytes{cluster=~"$cluster"}, bucket)',
+    "bucket": 'label_values(minio_cluster_usage_buckets_total_bytes{cluster=~"$cluster"}, bucket)',
 }
 JOB = re.compile(r'\bjob="([^"]+)"')
 # A value mapping for panels without data. Otherwise Grafana shows them in the colour of the lowest threshold, usually green.
@@ -135,6 +135,9 @@ def _panel(row: panels.Panel) -> Any:
         .unit(row.unit)
         .datasource(SOURCE)
     )
+    if row.unit == "d":
+        # Grafana would convert days to weeks and years.
+        built.unit("suffix:days").decimals(0)
     steps = [models.Threshold(value, colour) for value, colour in row.steps]
     if not row.steps or row.steps[0][0] is not None:
         steps.insert(0, models.Threshold(None, "green" if row.steps else "blue"))

@@ -244,6 +244,27 @@ def test_dashboard_check_reports_a_syntax_error_and_an_unknown_metric(
     assert "parse error" in broken
 
 
+@pytest.mark.nightly
+def test_sizes_are_right_with_more_than_100_buckets(tmp_path: Path) -> None:
+    def shown(title: str) -> dict[str, float]:
+        return {
+            line["metric"].get("bucket", legend): float(line["value"][1])
+            for legend, query in panels.find("minio-capacity", title).queries.items()
+            for line in dashboards.Prometheus(url).query(panels.expand(query, EVERYTHING))
+        }
+
+    settings = {"MINIO_PROMETHEUS_AUTH_TYPE": "public", "MINIO_SCANNER_CYCLE": "10s"}
+    with (
+        Nodes(tmp_path, 1, environment=settings, standalone=["drive"]) as nodes,
+        scraping(tmp_path, [nodes.address(1)] * 3, None) as url,
+    ):
+        for name, size in [*((f"app-{n}", 2000) for n in range(101)), ("videos", 2 << 20)]:
+            nodes.put(1, f"/{name}", b"")
+            nodes.put(1, f"/{name}/key", bytes(size))
+        assert eventually(lambda: shown("Largest buckets").get("videos") == 2 << 20, 240)
+        assert eventually(lambda: sum(shown("Objects by size").values()) == 102, 120)
+
+
 def test_no_dashboard_status_panel_is_green_while_most_nodes_are_down(tmp_path: Path) -> None:
     public = {"MINIO_PROMETHEUS_AUTH_TYPE": "public"}
     with (

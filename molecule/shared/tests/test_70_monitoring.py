@@ -38,7 +38,7 @@ TARGETS = {
 ONLY_WHEN_IT_HAPPENS = re.compile(
     r"minio_(s3_requests_5xx_errors_total|(bucket|cluster)_replication_last_minute_failed_count|node_replication_link_online"
     r"|node_tier_requests_failure)|oracle1_minio_(backup|drift)_|minio:cluster:days_until_full|minio-bucket-requests"
-    r"|minio_(node_replication_backlog_age_seconds|node_tier_online|notify_target_(set_aside_events|failed_events|queue_length))"
+    r"|minio_(node_replication_backlog_age_seconds|node_tier_online|cluster_usage_buckets_quota_total_bytes|notify_target_(set_aside_events|failed_events|queue_length))"
 )
 
 

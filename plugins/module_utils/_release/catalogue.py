@@ -235,6 +235,7 @@ def describe(
                 "severity": item.get("severity") or "unrated",
                 "title": item["title"],
                 "fixed_in": list(item.get("fixed_in") or []),
+                **({"no_patch": True} if item.get("no_patch") else {}),
                 "covered_by": [
                     f"{cover} (with exceptions)" if cover.split()[-1] in exceptions else cover
                     for cover in item.get("covered_by") or []

@@ -245,9 +245,9 @@ def page(measured: Measured, given: Mapping[str, Any]) -> str:
             f"Certificates: {', '.join(ending)} expire within 30 days. Run playbooks/deploy.yml "
             "with --tags tls."
         )
-    if advisories:
+    if fixable := [one for one in advisories if not (one.get("covered_by") or one.get("no_patch"))]:
         problems.append(
-            f"Advisories: {len(advisories)} open for this release of MinIO. docs/patches.md says "
+            f"Advisories: {len(fixable)} open for this release of MinIO. docs/patches.md says "
             "what to do about these vulnerabilities."
         )
     if drift:

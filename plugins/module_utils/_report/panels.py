@@ -26,6 +26,8 @@ SCOPES = {
     # host:port, so the regex allows a port after the node name.
     "server": 'job="minio-cluster",cluster=~"$cluster",server=~"($node)(:[0-9]+)?"',
     "bucket": 'job="minio-bucket",cluster=~"$cluster",bucket=~"$bucket"',
+    # Unlike "bucket", this has all buckets, and not only the first 100.
+    "usage": 'job="minio-usage",cluster=~"$cluster",bucket=~"$bucket"',
     # Selects the request metrics of the buckets that the user lists in minio_prometheus_buckets.
     "named": 'job="minio-bucket-requests",cluster=~"$cluster",bucket=~"$bucket"',
     "node": 'job="minio-node",cluster=~"$cluster",node=~"$node"',
@@ -158,7 +160,9 @@ def busiest(count: int, metric: str, named: str = "") -> str:
     return f"topk({count}, {by_bucket(metric + '@bucket')} or {by_bucket(named + '@named')})"
 
 
-TTFB = "minio_s3_requests_ttfb_seconds_distribution@node"
+TTFB_OF_ALL = "minio_s3_requests_ttfb_seconds_distribution@node"
+# Without event streams, uploads and copies, whose time depends on the client or on the size.
+TTFB = TTFB_OF_ALL + '{api!~"listen.*|(put|copy)object(part|extract)?|postpolicybucket"}'
 MARGIN = (
     "minio_cluster_health_erasure_set_online_drives@cluster - on (cluster, pool, set) "
     "minio_cluster_health_erasure_set_write_quorum@cluster"
@@ -180,6 +184,16 @@ ERRORS = (
     "(sum(rate(minio_s3_requests_5xx_errors_total@node[rate])) or vector(0)) / "
     "clamp_min(sum(rate(minio_s3_requests_total@node[rate])), 1e-9)"
 )
+# MinIO has further ranges, which overlap these.
+SIZES = {
+    "below 1 KiB": "LESS_THAN_1024_B",
+    "to 1 MiB": "BETWEEN_1024B_AND_1_MB",
+    "to 10 MiB": "BETWEEN_1_MB_AND_10_MB",
+    "to 64 MiB": "BETWEEN_10_MB_AND_64_MB",
+    "to 128 MiB": "BETWEEN_64_MB_AND_128_MB",
+    "to 512 MiB": "BETWEEN_128_MB_AND_512_MB",
+    "larger": "GREATER_THAN_512_MB",
+}
 
 OVERVIEW = Board(
     "minio-overview",
@@ -292,7 +306,7 @@ OVERVIEW = Board(
                 "s",
                 quantile("0.99", "", TTFB),
                 steps=SLOW,
-                says="1 % of requests wait longer than this time for the first byte.",
+                says="1 % of requests, without uploads, wait longer than this for the first byte.",
                 advice='Find the slow requests on "MinIO: requests and latency", and the slow '
                 'drive on "MinIO: nodes and drives".',
             ),
@@ -302,7 +316,8 @@ OVERVIEW = Board(
                 f"min({DAYS})",
                 steps=DAYS_LEFT,
                 says="Days until the cluster is full, forecast from the growth in the last six "
-                "hours. 3650 means never.",
+                "hours.",
+                names={"3650": "never"},
                 advice='Plan for more capacity now. "MinIO: capacity and usage" shows which '
                 "buckets grow.",
             ),
@@ -368,13 +383,13 @@ CAPACITY = Board(
                 "Usable capacity",
                 "bytes",
                 f"max({TOTAL})",
-                says="Total capacity, excluding parity. If it shrinks, a drive or node is missing.",
+                says="Total capacity, excluding parity. The smallest drive of a pool limits it.",
             ),
             stat(
                 "Usable free space",
                 "bytes",
                 f"max({FREE})",
-                says="Free capacity, excluding parity.",
+                says="Free capacity, excluding parity. The fullest drive of a pool limits it.",
             ),
             stat(
                 "Capacity used",
@@ -390,7 +405,8 @@ CAPACITY = Board(
                 f"min({DAYS})",
                 steps=DAYS_LEFT,
                 says="Days until the cluster is full, forecast from the growth in the last six "
-                "hours. 3650 means never.",
+                "hours.",
+                names={"3650": "never"},
                 advice='Plan for more capacity now. The panel "Growth per day" shows which '
                 "buckets grow.",
             ),
@@ -413,7 +429,7 @@ CAPACITY = Board(
                 "bytes",
                 {
                     "free": f"max({FREE})",
-                    "forecast in 7 days": f"clamp_min(max(predict_linear({LEFT}[1d:], 7 * 86400) * {TOTAL}), 0)",
+                    "forecast in 7 days": f"max(clamp(predict_linear({LEFT}[1d:], 7 * 86400), 0, 1) * {TOTAL})",
                     "usable": f"max({TOTAL})",
                 },
                 says="The forecast assumes that the cluster keeps growing as in the last 24 hours.",
@@ -456,7 +472,9 @@ CAPACITY = Board(
             Panel(
                 "Largest buckets",
                 "bytes",
-                {"{{bucket}}": "topk(10, max by (bucket) (minio_bucket_usage_total_bytes@bucket))"},
+                {
+                    "{{bucket}}": "topk(10, max by (bucket) (minio_cluster_usage_buckets_total_bytes@usage))"
+                },
                 says="Size of the ten largest buckets at the last scan.",
                 kind="bars",
             ),
@@ -464,7 +482,7 @@ CAPACITY = Board(
                 "Most objects",
                 "short",
                 {
-                    "{{bucket}}": "topk(10, max by (bucket) (minio_bucket_usage_object_total@bucket))"
+                    "{{bucket}}": "topk(10, max by (bucket) (minio_cluster_usage_buckets_objects_count@usage))"
                 },
                 says="The ten buckets with most objects at the last scan.",
                 kind="bars",
@@ -473,7 +491,7 @@ CAPACITY = Board(
                 "Growth per day",
                 "bytes",
                 {
-                    "{{bucket}}": "topk(10, max by (bucket) (deriv(minio_bucket_usage_total_bytes@bucket[6h])) * 86400)"
+                    "{{bucket}}": "topk(10, max by (bucket) (deriv(minio_cluster_usage_buckets_total_bytes@usage[6h])) * 86400)"
                 },
                 says="The ten buckets that grow fastest. Lifecycle rules and quotas limit their "
                 "growth.",
@@ -482,7 +500,7 @@ CAPACITY = Board(
                 "Quota used",
                 "percentunit",
                 {
-                    "{{bucket}}": "max by (bucket) (minio_bucket_usage_total_bytes@bucket) / (max by (bucket) (minio_bucket_quota_total_bytes@bucket) > 0)"
+                    "{{bucket}}": "max by (bucket) (minio_cluster_usage_buckets_total_bytes@usage) / (max by (bucket) (minio_cluster_usage_buckets_quota_total_bytes@usage) > 0)"
                 },
                 says="How much of its quota each bucket uses.",
                 advice="A full bucket rejects uploads. Raise its quota, or delete data.",
@@ -492,7 +510,10 @@ CAPACITY = Board(
             Panel(
                 "Objects by size",
                 "short",
-                {"{{range}}": "sum by (range) (minio_cluster_objects_size_distribution@cluster)"},
+                {
+                    name: f'max(minio_cluster_objects_size_distribution@cluster{{range="{size}"}})'
+                    for name, size in SIZES.items()
+                },
                 says="Distribution of object sizes. Millions of small objects use many inodes "
                 "and slow down the scanner.",
                 kind="bars",
@@ -578,7 +599,7 @@ REQUESTS = Board(
             Panel(
                 "Time to first byte by API, p99",
                 "s",
-                {"{{api}}": quantile("0.99", ", api", TTFB)},
+                {"{{api}}": quantile("0.99", ", api", TTFB_OF_ALL)},
                 says="1 % of requests wait longer than this time for the first byte. Listings may "
                 "be slower than reads.",
                 advice="If only listing is slow, a prefix has millions of objects. Otherwise a "

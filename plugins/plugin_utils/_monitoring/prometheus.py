@@ -63,6 +63,34 @@ SINCE_0_25 = ("auth_password_file", "routing_key_file")
 # give them as strings such as "yes".
 SWITCHES = ("require_tls", "continue")
 
+_OUTAGE = (
+    "MinioClusterMetricsMissing",
+    "MinioErrorRatio",
+    "MinioApiErrors",
+    "MinioSlowRequests",
+    "MinioQuorumMarginGone",
+)
+_ABSENCE = (
+    "MinioQuorumMarginGone",
+    "MinioRedundancyReduced",
+    "MinioBalancerUpstreamFailing",
+    "MinioSplitView",
+)
+# While the alert of a cause fires, its symptoms send no message if these labels are equal.
+INHIBITS = (
+    ("MinioNodeDown", ("MinioTargetDown", "MinioCollectorStale"), ("node",)),
+    ("MinioNodeDown", _ABSENCE, ()),
+    ("MinioDriveOffline", ("MinioDriveErrors",), ("node", "drive")),
+    ("MinioDriveOffline", ("MinioRedundancyReduced",), ()),
+    ("MinioWriteQuorumLost", ("MinioBalancerNotServing", *_OUTAGE), ()),
+    ("MinioBalancerNotServing", _OUTAGE, ()),
+    # Neither has a node: these are the other cluster-wide scrapes.
+    ("MinioClusterMetricsMissing", ("MinioTargetDown",), ("node",)),
+    ("MinioErrorRatio", ("MinioApiErrors",), ()),
+    ("MinioCapacityCritical", ("MinioCapacityHigh", "MinioFullSoon"), ()),
+    ("MinioCertificateExpiryCritical", ("MinioCertificateExpiry",), ("node", "endpoint")),
+)
+
 
 class PrometheusError(Exception):
     """An invalid alerting setting. The message names the variable, the value and the fix."""
@@ -255,7 +283,9 @@ def config(inputs: Data) -> dict[str, Any]:
     }
 
 
-def receiver_problems(receivers: Sequence[Data], routes: Sequence[Data]) -> list[str]:
+def receiver_problems(
+    receivers: Sequence[Data], routes: Sequence[Data], heartbeat: str | None = ""
+) -> list[str]:
     """Error messages for minio_prometheus_receivers and minio_prometheus_routes."""
     found, names = [], [str(receiver.get("name")) for receiver in receivers]
     for name in sorted({name for name in names if names.count(name) > 1}):
@@ -277,10 +307,11 @@ def receiver_problems(receivers: Sequence[Data], routes: Sequence[Data]) -> list
                 for key in REQUIRED[kind]
                 if not receiver[kind].get(key)
             ]
-    for route in routes:
-        if route.get("receiver") not in names:
+    named = [("routes", route.get("receiver")) for route in routes]
+    for variable, chosen in named + [("heartbeat", heartbeat)] * bool(heartbeat):
+        if chosen not in names:
             found.append(
-                f"minio_prometheus_routes: there is no receiver {route.get('receiver')!r}; name "
+                f"minio_prometheus_{variable}: there is no receiver {chosen!r}; name "
                 f"one of {', '.join(names) or 'none'}"
             )
     return found
@@ -293,9 +324,9 @@ def alertmanager(inputs: Data) -> dict[str, Any]:
     no route. Without receivers, alerts are still shown but no notification is sent.
 
     `inputs`: receivers, routes, pace, secrets_dir, secrets_inside (for Alertmanager before 0.25),
-    group_wait, group_interval, repeat_interval (s).
+    heartbeat (a receiver), group_wait, group_interval, repeat_interval (s).
     """
-    problems = receiver_problems(inputs["receivers"], inputs["routes"])
+    problems = receiver_problems(inputs["receivers"], inputs["routes"], inputs.get("heartbeat"))
     if problems:
         raise PrometheusError("; ".join(problems))
     secrets: dict[str, str] = {}
@@ -304,37 +335,36 @@ def alertmanager(inputs: Data) -> dict[str, Any]:
         for receiver in inputs["receivers"]
     ]
     pace = inputs["pace"]
-    # Inhibit rules: while an alert for a root cause fires, the alerts for its symptoms are muted.
-    same = ["cluster"]
-    inhibit = [
-        ("MinioNodeDown", ["MinioTargetDown", "MinioCollectorStale"], ["cluster", "node"]),
-        ("MinioWriteQuorumLost", ["MinioQuorumMarginGone", "MinioDriveOffline"], same),
-        ("MinioCapacityCritical", ["MinioCapacityHigh"], same),
-        (
-            "MinioCertificateExpiryCritical",
-            ["MinioCertificateExpiry"],
-            ["cluster", "node", "endpoint"],
-        ),
-    ]
+    heartbeat = inputs.get("heartbeat")
+    routes = [_given(route) for route in inputs["routes"]]
+    if heartbeat:
+        minute = seconds(60, pace, 2)
+        # A repeat is sent at the first group interval after it is due.
+        timing = {"group_wait": "0s", "group_interval": minute, "repeat_interval": "1s"}
+        routes.insert(
+            0, {"receiver": heartbeat, "matchers": ['alertname="MinioHeartbeat"'], **timing}
+        )
+    if all(receiver["name"] == heartbeat for receiver in receivers):
+        receivers.append({"name": "nobody"})
     return {
         "secrets": secrets,
         "config": {
             "route": {
-                "receiver": receivers[0]["name"] if receivers else "nobody",
+                "receiver": next(one["name"] for one in receivers if one["name"] != heartbeat),
                 "group_by": ["alertname", "cluster"],
                 "group_wait": seconds(inputs["group_wait"], pace),
                 "group_interval": seconds(inputs["group_interval"], pace),
                 "repeat_interval": seconds(inputs["repeat_interval"], pace, 60),
-                "routes": [_given(route) for route in inputs["routes"]],
+                "routes": routes,
             },
-            "receivers": receivers or [{"name": "nobody"}],
+            "receivers": receivers,
             "inhibit_rules": [
                 {
                     "source_matchers": [f'alertname="{source}"'],
                     "target_matchers": [f'alertname=~"{"|".join(targets)}"'],
-                    "equal": equal,
+                    "equal": ["cluster", *equal],
                 }
-                for source, targets, equal in inhibit
+                for source, targets, equal in INHIBITS
             ],
         },
     }

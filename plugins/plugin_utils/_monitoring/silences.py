@@ -16,7 +16,6 @@ STOPPED = "Stopped: "
 # causes them. MinioWriteQuorumLost is not among them: the other nodes must keep write quorum.
 FOLLOWING = (
     "MinioClusterMetricsMissing",
-    "MinioDriveOffline",
     "MinioQuorumMarginGone",
     "MinioSplitView",
 )

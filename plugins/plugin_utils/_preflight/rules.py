@@ -343,6 +343,7 @@ def check_monitoring(valid: set[str], values: Data, problems: list[str]) -> None
         problems += prometheus.receiver_problems(
             values.get("minio_prometheus_receivers") or [],
             values.get("minio_prometheus_routes") or [],
+            values.get("minio_prometheus_heartbeat"),
         )
     for variable, key in (
         ("minio_prometheus_remote_write", "url"),

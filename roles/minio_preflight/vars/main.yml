@@ -41,8 +41,11 @@ __minio_preflight_parts: "{{ query('ansible.builtin.varnames', '^minio_configure
 __minio_preflight_manifest: >-
   {{ dict(__minio_preflight_parts | zip(query('ansible.builtin.vars', *__minio_preflight_parts))) | combine(__minio_manifest_file) }}
 __minio_preflight_unheard: >-
-  {{ ['alerts are sent to nobody; set minio_prometheus_receivers (docs/monitoring.md)']
-  if groups.minio_monitoring | default([]) and not hostvars[groups.minio_monitoring[0]].minio_prometheus_receivers | default([]) else [] }}
+  {{ [] if not __minio_monitors
+  else ['alerts are sent to nobody; set minio_prometheus_receivers (docs/monitoring.md)']
+  if not hostvars[__minio_monitors[0]].minio_prometheus_receivers | default([])
+  else ['if ' ~ __minio_monitors[0] ~ ' fails, no alert is sent, because it is the only monitor; set minio_prometheus_heartbeat (docs/monitoring.md)']
+  if __minio_monitors | length == 1 and not hostvars[__minio_monitors[0]].minio_prometheus_heartbeat | default('') else [] }}
 
 # Results of preflight's checks of the hosts, which compare each host's facts with the inventory.
 __minio_preflight_compared: >-

@@ -41,6 +41,9 @@ minio_prometheus_receivers: []
 minio_prometheus_routes: []
 #  - {receiver: on-call, matchers: ['severity="critical"']}
 
+# Name of a receiver that gets a message each minute, so that an outside service notices when the monitoring stops.
+minio_prometheus_heartbeat: ""
+
 # Seconds that Alertmanager waits before the first notification about a group of alerts.
 minio_prometheus_group_wait: 30
 # Seconds between notifications about changes in a group of alerts.

@@ -173,6 +173,11 @@ argument_specs:
           continue:
             description: Whether a matching alert is also checked against the following routes.
             type: bool
+      minio_prometheus_heartbeat:
+        description: Name of a receiver that gets a message each minute, so that an outside service notices when the monitoring stops.
+        type: str
+        default: ""
+        version_added: 1.4.0
       minio_prometheus_group_wait:
         description: Seconds to wait before the first notification for a group of alerts.
         type: int

@@ -134,6 +134,7 @@ __minio_prometheus_alertmanager: "{{ __minio_prometheus_alertmanager_inputs | or
 __minio_prometheus_alertmanager_inputs:
   receivers: "{{ minio_prometheus_receivers }}"
   routes: "{{ minio_prometheus_routes }}"
+  heartbeat: "{{ minio_prometheus_heartbeat }}"
   pace: "{{ minio_prometheus_pace }}"
   secrets_dir: "{{ __minio_prometheus_secrets_dir }}"
   secrets_inside: "{{ __minio_prometheus_plan.secrets_inside }}"

@@ -24,7 +24,9 @@
     info: "{{ __minio_report_info.info }}"
     balancers: "{{ __minio_balancers }}"
     probes: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, '__minio_report_probe'))) }}"
-    advisories: "{{ (__minio_release_builds.entries | oracle1.minio.advisories('server', __minio_release, __minio_releases.advisories, [])).open }}"
+    advisories: >-
+      {{ (__minio_release_builds.entries
+      | oracle1.minio.advisories('server', __minio_release, __minio_releases.advisories, minio_preflight_accept_advisories | default([]))).open }}
     drift: "{{ __minio_report_drift.results | default(omit) }}"
   delegate_to: localhost
   run_once: true

@@ -68,6 +68,7 @@ def space(kind: str, mountpoint: str) -> str:
     return f"node_filesystem_{kind}_bytes" + c("node", node="lb1", mountpoint=mountpoint)
 
 
+DRIVE = {"cluster": "one", "node": "minio1", "drive": "/d"}
 SET = {"cluster": "one", "pool": "0", "set": "0"}
 ONLINE = "minio_cluster_health_erasure_set_online_drives" + c("minio-cluster", pool="0", set="0")
 QUORUM = "minio_cluster_health_erasure_set_write_quorum" + c("minio-cluster", pool="0", set="0")
@@ -88,11 +89,33 @@ CERTIFICATE = {"job": "node", "cluster": "one", "node": "minio1", "endpoint": "m
 
 CASES: dict[str, Case] = {
     "MinioNodeDown": Case(
-        {"up" + node(): (1, 0)}, labels={"job": "minio-node", "cluster": "one", "node": "minio1"}
+        {"up" + node(): (1, 0)},
+        labels={"job": "minio-node", "cluster": "one", "node": "minio1"},
+        window=120,
     ),
     "MinioDriveOffline": Case(
-        {"minio_cluster_drive_offline_total" + c("minio-cluster"): (0, 1)},
-        labels={"cluster": "one"},
+        {
+            "minio_node_drive_total_bytes" + c("minio-node", **DRIVE): (100, 0),
+            "minio_node_drive_offline_total" + node(): (0, 1),
+        },
+        labels=DRIVE,
+    ),
+    "MinioDriveErrors": Case(
+        counters={"minio_node_drive_errors_ioerror" + c("minio-node", **DRIVE): (0, 1)},
+        labels=DRIVE,
+        window=900,
+    ),
+    "MinioNodeRestarting": Case(
+        counters={"minio_process_start_time_seconds" + node(): (0, 60)},
+        labels={"cluster": "one", "node": "minio1"},
+        window=900,
+    ),
+    "MinioBucketNearQuota": Case(
+        {"minio_cluster_usage_buckets_total_bytes" + c("minio-usage", bucket="b"): (80, 81)},
+        steady={
+            "minio_cluster_usage_buckets_quota_total_bytes" + c("minio-usage", bucket="b"): 100
+        },
+        labels={"cluster": "one", "bucket": "b"},
     ),
     "MinioDriveHealing": Case({HEALING: (0, 1)}, labels=SET),
     "MinioHealBacklog": Case({HEALING: (0, 1)}, labels=SET, step=600),
