@@ -6,14 +6,21 @@ version: 3
 images:
   base_image:
     name: quay.io/centos/centos:stream10
+# Ansible and the collections have the versions that the tests use.
 dependencies:
   python_interpreter:
     package_system: python3
   ansible_core:
-    package_pip: ansible-core>=2.19
+    package_pip: ansible-core==2.19.14
   ansible_runner:
     package_pip: ansible-runner
-  galaxy: requirements.yml
+  galaxy:
+    collections:
+      - {name: ansible.posix, version: "2.1.0"}
+      - {name: awx.awx, version: "24.6.1"}
+      - {name: community.crypto, version: "3.0.5"}
+      - {name: community.general, version: "11.4.2"}
+      - {name: grafana.grafana, version: "6.0.6"}
   python: requirements.txt
   system:
     - openssh-clients [platform:rpm]

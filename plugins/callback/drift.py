@@ -86,31 +86,33 @@ class CallbackModule(CallbackBase):
         self._take(result)
 
     def _take(self, result: Any) -> None:
-        task = result._task
-        self._inventory = result._host.vars.get("inventory_dir") or self._inventory
+        task = result.task
+        self._inventory = result.host.vars.get("inventory_dir") or self._inventory
         cluster = "cluster" if task.action in CLUSTER else ""
         self._findings.add(
-            result._host.get_name(),
+            result.host.get_name(),
             task.get_name(),
             task.args or {},
-            result._result,
+            result.result,
             cluster,
             task.action,
         )
 
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
+        if result.task.action in CLUSTER:
+            self._take(result)  # One object has failed, and the others were compared.
         if not ignore_errors:
             self._findings.fail(
-                result._host.get_name(),
-                result._task.get_name(),
-                result._result.get("msg") or "failed",
+                result.host.get_name(),
+                result.task.get_name(),
+                result.result.get("msg") or "failed",
             )
 
     def v2_runner_on_unreachable(self, result: Any) -> None:
         self._findings.fail(
-            result._host.get_name(),
-            result._task.get_name(),
-            result._result.get("msg") or "unreachable",
+            result.host.get_name(),
+            result.task.get_name(),
+            result.result.get("msg") or "unreachable",
         )
 
     def v2_playbook_on_stats(self, stats: Any) -> None:

@@ -22,6 +22,15 @@ options:
     description: Return only the variables that this role declares, as one dictionary by name.
     type: str
     version_added: 1.2.0
+  duplicates:
+    description: Return only C(problems) and C(warnings) about variables that one level of the
+      inventory defines twice.
+    type: bool
+    version_added: 1.4.0
+  answer:
+    description: Return only this variable. The answer to a survey in AWX stays text.
+    type: str
+    version_added: 1.4.0
 seealso:
   - plugin: oracle1.minio.preflight_variables
     plugin_type: filter
@@ -49,10 +58,15 @@ _raw:
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ansible import context
 from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.options import collect
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.specs import specs
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.written import (
+    answer,
+    duplicates,
+)
 
 
 class Resolved(Mapping[str, Any]):
@@ -74,9 +88,15 @@ class Resolved(Mapping[str, Any]):
 class LookupModule(LookupBase):
     def run(
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
-    ) -> list[dict[str, Any]]:
+    ) -> list[Any]:
         written = variables or {}
         resolved = Resolved(written, self._templar)
+        if kwargs.get("duplicates"):
+            return [duplicates(self._loader, written)]
+        if name := kwargs.get("answer"):
+            return [
+                answer(self._loader, context.CLIARGS.get("extra_vars", ()), name, resolved[name])
+            ]
         if kwargs.get("role"):
             return [{name: resolved[name] for name in specs()[kwargs["role"]]}]
         return [collect(resolved, written)]

@@ -101,6 +101,15 @@ options:
         permanently.
     type: bool
     default: false
+  unlisted:
+    description:
+      - Whether to return the access that the manifest does not grant, in RV(unlisted). Names in
+        O(prune_keep) count as granted.
+      - With V(drift), P(oracle1.minio.drift#callback) also counts it as drift.
+    type: str
+    choices: [ignore, report, drift]
+    default: ignore
+    version_added: 1.4.0
   prune_keep:
     description: Names of objects that O(prune) never removes, for example accounts that other tasks
       manage.
@@ -239,6 +248,26 @@ kept:
     reason:
       description: Why the object is still needed.
       type: str
+unlisted:
+  description: Accounts, groups, keys, attached policies and anonymous access that the manifest
+    does not grant, and that this task leaves.
+  returned: unless O(unlisted=ignore)
+  type: list
+  elements: dict
+  version_added: 1.4.0
+  contains:
+    kind:
+      description: As in RV(results[].kind).
+      type: str
+    name:
+      description: Name of the object, or V(*) if the account may not list this kind.
+      type: str
+    access:
+      description: What the manifest lacks.
+      type: str
+    drift:
+      description: Whether O(unlisted=drift).
+      type: bool
 observation:
   description: How the current state was read.
   returned: success or failure of objects

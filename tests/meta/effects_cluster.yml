@@ -61,6 +61,8 @@ two_drives: {vars: {minio_server_drives: [{path: /mnt/minio/drive1}, {path: /mnt
 own_tls: {vars: {minio_tls_source: files}}
 user: {vars: {minio_configure_manifest: {users: [{name: ocr}]}}}
 client_dir: {vars: {minio_credentials_dir: /srv/client}}
+check:
+  vars: {ansible_check_mode: true}
 receiver: {vars: {minio_prometheus_receivers: [{name: ops, webhook: {url: "https://example.com/hook"}}]}}
 archive: {vars: {minio_backup_restore_archive: a.tar.cms}}
 successor: {vars: {minio_accounts: [{access_key: old, successor: new}]}}

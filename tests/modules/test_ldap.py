@@ -154,6 +154,22 @@ def test_export_and_prune_handle_ldap_group_names_with_special_characters(run, s
         assert removed([{"entity": upper[0], "state": "absent"}], check=check) == ["removed"] * 5
 
 
+def test_unlisted_access_has_ldap_attachments_and_not_the_converted_users(run, server):
+    policy, entity = server.new("policy"), f"ldap_group:cn={ODD[0]},{GROUPS}"
+    manifest = {
+        "policies": [{"name": policy, "policy": READ}],
+        "users": [{"name": "converted", "secret_key": SECRET, "policies": [policy]}],
+    }
+    attached = {"entity": entity, "policies": [policy]}
+    for more, expected in (([attached], 0), ([], 1), ([attached | {"state": "absent"}], 0)):
+        found = run(
+            "apply", {"manifest": manifest | {"policy_attachments": more}, "unlisted": "report"}
+        )["unlisted"]
+        assert (
+            sum(policy in one["access"] or one["name"] == "converted" for one in found) == expected
+        ), found
+
+
 def test_prune_keeps_the_policy_of_a_listed_user_when_ldap_is_enabled(run, server):
     policy = server.new("policy")
     run("policy", {"name": policy, "policy": READ})

@@ -26,6 +26,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
     versions,
 )
 from tests.modules.test_compare import ODD_KEYS, account, api, client, replicated
+from tests.modules.test_redundancy import play
 from tests.support import ROOT
 from tests.support.collection.modules import Run, execute
 from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
@@ -290,3 +291,39 @@ def test_commands_of_the_guide_restore_a_bucket_and_its_replica(
         assert bucket.state() == expected
     given = {"buckets": [bucket.name], "target": account(second), "include": ["content", "tags"]}
     assert run("bucket_compare", {**given, "wait_timeout": 60}).get("msg") is None
+
+
+@pytest.mark.parametrize(
+    "prefix",
+    [
+        "0042",
+        *(
+            pytest.param(text, marks=pytest.mark.nightly)
+            for text in ("null", "2026_01", "no", "2026-01-31", "")
+        ),
+    ],
+)
+def test_answers_of_an_awx_survey_stay_text(server: Server, tmp_path: Path, prefix: str) -> None:
+    s3, name, keys = (
+        server.boto3(),
+        f"00{len(prefix):o}{sum(prefix.encode()):o}",
+        [f"{prefix}x", "34", "202601", "False"],
+    )
+    s3.create_bucket(Bucket=name)
+    s3.put_bucket_versioning(Bucket=name, VersioningConfiguration={"Status": "Enabled"})
+    for body in (b"good", b"evil"):
+        then = moment()
+        for key in keys:
+            s3.put_object(Bucket=name, Key=key, Body=body)
+    answers = {"bucket": name, "time": then, "prefix": prefix, "delete_new": "true"}
+    (file := tmp_path / "extravars").write_text(
+        "".join(
+            f"!unsafe 'minio_rewind_{key}': !unsafe '{text}'\n" for key, text in answers.items()
+        )
+    )
+    done = play(server, "rewind", "-e", f"@{file}")
+    assert done.returncode == 0, done.stdout + done.stderr
+    restored = [
+        key for key in keys if s3.get_object(Bucket=name, Key=key)["Body"].read() == b"good"
+    ]
+    assert restored == [key for key in keys if key.startswith(prefix)]

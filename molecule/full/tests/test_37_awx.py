@@ -53,6 +53,8 @@ REFUSED = {
     "Rebalance": "there is only one pool",
     **dict.fromkeys(("Fail over", "Rebuild the site", "Fail back"), "minio_standby lacks"),
 }
+# These need another pool, a replica or an empty cluster. Other scenarios run their playbooks, without ansible-runner.
+ELSEWHERE = {"Add a pool", "Remove a pool", "Resync", "Deploy", "Restore"}
 CHECKED = {"Replace a node", "Stop"}
 # For each AWX job template that writes a report, the file pattern that it must leave on the hosts.
 KEPT = {"Report": "*.html", "Diagnose": "*-diagnosis.tar.gz"}
@@ -149,7 +151,7 @@ def runner(tmp_path_factory) -> Path:
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("name", TEMPLATES)
+@pytest.mark.parametrize("name", [name for name in TEMPLATES if name not in ELSEWHERE])
 def test_awx_job_template_runs_under_ansible_runner(runner, tmp_path, name):
     template = TEMPLATES[name]
     job = tmp_path / "job"

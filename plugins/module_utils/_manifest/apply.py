@@ -34,6 +34,7 @@ from .manifest import MANIFEST, arguments, desired_state, levels, read, validate
 from .prune import PRUNABLE, Pruning
 from .restart import hold_back
 from .snapshot import Snapshot
+from .unlisted import Unlisted
 
 NOTHING = Plan({}, {})
 # With at least this many buckets (or IAM resources) in the manifest, one bulk export from MinIO is
@@ -296,6 +297,7 @@ def options() -> dict[str, dict[str, Any]]:
         "prune_empty": kinds,
         "prune_force": {"type": "bool", "default": False},
         "prune_keep": {"type": "list", "elements": "str", "default": []},
+        "unlisted": {"type": "str", "choices": ["ignore", "report", "drift"], "default": "ignore"},
         "assume_empty_if_unreachable": {"type": "bool", "default": False},
     }
 
@@ -310,13 +312,14 @@ def run() -> None:
     client: Client | None = None
     source: Snapshot | None = None
     unreachable: Unreachable | None = None
+    audits, unlisted = params["unlisted"] != "ignore", []
     try:
         desired = _desired(params)
         warn_of_numbers(module, desired)
         pruning.check(desired, params["session_token"])
         try:
             client = connect(module, connections=16)
-            if desired or pruning.kinds:
+            if desired or pruning.kinds or audits:
                 client.probe()
         except Unreachable as problem:
             if not (module.check_mode and params["assume_empty_if_unreachable"]):
@@ -334,6 +337,9 @@ def run() -> None:
                 Progress(params["progress_path"]),
                 pruning,
             )
+            if audits:
+                everything = survey(client, (), params["observe"], PRUNABLE)
+                unlisted = list(Unlisted(everything, outcomes, pruning.keep))
     except Problem as problem:
         module.fail_json(msg=str(problem))
     unconfirmed = (
@@ -348,6 +354,8 @@ def run() -> None:
     result["requests"] = client.requests if client else {"reads": 0, "writes": 0}
     if pruning.kinds:
         result["kept"] = pruning.kept
+    if audits:
+        result["unlisted"] = [{**one, "drift": params["unlisted"] == "drift"} for one in unlisted]
     if module._diff:
         result["diff"] = [outcome.diff for outcome in outcomes if outcome.plan.changed]
     if unreachable:

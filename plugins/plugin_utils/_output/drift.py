@@ -31,11 +31,13 @@ class Findings:
     """The configuration drift and the task errors that a playbook run has found so far.
 
     An entry of `drift` has host, object, task and differences. The differences are
-    {name: {before, after}}, or empty if they could contain secrets.
+    {name: {before, after}}, or empty if they could contain secrets. `unlisted` has the same
+    form, for access that the manifest does not grant and that does not count as drift.
     """
 
     drift: list[dict[str, Any]] = field(default_factory=list)
     errors: list[dict[str, str]] = field(default_factory=list)
+    unlisted: list[dict[str, Any]] = field(default_factory=list)
     hosts: set[str] = field(default_factory=set)
 
     @property
@@ -63,6 +65,16 @@ class Findings:
             self.hosts.add(cluster or host)
         if module == "oracle1.minio.host_facts":
             self._add_overrides(host, task, result.get("facts", {}).get("overrides", {}))
+        for one in result.get("unlisted", ()) if cluster else ():
+            differences = {"not in the manifest": {"before": one["access"], "after": None}}
+            (self.drift if one["drift"] else self.unlisted).append(
+                {
+                    "host": cluster,
+                    "object": f"{one['kind']} {one['name']}",
+                    "task": task,
+                    "differences": differences,
+                }
+            )
         if not result.get("changed") or "results" in result and "counts" not in result:
             return
         manifest = (
@@ -172,6 +184,7 @@ def document(findings: Findings, playbook: str, began: float, ended: float) -> d
         "drift": sorted(
             findings.drift, key=lambda entry: (entry["host"], entry["object"], entry["task"])
         ),
+        "unlisted": findings.unlisted,
         "errors": findings.errors,
     }
 
@@ -181,7 +194,8 @@ def markdown(report: Mapping[str, Any]) -> str:
         return " ".join(text.split()).replace("|", "\\|")
 
     lines = [
-        f"# Drift: {report['status']}",
+        f"# Drift: {report['status']}"
+        + ", with access that the manifest does not grant" * bool(report["unlisted"]),
         "",
         f"{len(report['drift'])} objects differ on {len(report['hosts'])} hosts, "
         f"{len(report['errors'])} errors.",
@@ -198,6 +212,14 @@ def markdown(report: Mapping[str, Any]) -> str:
                 f"| {entry['host']} | {cell(entry['object'])} | {cell(what) or '-'} | "
                 f"{cell(entry['task'])} |"
             )
+        lines.append("")
+    if report["unlisted"]:
+        lines += ["| object | not in the manifest |", "|---|---|"]
+        lines += [
+            f"| {cell(entry['object'])} | {cell(seen['before'])} |"
+            for entry in report["unlisted"]
+            for seen in entry["differences"].values()
+        ]
         lines.append("")
     if report["errors"]:
         lines += ["| host | error | task |", "|---|---|---|"]

@@ -69,6 +69,8 @@ __minio_administrator: >-
 
 # The names of the variables that are merged into one manifest.
 __minio_manifest_names: "{{ query('ansible.builtin.varnames', '^minio_configure_manifest(?!_file$)') }}"
+# Problems and warnings about variables that one level of the inventory defines twice.
+__minio_duplicates: "{{ lookup('oracle1.minio.preflight_options', duplicates=true) }}"
 # The content of minio_configure_manifest_file as {path: content}. Empty if that variable is not set.
 __minio_manifest_file: >-
   {{ {minio_configure_manifest_file: lookup('oracle1.minio.manifest_file', minio_configure_manifest_file)}

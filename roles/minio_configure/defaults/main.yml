@@ -12,6 +12,9 @@ minio_configure_manifest_file: ""
 # Objects that are still in use and buckets that are not empty are kept. Such a bucket fails the run.
 minio_configure_prune: []
 
+# What drift.yml does with access that the manifest does not grant: `report` lists it, `drift` also exits with 2, and `ignore` omits it.
+minio_configure_unlisted: report
+
 # The credential that credentials.yml shows, such as `root`, `user:NAME`, `service_account:NAME`,
 # `prometheus`, `grafana`, or `ca` (the CA bundle that clients must trust).
 minio_credentials: root

@@ -23,6 +23,12 @@ argument_specs:
             because Ansible parses every file there as an inventory source.
         type: str
         default: ""
+      minio_configure_unlisted:
+        description: What C(drift.yml) does with access that the manifest does not grant. V(report) lists it, and V(drift) also exits with 2.
+        type: str
+        choices: [ignore, report, drift]
+        default: report
+        version_added: 1.4.0
       minio_configure_prune:
         description:
           - Kinds of objects to prune. Objects of these kinds that are not in the manifest are deleted. See the option `prune` of

@@ -1,7 +1,7 @@
 ---
 - name: resync | Replicate all objects again
   oracle1.minio.replication_resync:
-    buckets: "{{ minio_resync_buckets | oracle1.minio.split_names }}"
+    buckets: "{{ lookup('oracle1.minio.preflight_options', answer='minio_resync_buckets') | oracle1.minio.split_names }}"
     targets: "{{ __minio_resync_targets }}"
     wait_timeout: "{{ __minio_operations_timeout }}"
   module_defaults:

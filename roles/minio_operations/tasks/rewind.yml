@@ -2,7 +2,7 @@
 - name: rewind | Require a bucket and a time
   ansible.builtin.assert:
     that:
-      - minio_rewind_bucket is truthy
+      - lookup('oracle1.minio.preflight_options', answer='minio_rewind_bucket') is truthy
       - minio_rewind_time is truthy
     quiet: true
     fail_msg: >-
@@ -12,8 +12,8 @@
 
 - name: rewind | Restore the keys that differ
   oracle1.minio.bucket_rewind:
-    bucket: "{{ minio_rewind_bucket }}"
-    prefix: "{{ minio_rewind_prefix }}"
+    bucket: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_bucket') }}"
+    prefix: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_prefix') }}"
     time: "{{ minio_rewind_time }}"
     delete_new: "{{ minio_rewind_delete_new | bool }}"
   register: __minio_rewind

@@ -5,7 +5,7 @@
       {{ __minio_preflight_compared | oracle1.minio.preflight_report(release=minio_release,
       addresses=groups | oracle1.minio.preflight_addresses(hostvars, minio_lb_address, __minio_names_are_written),
       variable_warnings=__minio_preflight_variables.warnings + __minio_preflight_manifest | oracle1.minio.manifest_problems(warnings=true)
-      + __minio_preflight_unheard,
+      + __minio_preflight_unheard + __minio_duplicates.warnings,
       fault_warnings=__minio_preflight_faults.warnings, ca_problems=__minio_preflight_ca_problems) }}
   run_once: true # noqa: run-once[task] checks all hosts at once
 

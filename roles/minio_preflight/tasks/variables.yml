@@ -23,7 +23,7 @@
   # Do not join the lists with `+`: its type error would hide a missing file or an undefined variable.
   ansible.builtin.set_fact:
     __minio_preflight_problems: >-
-      {{ [__minio_preflight_variables.problems, __minio_preflight_manifest | oracle1.minio.manifest_problems] | flatten }}
+      {{ [__minio_duplicates.problems, __minio_preflight_variables.problems, __minio_preflight_manifest | oracle1.minio.manifest_problems] | flatten }}
   run_once: true # noqa: run-once[task] checks all hosts at once
 
 - name: variables | Fail if a variable is invalid

@@ -42,6 +42,19 @@ __minio_awx_templates:
       - {variable: minio_rewind_time, question: "Which time? For example 2026-01-31T13:55+01:00."}
       - {variable: minio_rewind_prefix, question: "Which prefix? Empty for all keys.", default: ""}
       - {variable: minio_rewind_delete_new, question: "Add delete markers to keys that did not exist then?", choices: *switch, default: "true"}
+  - {name: Deploy, playbook: deploy, about: "Install nodes and load balancers without the manifest, as Restore needs them."}
+  - name: Restore
+    playbook: restore
+    dry_run: true
+    about: Restore identities and settings into an empty cluster.
+    survey:
+      - {variable: minio_backup_restore_archive, question: "Which archive?"}
+      - {variable: minio_backup_restore_confirm, question: "To confirm, what is the cluster's name?"}
+  - name: Resync
+    playbook: resync
+    about: Copy all objects again to a replica that has lost data.
+    survey:
+      - {variable: minio_resync_buckets, question: "Which buckets? Empty for all.", default: ""}
   - {name: Fail over, playbook: failover, about: Let the other site serve the applications., dry_run: true}
   - {name: Rebuild the site, playbook: rebuild, about: "Install this site again, and copy its objects back from the other site."}
   - {name: Fail back, playbook: failback, about: "Compare both sites, and end the failover."}
@@ -63,6 +76,8 @@ __minio_awx_templates:
     about: Install a new host as this node, and restore its data.
     survey:
       - {variable: minio_topology_host, question: "Which node?", choices: "{{ groups['minio_server'] }}"}
+  - {name: Add a pool, playbook: expand, about: Add the pool that is new in the inventory., dry_run: true}
+  - {name: Remove a pool, playbook: remove_pool, about: Remove a decommissioned pool that has left the inventory., dry_run: true}
   - name: Decommission a pool
     playbook: decommission
     about: Move all objects out of a pool.
@@ -78,7 +93,7 @@ __minio_awx_templates:
 # Job templates that change the cluster. They share an instance group that runs one job at a time.
 __minio_awx_serialized:
   [Site, Configure, Restart, Stop, Start, Upgrade, Rotate the CA, Rotate credentials, Replace a drive, Replace a node, Decommission a pool, Rebalance,
-   Rebuild the site, Fail back]
+   Add a pool, Remove a pool, Deploy, Restore, Rebuild the site, Fail back]
 
 # Scheduled jobs. Times are in UTC.
 __minio_awx_schedules:
