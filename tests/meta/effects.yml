@@ -196,7 +196,7 @@ monitoring minio_prometheus:
   - [minio_prometheus_limits, {replication_backlog: 77}, *rules, 'queued_count{job="minio-node"}) > 77']
   - [minio_prometheus_receivers, [{name: ops, webhook: {url: *url}}], &alertmanager /etc/prometheus/alertmanager.yml, "url: https://example.com/sub/"]
   - [minio_prometheus_routes, [{receiver: ops, matchers: [team=storage]}], *alertmanager, "routes: ... - team=storage", receiver]
-  - [minio_prometheus_heartbeat, ops, *alertmanager, "MinioHeartbeat ... receiver: ops", receiver]
+  - [minio_prometheus_heartbeat, ops, *alertmanager, "receiver: ops ... MinioHeartbeat", receiver]
   - [minio_prometheus_group_wait, 5, *alertmanager, "group_wait: 5s"]
   - [minio_prometheus_group_interval, 90, *alertmanager, "group_interval: 90s"]
   - [minio_prometheus_repeat_interval, 900, *alertmanager, "repeat_interval: 900s"]

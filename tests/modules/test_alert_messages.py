@@ -14,7 +14,7 @@ import pytest
 
 from tests.support import ROOT
 from tests.support.collection.monitor import PUBLIC, Monitor
-from tests.support.drives import injected
+from tests.support.drives import injected, mounted
 from tests.support.endpoint import ACCESS_KEY
 from tests.support.load import repeating
 from tests.support.nodes import Nodes
@@ -96,16 +96,6 @@ def slow_uploads_deep_scrub_rolling_restart(_monitor, nodes):
     with repeating(upload, [1], 0):
         nodes.heal("/probe", deep=True)
         yield []
-
-
-@contextlib.contextmanager
-def mounted(place, *source):
-    place.mkdir(exist_ok=True)
-    subprocess.run(["mount", *source, place], check=True)
-    try:
-        yield
-    finally:
-        subprocess.run(["umount", "-l", place], check=True)
 
 
 @pytest.fixture

@@ -136,3 +136,13 @@ def injected(nodes: Nodes, node: int, rule: str, *files: Path) -> Iterator[Path]
             yield trace
         finally:
             tracer.terminate()
+
+
+@contextlib.contextmanager
+def mounted(place: Path, *source: str | Path) -> Iterator[None]:
+    place.mkdir(exist_ok=True)
+    subprocess.run(["mount", *source, place], check=True)
+    try:
+        yield
+    finally:
+        subprocess.run(["umount", "-l", place], check=True)

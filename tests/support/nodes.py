@@ -390,7 +390,10 @@ class Nodes:
         """Lock an object until the connection closes, by a conditional PUT without its body."""
         condition = {"If-Match": self.request(1, "HEAD", key).etag}
         writer = self.send(1, "PUT", key, None, condition, b"never whole", only=1)
-        self.await_lock(key)
+        if len(self.all) > 1:
+            self.await_lock(key)
+        else:
+            time.sleep(2)  # A single server does not list its locks.
         return writer
 
     def await_lock(self, path: str) -> None:

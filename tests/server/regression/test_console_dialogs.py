@@ -25,7 +25,7 @@ from tests.support.webhook import NOTIFICATION_TARGET, Receiver
 
 pytestmark = pytest.mark.nightly
 LAYOUT = {"fails_on": "1.3.0", "count": 1, "drives": 2, "consoles": True}
-dialogs, downloads = (fixed_by(f"console-{name}", **LAYOUT) for name in ("dialogs", "downloads"))
+dialogs, downloads = fixed_by("console-dialogs", **LAYOUT), fixed_by("console-downloads", **LAYOUT)
 
 
 def unordered(value):

@@ -58,7 +58,7 @@ class Monitor(contextlib.ExitStack):
                 "--config.file=prometheus.yml",
                 "--storage.tsdb.path=data",
             )
-            # Debian's build reads its templates from /usr/share.
+            # Debian's build reads its templates from /usr/share. The namespace keeps all mounts busy, so run no test of power losses beside this.
             share = 'mount --bind "${0%/bin/*}/share" /usr/share && exec "$0" "$@"'
             binary = program("prometheus-alertmanager", "prometheus-alertmanager")
             self._start(

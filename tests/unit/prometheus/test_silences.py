@@ -54,7 +54,7 @@ def test_stopping_a_node_silences_only_the_alerts_that_the_stop_causes():
         ({"alertname": "MinioNodeDown", "node": "minio2"}, True),
         ({"alertname": "MinioNodeDown", "node": "minio1"}, False),
         ({"alertname": "MinioBalancerUpstreamFailing", "node": "lb1", "upstream": "minio2"}, True),
-        ({"alertname": "MinioDriveOffline"}, True),
+        ({"alertname": "MinioQuorumMarginGone"}, True),
         ({"alertname": "MinioWriteQuorumLost"}, False),
         ({"alertname": "MinioCapacityCritical"}, False),
     ):
@@ -79,7 +79,7 @@ def test_starting_one_node_keeps_the_alerts_of_other_stopped_nodes_silenced():
     down = {"alertname": "MinioNodeDown", "cluster": "oracle1"}
     assert not manager.silent(later, node="minio2", **down)
     assert manager.silent(later, node="minio5", **down)
-    assert manager.silent(later, cluster="oracle1", alertname="MinioDriveOffline")
+    assert manager.silent(later, cluster="oracle1", alertname="MinioQuorumMarginGone")
 
 
 def test_no_alert_silences_are_created_if_alertmanager_does_not_respond():
