@@ -16,7 +16,7 @@ from docs import dashboards
 from roles.minio_prometheus.files import collect
 from tests.support.load import repeating
 from tests.support.network import free_port
-from tests.support.nodes import Nodes
+from tests.support.nodes import Nodes, takes_writes
 from tests.support.packages import program
 from tests.support.waiting import until
 from tests.support.webhook import Receiver
@@ -134,6 +134,7 @@ class Monitor(contextlib.ExitStack):
         self._start(f"minio{node}:node", binary, *(f"--collector.{one}" for one in collectors))
 
     def _collect(self, node: int) -> None:
+        serving = next(filter(takes_writes, map(self.nodes.url, self.nodes.all)), self.nodes.url(3))
         config = {
             **dict.fromkeys(("nginx", "ca_file", "server_name", "unit"), ""),
             "served": {},
@@ -141,7 +142,7 @@ class Monitor(contextlib.ExitStack):
             "upstreams": {
                 f"minio{n}": f"{self.nodes.url(n)}/minio/health/live" for n in self.nodes.all
             },
-            "health": f"{self.nodes.url(next(iter(self.nodes.processes)))}/minio/health/cluster",
+            "health": f"{serving}/minio/health/cluster",
             "minio": f"{self.nodes.url(node)}/",
         }
         collect.write(
