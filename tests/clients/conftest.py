@@ -116,7 +116,7 @@ class Site:
         self.endpoint = f"https://127.0.0.1:{self.port}"
         self.root = Endpoint(self.endpoint, ca=str(self.ca), region=REGION).boto3()
 
-    def module(self, name: str, **params: Any) -> dict[str, Any]:
+    def module(self, name: str, /, **params: Any) -> dict[str, Any]:
         connection = {
             "endpoint": self.endpoint,
             "access_key": ACCESS_KEY,

@@ -1,10 +1,4 @@
 ---
-- name: reconcile | Fail if a part of the manifest replaces another
-  ansible.builtin.fail:
-    msg: "{{ (['The manifest was not applied.'] + __minio_duplicates.problems) | join('\n- ') }}"
-  when: __minio_duplicates.problems | length > 0
-  run_once: true
-
 - name: reconcile | Reconcile the manifest
   oracle1.minio.apply:
     derive_secrets: true
@@ -14,7 +8,8 @@
     # Never prune the monitoring and backup accounts or their policies. Other roles manage them.
     prune_keep: [prometheus, oracle1-prometheus, oracle1-backup]
     unlisted: "{{ minio_configure_unlisted if ansible_check_mode else 'ignore' }}"
-    manifest: "{{ __minio_configure_parts | oracle1.minio.manifest }}"
+    # If one part has replaced another, undef() fails the task, even in playbooks that skip preflight.
+    manifest: "{{ undef(hint=__minio_duplicates.problems | join('. ')) if __minio_duplicates.problems else __minio_configure_parts | oracle1.minio.manifest }}"
     manifest_file: "{{ minio_configure_manifest_file or omit }}"
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"

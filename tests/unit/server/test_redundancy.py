@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import threading
 import time
 
 import pytest
@@ -34,7 +35,14 @@ def new(pending: int = 0, failed: int = 0, initializing: bool = False) -> Answer
 @pytest.fixture
 def cluster(monkeypatch):
     """Return a function that builds the restart logic of node minio1 on a mocked cluster. Its attribute `heals` records when heals were requested."""
-    clock = [0.0]
+    clock, own, real_sleep = [0.0], threading.current_thread(), time.sleep
+
+    def sleep(seconds):
+        # A thread that another test has left must not move this clock.
+        if threading.current_thread() is own:
+            clock[0] += seconds
+        else:
+            real_sleep(min(seconds, 1))
 
     def heal_once(_order, path, recursive, *_limits):
         make.heals.append(clock[0])
@@ -42,7 +50,7 @@ def cluster(monkeypatch):
         return {}
 
     monkeypatch.setattr(time, "monotonic", lambda: clock[0])
-    monkeypatch.setattr(time, "sleep", lambda seconds: clock.__setitem__(0, clock[0] + seconds))
+    monkeypatch.setattr(time, "sleep", sleep)
     monkeypatch.setattr(control.Order, "account", ("name", "secret"))
     monkeypatch.setattr(readiness, "heal_once", heal_once)
     monkeypatch.setattr(readiness.bucket_settings, "repair", lambda *_: ([], []))

@@ -76,6 +76,10 @@ minio_server_settings: {}
 # minio_prometheus_receivers:
 #   - name: operators
 #     email: {to: ops@example.com, from: minio@example.com, smarthost: "mail.example.com:587", username: minio, password: "{{ vault_smtp_password }}"}
+#   - name: outside
+#     webhook: {url: "https://heartbeat.example.com/minio"}
+# This receiver gets a message each minute, so that its service notices the loss of the monitoring host.
+# minio_prometheus_heartbeat: outside
 
 # Grafana is installed from its upstream package repository. Set this to false to skip Grafana if that repository is unreachable.
 # minio_grafana_required: true
