@@ -78,4 +78,5 @@ def test_broker_gets_each_event_through_its_own_restart_and_that_of_the_nodes(si
             assert "loses events" not in verified(site)
             if kind is RabbitMQ:
                 site.module("config", **manifest["config"][0] | {"settings": {"delivery_mode": 1}})
+                site.module("service", action="restart")
                 assert "when its broker restarts: set delivery_mode=2" in verified(site)

@@ -122,5 +122,5 @@ def test_checker_detects_the_known_faults_of_patch_set_1_2_0(
 @pytest.mark.nightly
 @pytest.mark.extended
 def test_checker_detects_the_lost_events_of_patch_set_1_3_0(check, tmp_path: Path) -> None:
-    options = ("-faults=power-loss-all", "-duration=20s", "-seed=1", f"-dir={tmp_path}")
+    options = ("-faults=power-loss-all", "-duration=1m", "-seed=1", f"-dir={tmp_path}")
     assert "change did not arrive" in check(built("1.3.0"), *options, status=VIOLATIONS)
