@@ -673,6 +673,9 @@ def test_config_export_has_only_non_default_settings_and_no_credentials(
         },
         {"name": "scanner", "settings": {"alert_excess_versions": "7"}},
     ]
+    for target in expected:
+        if target["name"].startswith("notify_"):
+            target["settings"]["queue_dir"] = config_module.QUEUE_DIR
     secret = [
         ("audit_webhook:siem", "auth_token"),
         ("notify_amqp:queue", "url"),
