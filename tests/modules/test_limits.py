@@ -61,7 +61,7 @@ LIMITS = {
         lambda size: {"name": "u" * size, "user_secret_key": SECRET},
         (3, 255),
     ),
-    "a group's name": ("group", lambda size: {"name": "g" * size}, 250),
+    "a group's name": ("group", lambda size: {"name": "g" * size, "policies": ["readonly"]}, 250),
     "a policy's name": ("policy", lambda size: {"name": "p" * size, "policy": policy(500)}, 255),
     "a user's secret": ("user", lambda size: {"user_secret_key": "s" * size}, (8, None)),
     "an account's key": (

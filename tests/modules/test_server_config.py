@@ -503,7 +503,7 @@ def test_error_for_an_unreachable_webhook_names_the_webhook_and_the_reason(run):
         "config", {"name": "notify_webhook:gone", "settings": {"endpoint": "http://127.0.0.1:1/"}}
     )
     assert result["failed"] and result["msg"].startswith(
-        "config notify_webhook:gone: cannot set enable, queue_dir, endpoint: "
+        "config notify_webhook:gone: cannot set enable, endpoint, queue_dir: "
     )
     assert "connection refused" in result["msg"]
 

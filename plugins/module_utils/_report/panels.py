@@ -500,7 +500,8 @@ CAPACITY = Board(
                 "Quota used",
                 "percentunit",
                 {
-                    "{{bucket}}": "max by (bucket) (minio_cluster_usage_buckets_total_bytes@usage) / (max by (bucket) (minio_cluster_usage_buckets_quota_total_bytes@usage) > 0)"
+                    "{{bucket}}": "max by (bucket) (minio_cluster_usage_buckets_total_bytes@usage) "
+                    "/ (max by (bucket) (minio_cluster_usage_buckets_quota_total_bytes@usage) > 0)"
                 },
                 says="How much of its quota each bucket uses.",
                 advice="A full bucket rejects uploads. Raise its quota, or delete data.",
