@@ -216,6 +216,7 @@ monitoring minio_grafana:
   - [minio_grafana_listen_address, 192.0.2.11, *ini, '"http_addr": "192.0.2.11"']
   - [minio_grafana_admin_user, operator, *ini, '"admin_user": "operator"']
   - [minio_grafana_settings, {users: {allow_sign_up: true}}, *ini, '"allow_sign_up": true']
+  - [minio_grafana_settings, {smtp: {password: "a#b"}}, *ini, '\"\"\"a#b\"\"\"']
   - [minio_grafana_admin_password, own-password, /etc/grafana/minio_admin_password, own-password]
   - [minio_grafana_prometheus_url, *url, &source /etc/grafana/provisioning/datasources/minio.yml, "url: ... https://example.com/sub/"]
   - [minio_grafana_prometheus_authority, *pem, *source, "tlsCACert: ... T3duQ0E="]

@@ -376,6 +376,27 @@ def test_existing_grafana_gets_the_data_source_and_dashboards(tmp_path: Path) ->
     assert provisioned(tmp_path, **variables)["changed"] == 0
 
 
+def test_two_clusters_share_a_grafana_and_the_first_keeps_its_uid(tmp_path: Path) -> None:
+    def run(name: str, tasks: str = "main") -> dict[str, str]:
+        cluster = {"minio_cluster_name": name, "minio_grafana_prometheus_url": f"https://{name}"}
+        result = provisioned(tmp_path, tasks=tasks, **cluster)
+        assert result["failures"] == 0, result["text"]
+        found = [yaml.safe_load(file.read_text())["datasources"][0] for file in sources.iterdir()]
+        return {source["uid"]: source["url"] for source in found}
+
+    (sources := tmp_path / "provisioning/datasources").mkdir(parents=True)
+    (tmp_path / "provisioning/dashboards").mkdir()
+    # As 1.3.0 has written it.
+    (sources / "minio.yml").write_text(
+        'datasources:\n  - uid: minio-prometheus\n    url: "https://berlin"\n'
+    )
+    both = run("paris")
+    assert len(both) == 2 and run("berlin") == both
+    assert both.pop("minio-prometheus") == "https://berlin"
+    assert run("berlin", "remove") == both and (tmp_path / "dashboards").exists()
+    assert run("paris", "remove") == {} and not (tmp_path / "dashboards").exists()
+
+
 @pytest.mark.parametrize(
     ("variables", "said"),
     [

@@ -5,7 +5,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import hashlib
+import re
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -57,3 +59,36 @@ def dashboards(folder: str) -> dict[str, str]:
     """The JSON text of each dashboard in a folder on the controller, by file name."""
     paths = sorted(Path(folder).glob("*.json"))
     return {path.name: path.read_text(encoding="utf-8") for path in paths}
+
+
+def source(found: Sequence[str], cluster: str, prometheus: str) -> dict[str, Any]:
+    """Name the cluster's data source. The first in a Grafana has the names that dashboards select.
+
+    `found`: PATH:LINE for the cluster and the URL in each existing file. Old files name no cluster.
+
+    Returns file, name, uid, and shared: whether another cluster has a data source there.
+    """
+    files: dict[str, dict[str, str]] = {}
+    for file, key, value in re.findall(r'([^/]+\.yml):[# ]*(\w+): "?([^"\n]*)', "\n".join(found)):
+        files.setdefault(file, {})[key] = value
+    first = files.get("minio.yml", {"Cluster": cluster})
+    is_own = first["Cluster"] == cluster if "Cluster" in first else first["url"] == prometheus
+    names = {"file": "minio.yml", "name": "MinIO Prometheus", "uid": "minio-prometheus"}
+    if not is_own or f"minio-{cluster}.yml" in files:
+        # A uid has at most 40 characters.
+        uid = f"minio-{hashlib.sha256(cluster.encode()).hexdigest()[:16]}"
+        names = {"file": f"minio-{cluster}.yml", "name": f"MinIO Prometheus {cluster}", "uid": uid}
+    return {**names, "shared": bool(files.keys() - {names["file"]})}
+
+
+def ini_values(value: Any) -> Any:
+    """Quote the values in which Grafana would read # or ; as a comment, unless the user has."""
+    if isinstance(value, Mapping):
+        return {key: ini_values(item) for key, item in value.items()}
+    if (
+        isinstance(value, str)
+        and re.search("[#;]", value)
+        and not re.fullmatch(r'(?s)("""|`).*\1', value)
+    ):
+        return f'"""{value}"""'
+    return value

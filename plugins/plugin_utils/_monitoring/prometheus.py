@@ -14,7 +14,7 @@ from typing import Any, Callable
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from .._network.addresses import bracketed, is_loopback, route_prefix
+from .._network.addresses import bracketed, is_ip, is_loopback, route_prefix
 
 Data = Mapping[str, Any]
 
@@ -281,6 +281,25 @@ def config(inputs: Data) -> dict[str, Any]:
         + list(inputs["extra_scrape_configs"]),
         **({"remote_write": list(inputs["remote_write"])} if inputs["remote_write"] else {}),
     }
+
+
+def gossip(inputs: Data) -> list[str]:
+    """The arguments that join the Alertmanagers, so that they send each message once.
+
+    `inputs`: those of `config`, and the port `gossip`.
+    """
+    addresses, port = inputs["addresses"], inputs["ports"]["gossip"]
+    own = addresses[inputs["host"]]
+    peers = [addresses[name] for name in inputs["monitors"] if name != inputs["host"]]
+    # An Alertmanager can only advertise an IP address.
+    if not peers or not is_ip(own) or is_loopback(str(inputs["listen_address"]).strip("[]")):
+        return ["--cluster.listen-address="]
+    return [
+        f"--cluster.listen-address=0.0.0.0:{port}",
+        f"--cluster.advertise-address={join(own, port)}",
+        f"--cluster.peer-timeout={seconds(15, inputs['pace'], 3)}",
+        *(f"--cluster.peer={join(peer, port)}" for peer in peers),
+    ]
 
 
 def receiver_problems(

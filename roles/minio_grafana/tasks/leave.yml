@@ -6,6 +6,9 @@
     get_checksum: false
   register: __minio_grafana_mark
 
+- name: leave | Find the data source
+  ansible.builtin.import_tasks: clusters.yml
+
 - name: leave | Remove the data source, and stop Grafana if this role installed it
   oracle1.minio.host:
     files:

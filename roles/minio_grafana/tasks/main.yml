@@ -2,9 +2,8 @@
 - name: Check the settings
   ansible.builtin.import_tasks: check.yml
 
-- name: Find Grafana or its packages
-  ansible.builtin.include_tasks: find.yml
-  when: minio_grafana_install | bool
+- name: Find Grafana or its packages, or the other clusters in an existing Grafana
+  ansible.builtin.include_tasks: "{{ 'find' if minio_grafana_install | bool else 'clusters' }}.yml"
 
 - name: Provision Grafana
   ansible.builtin.include_tasks: provision.yml

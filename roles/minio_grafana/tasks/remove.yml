@@ -5,10 +5,14 @@
     get_checksum: false
   register: __minio_grafana_mark
 
-- name: remove | Remove the data source and the dashboards
+- name: remove | Find the data source
+  ansible.builtin.import_tasks: clusters.yml
+
+- name: remove | Remove the data source, and the dashboards unless another cluster uses them
   oracle1.minio.host:
-    files:
-      - {path: "{{ __minio_grafana_sources }}", state: absent}
+    files: "{{ [{'path': __minio_grafana_sources, 'state': 'absent'}] + ([] if __minio_grafana_names.shared else __minio_grafana_boards) }}"
+  vars:
+    __minio_grafana_boards:
       - {path: "{{ __minio_grafana_provider }}", state: absent}
       - {path: "{{ minio_grafana_dashboards_dir }}", state: absent}
   register: __minio_grafana_removed

@@ -41,7 +41,9 @@ __minio_grafana_places:
 
 __minio_grafana_weak_passwords: [admin, admin123, administrator, grafana, grafana123, password, password123, changeme, secret]
 __minio_grafana_password_file: /etc/grafana/minio_admin_password
-__minio_grafana_sources: "{{ minio_grafana_provisioning_dir }}/datasources/minio.yml"
+__minio_grafana_names: >-
+  {{ __minio_grafana_clusters.stdout_lines | default([]) | oracle1.minio.grafana_source(minio_cluster_name, minio_grafana_prometheus_url) }}
+__minio_grafana_sources: "{{ minio_grafana_provisioning_dir }}/datasources/{{ __minio_grafana_names.file }}"
 __minio_grafana_provider: "{{ minio_grafana_provisioning_dir }}/dashboards/minio.yml"
 
 # The files that this role writes for Grafana. They have the modes that Grafana's package sets on each upgrade, so that an upgrade causes no drift.
@@ -72,7 +74,8 @@ __minio_grafana_is_standard: >-
   {{ minio_grafana_service == 'grafana-server' and not query('ansible.builtin.varnames', '^grafana_(?!apt_|yum_)')
   and not minio_grafana_settings | select('match', 'paths|auth|server') | list }}
 __minio_grafana_inputs: >-
-  {{ [__minio_grafana_ini, minio_grafana_settings, lookup('community.general.collection_version', 'grafana.grafana')] | to_json | hash('sha256') }}
+  {{ [__minio_grafana_ini, minio_grafana_settings | oracle1.minio.grafana_values, lookup('community.general.collection_version', 'grafana.grafana')]
+  | to_json | hash('sha256') }}
 # Prints one checksum of standard input, the change times of Grafana's configuration, and the permissions of its data directories.
 __minio_grafana_fingerprint: >-
   { cat; find -L /etc/grafana -printf '%p %C@ '; stat -Lc '%U %G %a' /var/log/grafana /var/lib/grafana /var/lib/grafana/dashboards /var/lib/grafana/plugins; }
