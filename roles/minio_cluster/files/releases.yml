@@ -966,3 +966,8 @@ integrity_faults:
     title: Saving an unchanged dialog of the console removes a Deny, a token or a filter
     fixed_in: []
     covered_by: []
+  - id: DATA-84
+    severity: high
+    title: A forced delete removes old versions without the permission for that
+    fixed_in: []
+    covered_by: []

@@ -49,6 +49,9 @@ func dueExpiries(rules *lifecycle.Evaluator, copies []storedVersion, versioned b
 	for i, fi := range visible {
 		versions[i] = fi.ToObjectInfo(fi.Volume, fi.Name, versioned)
 		facts[i] = versions[i].ToLifecycleOpts()
+		if i > 0 {
+			facts[i].SuccessorModTime = supersededAt(visible[i-1])
+		}
 	}
 
 	events, err := rules.Eval(facts)
