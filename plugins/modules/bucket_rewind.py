@@ -27,12 +27,23 @@ options:
     description:
       - Date and time with a time zone, such as V(2026-01-31T13:55+01:00) or
         V(2026-01-31T12:55:00.250Z). Changes up to and including this millisecond are kept.
+      - A time as C(mc ls) prints it, such as V(2026-01-31 13:55:02 CET), includes its whole second.
     type: str
     required: true
   prefix:
     description: Restore only keys that begin with this prefix.
     type: str
     default: ""
+  key:
+    description: Restore only this key. It cannot be combined with O(prefix).
+    type: str
+    default: ""
+    version_added: 1.4.0
+  allow_empty:
+    description: Accept a time at which the bucket had no object.
+    type: bool
+    default: false
+    version_added: 1.4.0
   delete_new:
     description:
       - Whether keys that did not exist at O(time) get a delete marker. They look like keys
@@ -77,8 +88,15 @@ bucket_rewind:
       description: O(time) in UTC.
       type: str
     undo_time:
-      description: The value of O(time) that brings back the state before this task.
+      description:
+        - The value of O(time) that brings back the state before this task. It is also displayed
+          before the first change.
+        - After an interruption, it is that of the first run, from C(~/.cache/oracle1.minio).
       type: str
+    prefix:
+      description: O(prefix), as the module has received it.
+      type: str
+      version_added: 1.4.0
     counts:
       description: Number of keys that are C(restored), C(deleted), C(failed) and C(unchanged).
       type: dict

@@ -35,7 +35,14 @@ from tests.support.server import Server, running
 from tests.support.waiting import eventually
 
 DESCRIBED = {"ContentType": "text/html", "Metadata": {"by": "two  spaces"}, "Tagging": "a=b%20c%2B"}
-KEPT = ("ContentType", "ContentDisposition", "Metadata", "ServerSideEncryption", "SSEKMSKeyId")
+KEPT = (
+    "Expires",
+    "ContentType",
+    "ContentDisposition",
+    "Metadata",
+    "ServerSideEncryption",
+    "SSEKMSKeyId",
+)
 
 
 def moment() -> str:
@@ -327,3 +334,49 @@ def test_answers_of_an_awx_survey_stay_text(server: Server, tmp_path: Path, pref
         key for key in keys if s3.get_object(Bucket=name, Key=key)["Body"].read() == b"good"
     ]
     assert restored == [key for key in keys if key.startswith(prefix)]
+
+
+def test_wrong_year_is_refused_and_one_key_keeps_its_headers(
+    run: Run, converge: Run, server: Server
+) -> None:
+    bucket = Versioned(server)
+    bucket.put("foo2")
+    bucket.put("foo", Expires=datetime.now(timezone.utc), **DESCRIBED)
+    (shown,) = re.findall(r"(\[.*\]).* foo\n", server.text("ls", f"s3/{bucket.name}"))
+    good = bucket.state()
+    time.sleep(1)
+    for key in ("foo", "foo2", "new/key"):
+        bucket.put(key, b"evil")
+    bad, wrong = bucket.state(), {"bucket": bucket.name, "time": "2020-01-01T00:00Z"}
+    for part in ({}, {"prefix": "new/"}, {"key": "foo"}):
+        assert "Check the date" in run("bucket_rewind", wrong | part)["msg"]
+    converge("bucket_rewind", {**wrong, "time": shown, "key": "foo"})
+    assert bucket.state() == {**bad, "foo": good["foo"]}
+    assert converge("bucket_rewind", {**wrong, "time": shown, "prefix": "new/"})["changed"]
+    converge("bucket_rewind", {**wrong, "allow_empty": True})
+    undo = converge("bucket_rewind", {**wrong, "time": shown})["bucket_rewind"]["undo_time"]
+    converge("bucket_rewind", {**wrong, "time": undo})
+    assert bucket.state() == {}
+
+
+@pytest.mark.parametrize(
+    ("written", "utc"),
+    [
+        ("06:55 UTC", "06:55:00.000"),
+        ("06:55+01", "05:55:00.000"),
+        ("06:55:01 CET", "05:55:01.999"),
+        ("06:55:01 -03", "09:55:01.999"),
+        ("06:55:01+01:00", "05:55:01.000"),
+        ("06:55:01 CST", ""),
+        ("06:55:01 CEST", ""),
+    ],
+)
+def test_time_zone_needs_one_meaning(run: Run, server: Server, written: str, utc: str) -> None:
+    result = run(
+        "bucket_rewind", {"bucket": Versioned(server).name, "time": f"2026-01-31 {written}"}
+    )
+    assert (
+        result["bucket_rewind"]["time"] == f"2026-01-31T{utc}Z"
+        if utc
+        else "one meaning" in result["msg"]
+    )

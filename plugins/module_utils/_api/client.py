@@ -166,6 +166,10 @@ class Client:
         return dict(self._sent)
 
     @property
+    def check_mode(self) -> bool:
+        return self._check_mode
+
+    @property
     def access_key(self) -> str:
         return self.connection.access_key
 
@@ -336,7 +340,8 @@ class Client:
                     raise answer.foreign()
                 if answer.status < 300:
                     return answer
-                problem = rejected(response.status, response.data, attempt)
+                problem = refusal = rejected(response.status, response.data, attempt)
+                refusal.headers = response.headers
                 wanted = expected_region(response.status, response.headers, response.data)
                 if wanted not in ("", region):
                     # The request was signed for the wrong region: retry with the region that the

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import contextlib
 import json
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from xml.etree import ElementTree
 
 
@@ -64,6 +64,7 @@ class Rejected(Problem):
         super().__init__(reason, attempt=attempt)
         self.code = code
         self.status = status
+        self.headers: Mapping[str, str] = {}
 
     def __str__(self) -> str:
         return f"{super().__str__()} ({self.code}, HTTP {self.status})"

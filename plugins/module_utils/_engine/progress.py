@@ -79,6 +79,13 @@ class Lines:
         self._began = clock()
         self._next = self._began
 
+    def announce(self, text: str) -> None:
+        """Append a line that the operator needs after an interruption, and let it be displayed."""
+        self._next = self._began
+        self.tell(text)
+        if self._path is not None:
+            time.sleep(1)
+
     def tell(self, text: str) -> None:
         """Append a progress line to the file, unless the previous line was written too recently.
 

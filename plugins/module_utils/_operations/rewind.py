@@ -7,10 +7,9 @@ from __future__ import annotations
 
 import contextlib
 import json
-import re
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping
-from datetime import datetime, timedelta, timezone
+from datetime import datetime, timedelta
 from email.utils import parsedate_to_datetime
 from typing import Any, NamedTuple
 
@@ -18,13 +17,16 @@ from .._api.client import Client
 from .._api.errors import NotPossible, Rejected, about
 from .._engine.action import Step
 from .._engine.progress import Lines
+from .rewind_times import Undo, instant
 from .version_copy import METADATA, head, only, promote
-from .versions import LISTED, Bucket, Version, concurrently, same, some
+from .versions import LISTED, Bucket, Version, concurrently, same, served, some
 
 SPEC: dict[str, dict[str, Any]] = {
     "bucket": {"type": "str", "required": True},
     "time": {"type": "str", "required": True},
     "prefix": {"type": "str", "default": ""},
+    "key": {"type": "str", "default": "", "no_log": False},
+    "allow_empty": {"type": "bool", "default": False},
     "delete_new": {"type": "bool", "default": True},
     "progress_path": {"type": "path"},
 }
@@ -40,19 +42,6 @@ class Change(NamedTuple):
     error: str = ""
 
 
-def instant(written: str) -> datetime:
-    """Parse a date and time that has a time zone."""
-    compact = re.sub(r"(?<=\d) (?=\d)", "T", written.strip()).replace(" ", "")
-    for seconds in ("", ":%S", ":%S.%f"):
-        with contextlib.suppress(ValueError, OverflowError):
-            parsed = datetime.strptime(compact, f"%Y-%m-%dT%H:%M{seconds}%z")
-            return parsed.astimezone(timezone.utc)
-    raise NotPossible(
-        f"time is {written!r}; give a date, a time and a time zone, such as "
-        "2026-01-31T13:55+01:00 or 2026-01-31T12:55:00Z"
-    )
-
-
 class Rewind:
     """Plans and makes the changes for one bucket."""
 
@@ -61,17 +50,54 @@ class Rewind:
         # In the format of listings, which sorts as text.
         self._time = when.isoformat(timespec="milliseconds").replace("+00:00", "Z")
         self._keys, self._newest = 0, self._time
+        # Whether a key was readable at that time, or it is a version's time, as in an undo.
+        self._plausible = False
+        self._undo = Undo(bucket, self._time, params["prefix"], params["key"])
         # The plan can be larger than memory. The file stays open from plan() to act().
         self._plan = tempfile.TemporaryFile("w+", encoding="utf-8")  # noqa: SIM115
 
     def plan(self) -> tuple[bool, dict[str, Any]]:
         for change in filter(None, concurrently(self._change, self._modified())):
             self._plan.write(json.dumps(change) + "\n")
-        return self._result(self._planned(), "planned")
+        changed, value = self._result(self._planned(), "planned")
+        if value["deleted"] and not self._params["allow_empty"] and self._was_empty():
+            raise NotPossible(
+                f"it had no object at {self._time}, so {value['counts']['deleted']} keys would "
+                "get a delete marker. Check the date. If you mean it, set allow_empty "
+                "(minio_rewind_allow_empty) to true"
+            )
+        return changed, value
+
+    def _was_empty(self) -> bool:
+        partial = self._params["prefix"] or self._params["key"]
+        return not (
+            self._plausible or partial and any(map(self._explains, self._bucket.histories()))
+        )
+
+    def _explains(self, history: list[Version]) -> bool:
+        then = [item for item in history if item.modified <= self._time and item.key[-1] != "/"]
+        return bool(served(then)) or any(item.modified == self._time for item in history)
+
+    @property
+    def resumed(self) -> list[str]:
+        warning = (
+            f"This completes an interrupted restore. Its undo_time {self._undo.saved} also undoes "
+            f"what clients wrote between the runs. The time {self._newest} undoes only this run."
+        )
+        return [warning] if self._undo.saved else []
 
     def act(self) -> tuple[bool, dict[str, Any]]:
         with self._plan:
-            return self._result(concurrently(self._make, self._planned()), "made")
+            if next(self._planned(), None):
+                self._undo.save(undo := self._undo.saved or self._newest)
+                self._lines.announce(
+                    f"To undo this restore, also after an interruption, run it with the time {undo}"
+                    + ("" if self._params["delete_new"] else " and with delete_new")
+                )
+            result = self._result(concurrently(self._make, self._planned()), "made")
+        if not result[1]["failed"]:
+            self._undo.forget()
+        return result
 
     def _planned(self) -> Iterator[Change]:
         self._plan.seek(0)
@@ -79,7 +105,9 @@ class Rewind:
             yield Change(action, Version(*version), error)
 
     def _modified(self) -> Iterator[list[Version]]:
-        for history in self._bucket.histories(self._params["prefix"]):
+        bucket, key, prefix = self._bucket, self._params["key"], self._params["prefix"]
+        for history in filter(None, [bucket.history(key)] if key else bucket.histories(prefix)):
+            self._plausible = self._plausible or self._explains(history)
             self._keys += 1
             self._lines.tell(f"{self._keys} keys read")
             self._newest = max(self._newest, history[0].modified)
@@ -142,7 +170,13 @@ class Rewind:
                 listed[action].append(f"{version.key}: {error}" if error else version.key)
             self._lines.tell(f"{number} changes {done}")
         counts["unchanged"] = self._keys - sum(counts.values())
-        value = {"time": self._time, "undo_time": self._newest, "counts": counts, "bytes": size}
+        value = {
+            "time": self._time,
+            "undo_time": self._undo.saved or self._newest,
+            "prefix": self._params["prefix"],
+            "counts": counts,
+            "bytes": size,
+        }
         return bool(counts["restored"] or counts["deleted"]), {**value, **listed}
 
 
@@ -183,12 +217,15 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     name, when = params["bucket"], instant(params["time"])
     if not name or "/" in name:
         raise NotPossible(f"bucket is {name!r}; give a bucket's name, and put any path in prefix")
+    if params["key"] and params["prefix"]:
+        raise NotPossible(f"key is {params['key']!r} and prefix is {params['prefix']!r}; give one")
     bucket = Bucket(client.like(timeout=max(client.connection.timeout, COPY_TIMEOUT)), name)
     with about(f"bucket {name}"):
         _check(Bucket(client, name), when)
         rewind = Rewind(bucket, when, params)
         changed, value = rewind.plan()
-    warnings = _warnings(bucket) if value["deleted"] else []
+    warnings = rewind.resumed + (_warnings(bucket) if value["deleted"] else [])
     if not any(value["counts"].values()):
-        warnings.append(f"Bucket {name} has no key with the prefix {params['prefix']!r}.")
+        wanted = repr(params["key"]) if params["key"] else f"with the prefix {params['prefix']!r}"
+        warnings.append(f"Bucket {name} has no key {wanted}.")
     return Step(changed, value, rewind.act, _failure, warnings)

@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 from urllib.parse import quote, urlencode
 
+from .._api.client import Answer
 from .._api.errors import NotPossible, Problem, Rejected
 from .versions import Bucket, Version
 
@@ -59,29 +60,40 @@ def promote(bucket: Bucket, version: Version) -> None:
     headers = only(old, ENCRYPTION, "x-amz-storage-class") if local else only(old, ENCRYPTION)
     # On an unpatched server, CopyObject shares the tier's data, which is lost with either version.
     if local and version.size <= PART and "-" not in version.etag:
+        if "expires" in old:  # CopyObject would drop it.
+            headers |= {**only(old, *METADATA), "x-amz-metadata-directive": "REPLACE"}
         answer = bucket.client.object("PUT", bucket.name, version.key, None, {**headers, **source})
         answer.xml("CopyObjectResult")
         return
     if tags := bucket.tags(version):
         headers["x-amz-tagging"] = urlencode(tags, quote_via=quote)
-    _copy_in_parts(bucket, version, {**headers, **only(old, *METADATA)}, source)
+
+    def copy(span: Mapping[str, str], put: Callable[..., Answer]) -> str:
+        return put(headers={**source, **span}).xml("CopyPartResult").findtext("ETag", "")
+
+    parts = (partial(copy, span) for span in _ranges(bucket, version))
+    in_parts(bucket, version.key, {}, {**headers, **only(old, *METADATA)}, parts)
 
 
-def _copy_in_parts(
-    bucket: Bucket, version: Version, headers: Mapping[str, str], source: Mapping[str, str]
+def in_parts(
+    bucket: Bucket,
+    key: str,
+    query: Mapping[str, str],
+    headers: Mapping[str, str],
+    senders: Iterable[Callable[[Callable[..., Answer]], str]],
 ) -> None:
-    send = partial(bucket.client.object, bucket=bucket.name, key=version.key)
-    begun = send("POST", query={"uploads": ""}, headers=headers)
+    """Run a multipart upload. Each sender gets the request for its part, and returns the ETag."""
+    send = partial(bucket.client.object, bucket=bucket.name, key=key)
+    begun = send("POST", query={**query, "uploads": ""}, headers=headers)
     upload = {"uploadId": begun.xml("InitiateMultipartUploadResult").findtext("UploadId", "")}
     try:
         parts = ""
-        for number, span in enumerate(_ranges(bucket, version), 1):
-            query = {**upload, "partNumber": str(number)}
-            copied = send("PUT", query=query, headers={**source, **span}).xml("CopyPartResult")
-            etag = copied.findtext("ETag")
+        for number, sender in enumerate(senders, 1):
+            etag = sender(partial(send, "PUT", query={**upload, "partNumber": str(number)}))
             parts += f"<Part><PartNumber>{number}</PartNumber><ETag>{etag}</ETag></Part>"
         body = f"<CompleteMultipartUpload>{parts}</CompleteMultipartUpload>".encode()
-        send("POST", query=upload, body=body).xml("CompleteMultipartUploadResult")
+        dated = only(headers, "x-minio-source-mtime", "x-amz-replication-status")
+        send("POST", query=upload, headers=dated, body=body).xml("CompleteMultipartUploadResult")
     except Problem:
         with contextlib.suppress(Problem):
             send("DELETE", query=upload)

@@ -61,10 +61,10 @@ class Bucket:
         for _key, group in itertools.groupby(self._versions(query), lambda version: version.key):
             yield list(group)
 
-    def history(self, key: str) -> list[Version]:
+    def history(self, key: str, status: bool = False) -> list[Version]:
         """Return the versions of one key, newest first."""
         found: list[Version] = []
-        query = {"prefix": key, "max-keys": "100"}
+        query = {"prefix": key, "max-keys": "100", **({"metadata": "true"} if status else {})}
         while query:
             page, query = self._page(query)
             found += [version for version in page if version.key == key]
@@ -103,6 +103,28 @@ class Bucket:
     ) -> Answer:
         sent = {**(query or {}), "versionId": version.id}
         return self.client.object(method, self.name, version.key, sent, headers)
+
+    def status(self, version: Version) -> str:
+        """Return the replication status, such as PENDING or REPLICA, or "" if no rule applied."""
+        if not version.marker:
+            listed = self.history(version.key, status=True)
+            return next((item.replication for item in listed if item.id == version.id), "")
+        try:
+            headers = self.read("HEAD", version).headers
+        except Rejected as error:
+            if error.status not in (404, 405):
+                raise
+            headers = error.headers
+        return headers.get("X-Minio-Replication-DeleteMarker-Status", "")
+
+    def is_empty(self) -> bool:
+        """Whether the bucket has no version, or does not exist."""
+        try:
+            return not self._page({"max-keys": "1"})[0]
+        except Rejected as error:
+            if error.code != "NoSuchBucket":
+                raise
+        return True
 
     def tags(self, version: Version) -> dict[str, str]:
         root = self.read("GET", version, {"tagging": ""}).xml("Tagging")
@@ -158,11 +180,44 @@ class Bucket:
             for pattern in patterns
         )
 
+    def chunks(self, version: Version, start: int, end: int) -> Iterator[bytes]:
+        """Download the bytes from `start` up to `end`."""
+        for first in range(start, end, CHUNK):
+            span = f"bytes={first}-{min(first + CHUNK, end) - 1}"
+            yield self.read("GET", version, range=span).body
+
     def digests(self, version: Version) -> Iterator[bytes]:
         """Download the version chunk by chunk, and yield each chunk's SHA-256."""
-        for first in range(0, version.size, CHUNK):
-            span = f"bytes={first}-{min(first + CHUNK, version.size) - 1}"
-            yield hashlib.sha256(self.read("GET", version, range=span).body).digest()
+        return (hashlib.sha256(chunk).digest() for chunk in self.chunks(version, 0, version.size))
+
+
+def side_by_side(
+    one: Bucket, other: Bucket, prefix: str = ""
+) -> Iterator[tuple[list[Version], list[Version]]]:
+    """Yield both histories of each key that either bucket has."""
+    source, target = one.histories(prefix), other.histories(prefix)
+    left, right = next(source, []), next(target, [])
+    while left or right:
+        key = min(history[0].key for history in (left, right) if history)
+        ours, theirs = [], []
+        if left and left[0].key == key:
+            ours, left = left, next(source, [])
+        if right and right[0].key == key:
+            theirs, right = right, next(target, [])
+        yield ours, theirs
+
+
+def served(history: list[Version]) -> str:
+    """Return the ID of the version that a GET of the key returns, or "" if there is none."""
+    return history[0].id if history and not history[0].marker else ""
+
+
+def joined(one: list[Version], other: list[Version]) -> list[Version]:
+    """Return the history that a key has when each site has the other's versions."""
+    # Listings have milliseconds. Within one, the longer history knows the order.
+    both = [*one, *other] if len(one) >= len(other) else [*other, *one]
+    distinct = {item.id: item for item in both}.values()
+    return sorted(distinct, key=lambda item: item.modified, reverse=True)
 
 
 def _version(item: Element) -> Version:

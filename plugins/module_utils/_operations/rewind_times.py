@@ -1,0 +1,70 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The two times of a point-in-time restore: the one to restore, and the one that undoes it."""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import json
+import os
+import re
+import zoneinfo
+from datetime import datetime, timedelta, timezone
+from pathlib import Path
+
+from .._api.errors import NotPossible
+from .versions import Bucket
+
+_TIME = re.compile(r"\[?(\d+-\d+-\d+)[Tt ](\d+:\d\d)(:\d\d)?(\.\d+)?( *)([A-Za-z]+|[+-][\d:]+)\]?")
+
+
+def instant(written: str) -> datetime:
+    """Parse a date and time with a time zone, in ISO 8601 or as `mc ls` prints it."""
+    if found := _TIME.fullmatch(written.strip()):
+        date, minute, second, fraction, space, zone = found.groups()
+        # `mc ls` cuts off the fraction, and the version that it shows must be included.
+        fraction = fraction or (".999" if second and space and ":" not in zone else ".0")
+        with contextlib.suppress(ValueError, OverflowError):
+            text = f"{date} {minute}{second or ':00'}{fraction}"
+            local = datetime.strptime(text, "%Y-%m-%d %H:%M:%S.%f")
+            if len(offsets := _offsets(zone, local)) == 1:
+                return (local - (offsets.pop() or timedelta())).replace(tzinfo=timezone.utc)
+    raise NotPossible(
+        f"time is {written!r}; give a date, a time and a time zone that has one meaning, such as "
+        "2026-01-31T13:55+01:00 or '2026-01-31 12:55:00 UTC'"
+    )
+
+
+def _offsets(zone: str, local: datetime) -> set[timedelta | None]:
+    """Return what a zone can mean at that time. CST, for example, is in America and in China."""
+    if zone in ("Z", "UTC", "GMT"):
+        return {timedelta()}
+    if not zone.isalpha():
+        return {datetime.strptime(zone.ljust(5, "0") if len(zone) == 3 else zone, "%z").utcoffset()}
+    places = map(zoneinfo.ZoneInfo, zoneinfo.available_timezones())
+    times = [local.replace(tzinfo=place, fold=fold) for place in places for fold in (0, 1)]
+    return {time.utcoffset() for time in times if time.tzname() == zone}
+
+
+class Undo:
+    """Keeps the undo time of a bucket's unfinished restore, for the run that completes it."""
+
+    def __init__(self, bucket: Bucket, *restore: str) -> None:
+        name = hashlib.sha256(f"{bucket.client.connection.endpoint} {bucket.name}".encode())
+        self._path = Path(os.path.expanduser("~/.cache/oracle1.minio/rewind"), name.hexdigest())
+        self._restore, self.saved = json.dumps(restore), ""
+        with contextlib.suppress(OSError, ValueError):
+            self.saved = json.loads(self._path.read_bytes()).get(self._restore, "")
+
+    def save(self, time: str) -> None:
+        # Without a home directory, the printed time must do.
+        with contextlib.suppress(OSError):
+            self._path.parent.mkdir(parents=True, exist_ok=True)
+            self._path.with_suffix(".new").write_bytes(json.dumps({self._restore: time}).encode())
+            self._path.with_suffix(".new").replace(self._path)
+
+    def forget(self) -> None:
+        with contextlib.suppress(OSError):
+            self._path.unlink()
