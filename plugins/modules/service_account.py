@@ -69,7 +69,8 @@ options:
     description:
       - Expiry time of the account, such as V(2030-01-31T12:00:00Z). An empty string means no
         expiry.
-      - MinIO requires a time between 15 minutes and 365 days from now.
+      - MinIO requires a time between 15 minutes and 365 days from now. A missing account with
+        an earlier time is not created, and the task warns.
     type: str
 extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resource]
 """

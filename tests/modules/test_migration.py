@@ -210,8 +210,8 @@ def test_stale_manifest_stops_the_cutover_before_the_pause(
     runner(migration.old)(
         "bucket", {"name": "data", "lifecycle": [{"id": "ttl", "expire_days": 365}]}
     )
-    expired = {"access_key": "expired", "user": "ocr", "expiration": "2020-01-01T00:00:00Z"}
-    migration.manifest["service_accounts"] = [expired]
+    refused = {"access_key": "too-long", "user": "ocr", "expiration": "2999-01-01T00:00:00Z"}
+    migration.manifest["service_accounts"] = [refused]
     output = migration.play(
         "move", "user ocr would be updated", minio_move_switch=True, minio_adopt_endpoint=""
     )

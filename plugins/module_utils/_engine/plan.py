@@ -54,7 +54,7 @@ def want(resource: Resource, params: Mapping[str, Any]) -> Wanted:
 def plan(wanted: Wanted, observed: Observed | None) -> Plan:
     """Plan the change from the current to the desired state. Raises NotPossible."""
     observed = existing(observed)
-    if not wanted.present:
+    if not wanted.present or observed is None and wanted.resource.has_expired(wanted):
         return _removal(wanted, observed)
     resource = wanted.resource
     values = resource.complete(wanted, observed)

@@ -126,6 +126,10 @@ class Resource:
         """
         return f"{self.kind} {name}"
 
+    def has_expired(self, wanted: Wanted) -> bool:
+        """Whether the resource's time is over, so that it is not created."""
+        return False
+
     def complete(self, wanted: Wanted, observed: Observed | None) -> Mapping[str, Any]:
         """Return the settings that the user gave, plus defaults and values derived from them."""
         return wanted.values

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from typing import Any, Callable
 
@@ -80,8 +80,20 @@ def connect(module: AnsibleModule, connections: int = 8) -> Client:
     return Client(Connection(**arguments(module)), module.check_mode, connections)
 
 
-def warn_of_numbers(module: AnsibleModule, desired: Iterable[Wanted]) -> None:
-    """Warn about unquoted numbers in string options, because YAML may have changed their digits."""
+def expired(desired: Iterable[Wanted]) -> list[str]:
+    """Return a warning for each resource that is not created, because its time is over."""
+    return [
+        f"{wanted.subject} is not created if it is missing, because its expiration is "
+        f"{wanted.values['expiration']}; extend it, or remove the entry"
+        for wanted in desired
+        if wanted.present and wanted.resource.has_expired(wanted)
+    ]
+
+
+def warn_of_values(module: AnsibleModule, desired: Sequence[Wanted]) -> None:
+    """Warn about expired entries, and unquoted numbers whose digits YAML may have changed."""
+    for warning in expired(desired):
+        module.warn(warning)
     found = [f"{wanted.subject}: {place}" for wanted in desired for place in digits(wanted.values)]
     if found:
         more = f" and {len(found) - 5} more" if len(found) > 5 else ""
@@ -108,7 +120,7 @@ def run(resource: Resource, confirm: Callable[[Client, list[Outcome]], str] | No
     try:
         client = connect(module)
         wanted = want(resource, params)
-        warn_of_numbers(module, [wanted])
+        warn_of_values(module, [wanted])
         observed = observe(client, wanted)
         planned = plan(wanted, observed)
         obstacle = missing_reference(client, wanted, planned, set())

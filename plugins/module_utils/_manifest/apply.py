@@ -23,7 +23,7 @@ from .._engine.dn import comparable
 from .._engine.model import Outcome, Plan, Wanted
 from .._engine.plan import plan
 from .._engine.progress import Progress
-from .._engine.run import Module, connect, start, warn_of_numbers
+from .._engine.run import Module, connect, start, warn_of_values
 from .._engine.source import Source
 from .._engine.validation import from_json
 from .._engine.write import blocked_removal, missing_reference, observe, settle, verify, write
@@ -315,7 +315,7 @@ def run() -> None:
     audits, unlisted = params["unlisted"] != "ignore", []
     try:
         desired = _desired(params)
-        warn_of_numbers(module, desired)
+        warn_of_values(module, desired)
         pruning.check(desired, params["session_token"])
         try:
             client = connect(module, connections=16)

@@ -97,6 +97,11 @@ class ServiceAccount(Resource):
             {"refuses_secret": refuses_secret(source, wanted)},
         )
 
+    def has_expired(self, wanted: Wanted) -> bool:
+        # The server creates no key that expires within 15 minutes.
+        soon = (datetime.now(timezone.utc) + timedelta(minutes=15)).isoformat()
+        return (wanted.values.get("expiration") or soon) < soon
+
     def refuse(
         self, wanted: Wanted, observed: Observed | None, after: Mapping[str, Any]
     ) -> str | None:
