@@ -1,5 +1,6 @@
 ---
-# Let the other site serve this site's applications (docs/replication.md). It contacts none of this inventory's hosts.
+# Let the other site serve this site's applications (docs/replication.md). It works while this site is down.
+# With --check, it reports whether a failover would work.
 - name: Fail over to the standby
   hosts: minio_server
   strategy: linear

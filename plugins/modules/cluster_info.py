@@ -392,6 +392,10 @@ info:
             age:
               description: Age of the oldest change in seconds.
               type: int
+        unprotected:
+          description: The buckets that no rule replicates as a whole, each with the reason.
+          type: dict
+          version_added: 1.4.0
         linked:
           description: Whether site replication is enabled.
           type: bool

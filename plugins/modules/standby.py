@@ -10,15 +10,15 @@ short_description: Internal. Fail over to another site, rebuild the lost one, an
 version_added: 1.3.0
 description:
   - Internal. For the roles of this collection, not for your playbooks.
-  - The connection options name the primary site. A failover does not contact it.
+  - The connection options name the primary site. A failover works without it.
 author: The oracle1.minio maintainers (@oracle1)
 extends_documentation_fragment:
   - oracle1.minio.connection
 options:
   action:
-    description: The step to run.
+    description: The step to run. V(locate) only checks that a rebuild has a source.
     type: str
-    choices: [failover, rebuild, failback]
+    choices: [failover, locate, rebuild, failback, compare, retrieve]
     required: true
   cluster:
     description: Name of the primary's cluster.
@@ -32,7 +32,7 @@ options:
     description: A file on the controller with more of the manifest.
     type: path
   standby:
-    description: The other site. Not used if the manifest has site replication.
+    description: The other site. With site replication, only its tunnel is used.
     type: dict
     suboptions:
       endpoint:
@@ -44,9 +44,25 @@ options:
       secret_key:
         description: The administrator's secret key.
         type: str
+      proxy_command:
+        description: The tunnel to it.
+        type: str
       primary_endpoint:
         description: URL at which the standby reaches the primary. Defaults to O(endpoint).
         type: str
+  keep:
+    description: Whose state stays current for keys that the sites serve differently.
+    type: str
+    choices: [primary, standby, both]
+  path:
+    description: What V(retrieve) brings back.
+    type: str
+    default: ""
+  hosts:
+    description: Names and addresses of the primary's hosts, which no tunnel may use.
+    type: list
+    elements: str
+    default: []
   wait_timeout:
     description: Seconds to wait for the copy of a rebuild.
     type: int
@@ -58,7 +74,7 @@ attributes:
   check_mode:
     support: partial
     description: Can run in check mode.
-    details: Checks the settings and the standby, and always reports a change.
+    details: Runs the checks of the step. A failover fails unless the standby is ready.
   diff_mode:
     support: none
     description: The result lists the changes.
@@ -96,6 +112,10 @@ standby:
     restart_needed:
       description: Whether a rebuild must be repeated after a restart of the primary.
       type: bool
+    report:
+      description: Lines for the operator.
+      type: list
+      elements: str
     changes:
       description: A line for each change.
       type: list

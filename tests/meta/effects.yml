@@ -262,8 +262,12 @@ resync minio_operations:
 
 failover minio_operations:
   - [minio_standby, {endpoint: "https://paris.example.com:9000"}, standby.standby, {endpoint: "https://paris.example.com:9000"}]
+  - [minio_recovery_keep, both, standby.keep, both]
+  - [minio_retrieve_path, photos/a, standby.path, photos/a]
 
 rewind minio_operations:
+  - [minio_rewind_key, a, bucket_rewind.key, a]
+  - [minio_rewind_allow_empty, true, bucket_rewind.allow_empty, true]
   - [minio_rewind_bucket, photos, bucket_rewind.bucket, photos]
   - [minio_rewind_prefix, invoices/, bucket_rewind.prefix, invoices/]
   - [minio_rewind_time, "2026-01-31T13:55Z", bucket_rewind.time, "2026-01-31T13:55Z"]

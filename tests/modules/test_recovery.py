@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import shutil
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -14,6 +15,7 @@ from typing import Any
 import pytest
 
 from tests.releases import installed
+from tests.support.collection import relay
 from tests.support.collection.modules import account, execute, module
 from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.nodes import Nodes
@@ -67,25 +69,27 @@ class Drill:
             ]
         module(self.berlin, "apply", manifest=self.manifest)
 
-    def step(self, action: str) -> dict[str, Any]:
+    def step(self, action: str, check: bool = False, **more: Any) -> dict[str, Any]:
         given = {
             "action": action,
             "cluster": "berlin",
             "manifest": json.dumps(self.manifest),
             "standby": account(self.paris),
         }
-        return execute("standby", {**account(self.berlin), **given}, False)
+        return execute("standby", {**account(self.berlin), **given, **more}, check)
 
     def done(self, action: str) -> dict[str, Any]:
         result = self.step(action)
         assert not result.get("failed"), result["msg"]
         return result["standby"]
 
-    def replace_berlin(self) -> None:
-        for drive in self.berlin.directory.glob("pool*-drive*"):
-            shutil.rmtree(drive)
-        self.berlin.start(1, wait=False)
-        until("an empty bucket", lambda: self.berlin.put(1, "/cache", b"").status == 200)
+
+def replace(site: Nodes) -> None:
+    """Start a stopped site with empty drives."""
+    for drive in site.directory.glob("pool*-drive*"):
+        shutil.rmtree(drive)
+    site.start(1, wait=False)
+    until("an empty bucket", lambda: site.put(1, "/cache", b"").status == 200)
 
 
 @pytest.fixture
@@ -121,7 +125,7 @@ def test_lost_site_comes_back_with_versions_accounts_tiers_and_encryption(
     written[must(paris.request(1, "PUT", "/data/during", body=b"during", keys=APP)).version] = (
         "during"
     )
-    drill.replace_berlin()
+    replace(drill.berlin)
     assert drill.done("rebuild")["versions"] >= 6
     assert b"<Expiration>" not in must(berlin.get(1, "/data", lifecycle="")).body
     written[must(paris.request(1, "PUT", "/data/late", body=b"late", keys=KEY)).version] = "late"
@@ -151,10 +155,12 @@ def test_failback_without_a_rebuild_leaves_the_applications_on_the_standby(
         "ansible_collections.oracle1.minio.plugins.module_utils._recovery.sites.PATIENCE", 10
     )
     drill.link("bucket")
+    must(drill.berlin.put(1, "/data/before", b"x"))
+    until("its copy", lambda: version_ids(drill.paris, "/data"))
     for key in ("first", "second"):
         drill.done("failover")
         must(drill.paris.request(1, "PUT", f"/data/{key}", body=b"x", keys=APP))
-        assert f"data/{key} (missing" in drill.step("failback")["msg"]
+        assert f"data/{key} (primary: absent" in drill.step("failback")["msg"]
         assert drill.paris.request(1, "GET", f"/data/{key}", keys=KEY).status == 200
         for action in ("rebuild", "rebuild", "failback"):
             drill.done(action)
@@ -179,7 +185,7 @@ def test_failover_keeps_an_account_of_the_standby_with_the_same_name(drill: Dril
 def test_rebuild_keeps_objects_that_were_written_to_the_new_site(drill: Drill) -> None:
     drill.link("site")
     drill.berlin.kill(1)
-    drill.replace_berlin()
+    replace(drill.berlin)
     must(drill.berlin.put(1, "/cache/new", b"x"))
     assert "has objects in cache" in drill.step("rebuild")["msg"]
     assert drill.berlin.get(1, "/cache/new").body == b"x"
@@ -220,3 +226,65 @@ def test_revocation_fails_loudly_while_a_site_is_down_and_holds_when_repeated(dr
         ),
         70,
     )
+
+
+@pytest.mark.nightly
+def test_readiness_report_names_each_obstacle_and_none_stops_a_failover(drill: Drill) -> None:
+    drill.link("bucket")
+    bucket = drill.manifest["buckets"][0]
+    bucket["replication"][0]["prefix"] = "db/"
+    old = {
+        "access_key": "OLDKEY",
+        "secret_key": KEY[1],
+        "user": "app",
+        "expiration": "2020-01-01T00:00:00Z",
+    }
+    drill.manifest["service_accounts"].append(old)
+    module(drill.berlin, "apply", manifest=drill.manifest)
+    module(drill.berlin, "apply", manifest={"users": [{"name": "stranger", "secret_key": KEY[1]}]})
+    must(drill.berlin.put(1, "/data/db/dump", b"x"))
+    until("its copy", lambda: version_ids(drill.paris, "/data"))
+    report = str(drill.step("failover", True)["standby"]["report"])
+    for words in ("is ready", "cannot serve: cache, probe", "prefix db/", "OLDKEY", "stranger"):
+        assert words in report
+
+    tunnel = f"{sys.executable} {relay.__file__} inside.example.com %p ops@minio1"
+    for hosts, words in ((["minio1"], "leads through minio1"), ([], "minio_api_proxy_command")):
+        assert words in drill.step("failover", True, proxy_command=tunnel, hosts=hosts)["msg"]
+    bucket["replication"][0]["enabled"] = False
+    bucket |= {
+        "default_retention": {"mode": "compliance", "days": 1},
+        "access": "public-read",
+        "encryption": {"algorithm": "sse-s3"},
+    }
+    drill.paris.environment["MINIO_KMS_AUTO_ENCRYPTION"] = None
+    drill.paris.restart()
+    error = drill.step("failover", True)["msg"]
+    for words in (
+        "is paused",
+        "default_retention and access and encryption",
+        "only the primary encrypts",
+        "can use the primary",
+    ):
+        assert words in error
+
+    drill.berlin.kill(1)
+    assert "default_retention" in str(drill.step("failover", proxy_command="false")["warnings"])
+    assert drill.paris.request(1, "GET", "/data/db/dump", keys=KEY).status == 200
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("kind", ["bucket", "site"])
+def test_lost_standby_is_never_taken_for_the_site_with_the_data(drill: Drill, kind: str) -> None:
+    drill.link(kind)
+    version = must(drill.berlin.put(1, "/data/only-copy", b"x")).version
+    until("its copy", lambda: version_ids(drill.paris, "/data"))
+    drill.paris.kill(1)
+    replace(drill.paris)
+    for action in ("failover", "failback", *["locate", "rebuild"] * (kind == "bucket")):
+        error = drill.step(action)["msg"]
+        assert "can use the primary" in error and "destroy" not in error
+    if kind == "site":
+        assert "was the lost one" in str(drill.done("rebuild")["report"])
+        assert version_ids(drill.paris, "/data") == [version]
+    assert version_ids(drill.berlin, "/data") == [version]

@@ -10,6 +10,7 @@ from typing import Any, Callable
 
 from .._api.client import NEVER, Client
 from .._engine.action import Step
+from .._resources.bucket import replication
 from .._resources.bucket.resource import BUCKET
 from . import backlog, heal, pool
 
@@ -177,9 +178,22 @@ def _replication(client: Client) -> dict[str, Any]:
             )
         },
         "queued": _amount((metrics.get("queued") or {}).get("curr")),
+        "unprotected": {
+            bucket["name"]: gap
+            for bucket in account.get("Buckets") or []
+            if (gap := _gap(client, bucket["name"]) if bucket["name"] in names else "no replica")
+        },
         "backlog": backlog.read(client) if names else [],
         "buckets": [target for name in sorted(names) for target in _targets(client, name)],
     }
+
+
+def _gap(client: Client, bucket: str) -> str:
+    document = replication.FACETS["replication"].read(client, bucket)
+    rules = [rule for rule in replication.There(document, []).rules() if rule["enabled"]]
+    if any(rule["existing_objects"] and not {"prefix", "tags"} & rule.keys() for rule in rules):
+        return ""
+    return "the rules select only some keys" if rules else "the rules are paused"
 
 
 def _amount(counter: Mapping[str, Any] | None) -> dict[str, int]:

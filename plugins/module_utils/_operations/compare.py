@@ -16,7 +16,7 @@ from .._api.client import Client
 from .._api.errors import NotPossible, Rejected, about
 from .._engine.action import Step
 from .._engine.progress import Lines
-from .versions import LISTED, Bucket, Version, concurrently, same, some
+from .versions import LISTED, Bucket, Version, concurrently, same, side_by_side, some
 
 ACCOUNT: dict[str, dict[str, Any]] = {
     "access_key": {"type": "str", "required": True, "no_log": False},
@@ -152,15 +152,7 @@ class Comparison:
 
     def _suspects(self, pair: Pair, prefix: str) -> Iterator[tuple[list[Version], list[Version]]]:
         """Yield both histories of each key, unless the listings prove them equal."""
-        source, target = pair.source.histories(prefix), pair.target.histories(prefix)
-        left, right = next(source, []), next(target, [])
-        while left or right:
-            key = min(history[0].key for history in (left, right) if history)
-            ours, theirs = [], []
-            if left and left[0].key == key:
-                ours, left = left, next(source, [])
-            if right and right[0].key == key:
-                theirs, right = right, next(target, [])
+        for ours, theirs in side_by_side(pair.source, pair.target, prefix):
             self.versions += len(ours)
             self._tell(pair)
             if pair.include or _essence(ours) != _essence(theirs):
@@ -232,4 +224,6 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
         "counts": dict(result.counts),
         "differences": [item._asdict() for item in result.listed],
     }
-    return Step(False, value, failure=lambda _value: result.failure)
+    unmatched = params["prefix"] and not result.versions
+    warnings = [f"No key has the prefix {params['prefix']!r}."] if unmatched else []
+    return Step(False, value, failure=lambda _value: result.failure, warnings=warnings)

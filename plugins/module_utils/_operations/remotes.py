@@ -70,6 +70,9 @@ def _replication(client: Client) -> tuple[list[str], str]:
             # rightly lack these permissions.
             blocks = "s3:ReplicateObject" in problem.reason and bucket in behind
             if blocks or "permissions missing" not in problem.reason:
+                # The server calls a target that it cannot reach a missing bucket.
+                if cause := re.search(r"dial tcp [^)]*", problem.reason):
+                    return f"{bucket}: its target does not answer ({cause[0]})"
                 return f"{bucket}: {problem}"
         return ""
 

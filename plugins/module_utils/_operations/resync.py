@@ -114,17 +114,12 @@ class Audit:
             raise NotPossible("its access_key and secret_key are not given")
         urls = account["connect_to"] or [account["endpoint"]]
         target = Bucket(connect(self._client, {**account, "endpoint": urls}), place.split("/")[1])
-        rules = [
-            rule
-            for rule in read(self._client, source.name, False).rules()
-            if rule["enabled"] and _is_for(rule["target"], place)
-        ]
+        rules = [rule for rule in rules_for(source, place) if rule["enabled"]]
         if not rules:
             raise NotPossible("no enabled rule replicates to it")
-        rules.sort(key=lambda rule: -rule["priority"])
         result = Comparison(self._lines, min(PATIENCE, self._params["wait_timeout"]))
         # A replica may keep more than its source, and may encrypt differently.
-        result.add(Pair(source, target, (), ("extra", "etag"), partial(_selected, source, rules)))
+        result.add(Pair(source, target, (), ("extra", "etag"), partial(selected, source, rules)))
         return result.failure
 
 
@@ -141,7 +136,14 @@ def _is_for(target: Mapping[str, Any], place: str) -> bool:
     return same_host and target.get("bucket") in (None, bucket)
 
 
-def _selected(source: Bucket, rules: list[Any], version: Version) -> bool:
+def rules_for(source: Bucket, place: str) -> list[Any]:
+    """Return the rules that replicate to HOST[:PORT]/BUCKET, in the order in which they apply."""
+    rules = read(source.client, source.name, False).rules()
+    found = [rule for rule in rules if _is_for(rule["target"], place)]
+    return sorted(found, key=lambda rule: -rule["priority"])
+
+
+def selected(source: Bucket, rules: list[Any], version: Version) -> bool:
     """Whether the first matching rule replicates this version."""
     for rule in rules:
         if not version.key.startswith(rule.get("prefix", "")):

@@ -129,7 +129,8 @@ def _failure(item: Mapping[str, Any]) -> str:
         version = re.search(r"version ([0-9a-f-]{36}|null)", item["reason"])
         option = f"--version-id {version[1]} " if version else ""
         return (
-            f"{name} (too few drives have it: restore it from a backup, or delete it on a node "
+            f"{name} (too few drives have it: bring it back from its replica with retrieve.yml, "
+            "or delete it on a node "
             f"with `sudo /usr/local/bin/mc rm {option}{shlex.quote(f'oracle1/{name}')}`)"
         )
     if item["lost"] or not drives:

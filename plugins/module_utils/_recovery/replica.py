@@ -6,24 +6,22 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
-from .._api.errors import NotPossible, Problem
-from .._engine.model import Wanted
+from .._api.errors import NotPossible
+from .._engine.model import Wanted, everything_of
+from .._operations.versions import Bucket, served
 from .._resources.bucket import replication
 from .._resources.group import GROUP
 from .._resources.iam import IDENTITIES
 from .._resources.service_account import SERVICE_ACCOUNT
 from .._resources.user import USER
-from .sites import Sites, desired, present
+from .conflicts import QUESTION, RETURN, Conflict, Copies, question
+from .sites import Sites, answers, buckets, desired, filled, present, same_server
 
-# The standby's rule for the way back, and its account and policy on the primary.
-RETURN = "oracle1-failback"
-
-
-def _same_server(one: str, other: str) -> bool:
-    return one.lower().rstrip("/") == other.lower().rstrip("/")
+# An empty group on the primary, from the first copy into its empty buckets until it is complete.
+REFILL = "oracle1-refill"
 
 
 class Replica:
@@ -42,7 +40,7 @@ class Replica:
         self.buckets = {
             target["bucket"]: name
             for name, target in targets
-            if _same_server(target["endpoint"], url)
+            if same_server(target["endpoint"], url)
         }
         if not self.buckets:
             known = ", ".join(sorted({target["endpoint"] for _name, target in targets}))
@@ -51,6 +49,7 @@ class Replica:
                 f"use the endpoint of a replication target ({known or 'there is none'})"
             )
         # An empty group on the standby says that the manifest's accounts there are the primary's.
+        # It is enabled from a failover until the failback.
         self._mark = f"standby-for-{sites.params['cluster']}"
         self._own = {sites.standby.access_key} | {
             target.get("access_key") for _name, target in targets
@@ -68,10 +67,88 @@ class Replica:
     def _has_served(self) -> bool:
         return self._mark in GROUP.names(self.sites.standby)
 
-    def check_failover(self) -> list[str]:
-        """Return the buckets that the standby cannot serve. Fail if its accounts conflict."""
+    def serves(self) -> bool:
+        mark = GROUP.read(self.sites.standby, everything_of(GROUP, self._mark))
+        return mark is not None and mark.values["status"] == "enabled"
+
+    def _set_mark(self, status: str) -> None:
+        self.sites.apply(
+            self.sites.standby, desired({"groups": [{"name": self._mark, "status": status}]})
+        )
+
+    def copies(self) -> list[Copies]:
+        """Return the replicated buckets that both sites have."""
+        primary, standby = self.sites.primary, self.sites.standby
+        ours, theirs = buckets(primary), buckets(standby)
+        return [
+            Copies(Bucket(primary, here), Bucket(standby, there))
+            for there, here in self.buckets.items()
+            if here in ours and there in theirs
+        ]
+
+    def is_lost(self) -> bool:
+        """Whether the primary is new, or a rebuild is still filling it."""
+        primary = self.sites.primary
+        return REFILL in GROUP.names(primary) or not filled(primary, self.buckets.values())
+
+    def _conflicts(self) -> Iterator[Conflict]:
+        for copies in [] if self.is_lost() else self.copies():
+            yield from copies.conflicts(self.sites.lines)
+
+    def disputed(self) -> str:
+        """Name the keys that need the operator's answer, unless it is given."""
+        # With the way back open, the operator has accepted the standby's writes.
+        accepted = RETURN in USER.names(self.sites.primary)
+        found = () if self.sites.params["keep"] else self._conflicts()
+        return question(one for one in found if one.revives or one.overrides and not accepted)
+
+    def ask(self) -> None:
+        if keys := self.disputed():
+            raise NotPossible(f"{keys}. {QUESTION}")
+
+    def settle(self) -> None:
+        keep = self.sites.params["keep"]
+        for listed in self._conflicts() if keep else ():
+            # A client may have written the key since the listing.
+            conflict = listed.copies.conflict(listed.key)
+            if conflict and conflict.settle(keep):
+                self.sites.changes.append(f"kept {keep}: {conflict}")
+
+    def fall_back(self) -> str:
+        """After a failure: let the applications in on the standby if it is their site."""
+        sites = self.sites
+        if not answers(sites.standby):
+            return "primary" if answers(sites.primary) and not self.is_lost() else ""
+        if not self.serves():
+            return (
+                "primary"
+                if answers(sites.primary)
+                and (not self.is_lost() or not filled(sites.standby, self.buckets))
+                else ""
+            )
+        if not sites.standby.check_mode:
+            sites.apply(sites.standby, self._accounts())
+        return "standby"
+
+    def check_source(self) -> None:
+        """Fail if the standby is the site that was lost."""
+        sites = self.sites
+        absent = self.buckets.keys() - buckets(sites.standby)
+        emptied = not filled(sites.standby, self.buckets) and not self.serves()
+        if (
+            len(absent) == len(self.buckets)
+            or emptied
+            and sites.primary_answers
+            and not self.is_lost()
+        ):
+            raise NotPossible(
+                f"{sites.url} has none of the replicated objects. If that site was lost, run "
+                "site.yml with its inventory, and then resync.yml with this one"
+            )
+
+    def check_accounts(self) -> None:
+        outcomes = self.sites.apply(self.sites.standby, self._accounts(), check=True)
         if not self._has_served():
-            outcomes = self.sites.apply(self.sites.standby, self._accounts(), check=True)
             taken = [
                 outcome.wanted.subject
                 for outcome in outcomes
@@ -80,19 +157,28 @@ class Replica:
             if taken:
                 raise NotPossible(
                     f"the standby has its own {', '.join(taken)}, with other settings or secrets. "
-                    f"Rename them, or create the group {self._mark} there to allow overwriting them"
+                    f"Rename them. To overwrite them, add `groups: [{{name: {self._mark}}}]` "
+                    "to the standby's manifest"
                 )
-        names = [bucket["name"] for bucket in present(self.sites.manifest.get("buckets"))]
-        return [name for name in names if self.buckets.get(name) != name]
 
     def fail_over(self) -> None:
-        self.sites.apply(self.sites.standby, desired({"groups": [{"name": self._mark}]}))
+        self._set_mark("enabled")
         self.sites.apply(self.sites.standby, self._accounts())
 
     def join(self) -> None:
-        """Nothing is needed before the primary has its buckets."""
+        if self.is_lost():
+            self.sites.apply(self.sites.primary, desired({"groups": [{"name": REFILL}]}))
 
-    def open_return(self) -> None:
+    def copy_back(self) -> int:
+        sites = self.sites
+        self.settle()
+        self._open_return()
+        sites.resync(self.buckets, self.endpoint)
+        versions = sites.compare(self.buckets, ("tags", "locks"))
+        sites.apply(sites.primary, desired({"groups": [{"name": REFILL, "state": "absent"}]}))
+        return versions
+
+    def _open_return(self) -> None:
         """Let the standby replicate to the primary."""
         sites, secret = self.sites, secrets.token_hex(20)
         places = [
@@ -106,54 +192,70 @@ class Replica:
         }
         sites.apply(sites.primary, desired(account))
         target = {"endpoint": self.endpoint, "access_key": RETURN, "proxy": False, **login}
-        buckets = [
+        rules = [
             {"name": there, "replication": [self._rule(there, {**target, "bucket": here})]}
             for there, here in self.buckets.items()
         ]
         sites.apply(
             sites.standby,
-            desired({"buckets": [item for item in buckets if item["replication"][0]]}),
+            desired({"buckets": [item for item in rules if item["replication"][0]]}),
         )
 
     def _rule(self, bucket: str, target: Mapping[str, Any]) -> dict[str, Any]:
         """Return nothing if another rule targets the primary: both would share one account."""
         rules = replication.read(self.sites.standby, bucket, False).rules()
         others = [rule for rule in rules if rule["id"] != RETURN]
-        if any(_same_server(rule["target"].get("endpoint", ""), self.endpoint) for rule in others):
+        if any(same_server(rule["target"].get("endpoint", ""), self.endpoint) for rule in others):
             return {}
         priority = 1 + max((rule["priority"] for rule in others), default=0)
         return {"id": RETURN, "priority": priority, "deletes": False, "target": target}
 
-    def _set_status(self, accounts: list[Wanted], status: str) -> None:
+    def _lock_out(self) -> None:
+        outcomes = self.sites.apply(self.sites.standby, self._accounts(), check=True)
         manifest = {
             key: [
-                {resource.key: item.name, "status": status}
-                for item in accounts
-                if item.resource is resource
+                {resource.key: one.wanted.name, "status": "disabled"}
+                for one in outcomes
+                if one.wanted.resource is resource
+                and one.plan.before.get("status") == "enabled"
+                and one.wanted.name not in self._own
             ]
             for key, resource in (("users", USER), ("service_accounts", SERVICE_ACCOUNT))
         }
         self.sites.apply(self.sites.standby, desired(manifest))
 
+    def _returns(self, bucket: str) -> bool:
+        rules = replication.read(self.sites.standby, bucket, False).rules()
+        return any(same_server(rule["target"].get("endpoint", ""), self.endpoint) for rule in rules)
+
+    def check_failback(self) -> None:
+        """Without a way back, a failback works only if nothing has to come back."""
+        if self.is_lost() and filled(self.sites.standby, self.buckets):
+            raise NotPossible("the primary does not have the objects yet; run rebuild.yml")
+        if not all(map(self._returns, self.buckets)):
+            found = (one for one in self._conflicts() if served(one.last) != served(one.primary))
+            if keys := question(found):
+                raise NotPossible(f"nothing replicates to the primary, and {keys}. Run rebuild.yml")
+        if self.serves():
+            self.ask()
+
     def fail_back(self) -> int:
         """Lock the applications out of the standby, so that no write follows the comparison."""
-        sites = self.sites
-        accounts = (
-            sites.apply(sites.standby, self._accounts(), check=True) if self._has_served() else []
-        )
-        enabled = [
-            outcome.wanted
-            for outcome in accounts
-            if outcome.plan.before.get("status") == "enabled"
-            and outcome.wanted.name not in self._own
-        ]
-        try:
-            self._set_status(enabled, "disabled")
-            sites.await_backlog(self.buckets)
-            versions = sites.compare(self.buckets)
-        except Problem as problem:
-            self._set_status(enabled, "enabled")
-            raise Problem(f"{problem}. The accounts on the standby are as they were") from None
+        sites, serves = self.sites, self.serves()
+        returning = {there: here for there, here in self.buckets.items() if self._returns(there)}
+        if serves:
+            self.settle()
+            sites.compare(returning)
+            sites.lines.announce(
+                "The primary has the objects. The standby now locks the applications out: "
+                "if this run is interrupted, use the primary, and run failback.yml again"
+            )
+            self._lock_out()
+            self.check_failback()
+        sites.await_backlog(returning)
+        versions = sites.compare(returning) if serves or not self._has_served() else 0
+        if serves:
+            self._set_mark("disabled")
         gone = {"state": "absent"}
         rules = [{"name": name, "replication": [{"id": RETURN, **gone}]} for name in self.buckets]
         sites.apply(sites.standby, desired({"buckets": rules}))

@@ -1,26 +1,33 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The three steps of the module standby. Each can be repeated after an interruption."""
+"""The steps of the module standby. Each looks at both sites first, and can be repeated."""
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Mapping
 from typing import Any
 
 from .._api.client import Client
-from .._api.errors import NotPossible
+from .._api.errors import NotPossible, Problem
 from .._engine.action import Step
 from .._engine.progress import Lines
 from .._engine.validation import from_json
 from .._manifest.manifest import read
-from .._operations.compare import connect
+from . import backups, readiness
+from . import sites as shared
+from .audit import audit
 from .peer import Peer, other_site
 from .replica import Replica
-from .sites import Manifest, Sites, deployment, desired, present
+from .sites import Manifest, Sites, buckets, deployment, desired, filled, present, reach
 
 SPEC: dict[str, dict[str, Any]] = {
-    "action": {"type": "str", "choices": ["failover", "rebuild", "failback"], "required": True},
+    "action": {
+        "type": "str",
+        "choices": ["failover", "locate", "rebuild", "failback", "compare", "retrieve"],
+        "required": True,
+    },
     "cluster": {"type": "str", "required": True},
     "manifest": {"type": "json", "required": True, "no_log": True},
     "manifest_file": {"type": "path"},
@@ -31,9 +38,13 @@ SPEC: dict[str, dict[str, Any]] = {
             "endpoint": {"type": "str"},
             "access_key": {"type": "str", "no_log": False},
             "secret_key": {"type": "str", "no_log": True},
+            "proxy_command": {"type": "str"},
             "primary_endpoint": {"type": "str"},
         },
     },
+    "keep": {"type": "str", "choices": ["primary", "standby", "both"]},
+    "path": {"type": "str", "default": ""},
+    "hosts": {"type": "list", "elements": "str", "default": []},
     "wait_timeout": {"type": "int", "default": 3600},
     "progress_path": {"type": "path"},
 }
@@ -59,61 +70,149 @@ def during_rebuild(manifest: Manifest, copied: list[str]) -> Manifest:
     return {**manifest, "buckets": buckets, "tiers": tiers}
 
 
+def _failover(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
+    standby.check_source()
+    standby.check_accounts()
+    # With this answer, a primary that works only in part cannot hold up the failover.
+    if sites.params["keep"] == "standby":
+        sites.primary_answers = False
+    there, check = buckets(sites.standby), sites.standby.check_mode
+    names = {bucket["name"] for bucket in present(sites.manifest.get("buckets"))}
+    names.update(buckets(sites.primary) if sites.primary_answers else ())
+    missing = sorted(
+        name for name in names if standby.buckets.get(name) != name or name not in there
+    )
+    report = [
+        f"Buckets that it cannot serve: {', '.join(missing) or 'none'}",
+        *readiness.gaps(sites),
+    ]
+    problems = [*readiness.problems(sites), *readiness.route(sites)]
+    if not sites.primary_answers or standby.is_lost():
+        report.append("The objects were not compared with the primary")
+    elif check:
+        problems += audit(standby.copies(), sites.lines, shared.PATIENCE)[1]
+        report += [f"A failover will ask, because {keys}" for keys in [standby.disputed()] if keys]
+    elif not standby.serves():
+        standby.ask()
+        standby.settle()
+        # After `both`, the standby may rightly serve a write of its own.
+        ignore = ("current",) if sites.params["keep"] == "both" else ()
+        if behind := audit(standby.copies(), sites.lines, shared.PATIENCE, ignore)[1]:
+            raise NotPossible(". ".join(behind))
+        report.append("The primary still answers: stop its clients first")
+    if check and problems:
+        raise NotPossible(
+            ". ".join(["not ready for a failover", *dict.fromkeys(problems), *report])
+        )
+    if check:
+        return {"missing": missing, "report": [f"{sites.url} is ready for a failover", *report]}
+    standby.fail_over()
+    first = f"Point the applications to {sites.url}. They keep their keys, and must trust its CA"
+    last = "When this site has hosts again, run rebuild.yml, not site.yml"
+    return {"missing": missing, "report": [first, *report, last], "warnings": problems}
+
+
 def _rebuild(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
+    follow = "Run failback.yml to move the applications. Until then, these objects do not expire"
+    if isinstance(standby, Peer) and standby.has_lost_standby() and sites.primary_answers:
+        standby, follow = standby.turned(), "That site was the lost one. It needs no failback"
+        sites = standby.sites
+    standby.check_source()
+    only_looks = sites.params["action"] == "locate" or sites.primary.check_mode
+    if sites.primary_answers or not only_looks:
+        standby.ask()
+    if only_looks:
+        return {"report": [f"The rebuild copies from {sites.url} to {standby.endpoint}"]}
     manifest = during_rebuild(sites.manifest, list(standby.buckets.values()))
     settings = sites.apply(sites.primary, desired({key: manifest.get(key, ()) for key in SETTINGS}))
     if any(outcome.notes.get("restart_needed") for outcome in settings):
         return {"restart_needed": True}
+    sites.lines.announce(f"Until this run ends, do not move applications to {standby.endpoint}")
     standby.join()
     sites.apply(
         sites.primary, desired({key: manifest[key] for key in manifest if key not in SETTINGS})
     )
-    standby.open_return()
-    sites.resync(standby.buckets, standby.endpoint)
-    return {"versions": sites.compare(standby.buckets, ("tags", "locks"))}
+    versions = standby.copy_back()
+    done = f"{standby.endpoint} has all {versions} versions of {sites.url}, and receives new ones"
+    return {"versions": versions, "report": [done, follow]}
 
 
-def _standby(client: Client, params: Mapping[str, Any]) -> Peer | Replica:
-    manifest, problems = read(from_json(params["manifest"]))
-    if problems:
-        raise NotPossible("; ".join(problems))
-    desired(manifest)
+def _failback(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
+    standby.check_source()
+    standby.check_failback()
+    if sites.primary.check_mode:
+        return {"report": ["A failback can start. Check mode compares no older versions"]}
+    return {"versions": standby.fail_back(), "report": ["Point the applications back to this site"]}
+
+
+STEPS = {"failover": _failover, "locate": _rebuild, "rebuild": _rebuild, "failback": _failback}
+
+
+def _standby(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> Peer | Replica:
     link = next(iter(present(manifest.get("site_replication"))), None)
     account = other_site(link) if link else params["standby"]
     if lacking := [key for key in ("endpoint", "access_key", "secret_key") if not account.get(key)]:
         raise NotPossible(
-            f"minio_standby lacks {', '.join(lacking)}; set them to the other site's URL and an "
-            "administrator there (docs/replication.md#recover-from-a-lost-site)"
+            f"minio_standby lacks {', '.join(lacking)}. Whichever site is lost, use the inventory "
+            "whose manifest has the replication rules or site_replication. With rules, set them "
+            "there to the other site's URL and an administrator "
+            "(docs/replication.md#recover-from-a-lost-site)"
         )
-    other = connect(client, {**account, "endpoint": [account["endpoint"]]})
-    if params["action"] != "failover" and deployment(other) == deployment(client):
-        raise NotPossible(
-            f"{client.connection.endpoint[0]} leads to the standby; set minio_api_endpoint to an "
-            "address of the primary"
-        )
-    sites = Sites(client, other, manifest, params, Lines(params["progress_path"]))
+    sites = Sites(
+        client, reach(client, account, params), manifest, params, Lines(params["progress_path"])
+    )
+    try:
+        other = deployment(sites.standby)
+    except Problem as problem:
+        place = "site_replication" if link else "minio_standby"
+        usable = sites.primary_answers and filled(client, buckets(client))
+        raise Problem(
+            f"{problem}. Check {place}, with the access_key {account['access_key']}: root is "
+            "CLUSTER_NAME-root by default. Nothing was changed"
+            + (". The primary answers, with the objects that it has received" if usable else "")
+        ) from None
+    if sites.primary_answers and other == deployment(client):
+        if params["action"] != "failover" or client.check_mode:
+            raise NotPossible(
+                f"{client.connection.endpoint[0]} and {sites.url} lead to the same cluster; set "
+                "minio_api_endpoint to an address of the primary"
+            )
+        sites.primary_answers = False  # Its name already points to the standby.
     return Peer(sites, link) if link else Replica(sites)
 
 
-def prepare(client: Client, params: Mapping[str, Any]) -> Step:
-    standby, action = _standby(client, params), params["action"]
+def _recover(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dict[str, Any]:
+    standby = _standby(client, manifest, params)
     sites = standby.sites
-    value = {
-        "endpoint": sites.standby.connection.endpoint[0],
+    try:
+        result = STEPS[params["action"]](sites, standby)
+    except Problem as problem:
+        advice = ["No site is ready for the applications until failover.yml has passed"]
+        with contextlib.suppress(Problem):
+            if site := standby.fall_back():
+                url = sites.url if site == "standby" else standby.endpoint
+                advice = [f"The applications can use the {site}, {url}"]
+        if params["action"] == "failover" and sites.primary_answers and not client.check_mode:
+            advice.append("minio_recovery_keep=standby fails over without a look at the primary")
+        raise Problem(". ".join([str(problem), *advice]), subject=params["action"]) from None
+    return {
+        "endpoint": sites.url,
         "buckets": sorted(standby.buckets),
-        "missing": standby.check_failover() if action == "failover" else [],
-        "versions": 0,
-        "restart_needed": False,
         "changes": sites.changes,
+        **result,
     }
 
-    def act() -> tuple[bool, Mapping[str, Any]]:
-        if action == "failover":
-            standby.fail_over()
-        elif action == "rebuild":
-            value.update(_rebuild(sites, standby))
-        else:
-            value["versions"] = standby.fail_back()
-        return bool(sites.changes), value
 
-    return Step(True, value, act)
+def prepare(client: Client, params: Mapping[str, Any]) -> Step:
+    """Run the whole step. In check mode, it ends before its first change."""
+    manifest, problems = read(from_json(params["manifest"]))
+    if problems:
+        raise NotPossible("; ".join(problems))
+    desired(manifest)
+    step = {"compare": backups.compare, "retrieve": backups.retrieve}.get(
+        params["action"], _recover
+    )
+    value: dict[str, Any] = {"missing": [], "versions": 0, "restart_needed": False}
+    value |= step(client, manifest, params)
+    warnings = value.pop("warnings", ())
+    return Step(bool(value["changes"]), value, warnings=warnings)

@@ -207,6 +207,14 @@ def drives_table(info: Mapping[str, Any]) -> str:
     return charts.table(heads, rows, "All drives are online.", ["bad"] * len(rows))
 
 
+def copies_table(info: Mapping[str, Any]) -> str:
+    """Render the buckets that would be lost with the cluster. A cache may be one on purpose."""
+    gaps = info.get("replication", {}).get("unprotected")
+    rows = sorted((gaps or {}).items())
+    none = "Replication was not checked." if gaps is None else "Every bucket has a replica."
+    return charts.table(("Bucket", "Reason"), rows, none, ["warn"] * len(rows))
+
+
 def advisories_table(advisories: Sequence[Mapping[str, Any]]) -> str:
     """Render the table of the release's open security advisories."""
     rows, classes = [], []
@@ -270,6 +278,7 @@ def page(measured: Measured, given: Mapping[str, Any]) -> str:
         f"Requests and latency, {hours} hours": figures(measured, LOAD),
         "Nodes": figures(measured, NODES),
         "Alerts": alerts(measured),
+        "Buckets without a second copy": copies_table(info),
         "Certificates": certificates(given["probes"]),
         "Open advisories": advisories_table(advisories),
         "Drift": drift_table(drift, looked=given["drift"] is not None),

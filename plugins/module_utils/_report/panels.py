@@ -286,7 +286,7 @@ OVERVIEW = Board(
             stat(
                 "Versions",
                 "none",
-                "count(count by (version) (minio_software_version_info@node))",
+                "count(count by (version, release) (minio_software_version_info@node))",
                 steps=((2, "red"),),
                 says="Number of different MinIO releases running.",
                 advice="An upgrade was interrupted. Run playbooks/upgrade.yml again before a node "

@@ -47,6 +47,23 @@ argument_specs:
         description: Whether keys that did not exist at that time get a delete marker.
         type: bool
         default: true
+      minio_rewind_key:
+        description: Restore only this key.
+        type: str
+        default: ""
+      minio_rewind_allow_empty:
+        description: Accept a time at which the bucket had no object.
+        type: bool
+        default: false
+      minio_retrieve_path:
+        description: What C(retrieve.yml) brings back from the replica. V(BUCKET), V(BUCKET/PREFIX/), V(BUCKET/KEY), or V(/) for all replicated buckets.
+        type: str
+        default: ""
+      minio_recovery_keep:
+        description: Whose state stays current for keys that the sites serve differently. Without it, a step names these keys and stops.
+        type: str
+        choices: ["", primary, standby, both]
+        default: ""
       minio_standby:
         description: The site to which the buckets replicate, for C(failover.yml), C(rebuild.yml) and C(failback.yml). Site replication does not need it.
         type: dict
@@ -62,6 +79,9 @@ argument_specs:
             description: The administrator's secret key.
             type: str
             no_log: true
+          proxy_command:
+            description: The controller's tunnel to that site, like C(minio_api_proxy_command). Empty connects directly. It applies to site replication, too.
+            type: str
           primary_endpoint:
             description: URL at which that site reaches this one. Defaults to the first URL of C(minio_api_endpoint).
             type: str
@@ -284,13 +304,13 @@ argument_specs:
     description: For the roles and playbooks of this collection.
 
   recovery:
-    short_description: Internal. Fail over, rebuild or fail back
+    short_description: Internal. Run a step that involves the other site
     description: For the roles and playbooks of this collection.
     options:
       __minio_recovery_step:
         description: The step of the recovery.
         type: str
-        choices: [failover, rebuild, failback]
+        choices: [failover, locate, rebuild, failback, compare, retrieve]
 
   resync:
     short_description: Internal. Replicate all objects to the replication targets again

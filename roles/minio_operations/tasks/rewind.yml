@@ -14,6 +14,8 @@
   oracle1.minio.bucket_rewind:
     bucket: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_bucket') }}"
     prefix: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_prefix') }}"
+    key: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_key') }}"
+    allow_empty: "{{ minio_rewind_allow_empty | bool }}"
     time: "{{ minio_rewind_time }}"
     delete_new: "{{ minio_rewind_delete_new | bool }}"
   register: __minio_rewind

@@ -9,6 +9,7 @@
 
 - name: Read the cluster information
   oracle1.minio.cluster_info:
+    gather: [cluster, replication]
   register: __minio_report_info
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"

@@ -1,10 +1,13 @@
 ---
 # Settings of rewind.yml, the point-in-time restore (docs/backup.md).
 
-# The versioned bucket to restore, and an optional prefix of its keys.
+# The versioned bucket to restore, and an optional prefix of its keys, or a single key.
 minio_rewind_bucket: ""
 minio_rewind_prefix: ""
+minio_rewind_key: ""
 # Date, time and time zone, such as 2026-01-31T13:55+01:00.
 minio_rewind_time: ""
 # Whether keys that did not exist at that time get a delete marker.
 minio_rewind_delete_new: true
+# Accept a time at which the bucket had no object.
+minio_rewind_allow_empty: false

@@ -41,6 +41,7 @@ __minio_awx_templates:
       - {variable: minio_rewind_bucket, question: "Which bucket?"}
       - {variable: minio_rewind_time, question: "Which time? For example 2026-01-31T13:55+01:00."}
       - {variable: minio_rewind_prefix, question: "Which prefix? Empty for all keys.", default: ""}
+      - {variable: minio_rewind_key, question: "Or which single key?", default: ""}
       - {variable: minio_rewind_delete_new, question: "Add delete markers to keys that did not exist then?", choices: *switch, default: "true"}
   - {name: Deploy, playbook: deploy, about: "Install nodes and load balancers without the manifest, as Restore needs them."}
   - name: Restore
@@ -55,9 +56,17 @@ __minio_awx_templates:
     about: Copy all objects again to a replica that has lost data.
     survey:
       - {variable: minio_resync_buckets, question: "Which buckets? Empty for all.", default: ""}
-  - {name: Fail over, playbook: failover, about: Let the other site serve the applications., dry_run: true}
-  - {name: Rebuild the site, playbook: rebuild, about: "Install this site again, and copy its objects back from the other site."}
-  - {name: Fail back, playbook: failback, about: "Compare both sites, and end the failover."}
+  - name: Retrieve
+    playbook: retrieve
+    dry_run: true
+    about: Bring back an object or a bucket from its replica.
+    survey:
+      - {variable: minio_retrieve_path, question: "Which bucket, bucket/prefix/ or bucket/key?"}
+      - &keep {variable: minio_recovery_keep, question: "Only if an earlier job has asked: keep primary, standby or both?", default: ""}
+  - {name: Compare, playbook: compare, about: Compare the buckets with their replicas., survey: [*keep]}
+  - {name: Fail over, playbook: failover, about: Let the other site serve the applications., dry_run: true, survey: [*keep]}
+  - {name: Rebuild the site, playbook: rebuild, about: "Install this site again, and copy its objects back from the other site.", survey: [*keep]}
+  - {name: Fail back, playbook: failback, about: "Compare both sites, and end the failover.", survey: [*keep]}
   - name: Rotate the CA
     playbook: rotate_ca
     about: Rotate the private CA without downtime.

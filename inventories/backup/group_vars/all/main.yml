@@ -1,0 +1,19 @@
+---
+# inventories/prod explains these settings.
+minio_cluster_name: backup
+ansible_user: ansible
+ansible_ssh_timeout: 60
+ansible_control_path_dir: ~/.ansible/cp/{{ minio_cluster_name }}
+minio_server_manage_hosts_file: true
+minio_preflight_resources: warn
+
+# One drive or more.
+minio_server_drives:
+  - {path: /mnt/minio/drive1, device: /dev/sdb, format: true}
+
+# No write replaces a version, and no backdated write lets one expire early.
+minio_server_settings:
+  MINIO_KEEP_VERSIONS: "on"
+
+# Needed if the cluster encrypts objects.
+# minio_server_encryption: all

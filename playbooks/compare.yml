@@ -1,0 +1,15 @@
+---
+# Compare all that the manifest replicates with its replicas, and fail if they lack something (docs/replication.md).
+- name: Compare the buckets with their replicas
+  hosts: minio_server
+  strategy: linear
+  gather_facts: false
+  become: false
+  any_errors_fatal: true
+  tasks:
+    - name: Run the comparison
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_operations
+        tasks_from: recovery
+      vars:
+        __minio_recovery_step: compare
