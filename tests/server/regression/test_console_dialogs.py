@@ -97,7 +97,7 @@ def test_replication_rule_is_kept_or_refused_and_can_be_deleted(nodes: Nodes) ->
         for _ in range(30):
             values = rng.sample(["a", "b c", "d/e", "x=y", ""], rng.randrange(3))
             chosen = {
-                "Prefix": rng.choice(["logs/", "a b", "a/b/", "ä%20+"]),
+                "Prefix": rng.choice(["logs/", "a b", "a/b/", "ä%20+", "a//b"]),
                 "Tags": [{"Key": f"k{n}", "Value": value} for n, value in enumerate(values)],
             }
             rule = first | {
@@ -127,11 +127,16 @@ def test_replication_rule_is_kept_or_refused_and_can_be_deleted(nodes: Nodes) ->
             }
             answer = console.call("PUT", path, form)
             assert console.call("GET", path).json() == shown
-            assert "in the manifest" in answer.text if {"", "x=y"} & {*values} else answer.ok
+            assert (
+                "in the manifest" in answer.text
+                if {"", "x=y", "a//b"} & {*values, chosen["Prefix"]}
+                else answer.ok
+            )
         assert console.call("DELETE", path).ok
         assert s3.get_bucket_replication(Bucket=name)["ReplicationConfiguration"]["Rules"] == [
             first
         ]
+        assert console.call("DELETE", f"buckets/{name}/delete-all-replication-rules").ok
 
 
 @dialogs

@@ -137,3 +137,26 @@ def test_backdated_successor_does_not_expire_a_version(nodes: Nodes) -> None:
     until("the expiry of the control", lambda: control not in version_ids(nodes, bucket), 240)
     assert set(kept.values()) <= set(version_ids(nodes, bucket))
     assert {nodes.get(1, key, versionId=version).body for key, version in kept.items()} == {b"good"}
+
+
+@fixed_by("keep-versions", fails_on="1.3.0", **SITE)
+def test_source_can_only_extend_a_retention(nodes: Nodes) -> None:
+    send, key, date = (
+        sender(nodes),
+        f"{nodes.bucket(locked=True)}/key",
+        "x-amz-object-lock-retain-until-date",
+    )
+    lock = {"x-amz-object-lock-mode": "GOVERNANCE", date: "2090-01-01T00:00:00Z"}
+    version = must(send("PUT", key, None, REPLICA | lock, b"x")).version
+    update = {
+        "x-amz-copy-source": f"{key}?versionId={version}",
+        "x-amz-tagging-directive": "REPLACE",
+        "x-minio-source-replication-retention-timestamp": "2080-01-01T00:00:00Z",
+    }
+    for change, year in (
+        ({date: "2085-01-01T00:00:00Z"}, "2090"),
+        (dict.fromkeys(lock, ""), "2090"),
+        ({date: "2095-01-01T00:00:00Z"}, "2095"),
+    ):
+        must(send("PUT", key, {"versionId": version}, REPLICA | update | lock | change))
+        assert nodes.get(1, key).headers.get(date, "")[:4] == year

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import re
 from urllib.parse import parse_qsl
@@ -16,6 +17,7 @@ from botocore.exceptions import ClientError
 from tests.support.integrity import fixed_by
 from tests.support.nodes import Nodes
 from tests.support.s3 import must
+from tests.support.waiting import SetupError
 
 MODEL = botocore.session.get_session().get_service_model("s3")
 # For each S3 operation: its HTTP method, whether its path has an object key, and the query string that identifies it.
@@ -159,3 +161,14 @@ def test_sts_get_caller_identity_returns_the_accounts_arn(nodes: Nodes) -> None:
     sts._request_signer._credentials.secret_key = "wrong"
     with pytest.raises(ClientError, match="AccessDenied"):
         sts.get_caller_identity()
+
+
+@fixed_by("SN-2026-012", fails_on="1.3.0")
+def test_tags_and_bulk_deletes_work_with_an_unsigned_payload(nodes: Nodes) -> None:
+    """mc and the Go SDK send them so."""
+    s3, name = nodes.s3(s3={"payload_signing_enabled": False}), nodes.bucket()[1:]
+    s3.put_object(Bucket=name, Key="key", Body=b"x")
+    with contextlib.suppress(SetupError):
+        nodes.mc(1, "tag", "set", f"s3/{name}/key", "a=b")
+    assert s3.get_object_tagging(Bucket=name, Key="key")["TagSet"] == [{"Key": "a", "Value": "b"}]
+    assert s3.delete_objects(Bucket=name, Delete={"Objects": [{"Key": "key"}]}).get("Deleted")

@@ -11,11 +11,15 @@ import (
 	"encoding/json"
 	"errors"
 	"math"
+	"path"
 	"slices"
 	"strings"
+	"time"
 
+	objectApi "github.com/minio/console/api/operations/object"
 	"github.com/minio/console/models"
 	"github.com/minio/madmin-go/v3"
+	"github.com/minio/minio-go/v7"
 	canned "github.com/minio/minio-go/v7/pkg/policy"
 	"github.com/minio/minio-go/v7/pkg/replication"
 	"github.com/minio/pkg/v3/policy"
@@ -45,6 +49,9 @@ func shownQuota(size uint64) int64 {
 
 func checkEditable(config replication.Config, id string) error {
 	for _, rule := range config.Rules {
+		if prefix := strings.TrimSuffix(rule.Prefix(), "/"); rule.ID == id && prefix != "" && path.Clean("/"+prefix) != "/"+prefix {
+			return errors.New("this dialog would change the rule's prefix: change the rule in the manifest")
+		}
 		tags := append([]replication.Tag{rule.Filter.Tag}, rule.Filter.And.Tags...)
 		if rule.ID == id && slices.ContainsFunc(tags, func(tag replication.Tag) bool {
 			return strings.ContainsAny(tag.Key+tag.Value, "=&") || tag.Key != "" && tag.Value == ""
@@ -93,4 +100,33 @@ func deleteShownEvent(ctx context.Context, client minioClient, bucket, arn strin
 	}
 	stored.QueueConfigs = slices.Delete(stored.QueueConfigs, matches[0], matches[0]+1)
 	return client.client.SetBucketNotification(ctx, bucket, stored)
+}
+
+var errSplitsPrefix = errors.New("this dialog would split an excluded prefix at its comma: change it in the manifest")
+
+func splitsPrefix(now minio.BucketVersioningConfiguration) bool {
+	return slices.ContainsFunc(now.ExcludedPrefixes, func(one minio.ExcludedPrefix) bool { return strings.Contains(one.Prefix, ",") })
+}
+
+// keepRetentionTime keeps the time of day if the date is unchanged. The dialog has only a date.
+func keepRetentionTime(ctx context.Context, client MinioClient, params objectApi.PutObjectRetentionParams) {
+	_, until, err := client.getObjectRetention(ctx, params.BucketName, params.Prefix, params.VersionID)
+	if err == nil && until != nil && until.UTC().Format(time.DateOnly)+"T23:59:59Z" == *params.Body.Expires {
+		*params.Body.Expires = until.Format(time.RFC3339Nano)
+	}
+}
+
+// keepSwitch adds the stored `enable` for the page Compression, which has no such field. The server would switch it on.
+func keepSwitch(ctx context.Context, client MinioAdmin, name string, fields []*models.ConfigurationKV) ([]*models.ConfigurationKV, error) {
+	isSwitch := func(field *models.ConfigurationKV) bool { return field.Key == "enable" }
+	if name != "compression" || slices.ContainsFunc(fields, isSwitch) {
+		return fields, nil
+	}
+	stored, err := getConfig(ctx, client, name)
+	for _, one := range stored {
+		if at := slices.IndexFunc(one.KeyValues, isSwitch); at >= 0 {
+			return append(fields, one.KeyValues[at]), nil
+		}
+	}
+	return fields, err
 }

@@ -25,6 +25,13 @@ var scriptFixes = map[string]*strings.Replacer{
 	// The retention dialog starts with the object's mode, not with the bucket's default.
 	"static/js/182.6e133743.chunk.js": strings.NewReplacer(
 		`r.retention_mode&&(b((null===u||void 0===u?void 0:u.mode)||J.BT.Governance)`, `r.retention_mode&&(b(r.retention_mode.toLowerCase())`,
+		// It saves the date as UTC, so it must show that date.
+		`n=t.getFullYear(),s=(e=t.getMonth()+1)`, `n=t.getUTCFullYear(),s=(e=t.getUTCMonth()+1)`,
+		`o=t.getDate();isNaN(o)`, `o=t.getUTCDate();isNaN(o)`,
+	),
+	// The blank form of a bucket's retention does not mean COMPLIANCE for one day.
+	"static/js/7515.3c5e861f.chunk.js": strings.NewReplacer(
+		`mode:x||l.BT.Compliance,unit:y||l.wg.Days,validity:k||1`, `mode:x,unit:y,validity:k`,
 	),
 }
 

@@ -82,6 +82,8 @@ func (u replicaUpdate) replacesRetention(meta map[string]string, now time.Time) 
 	}
 	_, everSet := meta[strings.ToLower(xhttp.AmzObjectLockMode)]
 	switch {
+	case keepVersions && stored.RetainUntilDate.After(now) && u.retention.RetainUntilDate.Before(stored.RetainUntilDate.Time):
+		return false // On a backup site, GOVERNANCE binds the source, too.
 	case binding(stored):
 		return binding(u.retention) && u.retention.RetainUntilDate.After(stored.RetainUntilDate.Time)
 	case binding(u.retention):
